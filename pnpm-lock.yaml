@@ -141,6 +141,9 @@ catalogs:
     vitest:
       specifier: 5.1.0
       version: 5.1.0
+    zod:
+      specifier: 4.6.7
+      version: 4.6.7
 
 overrides:
   '@keyv/test-suite>@vitest/coverage-v8': '-'
@@ -368,6 +371,9 @@ importers:
       '@htkv/state':
         specifier: workspace:^
         version: link:../packages/state
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
 
   packages/adapters:
     dependencies:
@@ -543,6 +549,9 @@ importers:
       '@htkv/engine':
         specifier: workspace:^
         version: link:../engine
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
 
   packages/engine:
     dependencies:
@@ -3283,6 +3292,9 @@ packages:
     resolution: {integrity: sha512-Nt9ZJjXTv5R8MHbqby/wXQ6Gi0Bb3TcYZkR1bzuL4yB2OxWPkXknz513gEF0GoA6tn00UpbPvERW8rzCuWCA6w==}
     engines: {node: '>=10'}
 
+  zod@4.6.7:
+    resolution: {integrity: sha512-g8W2D2kU6a8untc053fX1uVBKzM7yqAxW/3zwk83+6RyF2+SKOuV+c0wBDhUwzV1PaGapmZH+rmcUzPf+3CGwg==}
+
 snapshots:
 
   '@andrewbranch/untar.js@1.0.4': {}
@@ -5816,3 +5828,5 @@ snapshots:
       string-width: 4.2.3
       y18n: 5.0.8
       yargs-parser: 20.2.9
+
+  zod@4.6.7: {}

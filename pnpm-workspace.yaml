@@ -73,6 +73,7 @@ catalog:
   unstorage: 1.17.6
   uplot: 1.6.32
   vitest: 5.1.0
+  zod: 4.6.7
 
 # The tests of Keyv name test runners, and a database with native code, that they do not import.
 overrides:

@@ -1,8 +1,10 @@
+export { collection } from './collections/collection.ts';
+export type { Collection, CollectionTransaction } from './collections/collection.ts';
 export { compressed } from './encodings/compressed.ts';
 export { encrypted, reencode } from './encodings/encrypted.ts';
 export type { EncryptionOptions } from './encodings/encrypted.ts';
 export { structured } from './encodings/structured.ts';
-export type { Page } from './indexes/cursor.ts';
+export type { DocumentPage } from './indexes/cursor.ts';
 export type { IndexDefinition } from './indexes/definitions.ts';
 export type { DocumentIndex, IndexRange } from './indexes/document-index.ts';
 export { indexed } from './indexes/indexed-store.ts';

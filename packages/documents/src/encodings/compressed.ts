@@ -11,8 +11,8 @@ import {
 } from '@htkv/store/internal';
 
 /** Neither begins UTF-8 or CBOR, so a value that was written without compression is not misread. */
-const STORED = Uint8Array.of(0xfc);
-const DEFLATED = Uint8Array.of(0xfd);
+export const STORED = 0xfc;
+const DEFLATED = 0xfd;
 /** Shorter values seldom shrink, and each attempt takes microseconds. */
 const BYTES_MIN = 128;
 
@@ -25,7 +25,8 @@ export function compressed<const Inner extends EncodingOption>(
     encode(value) {
       const bytes = inner.encode(value);
       const deflated = bytes.length < BYTES_MIN ? bytes : deflateRawSync(bytes);
-      return deflated.length < bytes.length ? joinBytes(DEFLATED, deflated) : joinBytes(STORED, bytes);
+      const isShorter = deflated.length < bytes.length;
+      return joinBytes(Uint8Array.of(isShorter ? DEFLATED : STORED), isShorter ? deflated : bytes);
     },
     decode: (bytes) => inner.decode(expanded(bytes)) as OutputOf<Inner>,
   };
@@ -44,11 +45,11 @@ export function wrapped(encoding: unknown): {
 }
 
 function expanded(bytes: Uint8Array): Uint8Array {
-  if (bytes[0] === STORED[0]) return bytes.subarray(1);
+  if (bytes[0] === STORED) return bytes.subarray(1);
   let cause: unknown;
   try {
     // A copy: the result may be part of a pool.
-    if (bytes[0] === DEFLATED[0])
+    if (bytes[0] === DEFLATED)
       return new Uint8Array(inflateRawSync(bytes.subarray(1), { maxOutputLength: VALUE_BYTES_MAX }));
   } catch (error) {
     cause = error;

@@ -6,8 +6,8 @@ import { equalBytes, errorCode, joinBytes, utf8 } from '@htkv/state';
 import type { KvStore } from '@htkv/store';
 import { catchDamage } from '@htkv/store/internal';
 
-import { asCatalog, catalogText, inRepair, type Catalog } from './catalog.ts';
-import { CATALOG, documentPrefixOf, indexPrefixOf, PROGRESS, type Layout } from './layout.ts';
+import { asCatalog, catalogText, inRepair, type IndexCatalog } from './catalog.ts';
+import { CATALOG, documentPrefixOf, indexPrefixOf, PROGRESS, type IndexLayout } from './layout.ts';
 
 export interface AffectedDocuments {
   readonly prefix: Uint8Array;
@@ -29,7 +29,7 @@ export async function markIndexes(
       ? documentPrefixOf(key.subarray(0, -CATALOG_BYTES.length))
       : undefined;
     if (prefix === undefined || ![prefix, indexPrefixOf(prefix)].some(mayBeLost)) continue;
-    let catalog: Catalog | undefined;
+    let catalog: IndexCatalog | undefined;
     try {
       catalog = asCatalog(await store.get(key));
     } catch (error) {
@@ -46,7 +46,7 @@ export async function markIndexes(
 }
 
 /** The ids above `lastId` that have entries: a catalog that knew them is lost. O(ids). */
-export async function forgottenIds({ root, indexPrefix }: Layout, lastId: number): Promise<number[]> {
+export async function forgottenIds({ root, indexPrefix }: IndexLayout, lastId: number): Promise<number[]> {
   const own = (rest: string): Uint8Array => joinBytes(indexPrefix, utf8(rest));
   const ids: number[] = [];
   // ':' is the character after '9', and '0' the one after '/'.

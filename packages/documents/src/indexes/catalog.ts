@@ -19,7 +19,7 @@ export interface DroppedIndex {
   readonly isRetired?: true | undefined;
 }
 
-export interface Catalog {
+export interface IndexCatalog {
   readonly lastId: number;
   readonly indexes: readonly StoredIndex[];
   /** Ids of indexes whose entries are still to be deleted. */
@@ -30,16 +30,16 @@ export interface Catalog {
   readonly dropped?: readonly DroppedIndex[] | undefined;
 }
 
-export const NO_CATALOG: Catalog = { lastId: 0, indexes: [], obsolete: [] };
+export const NO_CATALOG: IndexCatalog = { lastId: 0, indexes: [], obsolete: [] };
 
 const decoder = new TextDecoder();
 
 /** Throws `ENGINE_NOT_DECODABLE` if another program has written to its key. */
-export function catalogOf(value: Uint8Array | undefined): Catalog {
+export function catalogOf(value: Uint8Array | undefined): IndexCatalog {
   if (value === undefined) return NO_CATALOG;
   const text = decoder.decode(firstForm(value, 'the catalog of indexes'));
   try {
-    const catalog = JSON.parse(text) as Catalog;
+    const catalog = JSON.parse(text) as IndexCatalog;
     return { ...catalog, indexes: [...catalog.indexes], obsolete: [...catalog.obsolete] };
   } catch {
     throw new CodedError('ENGINE_NOT_DECODABLE', 'expected the catalog of indexes, found another value');
@@ -47,7 +47,7 @@ export function catalogOf(value: Uint8Array | undefined): Catalog {
 }
 
 /** With its members in a fixed order and of fixed types. */
-export function catalogText({ lastId, indexes, obsolete, lastLossAt, dropped = [] }: Catalog): string {
+export function catalogText({ lastId, indexes, obsolete, lastLossAt, dropped = [] }: IndexCatalog): string {
   const nameOf = (name: unknown): string => (typeof name === 'string' ? name : '');
   return JSON.stringify({
     lastId: Math.trunc(lastId),
@@ -66,17 +66,17 @@ export function catalogText({ lastId, indexes, obsolete, lastLossAt, dropped = [
 }
 
 /** Undefined unless `value` is, byte for byte, what this package writes: any other belongs to a user. */
-export function asCatalog(value: Uint8Array | undefined): Catalog | undefined {
+export function asCatalog(value: Uint8Array | undefined): IndexCatalog | undefined {
   const text = decoder.decode(value);
   try {
-    const catalog = JSON.parse(text) as Catalog;
+    const catalog = JSON.parse(text) as IndexCatalog;
     return catalogText(catalog) === text ? catalog : undefined;
   } catch {
     return undefined;
   }
 }
 
-export function without(catalog: Catalog, names: readonly string[]): Catalog {
+export function without(catalog: IndexCatalog, names: readonly string[]): IndexCatalog {
   const ids = catalog.indexes.filter(({ name }) => names.includes(name)).map(({ id }) => id);
   return {
     ...catalog,
@@ -86,12 +86,12 @@ export function without(catalog: Catalog, names: readonly string[]): Catalog {
 }
 
 /** The record of a drop of this version of an index, or of a later one. */
-export function dropOf(catalog: Catalog, { name, version }: DroppedIndex): DroppedIndex | undefined {
+export function dropOf(catalog: IndexCatalog, { name, version }: DroppedIndex): DroppedIndex | undefined {
   return catalog.dropped?.find((each) => each.name === name && each.version >= version);
 }
 
 /** The caller deletes the progress of earlier builds. */
-export function inRepair(catalog: Catalog): Catalog {
+export function inRepair(catalog: IndexCatalog): IndexCatalog {
   return {
     ...catalog,
     indexes: catalog.indexes.map((each) => ({ ...each, isComplete: false, isRepair: true })),

@@ -4,14 +4,14 @@ import { ArgumentRangeError, ArgumentTypeError, compareBytes, KEY_BYTES_MAX } fr
 import type { CheckedRange } from '@htkv/store';
 import { checkRangeNames, isInside, rangeAfter, shown } from '@htkv/store/internal';
 
-export interface PageOptions {
+export interface CursorOptions {
   /** The most items of the page, 100 unless given. */
   readonly limit?: number | undefined;
   /** That of the page before. Without one, as also with `null` or `''`, it is the first page. */
   readonly cursor?: string | null | undefined;
 }
 
-export interface Page<Key, Document> {
+export interface DocumentPage<Key, Document> {
   readonly items: Document[];
   /** The key of each item. */
   readonly keys: Key[];
@@ -20,7 +20,7 @@ export interface Page<Key, Document> {
 }
 
 /** A document, and the key in the range that has found it, whose prefix is no part of a cursor. */
-export interface Found {
+export interface FoundDocument {
   readonly entryKey: Uint8Array;
   readonly prefixBytes: number;
   readonly key: Uint8Array;
@@ -31,7 +31,7 @@ const FORM = 1;
 const LIMIT = 100;
 
 /** The options of a page without the cursor, and the position in that. Throws a `TypeError` or `RangeError`. */
-export function splitPage<Options extends PageOptions>(
+export function splitPage<Options extends CursorOptions>(
   options: Options | undefined,
 ): { range: Omit<Options, 'cursor'> & { limit: number }; position: Uint8Array | undefined } {
   // The names are checked with the bounds.
@@ -52,10 +52,10 @@ export function restOf(range: CheckedRange, position: Uint8Array | undefined): C
 
 /** `found` has one item more than `limit`, unless it is the last page. */
 export function pageOf(
-  found: readonly Found[],
+  found: readonly FoundDocument[],
   limit: number,
   decodeKey: (key: Uint8Array) => unknown,
-): Page<unknown, unknown> {
+): DocumentPage<unknown, unknown> {
   const shownItems = found.slice(0, limit);
   // Before the keys are decoded, which takes their bytes.
   const cursor = found.length > limit && cursorOf(found[limit - 1]!);
@@ -66,7 +66,7 @@ export function pageOf(
   return cursor === false ? page : { ...page, cursor };
 }
 
-function cursorOf({ entryKey, prefixBytes }: Found): string {
+function cursorOf({ entryKey, prefixBytes }: FoundDocument): string {
   const bytes = Buffer.allocUnsafe(1 + entryKey.length - prefixBytes);
   bytes[0] = FORM;
   for (let at = prefixBytes; at < entryKey.length; at += 1) bytes[1 + at - prefixBytes] = entryKey[at]!;

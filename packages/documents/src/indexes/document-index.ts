@@ -12,7 +12,7 @@ import {
 import { checkRangeNames, EntryCodec, shown, whenReady } from '@htkv/store/internal';
 
 import type { BoundTypes, TermRange } from './bound-types.ts';
-import { pageOf, splitPage, type Found, type Page, type PageOptions } from './cursor.ts';
+import { pageOf, splitPage, type FoundDocument, type DocumentPage, type CursorOptions } from './cursor.ts';
 import type { Terms } from './definitions.ts';
 import { completeIndex, countEntries, IndexScan, type Query, type QuerySource } from './index-scan.ts';
 
@@ -39,7 +39,7 @@ export interface PagedIndex<Key, Document, Term = Terms, Range = IndexRange> {
   /** The first document with exactly these terms; in a unique index, the only one. */
   get(terms: Term): Promise<Document | undefined>;
   /** The same call with the page's `cursor` continues, also among equal terms. */
-  page(range?: Range & Distinct & PageOptions): Promise<Page<Key, Document>>;
+  page(range?: Range & Distinct & CursorOptions): Promise<DocumentPage<Key, Document>>;
   entries(range?: Range & Distinct): StoreRange<[key: Key, document: Document]>;
   keys(range?: Range & Distinct): StoreRange<Key>;
   values(range?: Range & Distinct): StoreRange<Document>;
@@ -117,7 +117,7 @@ export function pagedIndex(
     const index = latest?.isComplete === true ? latest : completeIndex(source, name);
     return whenReady(index, (current) => new IndexScan(source, current, query, position));
   };
-  const items = <Item>(range: TermRange, toItem: (found: Found) => Item): StoreRange<Item> => {
+  const items = <Item>(range: TermRange, toItem: (found: FoundDocument) => Item): StoreRange<Item> => {
     const query = prepare(range);
     return {
       async *[Symbol.asyncIterator]() {

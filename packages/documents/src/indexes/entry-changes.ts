@@ -3,16 +3,16 @@ import { equalBytes, KEY_BYTES_MAX, keyText } from '@htkv/state';
 import type { Awaitable, TransactionEntry } from '@htkv/store';
 import { catchDamage, whenReady } from '@htkv/store/internal';
 
-import type { Index, Layout } from './layout.ts';
-import { readAll, readPastDamage, type EntryReader } from './reads.ts';
+import type { Index, IndexLayout } from './layout.ts';
+import { readAll, readPastDamage, type VersionedReader } from './reads.ts';
 
-type Stored = Pick<TransactionEntry, 'value' | 'expiresAt'>;
+type StoredDocument = Pick<TransactionEntry, 'value' | 'expiresAt'>;
 
 /** The net change of one document; `undefined` for an absent one, and for a damaged one before. */
 export interface DocumentChange {
   readonly key: Uint8Array;
-  readonly before: Stored | undefined;
-  readonly after: Stored | undefined;
+  readonly before: StoredDocument | undefined;
+  readonly after: StoredDocument | undefined;
 }
 
 export type EntryChange =
@@ -41,8 +41,8 @@ const SAFE_KEY_BYTES = 65_000;
  * but match no document.
  */
 export function readReplaced(
-  { catalogKey }: Layout,
-  reader: EntryReader,
+  { catalogKey }: IndexLayout,
+  reader: VersionedReader,
   keys: readonly Uint8Array[],
 ): Awaitable<(TransactionEntry | undefined)[]> {
   return readPastDamage(reader, [catalogKey, ...keys], (damage, key) => {
@@ -53,8 +53,8 @@ export function readReplaced(
 
 /** Deletes come first. Throws, or rejects with, `DOCUMENTS_NOT_UNIQUE` and what the functions of the indexes throw. */
 export function entryChanges(
-  layout: Layout,
-  reader: EntryReader,
+  layout: IndexLayout,
+  reader: VersionedReader,
   indexes: readonly Index[],
   documents: readonly DocumentChange[],
 ): Awaitable<EntryChange[]> {
@@ -87,7 +87,7 @@ export function entryChanges(
 }
 
 function differences(
-  layout: Layout,
+  layout: IndexLayout,
   index: Index,
   { key, before, after }: DocumentChange,
   oldKeys: readonly Uint8Array[],
@@ -112,7 +112,7 @@ function differences(
  * takes a request, writing it again is cheaper.
  */
 function isKnownToExist(
-  { root }: Layout,
+  { root }: IndexLayout,
   entryKey: Uint8Array,
   key: Uint8Array,
   expiresAt: number | undefined,
@@ -127,8 +127,8 @@ function isKnownToExist(
 
 /** An entry may belong to another document: while the index is built, and after writes that did not keep it. */
 function uniqueChanges(
-  layout: Layout,
-  reader: EntryReader,
+  layout: IndexLayout,
+  reader: VersionedReader,
   entries: readonly UniqueEntry[],
   changed: readonly DocumentChange[],
 ): Awaitable<EntryChange[]> {
@@ -162,8 +162,8 @@ function uniqueChanges(
 
 /** Throws `DOCUMENTS_NOT_UNIQUE` unless the documents that own these entries lack their terms after the commit. */
 function requireStale(
-  layout: Layout,
-  reader: EntryReader,
+  layout: IndexLayout,
+  reader: VersionedReader,
   entries: readonly UniqueEntry[],
   changed: readonly DocumentChange[],
 ): Awaitable<void> {
@@ -182,11 +182,11 @@ function requireStale(
 
 /** Undefined if the document that an entry names is known to lack its terms. One that cannot be read keeps them, and `cause` says why. */
 export function claimOf(
-  layout: Layout,
+  layout: IndexLayout,
   index: Index,
   entryKey: Uint8Array,
   key: Uint8Array,
-  owner: Stored | undefined,
+  owner: StoredDocument | undefined,
 ): { readonly cause?: unknown } | undefined {
   if (owner === undefined) return undefined;
   try {
@@ -202,9 +202,9 @@ export function claimOf(
  * same. A function that throws has never given it an entry.
  */
 function storedEntryKeys(
-  layout: Layout,
+  layout: IndexLayout,
   indexes: readonly Index[],
-  stored: Stored | undefined,
+  stored: StoredDocument | undefined,
   key: Uint8Array,
 ): Uint8Array[][] | undefined {
   if (stored === undefined) return [];
@@ -225,7 +225,7 @@ function storedEntryKeys(
 
 /** `known`, with the entries of the documents that cannot be decoded. O(entries). */
 async function search(
-  { root }: Layout,
+  { root }: IndexLayout,
   indexes: readonly Index[],
   documents: readonly DocumentChange[],
   known: readonly (Uint8Array[][] | undefined)[],

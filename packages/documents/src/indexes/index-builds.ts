@@ -7,11 +7,11 @@ import { errorCode } from '@htkv/state';
 import type { StoreTransaction } from '@htkv/store';
 
 import { catalogText } from './catalog.ts';
-import { inspectDocuments, runStep } from './inspection.ts';
-import type { Index, Layout } from './layout.ts';
+import { deleteStaleEntries, inspectDocuments, runStep } from './inspection.ts';
+import type { Index, IndexLayout } from './layout.ts';
 
 /** Where a build is that has met a document which it cannot index. The stored progress stays before that document. */
-interface Failure {
+interface FailedBuild {
   readonly id: number;
   readonly error: Error;
   readonly after: Uint8Array | undefined;
@@ -21,12 +21,12 @@ interface Failure {
 const STEP = { durability: 'memory' } as const;
 
 export class IndexBuilds {
-  readonly #layout: Layout;
+  readonly #layout: IndexLayout;
   readonly #running = new Map<string, Promise<void>>();
   /** Ids of the indexes whose build has failed, which was reported. */
   readonly #failed = new Set<number>();
 
-  constructor(layout: Layout) {
+  constructor(layout: IndexLayout) {
     this.#layout = layout;
   }
 
@@ -58,7 +58,12 @@ export class IndexBuilds {
   }
 
   async #build(name: string): Promise<void> {
-    for (let failure: Failure | undefined; ;) {
+    const { isStrict, latest } = this.#layout;
+    const index = latest.indexes.find((each) => each.name === name);
+    // Entries of lost documents would be counted.
+    if (isStrict && index?.isRepair === true && this.isDue(index))
+      await deleteStaleEntries(this.#layout, name);
+    for (let failure: FailedBuild | undefined; ;) {
       const earlier = failure;
       const state = await runStep(
         this.#layout,
@@ -77,9 +82,9 @@ export class IndexBuilds {
   /** Indexes the next documents. */
   async #step(
     name: string,
-    earlier: Failure | undefined,
+    earlier: FailedBuild | undefined,
     transaction: StoreTransaction,
-  ): Promise<Failure | 'complete' | undefined> {
+  ): Promise<FailedBuild | 'complete' | undefined> {
     const layout = this.#layout;
     const known = layout.read(await transaction.get(layout.catalogKey));
     const index = layout.index(known, name);

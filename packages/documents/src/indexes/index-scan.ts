@@ -4,12 +4,12 @@ import { compareBytes, equalBytes, joinBytes, keyText, prefixEnd } from '@htkv/s
 import type { Awaitable, CheckedRange, KvStore, RangeOptions, StoreTransaction } from '@htkv/store';
 import { isInside, whenReady } from '@htkv/store/internal';
 
-import { restOf, type Found } from './cursor.ts';
-import type { Index, KnownCatalog, Layout } from './layout.ts';
+import { restOf, type FoundDocument } from './cursor.ts';
+import type { Index, KnownCatalog, IndexLayout } from './layout.ts';
 import { readAll } from './reads.ts';
 
 export interface QuerySource {
-  readonly layout: Layout;
+  readonly layout: IndexLayout;
   /** The store below the view, or a transaction of it. */
   readonly reader: KvStore | StoreTransaction;
   /** The catalog that holds for this reader, given the one that it has read. */
@@ -53,14 +53,14 @@ export class IndexScan {
     return this.#left === 0;
   }
 
-  async all(): Promise<Found[]> {
-    const all: Found[] = [];
+  async all(): Promise<FoundDocument[]> {
+    const all: FoundDocument[] = [];
     while (!this.isDone) all.push(...(await this.next()));
     return all;
   }
 
   /** Some more documents, or none. The catalog is read with them, so an index that was replaced or lost is noticed. */
-  async next(): Promise<Found[]> {
+  async next(): Promise<FoundDocument[]> {
     const { layout, reader, catalogFor } = this.#source;
     const index = this.#index;
     const limit = this.#entriesNext;
@@ -79,8 +79,12 @@ export class IndexScan {
   }
 
   /** Each document is checked against its entry, since it may have changed between the two reads. */
-  #take(entries: [Uint8Array, Uint8Array][], values: (Uint8Array | undefined)[], limit: number): Found[] {
-    const found: Found[] = [];
+  #take(
+    entries: [Uint8Array, Uint8Array][],
+    values: (Uint8Array | undefined)[],
+    limit: number,
+  ): FoundDocument[] {
+    const found: FoundDocument[] = [];
     let count = 0;
     for (; count < entries.length && found.length < this.#left; count += 1) {
       const [entryKey, key] = entries[count]!;

@@ -29,8 +29,8 @@ import {
 import type { QuerySource } from './index-scan.ts';
 import { IndexingStore } from './indexing-writes.ts';
 import { inspect, type IndexFault } from './inspection.ts';
-import { Layout, type KnownCatalog } from './layout.ts';
-import { Registry } from './registry.ts';
+import { IndexLayout, type KnownCatalog } from './layout.ts';
+import { IndexRegistry } from './registry.ts';
 import {
   documentWrite,
   inTurn,
@@ -131,11 +131,11 @@ export async function indexed<Store extends KvStore, Key, KeyRead, Value, ValueR
   checkEncoded(documents);
   if (documents instanceof Documents)
     throw new ArgumentTypeError('expected an encoded store without indexes');
-  const layout = new Layout(documents.store, documents.codec, checkDefinitions(indexes), false);
+  const layout = new IndexLayout(documents.store, documents.codec, checkDefinitions(indexes), false);
   return (await Documents.open(layout, TUPLE_RANGES)) as never;
 }
 
-type Transaction = DocumentsTransaction<unknown, unknown, unknown, unknown, string>;
+type UntypedTransaction = DocumentsTransaction<unknown, unknown, unknown, unknown, string>;
 
 /** For each `DOCUMENTS_INDEX_INCOMPLETE`, what a transaction can wait for before it runs again. */
 const remedies = new WeakMap<object, () => Promise<void>>();
@@ -145,18 +145,18 @@ export class Documents
   implements IndexCare<unknown>
 {
   readonly by: PagedIndexes<string, unknown, unknown>;
-  readonly #layout: Layout;
-  readonly #registry: Registry;
+  readonly #layout: IndexLayout;
+  readonly #registry: IndexRegistry;
   readonly #syntax: RangeSyntax;
   readonly #boundTypes: ReadonlyMap<string, BoundTypes>;
 
-  static async open(layout: Layout, syntax: RangeSyntax): Promise<Documents> {
-    const registry = new Registry(layout);
+  static async open(layout: IndexLayout, syntax: RangeSyntax): Promise<Documents> {
+    const registry = new IndexRegistry(layout);
     await registry.register('start');
     return new Documents(registry, syntax);
   }
 
-  constructor(registry: Registry, syntax: RangeSyntax) {
+  constructor(registry: IndexRegistry, syntax: RangeSyntax) {
     const { layout } = registry;
     super(layout.documents, layout.codec, new IndexingStore(registry));
     this.#layout = layout;
@@ -200,7 +200,7 @@ export class Documents
   }
 
   override async transaction<Result>(
-    body: (transaction: Transaction) => Result | Promise<Result>,
+    body: (transaction: UntypedTransaction) => Result | Promise<Result>,
     options?: TransactionOptions,
   ): Promise<Result> {
     checkFunction(body, 'the transaction');
@@ -216,7 +216,7 @@ export class Documents
     }
   }
 
-  override in(transaction: AnyTransaction): Transaction {
+  override in(transaction: AnyTransaction): UntypedTransaction {
     return this.#over(joinTransaction(this.#layout.view, transaction) as PrefixedTransaction);
   }
 
@@ -248,7 +248,7 @@ export class Documents
     await this.#registry.builds.complete(name);
   }
 
-  #over(inner: PrefixedTransaction): Transaction {
+  #over(inner: PrefixedTransaction): UntypedTransaction {
     const { codec } = this;
     const { whole } = inner;
     const write = (...given: Parameters<typeof documentWrite>): Awaitable<void> => {

@@ -16,28 +16,28 @@ import {
   type StoreWatch,
   type TransactionEntry,
 } from '@htkv/store';
-import { KeyLocks, tooManyConflicts, unsupported, whenReady } from '@htkv/store/internal';
+import { clockOf, KeyLocks, tooManyConflicts, unsupported, whenReady } from '@htkv/store/internal';
 
 import { entryChanges, readReplaced, type DocumentChange, type EntryChange } from './entry-changes.ts';
-import type { Layout } from './layout.ts';
-import type { EntryReader } from './reads.ts';
-import type { Registry } from './registry.ts';
+import type { IndexLayout } from './layout.ts';
+import type { VersionedReader } from './reads.ts';
+import type { IndexRegistry } from './registry.ts';
 
 /** Attempts in a row that read the same versions, as from a replica that does not catch up. */
 const REPEATS_MAX = 1_000;
 
-interface Plan {
+interface IndexingPlan {
   readonly entries: EntryChange[];
   /** False if, by what was read, the condition of each command fails. */
   readonly changesAny: boolean;
 }
 
 /** Remembers the versions that it has read. */
-class Reads implements EntryReader {
+class RecordedReads implements VersionedReader {
   readonly conditions: { readonly key: Uint8Array; readonly version: number | undefined }[] = [];
-  readonly #store: EntryReader;
+  readonly #store: VersionedReader;
 
-  constructor(store: EntryReader) {
+  constructor(store: VersionedReader) {
     this.#store = store;
   }
 
@@ -51,12 +51,12 @@ class Reads implements EntryReader {
 
 /** The view of the documents, whose commits also write their index entries. */
 export class IndexingStore extends BaseStore {
-  readonly #registry: Registry;
-  readonly #layout: Layout;
+  readonly #registry: IndexRegistry;
+  readonly #layout: IndexLayout;
   /** Writers of one document take turns, where reads take time. */
   readonly #locks = new KeyLocks();
 
-  constructor(registry: Registry) {
+  constructor(registry: IndexRegistry) {
     super();
     this.#registry = registry;
     this.#layout = registry.layout;
@@ -103,7 +103,7 @@ export class IndexingStore extends BaseStore {
     try {
       let [lastVersions, repeats] = ['', 0];
       for (let attempt = 1; ; attempt += 1) {
-        const reads = new Reads(root);
+        const reads = new RecordedReads(root);
         const planned = this.#plan(commands, reads);
         const plan = planned instanceof Promise ? await planned : planned;
         if (plan === undefined) {
@@ -138,7 +138,7 @@ export class IndexingStore extends BaseStore {
   }
 
   protected override now(): number {
-    return (this.#layout.root as { now?(): number }).now?.() ?? super.now();
+    return clockOf(this.#layout.root)();
   }
 
   /**
@@ -158,7 +158,7 @@ export class IndexingStore extends BaseStore {
   }
 
   /** Undefined if the catalog has to be changed first. */
-  #plan(commands: readonly SingleCommand[], reads: Reads): Awaitable<Plan | undefined> {
+  #plan(commands: readonly SingleCommand[], reads: RecordedReads): Awaitable<IndexingPlan | undefined> {
     const layout = this.#layout;
     const keys = commands.map(({ key }) => layout.documentKey(key));
     return whenReady(readReplaced(layout, reads, keys), ([catalog, ...stored]) => {

@@ -7,7 +7,7 @@ import { CodedError, equalBytes, errorCode, keyText } from '@htkv/state';
 import type { DurabilityOption, StoreTransaction, TransactionEntry } from '@htkv/store';
 
 import { claimOf } from './entry-changes.ts';
-import type { Index, Layout } from './layout.ts';
+import type { Index, IndexLayout } from './layout.ts';
 import { readPastDamage } from './reads.ts';
 
 /** A difference between an index and the documents. */
@@ -24,13 +24,13 @@ export interface IndexFault<Key> {
   readonly error?: Error;
 }
 
-export type Fault = IndexFault<Uint8Array>;
+export type RawIndexFault = IndexFault<Uint8Array>;
 
 /** The keys that a step has read, and what it has found. */
-export interface Step {
+export interface InspectionStep {
   /** Undefined after the last step. */
   readonly last: Uint8Array | undefined;
-  readonly faults: Fault[];
+  readonly faults: RawIndexFault[];
 }
 
 /** A build does not ask whether an entry is there, unless it has to know its owner. */
@@ -42,7 +42,7 @@ const ATTEMPTS = 100;
 
 /** Runs `step` until it has no conflict. */
 export async function runStep<Result>(
-  { root }: Layout,
+  { root }: IndexLayout,
   step: (transaction: StoreTransaction) => Promise<Result>,
   options?: DurabilityOption,
 ): Promise<Result> {
@@ -57,46 +57,65 @@ export async function runStep<Result>(
 }
 
 /** All faults of an index. O(documents + entries). */
-export async function inspect(layout: Layout, name: string, mode: 'verify' | 'repair'): Promise<Fault[]> {
-  const faults: Fault[] = [];
-  for (const inspectNext of [inspectDocuments, inspectEntries]) {
-    let after: Uint8Array | undefined;
-    const next = async (transaction: StoreTransaction): Promise<Step> => {
-      const index = layout.index(layout.read(await transaction.get(layout.catalogKey)), name);
-      return inspectNext(layout, transaction, index, after, mode);
-    };
-    do {
-      const step = await runStep(layout, next);
-      for (const fault of step.faults) faults.push(fault);
-      after = step.last;
-      // A store that responds at once would keep the event loop from running.
-      await setImmediate();
-    } while (after !== undefined);
+export async function inspect(
+  layout: IndexLayout,
+  name: string,
+  mode: 'verify' | 'repair',
+): Promise<RawIndexFault[]> {
+  return [
+    ...(await pass(layout, name, mode, inspectDocuments)),
+    ...(await pass(layout, name, mode, inspectEntries)),
+  ];
+}
+
+/** O(entries). */
+export async function deleteStaleEntries(layout: IndexLayout, name: string): Promise<void> {
+  await pass(layout, name, 'repair', inspectEntries);
+}
+
+async function pass(
+  layout: IndexLayout,
+  name: string,
+  mode: Mode,
+  inspectNext: typeof inspectDocuments,
+): Promise<RawIndexFault[]> {
+  const faults: RawIndexFault[] = [];
+  let after: Uint8Array | undefined;
+  const next = async (transaction: StoreTransaction): Promise<InspectionStep> => {
+    const index = layout.index(layout.read(await transaction.get(layout.catalogKey)), name);
+    return inspectNext(layout, transaction, index, after, mode);
+  };
+  for (;;) {
+    const step = await runStep(layout, next);
+    for (const fault of step.faults) faults.push(fault);
+    after = step.last;
+    if (after === undefined) return faults;
+    // A store that responds at once would keep the event loop from running.
+    await setImmediate();
   }
-  return faults;
 }
 
 /** Finds the entries that the next documents lack, and unless it only verifies, writes them. */
 export async function inspectDocuments(
-  layout: Layout,
+  layout: IndexLayout,
   transaction: StoreTransaction,
   index: Index,
   after: Uint8Array | undefined,
   mode: Mode,
-): Promise<Step> {
+): Promise<InspectionStep> {
   const limit = limitOf(transaction);
   // Not a range of the transaction: a document that is added meanwhile is indexed by its writer.
   const keys = await layout.documents.keys({ gt: after, limit }).toArray();
   const documents = await readDocuments(layout, transaction, keys);
-  const faults: Fault[] = [];
-  const report = (kind: Fault['kind'], key: Uint8Array, error?: Error): [] => {
+  const faults: RawIndexFault[] = [];
+  const report = (kind: RawIndexFault['kind'], key: Uint8Array, error?: Error): [] => {
     faults.push({ kind, index: index.name, key, ...(error && { error }) });
     return [];
   };
   const wanted = keys.flatMap((key, at) => {
     const stored = documents[at];
     if (stored === undefined) return [];
-    if (stored instanceof Damage) return report('unreadable', key, stored.error);
+    if (stored instanceof DamagedDocument) return report('unreadable', key, stored.error);
     try {
       const entryKeys = layout.entryKeysToWrite(index, layout.codec.decodeValue(stored.value, key), key);
       return entryKeys.map((entryKey) => ({ entryKey, key, expiresAt: stored.expiresAt }));
@@ -115,7 +134,9 @@ export async function inspectDocuments(
     } else if (owner !== undefined && index.unique) {
       const [other] = await readDocuments(layout, transaction, [owner]);
       const claim =
-        other instanceof Damage ? { cause: other.error } : claimOf(layout, index, entryKey, owner, other);
+        other instanceof DamagedDocument
+          ? { cause: other.error }
+          : claimOf(layout, index, entryKey, owner, other);
       if (claim !== undefined) {
         report('duplicate', key, layout.notUnique(index, owner, claim.cause));
         continue;
@@ -130,22 +151,25 @@ export async function inspectDocuments(
 
 /** Finds those of the next entries that match no document, and unless it only verifies, deletes them. */
 async function inspectEntries(
-  layout: Layout,
+  layout: IndexLayout,
   transaction: StoreTransaction,
   index: Index,
   after: Uint8Array | undefined,
   mode: Mode,
-): Promise<Step> {
+): Promise<InspectionStep> {
   const limit = limitOf(transaction);
   const listed = await layout.root.keys({ prefix: index.prefix, gt: after, limit }).toArray();
   const entries = await readPastDamage(transaction, listed, () => ({ value: undefined }));
   const present = listed.flatMap((entryKey, at) => (entries[at] ? { entryKey, key: entries[at].value } : []));
   const keys = present.map(({ key = new Uint8Array() }) => key);
   const documents = await readDocuments(layout, transaction, keys);
-  const faults: Fault[] = [];
+  const faults: RawIndexFault[] = [];
   for (const [at, { entryKey, key }] of present.entries()) {
     const stored = documents[at];
-    if (key !== undefined && (stored instanceof Damage || claimOf(layout, index, entryKey, key, stored)))
+    if (
+      key !== undefined &&
+      (stored instanceof DamagedDocument || claimOf(layout, index, entryKey, key, stored))
+    )
       continue;
     faults.push({ kind: 'stale', index: index.name, key });
     if (mode !== 'verify') transaction.delete(entryKey);
@@ -153,7 +177,7 @@ async function inspectEntries(
   return { last: listed.length === limit ? listed.at(-1) : undefined, faults };
 }
 
-class Damage {
+class DamagedDocument {
   readonly error: Error;
 
   constructor(error: Error) {
@@ -162,12 +186,12 @@ class Damage {
 }
 
 async function readDocuments(
-  layout: Layout,
+  layout: IndexLayout,
   transaction: StoreTransaction,
   keys: readonly Uint8Array[],
-): Promise<(TransactionEntry | Damage | undefined)[]> {
+): Promise<(TransactionEntry | DamagedDocument | undefined)[]> {
   const documentKeys = keys.map((key) => layout.documentKey(key));
-  return readPastDamage(transaction, documentKeys, (error) => new Damage(error));
+  return readPastDamage(transaction, documentKeys, (error) => new DamagedDocument(error));
 }
 
 /** Fewer keys conflict less with their writers. */
@@ -175,7 +199,7 @@ function limitOf({ attempt }: StoreTransaction): number {
   return Math.ceil(KEYS_PER_STEP / 2 ** (attempt - 1));
 }
 
-function buildFailed(layout: Layout, index: Index, key: Uint8Array, cause: unknown): Error {
+function buildFailed(layout: IndexLayout, index: Index, key: Uint8Array, cause: unknown): Error {
   const message = `the index ${JSON.stringify(index.name)} cannot be built: a document cannot be decoded, or has no valid terms`;
   const options = { cause, details: { index: index.name } };
   return layout.about(new CodedError('DOCUMENTS_BUILD_FAILED', message, options), index, key);

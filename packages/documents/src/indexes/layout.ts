@@ -19,10 +19,10 @@ import {
   KEY_BYTES_MAX,
   utf8,
 } from '@htkv/state';
-import { PartOfStore, type KvStore } from '@htkv/store';
-import type { EntryCodec } from '@htkv/store/internal';
+import type { KvStore } from '@htkv/store';
+import { isPrefixedView, type EntryCodec, type PrefixedView } from '@htkv/store/internal';
 
-import { catalogOf, NO_CATALOG, type Catalog, type StoredIndex } from './catalog.ts';
+import { catalogOf, NO_CATALOG, type IndexCatalog, type StoredIndex } from './catalog.ts';
 import type { CheckedDefinition } from './definitions.ts';
 import { withoutNeighbour } from './neighbour.ts';
 
@@ -33,7 +33,7 @@ export interface Index extends StoredIndex, CheckedDefinition {
 
 /** A catalog as this program sees it. */
 export interface KnownCatalog {
-  readonly catalog: Catalog;
+  readonly catalog: IndexCatalog;
   /** The indexes that this program can keep. */
   readonly indexes: readonly Index[];
 }
@@ -45,10 +45,10 @@ export const CATALOG = 'catalog';
 export const PROGRESS = 'progress/';
 const NONE_KNOWN: KnownCatalog = { catalog: NO_CATALOG, indexes: [] };
 
-export class Layout {
+export class IndexLayout {
   /** The store below the view. */
   readonly root: KvStore;
-  readonly view: PartOfStore;
+  readonly view: KvStore & PrefixedView;
   /** The view without the indexes of other documents, which it may contain. */
   readonly documents: KvStore;
   readonly codec: Codec;
@@ -67,8 +67,8 @@ export class Layout {
   #latestValue: Uint8Array | undefined;
 
   /** Throws a `TypeError` unless `view` has a prefix. */
-  constructor(view: KvStore, codec: Codec, definitions: Layout['definitions'], isStrict: boolean) {
-    if (!(view instanceof PartOfStore) || view.whole.keys.bytes.length === 0) {
+  constructor(view: KvStore, codec: Codec, definitions: IndexLayout['definitions'], isStrict: boolean) {
+    if (!isPrefixedView(view) || view.whole.keys.bytes.length === 0) {
       throw new ArgumentTypeError(
         "expected documents in a prefixed view, such as prefixed(store, 'user/'): indexes are stored beside it",
       );

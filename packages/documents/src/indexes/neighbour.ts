@@ -5,8 +5,8 @@ import { mappedReader, whenReady } from '@htkv/store/internal';
 
 import { asCatalog } from './catalog.ts';
 
-type Item = Uint8Array | [key: Uint8Array, rest: unknown];
-type Listing = 'keys' | 'entries' | 'versions' | 'fullEntries';
+type ListedKey = Uint8Array | [key: Uint8Array, rest: unknown];
+type RangeMethod = 'keys' | 'entries' | 'versions' | 'fullEntries';
 
 /** `reader` is a store, a snapshot or a transaction. Nothing is left out unless `readCatalog` finds a catalog. */
 export function withoutNeighbour<Reader extends object>(
@@ -16,9 +16,13 @@ export function withoutNeighbour<Reader extends object>(
   const store = reader as KvStore & { snapshot(): object };
   const hasNeighbour = (): Awaitable<boolean> =>
     whenReady(readCatalog(), (value) => asCatalog(value) !== undefined);
-  const list = (name: Listing, range: RangeOptions | undefined): RangeReader<Item> => {
+  const list = (name: RangeMethod, range: RangeOptions | undefined): RangeReader<ListedKey> => {
     const { limit } = checkRange(range);
-    return filtered(store[name]({ ...range, limit: undefined }) as RangeReader<Item>, limit, hasNeighbour);
+    return filtered(
+      store[name]({ ...range, limit: undefined }) as RangeReader<ListedKey>,
+      limit,
+      hasNeighbour,
+    );
   };
   const overrides: Record<PropertyKey, (range?: RangeOptions) => unknown> = {
     keys: (range) => list('keys', range),
@@ -40,11 +44,11 @@ export function withoutNeighbour<Reader extends object>(
 
 /** Synchronous if `all` is. */
 function filtered(
-  all: RangeReader<Item>,
+  all: RangeReader<ListedKey>,
   limit: number,
   hasNeighbour: () => Awaitable<boolean>,
-): RangeReader<Item> {
-  const range: RangeReader<Item> = {
+): RangeReader<ListedKey> {
+  const range: RangeReader<ListedKey> = {
     *[Symbol.iterator]() {
       const isShared = hasNeighbour() === true;
       let left = limit;
@@ -71,13 +75,13 @@ function filtered(
   return range;
 }
 
-async function collected(range: AsyncIterable<Item>): Promise<Item[]> {
-  const items: Item[] = [];
+async function collected(range: AsyncIterable<ListedKey>): Promise<ListedKey[]> {
+  const items: ListedKey[] = [];
   for await (const item of range) items.push(item);
   return items;
 }
 
-function isOfIndexes(item: Item): boolean {
+function isOfIndexes(item: ListedKey): boolean {
   const key = keyText(Array.isArray(item) ? item[0] : item);
   return /^(?:catalog|progress\/\d+)$/.test(key) || (/^[1-9]\d*\//.test(key) && key.includes('\0'));
 }

@@ -2,24 +2,24 @@
 import type { Awaitable, TransactionEntry } from '@htkv/store';
 import { catchDamage } from '@htkv/store/internal';
 
-type Found = TransactionEntry | undefined;
+type ReadEntry = TransactionEntry | undefined;
 
 /** A store, or a transaction of it. */
-export interface EntryReader {
-  getEntry(key: Uint8Array): Awaitable<Found>;
+export interface VersionedReader {
+  getEntry(key: Uint8Array): Awaitable<ReadEntry>;
 }
 
-export function readAll(reader: EntryReader, keys: readonly Uint8Array[]): Awaitable<Found[]> {
+export function readAll(reader: VersionedReader, keys: readonly Uint8Array[]): Awaitable<ReadEntry[]> {
   return all(keys.map((key) => reader.getEntry(key)));
 }
 
 /** For a damaged key, it has what `onDamage` returns. */
 export function readPastDamage<Other>(
-  reader: EntryReader,
+  reader: VersionedReader,
   keys: readonly Uint8Array[],
   onDamage: (damage: Error, key: Uint8Array) => Other,
-): Awaitable<(Found | Other)[]> {
-  const readOne = (key: Uint8Array): Awaitable<Found | Other> =>
+): Awaitable<(ReadEntry | Other)[]> {
+  const readOne = (key: Uint8Array): Awaitable<ReadEntry | Other> =>
     catchDamage(
       () => reader.getEntry(key),
       (damage) => onDamage(damage, key),

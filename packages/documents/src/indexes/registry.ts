@@ -10,25 +10,25 @@ import {
   dropOf,
   inRepair,
   without,
-  type Catalog,
+  type IndexCatalog,
   type StoredIndex,
 } from './catalog.ts';
 import type { CheckedDefinition } from './definitions.ts';
 import { IndexBuilds, warn } from './index-builds.ts';
 import { runStep } from './inspection.ts';
-import { cannotKeep, type Index, type KnownCatalog, type Layout } from './layout.ts';
+import { cannotKeep, type Index, type KnownCatalog, type IndexLayout } from './layout.ts';
 
 /** A start also adds what was dropped. A write also drops the retired indexes that it cannot keep. */
 type Occasion = 'start' | 'query' | 'write';
 
-export class Registry {
-  readonly layout: Layout;
+export class IndexRegistry {
+  readonly layout: IndexLayout;
   readonly builds: IndexBuilds;
   /** The last catalog that was found to need nothing before a write. */
   #accepted: KnownCatalog | undefined;
   readonly #warned = new Set<string>();
 
-  constructor(layout: Layout) {
+  constructor(layout: IndexLayout) {
     this.layout = layout;
     this.builds = new IndexBuilds(layout);
   }
@@ -152,13 +152,13 @@ export class Registry {
   }
 
   /** Indexes that an older release has added again, and this one does not define. */
-  #retired(catalog: Catalog): string[] {
+  #retired(catalog: IndexCatalog): string[] {
     return catalog.indexes
       .filter((each) => !this.layout.definitions.has(each.name) && dropOf(catalog, each)?.isRetired === true)
       .map(({ name }) => name);
   }
 
-  #missing(catalog: Catalog, occasion: Occasion): CheckedDefinition[] {
+  #missing(catalog: IndexCatalog, occasion: Occasion): CheckedDefinition[] {
     return [...this.layout.definitions.values()].filter((definition) => {
       const stored = catalog.indexes.find(({ name }) => name === definition.name);
       if (stored !== undefined) return stored.version < definition.version;
@@ -166,7 +166,11 @@ export class Registry {
     });
   }
 
-  async #withDefined(catalog: Catalog, occasion: Occasion, transaction: StoreTransaction): Promise<Catalog> {
+  async #withDefined(
+    catalog: IndexCatalog,
+    occasion: Occasion,
+    transaction: StoreTransaction,
+  ): Promise<IndexCatalog> {
     const { layout } = this;
     const added = this.#missing(catalog, occasion);
     if (added.length === 0) return catalog;
@@ -203,7 +207,7 @@ export class Registry {
 
   /** False if `change` returns undefined. */
   #change(
-    change: (catalog: Catalog, transaction: StoreTransaction) => Awaitable<Catalog | undefined>,
+    change: (catalog: IndexCatalog, transaction: StoreTransaction) => Awaitable<IndexCatalog | undefined>,
     onDamage: (damage: Error) => Awaitable<undefined> = (damage) => Promise.reject(damage),
   ): Promise<boolean> {
     const { catalogKey } = this.layout;

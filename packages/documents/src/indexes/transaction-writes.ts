@@ -13,7 +13,7 @@ import { partOf, tooManyConflicts, whenReady } from '@htkv/store/internal';
 
 import { entryChanges, readReplaced } from './entry-changes.ts';
 import type { Index, KnownCatalog } from './layout.ts';
-import type { Registry } from './registry.ts';
+import type { IndexRegistry } from './registry.ts';
 
 export type Expiry = Omit<TransactionPutOptions, 'system'>;
 
@@ -30,7 +30,7 @@ const REGISTRATIONS_MAX = 100;
 const pending = new WeakMap<StoreTransaction, Promise<unknown>>();
 
 /** Catalogs that are newer than the one that a transaction has read. If it writes, it conflicts and runs again. */
-const newerCatalogs = new WeakMap<StoreTransaction, Map<Registry, KnownCatalog>>();
+const newerCatalogs = new WeakMap<StoreTransaction, Map<IndexRegistry, KnownCatalog>>();
 
 /** With copies of what it is given. Throws a `TypeError` or `RangeError`. */
 export function documentWrite(key: BytesLike, value?: BytesLike, options: Expiry = {}): DocumentWrite {
@@ -65,7 +65,7 @@ export function inTurn<Result>(whole: StoreTransaction, write: () => Awaitable<R
 
 /** Call it {@link inTurn}. One that fails has written nothing. */
 export function writeInTransaction(
-  registry: Registry,
+  registry: IndexRegistry,
   whole: StoreTransaction,
   { key, value, expiry }: DocumentWrite,
 ): Awaitable<void> {
@@ -89,15 +89,15 @@ export function writeInTransaction(
   });
 }
 
-export function newerCatalog(registry: Registry, whole: StoreTransaction): KnownCatalog | undefined {
+export function newerCatalog(registry: IndexRegistry, whole: StoreTransaction): KnownCatalog | undefined {
   return newerCatalogs.get(whole)?.get(registry);
 }
 
-export function useNewerCatalog(registry: Registry, whole: StoreTransaction, known: KnownCatalog): void {
+export function useNewerCatalog(registry: IndexRegistry, whole: StoreTransaction, known: KnownCatalog): void {
   newerCatalogs.set(whole, new Map(newerCatalogs.get(whole)).set(registry, known));
 }
 
-async function registered(registry: Registry, whole: StoreTransaction): Promise<readonly Index[]> {
+async function registered(registry: IndexRegistry, whole: StoreTransaction): Promise<readonly Index[]> {
   for (let count = 0; count < REGISTRATIONS_MAX; count += 1) {
     const known = await registry.register('write');
     const indexes = registry.indexesToKeep(known);

@@ -52,7 +52,7 @@ export { EncodedStore } from '../views/encoded-store.ts';
 export { encodedTransaction, joinTransaction } from '../views/encoded-transaction.ts';
 export type { AnyTransaction } from '../views/encoded-transaction.ts';
 export { unsupported } from '../base/failure.ts';
-export type { EncodingOption, InputOf, OutputOf } from '../views/encoded-store.ts';
+export type { EncodedExpiryChange, EncodingOption, InputOf, OutputOf } from '../views/encoded-store.ts';
 export type { PrefixedTransaction } from '../views/prefixed-store.ts';
 export { checkStore } from '../store/kv-store.ts';
 export { addLastStep, partOf, runLastSteps } from '../transaction/last-steps.ts';

@@ -118,7 +118,7 @@ export type EncodedChange<Key, Value> = {
 );
 
 /** A change of a watch with `expiry`. */
-type EncodedExpiryChange<Key, Value> =
+export type EncodedExpiryChange<Key, Value> =
   | EncodedChange<Key, Value>
   | (Omit<ExpireChange<Position>, 'key'> & { readonly key: Key });
 

@@ -1,0 +1,127 @@
+/** A collection: indexed documents with a schema, keys of their own, and a stored form that can change. */
+import {
+  prefixed,
+  type ChangeStream,
+  type DurabilityOption,
+  type EncodedChange,
+  type ExpiryOptions,
+  type KvStore,
+  type Position,
+  type StoreRange,
+  type TransactionOptions,
+  type WatchOptions,
+} from '@htkv/store';
+import type { AnyTransaction, EncodedExpiryChange } from '@htkv/store/internal';
+
+import type { DocumentPage, CursorOptions } from '../indexes/cursor.ts';
+import type { PagedIndex } from '../indexes/document-index.ts';
+import { Documents, type IndexCare } from '../indexes/indexed-store.ts';
+import { IndexLayout } from '../indexes/layout.ts';
+import type { Expiry } from '../indexes/transaction-writes.ts';
+import { checkDeclaration, type CollectionOptions, type TermsOf } from './declaration.ts';
+import {
+  CollectionCodec,
+  TERM_RANGES,
+  type PartBounds,
+  type CollectionKey,
+  type CollectionRange,
+  type TermsRange,
+} from './keys.ts';
+import { OpenCollection } from './open-collection.ts';
+
+interface KeyOption<Key> {
+  /** Only in a collection without a `key` function: the key to use instead of a new id. */
+  readonly key?: Key | undefined;
+}
+
+interface WatchFilter<Key>
+  extends PartBounds<Key>, Pick<WatchOptions<Position>, 'since' | 'signal' | 'persistent'> {
+  readonly key?: Key | undefined;
+}
+
+/** The calls of a collection that a transaction has too. A write that rejects has written nothing. */
+interface DocumentCalls<Document, Key, IndexTerms, Input, WriteOptions> {
+  /** The indexes. Their results are sorted by term and then by key, and have each document once unless `distinct` is false. */
+  readonly by: {
+    readonly [Name in keyof IndexTerms]: PagedIndex<
+      Key,
+      Document,
+      IndexTerms[Name],
+      TermsRange<IndexTerms[Name]>
+    >;
+  };
+  get(key: Key): Promise<Document | undefined>;
+  has(key: Key): Promise<boolean>;
+  entries(range?: CollectionRange<Key>): StoreRange<[key: Key, document: Document]>;
+  /** Inserts or replaces a document, and resolves with its key. Rejects with `DOCUMENTS_INVALID` and `DOCUMENTS_NOT_UNIQUE`. */
+  put(document: Input, options?: WriteOptions & KeyOption<Key>): Promise<Key>;
+  /** The same, but rejects with `DOCUMENTS_EXISTS` instead of replacing. */
+  add(document: Input, options?: WriteOptions & KeyOption<Key>): Promise<Key>;
+  /**
+   * Replaces a document by what `change` makes of it, atomically, and resolves with that. `change` may be called more than once,
+   * and must keep the key. The expiry time is kept unless another is given. An absent key is `ENGINE_KEY_ABSENT`.
+   */
+  update(key: Key, change: (document: Document) => Input, options?: WriteOptions): Promise<Document>;
+}
+
+/** A collection in a transaction. Await each write before reading what it has written. */
+export interface CollectionTransaction<Document, Key = string, IndexTerms = object, Input = Document>
+  extends DocumentCalls<Document, Key, IndexTerms, Input, Expiry>, AnyTransaction {
+  /** False if there was no such document. */
+  delete(key: Key): Promise<boolean>;
+}
+
+/** `IndexTerms` has the type of the terms of each index, such as `{ email: string }`. `Input` is what the schema accepts. */
+export interface Collection<Document, Key = string, IndexTerms = object, Input = Document>
+  extends DocumentCalls<Document, Key, IndexTerms, Input, ExpiryOptions>, IndexCare<Key> {
+  getMany(keys: Iterable<Key>): Promise<(Document | undefined)[]>;
+  keys(range?: CollectionRange<Key>): StoreRange<Key>;
+  values(range?: CollectionRange<Key>): StoreRange<Document>;
+  /** In the order of the keys. The same call with the page's `cursor` continues. */
+  page(range?: CollectionRange<Key> & CursorOptions): Promise<DocumentPage<Key, Document>>;
+  count(range?: CollectionRange<Key>): Promise<number>;
+  /** Puts all documents or none, and resolves with their keys. */
+  putMany(documents: Iterable<Input>, options?: ExpiryOptions): Promise<Key[]>;
+  /** False if there was no such document. */
+  delete(key: Key, options?: DurabilityOption): Promise<boolean>;
+  /** Deletes the documents of a range, in commits of up to 1,024, and resolves with their number. */
+  clear(range?: CollectionRange<Key>, options?: DurabilityOption): Promise<number>;
+  /** A watch that also reports documents that expire. */
+  watch(
+    options: WatchFilter<Key> & { readonly expiry: true },
+  ): ChangeStream<EncodedExpiryChange<Key, Document>, Position>;
+  watch(options?: WatchFilter<Key>): ChangeStream<EncodedChange<Key, Document>, Position>;
+  /** `body` may run several times. Other collections of the store join it with {@link in}. */
+  transaction<Result>(
+    body: (transaction: CollectionTransaction<Document, Key, IndexTerms, Input>) => Result | Promise<Result>,
+    options?: TransactionOptions,
+  ): Promise<Result>;
+  /** This collection in a transaction of the same store, or of another of its collections. */
+  in(transaction: AnyTransaction): CollectionTransaction<Document, Key, IndexTerms, Input>;
+  /** Rewrites every document with the current version, compression and master key, and resolves with their number. */
+  reencode(): Promise<number>;
+}
+
+/**
+ * Opens the collection with this name, which is empty if it is new. Waits for the build of new unique indexes; the others are
+ * built in the background. Rejects with a `TypeError` or `RangeError`, and as writes do.
+ *
+ * ```ts
+ * const users = await collection(store, 'users', { schema: User, key: (user) => user.id, indexes: { joined: (user) => user.joined } });
+ * ```
+ */
+export async function collection<
+  Document = unknown,
+  Key extends CollectionKey = string,
+  Indexes = object,
+  Input = Document,
+>(
+  store: KvStore,
+  name: string,
+  options: CollectionOptions<Document, Key, Indexes, Input> = {},
+): Promise<Collection<Document, Key, TermsOf<Indexes>, Input>> {
+  const declaration = checkDeclaration(name, options as never);
+  const { prefix, format, definitions } = declaration;
+  const layout = new IndexLayout(prefixed(store, prefix), new CollectionCodec(format), definitions, true);
+  return new OpenCollection(await Documents.open(layout, TERM_RANGES), declaration) as never;
+}

@@ -1,0 +1,164 @@
+/** What a program says about a collection, and what `indexed` is given for that. */
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+import { checkKnownOptions, type Encoding, type KeyPart } from '@htkv/store';
+import { checkFunction, isPromise, kindOf, shown } from '@htkv/store/internal';
+
+import type { EncryptionOptions } from '../encodings/encrypted.ts';
+import { isPlainObject } from '../encodings/structured.ts';
+import {
+  checkDefinitions,
+  type CheckedDefinition,
+  type IndexDefinition,
+  type Terms,
+} from '../indexes/definitions.ts';
+import { documentFormat } from './document-format.ts';
+import { partsOf, type CollectionKey, type Term } from './keys.ts';
+import { validatorOf, type Schema, type Validate } from './schema.ts';
+
+/** `undefined` and `null` leave the document out of the index, as does an `undefined` part of a compound term. */
+type Of<Document> = (document: Document) => Term | null | undefined;
+type Each<Document> = (document: Document) => Iterable<Term | null | undefined> | null | undefined;
+
+/** A function for the term of a document, alone or with options. It must depend on nothing but the document. */
+type CollectionIndex<Document> =
+  | Of<Document>
+  | (Pick<IndexDefinition<Document>, 'unique' | 'version' | 'standby'> &
+      (
+        | { readonly of: Of<Document>; readonly each?: undefined }
+        | { readonly each: Each<Document>; readonly of?: undefined }
+      ));
+
+type CollectionIndexes<Document> = Readonly<Record<string, CollectionIndex<Document>>>;
+
+type StoredTerm<Given> = Given extends readonly unknown[]
+  ? { readonly [At in keyof Given]: Exclude<Given[At], undefined> }
+  : NonNullable<Given>;
+
+/** The type of each index's terms. With an explicit type argument for the documents, TypeScript infers no indexes: then any will do. */
+export type TermsOf<Indexes> = [keyof Indexes] extends [never]
+  ? Record<string, NonNullable<KeyPart> | readonly [KeyPart, ...KeyPart[]]>
+  : { [Name in keyof Indexes]: TermOf<Indexes[Name]> };
+
+type TermOf<Index> = Index extends
+  | ((document: never) => infer Given)
+  | { readonly of: (document: never) => infer Given }
+  ? StoredTerm<Given>
+  : Index extends { readonly each: (document: never) => Iterable<infer Given> | null | undefined }
+    ? StoredTerm<Given>
+    : never;
+
+export interface CollectionOptions<Document, Key extends CollectionKey, Indexes, Input> {
+  /** Checks each document before it is written; what it returns is stored. */
+  readonly schema?: Schema<Input, Document> | undefined;
+  /** Without it, each new document gets a sortable id. */
+  readonly key?: ((document: Document) => Key) | undefined;
+  readonly indexes?: (Indexes & CollectionIndexes<Document>) | undefined;
+  /** Milliseconds until a document expires, unless its `put` or `add` says otherwise. */
+  readonly ttl?: number | undefined;
+  /** 0 unless given. Raise it when the documents change their shape; the indexes are then built again. */
+  readonly version?: number | undefined;
+  /** Makes a current document of one that was stored with a lower `version`, at each read. It must depend on nothing else. */
+  migrate?(this: void, document: unknown, version: number): NoInfer<Input>;
+  readonly compression?: boolean | undefined;
+  readonly encryption?: Pick<EncryptionOptions, 'masterKey'> | undefined;
+}
+
+export interface Declaration {
+  /** What the keys of its documents begin with. */
+  readonly prefix: string;
+  readonly format: Encoding<unknown>;
+  readonly definitions: Map<string, CheckedDefinition>;
+  readonly validate: Validate;
+  readonly keyOf: ((document: unknown) => unknown) | undefined;
+  readonly ttl: number | undefined;
+}
+
+const NAMES = ['schema', 'key', 'indexes', 'ttl', 'version', 'migrate', 'compression', 'encryption'];
+const VERSION_MAX = 2 ** 32 - 1;
+/** The catalog has one number for the versions of the documents and of an index. */
+const INDEX_VERSIONS = 1_000_000;
+
+/** Throws a `TypeError` or `RangeError`, and `CRYPTO_KEY_INVALID`. */
+export function checkDeclaration(
+  name: string,
+  options: CollectionOptions<unknown, CollectionKey, unknown, unknown>,
+): Declaration {
+  if (typeof name !== 'string')
+    throw new ArgumentTypeError(`expected the name of a collection, got ${kindOf(name)}`);
+  checkKnownOptions(options, NAMES, 'options');
+  const { key, indexes = {}, ttl, version = 0, migrate, compression = false, encryption } = options;
+  if (key !== undefined) checkFunction(key, 'key');
+  if (migrate !== undefined) checkFunction(migrate, 'migrate');
+  checkInteger(version, 'version', migrate === undefined ? 0 : 1, VERSION_MAX);
+  if (ttl !== undefined) checkInteger(ttl, 'ttl', 1, Number.MAX_SAFE_INTEGER);
+  if (typeof compression !== 'boolean')
+    throw new ArgumentTypeError(`expected compression to be a boolean, got ${shown(compression)}`);
+  if (encryption !== undefined) checkKnownOptions(encryption, ['masterKey'], 'encryption');
+  if (!isPlainObject(indexes))
+    throw new ArgumentTypeError(`expected the indexes to be an object, got ${kindOf(indexes)}`);
+  const prefix = `collections/${escaped(name)}/d/`;
+  const validate = validatorOf(options.schema);
+  const definitions = Object.entries(indexes).map(([each, index]) => [
+    each,
+    definitionOf(each, index, version),
+  ]);
+  return {
+    prefix,
+    format: documentFormat({
+      version,
+      migrate,
+      validate,
+      compression,
+      encryption: encryption && { ...encryption, context: prefix },
+    }),
+    definitions: checkDefinitions(Object.fromEntries(definitions)),
+    validate,
+    keyOf: key,
+    ttl,
+  };
+}
+
+/** Without `/`, so that no name continues another, and without half of a surrogate pair, which UTF-8 lacks. */
+function escaped(name: string): string {
+  return name.replaceAll(
+    /[%/\p{Surrogate}]/gu,
+    (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`,
+  );
+}
+
+function definitionOf(name: string, index: CollectionIndex<unknown>, documentVersion: number): object {
+  const what = `the index ${JSON.stringify(name)}`;
+  const given = typeof index === 'function' ? { of: index } : index;
+  checkKnownOptions(given, ['of', 'each', 'unique', 'version', 'standby'], what);
+  const { of, each, version = 0 } = given;
+  checkFunction(of ?? each, `of or each of ${what}`);
+  checkInteger(version, `version of ${what}`, 0, INDEX_VERSIONS - 1);
+  const allOf = (document: unknown): Terms[] => {
+    const terms = each!(document) ?? [];
+    // A text is iterable too.
+    if (typeof terms === 'object' && Symbol.iterator in terms)
+      return Array.from(terms, termsOf).filter((parts) => parts !== undefined);
+    throw new ArgumentTypeError(
+      `expected ${what} to return an array, got ${isPromise(terms) ? 'a promise' : kindOf(terms)}`,
+    );
+  };
+  return {
+    ...given,
+    version: documentVersion * INDEX_VERSIONS + version,
+    of: of && ((document: unknown) => termsOf(of(document))),
+    each: each && allOf,
+  };
+}
+
+function termsOf(term: Term | null | undefined): Terms | undefined {
+  if (term === undefined || term === null) return undefined;
+  const parts = partsOf(term);
+  return parts.includes(undefined as never) ? undefined : parts;
+}
+
+function checkInteger(given: unknown, name: string, least: number, most: number): void {
+  if (!Number.isSafeInteger(given))
+    throw new ArgumentTypeError(`expected ${name} to be an integer, got ${shown(given)}`);
+  if ((given as number) < least || (given as number) > most)
+    throw new ArgumentRangeError(`expected ${name} to be from ${least} to ${most}, got ${shown(given)}`);
+}

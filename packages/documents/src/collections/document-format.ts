@@ -1,0 +1,124 @@
+/**
+ * The stored form of a collection's documents. Each says how it was written, so a program can switch on compression or
+ * encryption, or raise its version, and still read the earlier ones.
+ *
+ * ```
+ * 01 <body>  or  02 <envelope of the body>
+ * body:  the version in 4 bytes, big-endian; then fc <CBOR>  or  fd <DEFLATE of the CBOR>
+ * ```
+ */
+import { CodedError, joinBytes } from '@htkv/state';
+import type { Encoding } from '@htkv/store';
+import { isPromise } from '@htkv/store/internal';
+
+import { compressed, STORED } from '../encodings/compressed.ts';
+import { encrypted, type EncryptionOptions } from '../encodings/encrypted.ts';
+import { structured } from '../encodings/structured.ts';
+import { invalid, type Validate } from './schema.ts';
+
+export interface FormatOptions {
+  readonly version: number;
+  readonly migrate: ((document: unknown, version: number) => unknown) | undefined;
+  readonly validate: Validate;
+  readonly compression: boolean;
+  readonly encryption: EncryptionOptions | undefined;
+}
+
+const PLAIN = 1;
+const ENCRYPTED = 2;
+const VERSION_BYTES = 4;
+/** As deep as the path to a member that cannot be stored is followed. */
+const PATH_MAX = 32;
+
+const cbor = structured() as { encode(value: unknown): Uint8Array; decode(bytes: Uint8Array): unknown };
+const deflating = compressed(cbor) as typeof cbor;
+
+/** Takes documents that are validated. Writing throws `DOCUMENTS_INVALID` for what would not come back as it is. */
+export function documentFormat(options: FormatOptions): Encoding<unknown> {
+  const cipher = options.encryption && (encrypted('bytes', options.encryption) as Encoding<Uint8Array>);
+  return {
+    encode(document) {
+      const plain = encodePlain(document, options);
+      if (cipher === undefined) return plain;
+      return joinBytes(Uint8Array.of(ENCRYPTED), cipher.encode(plain.subarray(1)) as Uint8Array);
+    },
+    decode(bytes) {
+      if (bytes[0] === PLAIN) return decodeBody(bytes, 1, options);
+      if (bytes[0] !== ENCRYPTED) throw notDecodable();
+      if (cipher !== undefined) return decodeBody(cipher.decode(bytes.subarray(1)), 0, options);
+      throw new CodedError(
+        'CRYPTO_KEY_UNKNOWN',
+        'the document is encrypted, and the collection was opened without encryption',
+      );
+    },
+  };
+}
+
+function encodePlain(document: unknown, { version, compression }: FormatOptions): Uint8Array {
+  let content: Uint8Array;
+  try {
+    content = (compression ? deflating : cbor).encode(document);
+  } catch (error) {
+    const { message } = error as Error;
+    throw invalid([{ message, path: unstorablePath(document) }], message);
+  }
+  const start = 1 + VERSION_BYTES + (compression ? 0 : 1);
+  const bytes = new Uint8Array(start + content.length);
+  bytes[0] = PLAIN;
+  for (let at = 0; at < VERSION_BYTES; at += 1) bytes[VERSION_BYTES - at] = version >>> (8 * at);
+  bytes[1 + VERSION_BYTES] = STORED;
+  bytes.set(content, start);
+  return bytes;
+}
+
+function decodeBody(bytes: Uint8Array, start: number, options: FormatOptions): unknown {
+  const contentAt = start + VERSION_BYTES;
+  if (bytes.length <= contentAt) throw notDecodable();
+  let version = 0;
+  for (let at = start; at < contentAt; at += 1) version = 256 * version + bytes[at]!;
+  if (version > options.version) {
+    const message = `the document has version ${version}, and this program knows ${options.version}`;
+    throw new CodedError('DOCUMENTS_VERSION_UNKNOWN', message, { details: { version } });
+  }
+  const document =
+    bytes[contentAt] === STORED
+      ? cbor.decode(bytes.subarray(contentAt + 1))
+      : deflating.decode(bytes.subarray(contentAt));
+  return version === options.version ? document : migrated(document, version, options);
+}
+
+function migrated(old: unknown, version: number, { migrate, validate }: FormatOptions): unknown {
+  const document = migrate === undefined ? old : migrate(old, version);
+  const valid = validate(document);
+  if (!isPromise(valid)) return valid;
+  // A read cannot wait for the schema.
+  valid.then(undefined, () => undefined);
+  return document;
+}
+
+function unstorablePath(document: unknown): (string | number)[] {
+  const path: (string | number)[] = [];
+  const seen = new Set<unknown>();
+  for (let value = document; typeof value === 'object' && value !== null && path.length < PATH_MAX;) {
+    if (seen.has(value)) break;
+    seen.add(value);
+    const member = Object.entries(value).find(([, each]) => !isStorable(each));
+    if (member === undefined) break;
+    path.push(Array.isArray(value) ? Number(member[0]) : member[0]);
+    value = member[1];
+  }
+  return path;
+}
+
+function isStorable(value: unknown): boolean {
+  try {
+    cbor.encode(value);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function notDecodable(): Error {
+  return new CodedError('ENGINE_NOT_DECODABLE', 'expected a document of a collection');
+}

@@ -1,0 +1,165 @@
+/** The keys, terms and bounds of a collection. Each is one part or an array of parts, and is stored as a tuple. */
+import { randomUUID } from 'node:crypto';
+import { types } from 'node:util';
+import { ArgumentTypeError, errorCode, joinBytes } from '@htkv/state';
+import { encodings, type BytesLike, type Encoding, type KeyPart, type RangeOptions } from '@htkv/store';
+import { checkRangeNames, encodeTuple, EntryCodec, kindOf } from '@htkv/store/internal';
+
+import type { TermRange } from '../indexes/bound-types.ts';
+import type { RangeSyntax } from '../indexes/document-index.ts';
+
+export type CollectionKey = string | number | bigint | Date | readonly [KeyPart, KeyPart, ...KeyPart[]];
+export type Term = NonNullable<KeyPart> | readonly [KeyPart | undefined, ...(KeyPart | undefined)[]];
+
+/** A key or term, or the first parts of a compound one. */
+type FirstParts<Whole> = Whole extends readonly [...infer First, unknown]
+  ? Whole | (First extends [] ? never : FirstParts<Readonly<First>>)
+  : Whole;
+/** The same, where any text can stand for a text of a literal type. */
+type Start<Whole> = Whole extends readonly unknown[]
+  ? { [At in keyof Whole]: Start<Whole[At]> }
+  : Whole extends string
+    ? string
+    : Whole;
+
+export interface PartBounds<Whole> {
+  /** The first parts of a compound key or term stand for all that begin with them. */
+  readonly gt?: FirstParts<Whole> | undefined;
+  readonly gte?: FirstParts<Whole> | undefined;
+  readonly lt?: FirstParts<Whole> | undefined;
+  readonly lte?: FirstParts<Whole> | undefined;
+  /** The first parts of a compound key or term, or the beginning of a text. */
+  readonly prefix?: (Whole extends string ? string : FirstParts<Whole>) | undefined;
+  /** The same, but the last part may be just the beginning of a text. */
+  readonly startsWith?: Start<FirstParts<Whole>> | undefined;
+}
+
+export interface CollectionRange<Whole>
+  extends PartBounds<Whole>, Pick<RangeOptions, 'reverse' | 'limit' | 'signal'> {}
+
+export interface TermsRange<Whole> extends CollectionRange<Whole> {
+  /** Exactly this term. */
+  readonly eq?: Whole | undefined;
+}
+
+const BOUNDS = ['gt', 'gte', 'lt', 'lte', 'prefix', 'startsWith'];
+const KEY_NAMES = [...BOUNDS, 'reverse', 'limit', 'signal'];
+const TERM_NAMES = [...KEY_NAMES, 'eq', 'distinct'];
+/** Higher than the byte that begins any part, and than the one after the terms of an entry. */
+const AFTER_ALL = Uint8Array.of(0xff);
+const END_OF_TERMS = Uint8Array.of(0);
+
+const tuples = new EntryCodec(encodings.tuple, encodings.bytes);
+
+const KEYS: Encoding<unknown> = {
+  encode(key) {
+    const type = typeof key;
+    if (type === 'string' || type === 'number' || type === 'bigint' || types.isDate(key))
+      return encodeTuple([key as KeyPart]);
+    if (Array.isArray(key) && key.length > 1) return encodeTuple(key as KeyPart[]);
+    throw new ArgumentTypeError(
+      `expected a key to be a string, number, bigint, Date, or an array of two or more parts, got ${kindOf(key)}`,
+    );
+  },
+  decode(bytes) {
+    const parts = encodings.tuple.decode(bytes);
+    return parts.length === 1 ? parts[0] : parts;
+  },
+};
+
+/** Any coded error of reading a document has its `key`. */
+export class CollectionCodec extends EntryCodec<unknown, unknown, unknown, unknown> {
+  readonly #format: Encoding<unknown>;
+
+  constructor(format: Encoding<unknown>) {
+    super(KEYS, format);
+    this.#format = format;
+  }
+
+  override key(key: unknown): BytesLike {
+    return KEYS.encode(key);
+  }
+
+  override range(range: object = {}): RangeOptions {
+    checkRangeNames(range, KEY_NAMES);
+    return this.bounds(range);
+  }
+
+  override bounds(options: object): never {
+    return byteBounds(tupleBounds(options)) as never;
+  }
+
+  override decodeValue(value: BytesLike, key?: BytesLike): unknown {
+    try {
+      return this.#format.decode(value as Uint8Array);
+    } catch (error) {
+      if (key === undefined || errorCode(error) === undefined) throw error;
+      throw withKey(error as Error, this.decodeKey(key));
+    }
+  }
+}
+
+/** Results are distinct unless the range says otherwise. */
+export const TERM_RANGES: RangeSyntax = {
+  terms(range) {
+    checkRangeNames(range, TERM_NAMES);
+    // As a missing bound it would select every document.
+    if ('eq' in range && range.eq === undefined)
+      throw new ArgumentTypeError('expected eq to be a term, got undefined');
+    const terms = tupleBounds(range);
+    terms['distinct'] ??= true;
+    return terms;
+  },
+  exactly: (term) => ({ eq: partsOf(term) }),
+  bounds: byteBounds,
+};
+
+export function partsOf(given: unknown): KeyPart[] {
+  return (Array.isArray(given) ? given : [given]) as KeyPart[];
+}
+
+/** It is not enumerable, so that a logged error does not show it. */
+export function withKey(error: Error, key: unknown): Error {
+  return Object.defineProperty(error, 'key', { value: key, configurable: true });
+}
+
+let [lastTimeMs, serial] = [0, 0];
+
+/** A UUID of version 7. Those of one thread are sorted by when they were made; those of several, to the millisecond. */
+export function sortableId(): string {
+  const now = Date.now();
+  if (now > lastTimeMs || serial === 0xfff) [lastTimeMs, serial] = [Math.max(now, lastTimeMs + 1), 0];
+  else serial += 1;
+  const time = lastTimeMs.toString(16).padStart(12, '0');
+  return `${time.slice(0, 8)}-${time.slice(8)}-${(0x7000 + serial).toString(16)}${randomUUID().slice(18)}`;
+}
+
+function tupleBounds(range: object): Record<string, unknown> {
+  const tupled: Record<string, unknown> = {};
+  for (const [name, given] of Object.entries(range) as [string, unknown][]) {
+    if (given === undefined) continue;
+    if (
+      name === 'prefix' &&
+      typeof given === 'string' &&
+      (range as PartBounds<string>).startsWith === undefined
+    )
+      tupled['startsWith'] = [given];
+    else tupled[name] = name === 'eq' || BOUNDS.includes(name) ? partsOf(given) : given;
+  }
+  return tupled;
+}
+
+function byteBounds(range: TermRange): RangeOptions {
+  const bounds: Record<string, unknown> = {};
+  for (const name in range) {
+    const parts = range[name] as KeyPart[];
+    if (name === 'gte' || name === 'lt') bounds[name] = encodeTuple(parts);
+    else if (name === 'gt' || name === 'lte') bounds[name] = joinBytes(encodeTuple(parts), AFTER_ALL);
+    else if (name !== 'eq' && name !== 'prefix' && name !== 'startsWith') bounds[name] = parts;
+    else if ('prefix' in bounds)
+      throw new ArgumentTypeError('expected one of eq, prefix and startsWith, got several');
+    else if (name === 'eq') bounds['prefix'] = joinBytes(encodeTuple(parts), END_OF_TERMS);
+    else bounds['prefix'] = name === 'prefix' ? encodeTuple(parts) : tuples.start(parts);
+  }
+  return bounds;
+}

@@ -66,7 +66,7 @@ test('a resumed import that is interrupted at once keeps its position', async ()
   const words = ['import', '-d', join(directory, 'store'), '--resume', state];
   expect(await runCommand(words, { stdin, isInterrupted: true })).toMatchObject({
     code: 130,
-    stderr: expect.stringMatching(/^2 entries of the file are on disk: go on with --skip 2\n/) as unknown,
+    stderr: expect.stringMatching(/^2 entries of the file are on disk: continue with --skip 2\n/) as unknown,
   });
   expect(readFileSync(state, 'utf8')).toBe(noted);
 });

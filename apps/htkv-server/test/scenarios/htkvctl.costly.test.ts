@@ -99,7 +99,7 @@ describe('a server without API keys', () => {
       code: 0,
       stdout: `${Number(since) + 1}\tset\tw:1\ta\n${Number(since) + 3}\tdelete\tw:1\n`,
     });
-    expect(stderr).toBe(`go on with: --since ${Number(since) + 3}\n`);
+    expect(stderr).toBe(`continue with: --since ${Number(since) + 3}\n`);
   });
 
   test('figures are those of the server', async () => {

@@ -42,7 +42,9 @@ test('kill -INT in the middle: whole batches are in, their number is printed, th
   await until(() => existsSync(state) || child.exitCode !== null);
   process.kill(child.pid!, 'SIGINT');
   expect(await closed).toEqual([130, null]);
-  const done = Number(/^(\d+) entries of the file are on disk: go on with --skip \1$/m.exec(await said)?.[1]);
+  const done = Number(
+    /^(\d+) entries of the file are on disk: continue with --skip \1$/m.exec(await said)?.[1],
+  );
   expect(await said).toMatch(/^error: interrupted; nothing is half done \(CLI_INTERRUPTED\)$/m);
   expect(done).toBeGreaterThanOrEqual(2048);
   expect(await count(dataDir)).toBe(done);
@@ -71,7 +73,9 @@ test.runIf(IS_FULL_SCALE)(
     }).catch((error: unknown) => error);
     expect(failed).toMatchObject({ code: 1, stdout: '' });
     const { stderr } = failed as { stderr: string };
-    const done = Number(/^(\d+) entries of the file are on disk: go on with --skip \1$/m.exec(stderr)?.[1]);
+    const done = Number(
+      /^(\d+) entries of the file are on disk: continue with --skip \1$/m.exec(stderr)?.[1],
+    );
     expect(stderr).toMatch(/^error: no space left for .* \(STORAGE_NO_SPACE\)$/m);
     expect(done).toBeGreaterThan(0);
     expect(await count(dataDir)).toBe(done);

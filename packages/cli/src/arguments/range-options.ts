@@ -7,7 +7,7 @@ import { usage } from '../terminal/failure.ts';
 import { cursorKey } from './cursor.ts';
 import { keyArgument } from './key-argument.ts';
 
-export interface RangeWords {
+export interface BoundOptions {
   readonly prefix?: string;
   readonly gt?: string;
   readonly gte?: string;
@@ -37,23 +37,23 @@ export function addRangeOptions(command: Command): Command {
 }
 
 /** The range that the options select. Throws `CLI_USAGE`. */
-export function rangeOf(words: RangeWords, encoding: ByteEncoding): RangeOptions {
+export function rangeOf(options: BoundOptions, encoding: ByteEncoding): RangeOptions {
   const key = (text: string | undefined, what: 'KEY' | 'PREFIX' = 'KEY'): Uint8Array | undefined =>
     text === undefined ? undefined : keyArgument(text, encoding, what);
-  const { reverse, limit } = words;
+  const { reverse, limit } = options;
   const range = {
-    prefix: key(words.prefix, 'PREFIX'),
-    gte: key(words.gte),
-    lte: key(words.lte),
-    gt: key(words.gt),
-    lt: key(words.lt),
+    prefix: key(options.prefix, 'PREFIX'),
+    gte: key(options.gte),
+    lte: key(options.lte),
+    gt: key(options.gt),
+    lt: key(options.lt),
     reverse,
     limit,
   };
-  if (words.cursor === undefined) return range;
+  if (options.cursor === undefined) return range;
   const bound = reverse === true ? 'lt' : 'gt';
   if (range[bound] !== undefined) throw usage(`expected --cursor or --${bound}, got both`);
-  return { ...range, [bound]: cursorKey(words.cursor) };
+  return { ...range, [bound]: cursorKey(options.cursor) };
 }
 
 export function wholeNumber(text: string): number {

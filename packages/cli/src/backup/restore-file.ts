@@ -22,7 +22,7 @@ export interface Restore {
   readonly context: CommandContext;
   readonly file: string;
   readonly dataDir: string;
-  readonly words: LogSizeOption;
+  readonly options: LogSizeOption;
   readonly signal: AbortSignal;
 }
 
@@ -70,7 +70,7 @@ async function restoreFolder(run: Run): Promise<BackupContents> {
 }
 
 async function restoreStore(
-  { file, dataDir, words, signal, notes }: Run,
+  { file, dataDir, options, signal, notes }: Run,
   snapshot: AsyncGenerator<Uint8Array, void, undefined>,
   logBytesMin: number,
 ): Promise<BackupContents> {
@@ -81,7 +81,7 @@ async function restoreStore(
     yield* snapshot;
   }
   try {
-    const maxLogSize = logSizeOf(words, Math.max(logBytesMin, (await statedLogSize(start)) ?? 0));
+    const maxLogSize = logSizeOf(options, Math.max(logBytesMin, (await statedLogSize(start)) ?? 0));
     return await fillStore({ dataDir, maxLogSize }, signal, async (engine) => {
       const contents = await installBackup(engine, whole());
       if (contents.skipped !== undefined) notes.push(...(await mendAfterLoss(engine, contents.skipped)));
@@ -99,13 +99,13 @@ async function restoreStore(
 
 /** The format `htkv-backup 1`, which has nothing but entries. */
 async function restoreEntries(
-  { file, dataDir, words, signal, onBytes, notes }: Run,
+  { file, dataDir, options, signal, onBytes, notes }: Run,
   logBytesMin: number,
 ): Promise<BackupContents> {
   const { writtenCborParser } = await import('../transfer/cbor-sequence.ts');
   const backup = await verifyBackup(file, onBytes);
   notes.push(NO_HIGHEST_VERSION);
-  return fillStore({ dataDir, maxLogSize: logSizeOf(words, logBytesMin) }, signal, async (engine) => {
+  return fillStore({ dataDir, maxLogSize: logSizeOf(options, logBytesMin) }, signal, async (engine) => {
     const { done } = await importEntries(engine, entriesOf(backup.body(), writtenCborParser()), {
       skip: 0,
       keepsVersions: true,

@@ -10,7 +10,7 @@ import { changeUsers, usersLocation } from '../store/auth-store.ts';
 import { shownKey } from '../store/users.ts';
 import { usage } from '../terminal/failure.ts';
 
-interface UpdateWords extends JsonOption {
+interface UpdateCommandOptions extends JsonOption {
   readonly label?: string;
   readonly scope?: string[];
   readonly expires?: number | 'never';
@@ -31,19 +31,19 @@ export function describeUpdate(command: Command, context: CommandContext): void 
     )
     .argument('<key-id>', 'as apikey list prints it')
     .option('--label <label>', 'what people call the key')
-    .option('--scope <scope>', 'in place of all scopes; may be repeated', gathered)
+    .option('--scope <scope>', 'instead of all scopes; may be repeated', gathered)
     .option('--expires <date>', 'until when it is valid, as 2027-01-01 or 90d, or never', expiryOrNever)
     .addOption(masterKeyOption())
     .addOption(jsonOption('the key as one line of JSON'))
-    .action(async (keyId: string, words: UpdateWords, self: Command) => {
+    .action(async (keyId: string, options: UpdateCommandOptions, self: Command) => {
       const location = usersLocation(self, context);
-      const { label, scope: scopes, expires: expiresAt } = words;
+      const { label, scope: scopes, expires: expiresAt } = options;
       if (label === undefined && scopes === undefined && expiresAt === undefined)
         throw usage('expected --label, --scope or --expires');
       const changed = await changeUsers(location, false, (auth) =>
         auth.updateApiKey(keyId, { label, scopes, expiresAt }),
       );
-      if (words.json === true) await context.stdout.writeJson(shownKey(changed));
+      if (options.json === true) await context.stdout.writeJson(shownKey(changed));
       else await confirmDone(context, 'changed, on disk');
     });
 }

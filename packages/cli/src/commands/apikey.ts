@@ -21,18 +21,18 @@ import { apiKeyNotFound } from '../terminal/failure.ts';
 import { withoutControls } from '../terminal/printable.ts';
 import { describeUpdate, gathered, SCOPE_HELP, UPDATE_EXAMPLE } from './apikey-update.ts';
 
-interface CreateWords extends JsonOption {
+interface CreateCommandOptions extends JsonOption {
   readonly label?: string;
   readonly scope?: string[];
   readonly expires?: number;
 }
 
-interface RotateWords extends JsonOption {
+interface RotateCommandOptions extends JsonOption {
   readonly overlap?: Duration;
   readonly overlapMs?: number;
 }
 
-interface RevokeWords extends JsonOption {
+interface RevokeCommandOptions extends JsonOption {
   readonly yes?: boolean;
   readonly all?: boolean;
 }
@@ -68,14 +68,14 @@ function describeCreate(create: Command, context: CommandContext): void {
     .option('--expires <date>', 'until when it is valid, as 2027-01-01, 2027-01-01T12:00:00Z or 90d', expiry)
     .addOption(masterKeyOption())
     .addOption(jsonOption('key and token as one line of JSON'))
-    .action(async (nameOrId: string, words: CreateWords, command: Command) => {
+    .action(async (nameOrId: string, options: CreateCommandOptions, command: Command) => {
       const location = usersLocation(command, context);
-      const { label, scope: scopes, expires: expiresAt } = words;
+      const { label, scope: scopes, expires: expiresAt } = options;
       const issued = await changeUsers(location, false, async (auth) => {
         const userId = await userIdOf(auth, nameOrId);
         return auth.createApiKey(userId, label, { scopes, expiresAt });
       });
-      await printIssued(context, words, issued);
+      await printIssued(context, options, issued);
     });
 }
 
@@ -88,7 +88,7 @@ function describeList(list: Command, context: CommandContext): void {
     .argument('<user>', 'name or id')
     .addOption(masterKeyOption())
     .addOption(jsonOption('one line of JSON for each key'))
-    .action(async (nameOrId: string, words: JsonOption, command: Command) => {
+    .action(async (nameOrId: string, options: JsonOption, command: Command) => {
       const location = usersLocation(command, context);
       const damaged: unknown[] = [];
       const keys = await readUsersOf(
@@ -96,7 +96,7 @@ function describeList(list: Command, context: CommandContext): void {
         async (auth) => auth.listApiKeys(await userIdOf(auth, nameOrId)),
         (error) => damaged.push(error),
       );
-      await printKeys(context, words, keys);
+      await printKeys(context, options, keys);
       await reportDamaged(context, damaged);
     });
 }
@@ -116,13 +116,13 @@ function describeRotate(rotate: Command, context: CommandContext): void {
     )
     .addOption(masterKeyOption())
     .addOption(jsonOption('key and token as one line of JSON'))
-    .action(async (keyId: string, words: RotateWords, command: Command) => {
+    .action(async (keyId: string, options: RotateCommandOptions, command: Command) => {
       const location = usersLocation(command, context);
-      const { overlap } = words;
+      const { overlap } = options;
       const overlapMs =
-        overlap === undefined ? words.overlapMs : await millisecondsOf(context, '--overlap', overlap);
+        overlap === undefined ? options.overlapMs : await millisecondsOf(context, '--overlap', overlap);
       const issued = await changeUsers(location, false, (auth) => auth.rotateApiKey(keyId, { overlapMs }));
-      await printIssued(context, words, issued);
+      await printIssued(context, options, issued);
     });
 }
 
@@ -138,32 +138,32 @@ function describeRevoke(revoke: Command, context: CommandContext): void {
     .option('-y, --yes', 'do not ask')
     .addOption(masterKeyOption())
     .addOption(jsonOption('{"revoked":"key-..."}, with --all how many'))
-    .action(async (keyId: string, words: RevokeWords, command: Command) => {
+    .action(async (keyId: string, options: RevokeCommandOptions, command: Command) => {
       const location = usersLocation(command, context);
-      if (words.all === true) {
-        await confirmOrRefuse(context, 'End all API keys of this user now?', words.yes === true);
+      if (options.all === true) {
+        await confirmOrRefuse(context, 'End all API keys of this user now?', options.yes === true);
         const revoked = await changeUsers(location, false, async (auth) =>
           auth.revokeApiKeys(await userIdOf(auth, keyId)),
         );
-        if (words.json === true) await context.stdout.writeJson({ revoked });
+        if (options.json === true) await context.stdout.writeJson({ revoked });
         else await confirmDone(context, `${revoked} revoked, on disk`);
         return;
       }
-      await confirmOrRefuse(context, 'End this API key now?', words.yes === true);
+      await confirmOrRefuse(context, 'End this API key now?', options.yes === true);
       const isRevoked = await changeUsers(location, false, (auth) => auth.revokeApiKey(keyId));
       if (!isRevoked) throw apiKeyNotFound();
-      if (words.json === true) await context.stdout.writeJson({ revoked: keyId });
+      if (options.json === true) await context.stdout.writeJson({ revoked: keyId });
       else await confirmDone(context, 'revoked, on disk');
     });
 }
 
 async function printIssued(
   context: CommandContext,
-  words: JsonOption,
+  options: JsonOption,
   issued: readonly [ShownKey, string],
 ): Promise<void> {
   const [record, token] = issued;
-  if (words.json === true) {
+  if (options.json === true) {
     await context.stdout.writeJson({ ...shownKey(record), token });
     return;
   }
@@ -174,10 +174,10 @@ async function printIssued(
 
 async function printKeys(
   { stdout, style }: CommandContext,
-  words: JsonOption,
+  options: JsonOption,
   keys: readonly ShownKey[],
 ): Promise<void> {
-  if (words.json === true) {
+  if (options.json === true) {
     for (const key of keys) await stdout.writeJson(shownKey(key));
     return;
   }

@@ -21,7 +21,7 @@ import { metered, withMeter, type OnBytes } from '../backup/meter.ts';
 import {
   addAnyStoreCommand,
   jsonOption,
-  placeOrFolderOf,
+  storeOrFolderOf,
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
@@ -35,7 +35,7 @@ import { interruptible } from '../terminal/interruption.ts';
 import { printSkipped, skippedCounts } from '../terminal/lost-keys.ts';
 import { requireOutsideStores } from '../terminal/output-path.ts';
 
-interface BackupWords extends JsonOption {
+interface BackupCommandOptions extends JsonOption {
   readonly withValues?: boolean;
   readonly skipDamaged?: boolean;
 }
@@ -56,16 +56,16 @@ export const addBackup: CommandDefinition = (program, context) => {
     .option('--with-values', 'also save the values in object storage, so that a restore needs no bucket')
     .option('--skip-damaged', 'leave out the keys that cannot be read, and print them')
     .addOption(jsonOption('{"entries":7,"bytes":640}'))
-    .action(async (name: string, words: BackupWords, command: Command) => {
-      const location = placeOrFolderOf(command, context);
-      const withValues = words.withValues === true;
+    .action(async (name: string, options: BackupCommandOptions, command: Command) => {
+      const location = storeOrFolderOf(command, context);
+      const withValues = options.withValues === true;
       const readsBucket = withValues && typeof location === 'string';
       if (!readsBucket && hasBucketFlags(command))
         throw usage('expected a bucket only with --with-values and a directory');
       const source = {
         location,
         withValues,
-        skipDamaged: words.skipDamaged === true,
+        skipDamaged: options.skipDamaged === true,
         bucket: readsBucket ? findBucket(context.io.env, command) : undefined,
       };
       const save = <Result>(
@@ -79,7 +79,7 @@ export const addBackup: CommandDefinition = (program, context) => {
           }),
         );
       if (name === STANDARD_STREAM) {
-        if (words.json === true) throw usage('--json needs a file: standard output carries the backup');
+        if (options.json === true) throw usage('--json needs a file: standard output carries the backup');
         const { entries, skipped } = await save((stream, onBytes) =>
           toOutput(context, source, stream, onBytes),
         );
@@ -94,7 +94,7 @@ export const addBackup: CommandDefinition = (program, context) => {
       if (typeof location === 'string') requireOutsideStores(file, location);
       const { skipped, ...written } = await save((stream, onBytes) => toFile(file, source, stream, onBytes));
       await printSkipped(context.stderr, skipped);
-      if (words.json === true) await context.stdout.writeJson({ ...written, ...skippedCounts(skipped) });
+      if (options.json === true) await context.stdout.writeJson({ ...written, ...skippedCounts(skipped) });
       else {
         const { entries, bytes, stores, valuesOutside = 0 } = written;
         const folder = stores === undefined ? '' : ` of ${counted(stores, 'stores')}`;

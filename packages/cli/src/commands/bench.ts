@@ -22,7 +22,7 @@ import { grouped, tableOf } from '../print/plain-table.ts';
 import { inputFailure, interrupted } from '../terminal/failure.ts';
 import { interruptible } from '../terminal/interruption.ts';
 
-interface BenchWords extends JsonOption {
+interface BenchCommandOptions extends JsonOption {
   readonly milliseconds: number;
   readonly keys: number;
   readonly valueBytes: number;
@@ -44,16 +44,16 @@ export const addBench: CommandDefinition = (program, context) => {
         'faster. Times are those of one call, in microseconds. What else the machine does meanwhile is ' +
         'measured with it.',
     )
-    .argument('[dir]', 'an existing directory on the disk to measure, in place of --data-dir')
+    .argument('[dir]', 'an existing directory on the disk to measure, instead of --data-dir')
     .option('--milliseconds <count>', 'how long each line is measured', positiveNumber, 1000)
     .option('--keys <count>', 'different keys', positiveNumber, 100_000)
     .option('--value-bytes <count>', 'bytes of a value', positiveNumber, 100)
     .addOption(jsonOption('one line of JSON for each measurement'))
-    .action(async (directory: string | undefined, words: BenchWords, command: Command) => {
+    .action(async (directory: string | undefined, options: BenchCommandOptions, command: Command) => {
       const parent = directoryOrFolderOf(command, context, directory);
       requireDirectory(parent);
-      const results = await interruptible(context.io, (signal) => runBench(context, parent, words, signal));
-      await print(context, words, results);
+      const results = await interruptible(context.io, (signal) => runBench(context, parent, options, signal));
+      await print(context, options, results);
     });
 };
 
@@ -71,7 +71,7 @@ function requireDirectory(path: string): void {
 async function runBench(
   context: CommandContext,
   parent: string,
-  words: BenchWords,
+  options: BenchCommandOptions,
   signal: AbortSignal,
 ): Promise<readonly Measurement[]> {
   const { measure } = await import('../bench/measure.ts');
@@ -84,17 +84,17 @@ async function runBench(
     const raw = rawDisk(directory);
     try {
       await progress.at(0, 6, raw.name);
-      results.push({ question: raw.name, ...(await measure(raw, words.milliseconds, signal)) });
+      results.push({ question: raw.name, ...(await measure(raw, options.milliseconds, signal)) });
     } finally {
       raw.close();
     }
     const engine = await SingleNodeEngine.open({ dataDir: join(directory, 'store') });
     try {
-      const questions = storeQuestions(engine, words);
+      const questions = storeQuestions(engine, options);
       for (const question of questions) {
         if (signal.aborted) throw interrupted();
         await progress.at(results.length, questions.length + 1, question.name);
-        const summary = await measure(question, words.milliseconds, signal);
+        const summary = await measure(question, options.milliseconds, signal);
         results.push({ question: question.name, ...summary });
         // Keeps the pending writes of one measurement out of the next one.
         await engine.flush();
@@ -111,11 +111,11 @@ async function runBench(
 
 async function print(
   context: CommandContext,
-  words: BenchWords,
+  options: BenchCommandOptions,
   results: readonly Measurement[],
 ): Promise<void> {
   const { stdout, style } = context;
-  if (words.json === true) {
+  if (options.json === true) {
     for (const result of results) await stdout.writeJson(result);
     return;
   }
@@ -123,7 +123,7 @@ async function print(
   await say(
     context,
     `${platform()} ${arch()}, ${processors.length} processors (${processors[0]?.model ?? 'unknown'}), ` +
-      `Node ${process.version}; ${words.keys} keys, values of ${words.valueBytes} bytes`,
+      `Node ${process.version}; ${options.keys} keys, values of ${options.valueBytes} bytes`,
   );
   const columns = [
     { title: 'measured', align: 'left' },

@@ -39,9 +39,9 @@ export const addCheck: CommandDefinition = (program, context) => {
         'that moment. A note, such as a write that a crash cut short, concerns nothing that was acknowledged. Exit ' +
         'code 5 if there is damage.',
     )
-    .argument('[dir]', 'directory of the store, or folder of namespaces or shards, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, or folder of namespaces or shards, instead of --data-dir')
     .addOption(jsonOption('one line of JSON for each finding, and one with the totals at the end'))
-    .action(async (directory: string | undefined, words: JsonOption, command: Command) => {
+    .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const dataDir = directoryOrFolderOf(command, context, directory);
       const folder = await withAbsentStores(folderAt(dataDir));
       const damages = await interruptible(context.io, (signal) =>
@@ -50,7 +50,7 @@ export const addCheck: CommandDefinition = (program, context) => {
           return runCheck(
             context,
             folder === undefined ? check(dataDir) : checkFolder(folder, check),
-            words,
+            options,
             signal,
           );
         }),
@@ -77,7 +77,7 @@ async function withAbsentStores(folder: StoreFolder | undefined): Promise<StoreF
 async function runCheck(
   context: CommandContext,
   steps: CheckSteps,
-  words: JsonOption,
+  options: JsonOption,
   signal: AbortSignal,
 ): Promise<number> {
   const { stdout } = context;
@@ -87,14 +87,14 @@ async function runCheck(
     for (let step = steps.next(); !signal.aborted; step = steps.next()) {
       if (step.done === true) {
         await progress.end();
-        await printTotals(context, words, counts, step.value);
+        await printTotals(context, options, counts, step.value);
         break;
       }
       const { findings, doneBytes, totalBytes, path } = step.value;
       if (findings.length > 0) await progress.end();
       for (const finding of findings) {
         counts[finding.severity] += 1;
-        await stdout.write(words.json === true ? jsonLine(jsonOf(finding)) : line(context, finding));
+        await stdout.write(options.json === true ? jsonLine(jsonOf(finding)) : line(context, finding));
       }
       await progress.at(doneBytes, totalBytes, `${readableBytes(doneBytes)} checked, ${path}`);
       await new Promise((resolve) => setImmediate(resolve));
@@ -147,11 +147,11 @@ function jsonOf(finding: CheckFinding): object {
 
 async function printTotals(
   context: CommandContext,
-  words: JsonOption,
+  options: JsonOption,
   { damage, note }: { readonly damage: number; readonly note: number },
   totals: CheckTotals,
 ): Promise<void> {
-  if (words.json === true) {
+  if (options.json === true) {
     await context.stdout.writeJson({ ...totals, damage, notes: note });
     return;
   }

@@ -25,9 +25,9 @@ export const addCheckpoint: CommandDefinition = (program, context) => {
       'Save the index of the store beside its log, so that the next opening reads only what comes after. Done when ' +
         'that is on disk. A store that is written takes checkpoints by itself.',
     )
-    .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, instead of --data-dir')
     .addOption(jsonOption('{"checkpointId":3,"keys":1240,"bytes":14336}'))
-    .action(async (directory: string | undefined, words: JsonOption, command: Command) => {
+    .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const { stdout } = context;
       const location = storeLocationOf(command, context, directory);
       const { checkpointId, keys, bytes } =
@@ -37,7 +37,7 @@ export const addCheckpoint: CommandDefinition = (program, context) => {
               return engine.checkpoint();
             })
           : await askJson<Checkpoint>(location, 'POST', 'checkpoint');
-      if (words.json === true) {
+      if (options.json === true) {
         await stdout.writeJson({ checkpointId, keys, bytes });
       } else {
         await stdout.write(

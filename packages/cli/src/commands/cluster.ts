@@ -6,7 +6,7 @@ import {
   addServerOptions,
   dataDirOf,
   jsonOption,
-  placeOrFolderOf,
+  storeOrFolderOf,
   serverOption,
   type CommandContext,
   type CommandDefinition,
@@ -32,7 +32,7 @@ interface ClusterStatus {
   readonly absent: readonly string[];
 }
 
-interface LeaveWords extends JsonOption {
+interface LeaveCommandOptions extends JsonOption {
   readonly deleteMissing?: boolean;
   readonly yes?: boolean;
 }
@@ -61,9 +61,9 @@ export const addCluster: CommandDefinition = (program, context) => {
         '{"nodes":[{"node":"a","state":"running","position":7,"valuesElsewhere":0}],"absent":["b"]}',
       ),
     )
-    .action(async (words: JsonOption, command: Command) => {
+    .action(async (options: JsonOption, command: Command) => {
       const status = (await (await askCluster(nodeOf(command, context), 'GET', '')).json()) as ClusterStatus;
-      if (words.json === true) await context.stdout.writeJson(status);
+      if (options.json === true) await context.stdout.writeJson(status);
       else await context.stdout.write(await tableOfNodes(status, context));
     });
 
@@ -90,31 +90,38 @@ export const addCluster: CommandDefinition = (program, context) => {
     .option('--delete-missing', 'delete the keys whose values no directory has, and print them')
     .option('-y, --yes', 'do not ask')
     .addOption(jsonOption('{"position":7,"valuesRestored":0,"deletedKeys":[]}'))
-    .action(async (directory: string, others: readonly string[], words: LeaveWords, command: Command) => {
-      const dataDir = dataDirOf(command, context, directory);
-      const { deleteMissing = false, yes = false } = words;
-      const loss = deleteMissing ? ', and delete the keys whose values are missing' : '';
-      await confirmOrRefuse(context, `Take this directory out of its cluster for good${loss}?`, yes);
-      const { leaveCluster } = await import('@htkv/cluster');
-      const { position, valuesRestored, deletedKeys } = await leaveCluster(dataDir, {
-        deleteMissing,
-        others: others.map((other) => pathOf(other, context.io.env)),
-      });
-      const deleted = deletedKeys.map(printable);
-      if (words.json === true)
-        return context.stdout.writeJson({ position, valuesRestored, deletedKeys: deleted });
-      for (const key of deleted) await context.stdout.write(`${key}\n`);
-      await context.stdout.flush();
-      const lost = deleted.length === 0 ? '' : `; ${counted(deleted.length, 'keys')} deleted`;
-      const taken =
-        valuesRestored === 0 ? '' : `, with ${counted(valuesRestored, 'values')} from other nodes`;
-      await say(context, `${dataDir} is a plain store at position ${position}${taken}${lost}`);
-    });
+    .action(
+      async (
+        directory: string,
+        others: readonly string[],
+        options: LeaveCommandOptions,
+        command: Command,
+      ) => {
+        const dataDir = dataDirOf(command, context, directory);
+        const { deleteMissing = false, yes = false } = options;
+        const loss = deleteMissing ? ', and delete the keys whose values are missing' : '';
+        await confirmOrRefuse(context, `Take this directory out of its cluster for good${loss}?`, yes);
+        const { leaveCluster } = await import('@htkv/cluster');
+        const { position, valuesRestored, deletedKeys } = await leaveCluster(dataDir, {
+          deleteMissing,
+          others: others.map((other) => pathOf(other, context.io.env)),
+        });
+        const deleted = deletedKeys.map(printable);
+        if (options.json === true)
+          return context.stdout.writeJson({ position, valuesRestored, deletedKeys: deleted });
+        for (const key of deleted) await context.stdout.write(`${key}\n`);
+        await context.stdout.flush();
+        const lost = deleted.length === 0 ? '' : `; ${counted(deleted.length, 'keys')} deleted`;
+        const taken =
+          valuesRestored === 0 ? '' : `, with ${counted(valuesRestored, 'values')} from other nodes`;
+        await say(context, `${dataDir} is a plain store at position ${position}${taken}${lost}`);
+      },
+    );
 };
 
 function nodeOf(command: Command, context: CommandContext): ServerLocation {
   if (serverOption(command, 'url') === undefined) throw usage('expected --url with the address of a node');
-  return placeOrFolderOf(command, context) as ServerLocation;
+  return storeOrFolderOf(command, context) as ServerLocation;
 }
 
 /** Without a terminal, columns with tabs between them. */

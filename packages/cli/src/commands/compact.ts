@@ -17,7 +17,7 @@ import { askJson } from '../store/server-admin.ts';
 import { damageFound, needsDirectory } from '../terminal/failure.ts';
 import { withoutControls } from '../terminal/printable.ts';
 
-interface CompactWords extends JsonOption {
+interface CompactCommandOptions extends JsonOption {
   readonly plain?: boolean;
   readonly whole?: boolean;
 }
@@ -35,18 +35,18 @@ export const addCompact: CommandDefinition = (program, context) => {
         'it. Done when that and a new checkpoint are on disk. A segment in which something that is needed ' +
         'cannot be read stays as it is, and is reported with file and byte; exit code 5 then.',
     )
-    .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, instead of --data-dir')
     .option('--whole', 'rewrite every segment, which also removes damage that has cost no key')
     .addOption(new Option('--plain', 'one plain line, and no figures').conflicts('json'))
     .addOption(jsonOption('one line of JSON with the figures'))
-    .action(async (directory: string | undefined, words: CompactWords, command: Command) => {
+    .action(async (directory: string | undefined, options: CompactCommandOptions, command: Command) => {
       const location = storeLocationOf(command, context, directory);
-      if (words.whole === true && typeof location !== 'string') throw needsDirectory('--whole');
+      if (options.whole === true && typeof location !== 'string') throw needsDirectory('--whole');
       const report =
         typeof location === 'string'
-          ? await maintainStore(context, location, (engine) => compactAndSave(engine, words))
+          ? await maintainStore(context, location, (engine) => compactAndSave(engine, options))
           : await compactServer(location);
-      await print(context, words, typeof location === 'string' ? location : location.url, report);
+      await print(context, options, typeof location === 'string' ? location : location.url, report);
       if (report.damages.length > 0) throw damageFound(report.damages.length);
     });
 };
@@ -56,7 +56,7 @@ export const addCompact: CommandDefinition = (program, context) => {
  * without a valid one the next opening would read the whole log, and fail at a damaged region that compaction
  * left in place.
  */
-async function compactAndSave(engine: SingleNodeEngine, { whole }: CompactWords): Promise<Report> {
+async function compactAndSave(engine: SingleNodeEngine, { whole }: CompactCommandOptions): Promise<Report> {
   const report = await engine.runCompactionNow({ whole });
   if (report.segmentsRemoved > 0) await engine.checkpoint();
   return report;
@@ -76,18 +76,18 @@ async function compactServer(location: ServerLocation): Promise<Report> {
 
 async function print(
   { stdout, style }: CommandContext,
-  words: CompactWords,
+  options: CompactCommandOptions,
   location: string,
   report: Report,
 ): Promise<void> {
-  if (words.json === true) {
+  if (options.json === true) {
     await stdout.writeJson(shown(report));
     return;
   }
   for (const { message } of report.damages) {
     await stdout.write(`${style.bad('damage')} ${withoutControls(message)}\n`);
   }
-  if (words.plain !== true) await stdout.write(factsOf(facts(report), style));
+  if (options.plain !== true) await stdout.write(factsOf(facts(report), style));
   else if (report.damages.length === 0) {
     await stdout.write(`compaction complete for ${withoutControls(location)}\n`);
   }

@@ -1,7 +1,7 @@
 /** `count`: prints how many keys a range has. Values are not read. */
 import type { Command } from 'commander';
 
-import { addBoundOptions, rangeOf, type RangeWords } from '../arguments/range-options.ts';
+import { addBoundOptions, rangeOf, type BoundOptions } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -16,7 +16,7 @@ import { knownSize, readStoreAt } from '../context/store-location.ts';
 import { allOption, hiddenIn, sayHidden, showsAll, type AllOption } from '../store/visible-keys.ts';
 import { jsonLine } from '../terminal/printable.ts';
 
-interface CountOptions extends AllOption, EncodingOptions, JsonOption, RangeWords {}
+interface CountOptions extends AllOption, EncodingOptions, JsonOption, BoundOptions {}
 
 const EXAMPLE = `htkvctl count --data-dir ./kv-data
 htkvctl count --data-dir ./kv-data --prefix user:`;

@@ -4,7 +4,7 @@ import type { KvStore, RangeOptions } from '@htkv/engine';
 import { catchDamage } from '@htkv/engine/internal';
 
 import { keyArgument } from '../arguments/key-argument.ts';
-import { addBoundOptions, rangeOf, wholeNumber, type RangeWords } from '../arguments/range-options.ts';
+import { addBoundOptions, rangeOf, wholeNumber, type BoundOptions } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -26,7 +26,7 @@ import { conditionFailed, keyNotFound, usage } from '../terminal/failure.ts';
 
 const BOUNDS = ['prefix', 'gt', 'gte', 'lt', 'lte'] as const;
 
-interface DeleteOptions extends AllOption, EncodingOptions, JsonOption, RangeWords {
+interface DeleteOptions extends AllOption, EncodingOptions, JsonOption, BoundOptions {
   readonly yes?: boolean;
   readonly ignoreMissing?: boolean;
   readonly ifVersion?: number;

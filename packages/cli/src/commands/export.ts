@@ -8,7 +8,7 @@ import { NO_BUCKET } from '@htkv/tiering/internal';
 import { entriesPastLoss, type EntrySource } from '@htkv/transfer/internal';
 
 import { findBucket, withBucket } from '../arguments/bucket.ts';
-import { addBoundOptions, rangeOf, type RangeWords } from '../arguments/range-options.ts';
+import { addBoundOptions, rangeOf, type BoundOptions } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -44,7 +44,7 @@ import {
   type ExportFormat,
 } from '../transfer/transfer-format.ts';
 
-interface ExportWords extends EncodingOptions, JsonOption, RangeWords {
+interface ExportCommandOptions extends EncodingOptions, JsonOption, BoundOptions {
   readonly output?: string;
   readonly format?: ExportFormat;
   readonly resume?: boolean;
@@ -58,7 +58,7 @@ interface Target {
 }
 
 /** What the steps of one export share. */
-interface ExportRun extends ExportWords {
+interface ExportRun extends ExportCommandOptions {
   readonly lost: ExportLosses;
   /** Whether it has no bounds and no prefix. */
   readonly isWhole: boolean;
@@ -90,28 +90,28 @@ export const addExport: CommandDefinition = (program, context) => {
     )
     .option('--skip-damaged', 'succeed although keys cannot be read; they are still printed')
     .addOption(jsonOption('{"entries":7} when the file is on disk; lines of JSON are the usual format'))
-    .action(async (words: ExportWords, command: Command) => {
+    .action(async (options: ExportCommandOptions, command: Command) => {
       const location = storeLocationOf(command, context);
       const output =
-        words.output === undefined || words.output === STANDARD_STREAM
+        options.output === undefined || options.output === STANDARD_STREAM
           ? undefined
-          : pathOf(words.output, context.io.env);
-      const format = formatFor(words.format, output);
-      if (words.resume === true && output === undefined) throw usage('expected --output with --resume');
-      if (words.json === true && output === undefined && format !== 'jsonl') {
+          : pathOf(options.output, context.io.env);
+      const format = formatFor(options.format, output);
+      if (options.resume === true && output === undefined) throw usage('expected --output with --resume');
+      if (options.json === true && output === undefined && format !== 'jsonl') {
         throw usage(
           `expected --output with --json: standard output carries the export as ${format.toUpperCase()}`,
         );
       }
-      if (words.places === true && (words.resume === true || !format.startsWith('json'))) {
+      if (options.places === true && (options.resume === true || !format.startsWith('json'))) {
         throw usage('expected JSON and no --resume with --places');
       }
-      const range = rangeOf(words, encodingOf(words));
+      const range = rangeOf(options, encodingOf(options));
       const encoder = await encoderOf(format);
       const isWhole = [range.prefix, range.gt, range.gte, range.lt, range.lte].every(
         (bound) => bound === undefined,
       );
-      const run = { ...words, isWhole, lost: new ExportLosses() };
+      const run = { ...options, isWhole, lost: new ExportLosses() };
       await interruptible(context.io, async (signal) => {
         if (output === undefined) {
           const { stdout } = context;
@@ -144,17 +144,17 @@ async function exportToFile(
   range: RangeOptions,
   encoder: EntryEncoder,
   path: string,
-  words: ExportRun,
+  options: ExportRun,
   signal: AbortSignal,
 ): Promise<void> {
   requireOutsideStores(path, directoryOf(location));
   const begun =
-    words.resume === true ? await begunExport(context, location, range, encoder, path, words) : undefined;
+    options.resume === true ? await begunExport(context, location, range, encoder, path, options) : undefined;
   let file: TargetFile | undefined;
   // Opened late: no file is created if there is no store.
   const openFile = (): TargetFile => {
     if (file === undefined) {
-      file = begun === undefined ? TargetFile.create(path) : TargetFile.goOn(path, begun.bytes);
+      file = begun === undefined ? TargetFile.create(path) : TargetFile.resume(path, begun.bytes);
       file.write(encoder.start ?? '');
     }
     return file;
@@ -162,21 +162,21 @@ async function exportToFile(
   try {
     // The last key is within the bounds, so it replaces the lower one.
     const rest = begun?.lastKey === undefined ? range : { ...range, gte: undefined, gt: begun.lastKey };
-    const written = await writeAll(context, location, rest, encoder, openFile, words, signal);
+    const written = await writeAll(context, location, rest, encoder, openFile, options, signal);
     openFile().write(encoder.end ?? '');
     openFile().sync();
-    if (words.format === undefined && /\.json(?:\.gz)?$/i.test(path)) {
+    if (options.format === undefined && /\.json(?:\.gz)?$/i.test(path)) {
       await say(context, 'the file has a line of JSON for each entry; --format json writes one array');
     }
     const total = written + (begun?.entries ?? 0);
-    if (words.json === true && !signal.aborted) {
+    if (options.json === true && !signal.aborted) {
       await context.stdout.writeJson({
         entries: total,
-        ...(words.skipDamaged === true && skippedCounts(words.lost.skipped)),
+        ...(options.skipDamaged === true && skippedCounts(options.lost.skipped)),
       });
       return;
     }
-    const resumeHint = encoder.readWritten === undefined ? '' : ': go on with --resume';
+    const resumeHint = encoder.readWritten === undefined ? '' : ': continue with --resume';
     await say(
       context,
       signal.aborted
@@ -189,7 +189,7 @@ async function exportToFile(
 }
 
 /**
- * The progress of an earlier export of the same store and range, whose lost keys go to `words.lost`. Throws `CLI_USAGE` or `CLI_TARGET_TAKEN`.
+ * The progress of an earlier export of the same store and range, whose lost keys go to `options.lost`. Throws `CLI_USAGE` or `CLI_TARGET_TAKEN`.
  */
 async function begunExport(
   context: CommandContext,
@@ -197,7 +197,7 @@ async function begunExport(
   range: RangeOptions,
   { readWritten }: EntryEncoder,
   path: string,
-  words: ExportRun,
+  options: ExportRun,
 ): Promise<BegunFile> {
   if (readWritten === undefined || path.endsWith('.gz')) {
     throw usage(
@@ -217,17 +217,17 @@ async function begunExport(
         }
         return false;
       },
-      words.skipDamaged,
+      options.skipDamaged,
     );
     if (!isSame) throw targetTaken(path, 'a file that an export of this store has begun');
     const done = { ...range, lte: begun.lastKey };
     await holdStoreAt(
       location,
       (store) =>
-        withValues(context, store, words, (source) =>
-          findSkippedKeys(source, done, readWritten(createReadStream(path)), words.lost),
+        withValues(context, store, options, (source) =>
+          findSkippedKeys(source, done, readWritten(createReadStream(path)), options.lost),
         ),
-      words.skipDamaged,
+      options.skipDamaged,
     );
   }
   return begun;
@@ -240,7 +240,7 @@ async function begunExport(
 async function withValues(
   { io }: CommandContext,
   store: KvStore,
-  { places }: ExportWords,
+  { places }: ExportCommandOptions,
   use: (entries: EntrySource) => Promise<void>,
 ): Promise<void> {
   if (!(store instanceof SingleNodeEngine) || !store.stats().hasValuesOutside) return use(store);
@@ -266,7 +266,7 @@ async function writeAll(
   range: RangeOptions,
   encoder: EntryEncoder,
   openTarget: () => Target,
-  words: ExportRun,
+  options: ExportRun,
   signal: AbortSignal,
 ): Promise<number> {
   const progress = progressOf(context);
@@ -275,9 +275,9 @@ async function writeAll(
   try {
     const write = async (store: EntrySource, total: number | undefined): Promise<void> => {
       const target = openTarget();
-      for await (const [key, entry] of entriesPastLoss(store, range, words.lost)) {
+      for await (const [key, entry] of entriesPastLoss(store, range, options.lost)) {
         if (signal.aborted) break;
-        if (words.lost.endsApiKey(key)) continue;
+        if (options.lost.endsApiKey(key)) continue;
         if (written > 0 && encoder.between !== undefined) await target.write(encoder.between);
         await target.write(encoder.encode({ ...entry, key }));
         written += 1;
@@ -285,13 +285,13 @@ async function writeAll(
       }
     };
     const writeStore = async (store: KvStore): Promise<number> => {
-      const { lost, isWhole, skipDamaged = false } = words;
+      const { lost, isWhole, skipDamaged = false } = options;
       lost.uncertainUpToVersion = store.supports.uncertainUpToVersion;
       const engine = store instanceof SingleNodeEngine && (isWhole || skipDamaged) ? store : undefined;
       // Before the first entry: it decides whether API keys stay valid.
       if (engine !== undefined) lost.missing = await keysOutOfOrder(engine);
       const total = range.prefix === undefined ? knownSize(store) : undefined;
-      await withValues(context, store, words, (all) => write(all, total));
+      await withValues(context, store, options, (all) => write(all, total));
       // A server says it with its responses.
       lost.uncertainUpToVersion ??= store.supports.uncertainUpToVersion;
       if (engine !== undefined && isWhole && range.gt === undefined && !signal.aborted) {
@@ -302,7 +302,7 @@ async function writeAll(
         throw error;
       });
     };
-    namespaces = await holdStoreAt(location, writeStore, words.skipDamaged);
+    namespaces = await holdStoreAt(location, writeStore, options.skipDamaged);
   } finally {
     await progress.end();
   }

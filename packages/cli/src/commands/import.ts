@@ -23,7 +23,7 @@ import type { Existing } from '../transfer/import-entries.ts';
 import { OPTION_NAMES } from '../transfer/option-names.ts';
 import { dryRun, runImport, type ImportRequest, type ImportResult } from '../transfer/run-import.ts';
 
-interface ImportWords extends JsonOption {
+interface ImportCommandOptions extends JsonOption {
   readonly from?: SourceForm;
   readonly format?: 'jsonl' | 'cbor';
   readonly charset?: string;
@@ -54,7 +54,7 @@ export const addImport: CommandDefinition = (program, context) => {
     )
     .argument('[file]', "standard input, also as '-', unless given")
     .addOption(
-      new Option('--from <form>', 'the form of the file, in place of the one that is recognised').choices(
+      new Option('--from <form>', 'the form of the file, instead of the one that is recognised').choices(
         SOURCE_FORMS,
       ),
     )
@@ -77,9 +77,9 @@ export const addImport: CommandDefinition = (program, context) => {
     .option('--resume <state>', 'record the progress in the file STATE, and continue from there')
     .option('--keep-versions', 'with the versions and times of the file; newer entries stay')
     .addOption(jsonOption('{"entries":7,"skipped":0,"stale":0}, and "existing" if keys were there'))
-    .action(async (file: string | undefined, words: ImportWords, command: Command) => {
+    .action(async (file: string | undefined, options: ImportCommandOptions, command: Command) => {
       const location = storeLocationOf(command, context);
-      if (words.skip !== undefined && words.resume !== undefined) {
+      if (options.skip !== undefined && options.resume !== undefined) {
         throw usage('expected --skip or --resume, got both');
       }
       const { env, stdin } = context.io;
@@ -88,7 +88,7 @@ export const addImport: CommandDefinition = (program, context) => {
         await say(context, 'reading entries from this terminal; Ctrl-D ends them');
         await context.stderr.flush();
       }
-      const resume = words.resume === undefined ? undefined : pathOf(words.resume, env);
+      const resume = options.resume === undefined ? undefined : pathOf(options.resume, env);
       if (resume !== undefined) {
         const directory = directoryOf(location);
         // The resume file identifies the store by the contents of its directory.
@@ -98,18 +98,18 @@ export const addImport: CommandDefinition = (program, context) => {
       const request: ImportRequest = {
         location,
         path,
-        form: words.from ?? (words.format === 'jsonl' ? undefined : words.format),
-        charset: words.charset,
-        key: words.key,
-        value: words.value,
-        keepsJson: words.jsonValues === true,
-        keepsVersions: words.keepVersions === true,
-        existing: words.existing,
-        skip: words.skip ?? 0,
+        form: options.from ?? (options.format === 'jsonl' ? undefined : options.format),
+        charset: options.charset,
+        key: options.key,
+        value: options.value,
+        keepsJson: options.jsonValues === true,
+        keepsVersions: options.keepVersions === true,
+        existing: options.existing,
+        skip: options.skip ?? 0,
         resume,
       };
       const notes = new ImportNotes(OPTION_NAMES);
-      const run = words.dryRun === true ? dryRun : runImport;
+      const run = options.dryRun === true ? dryRun : runImport;
       let result: ImportResult;
       try {
         result = await interruptible(context.io, (signal) => run(context, request, notes, signal));
@@ -117,23 +117,30 @@ export const addImport: CommandDefinition = (program, context) => {
         // Printed before an error too, because a wrongly detected format may have caused it.
         if (notes.reading !== undefined) await say(context, notes.reading);
       }
-      await print(context, words, result);
+      await print(context, options, result);
       for (const [what, count] of notes.counts) await say(context, counted(count, what));
     });
 };
 
-async function print(context: CommandContext, words: ImportWords, result: ImportResult): Promise<void> {
+async function print(
+  context: CommandContext,
+  options: ImportCommandOptions,
+  result: ImportResult,
+): Promise<void> {
   const { entries, expired, skipped, stale, existing } = result;
-  if (words.json === true) {
+  if (options.json === true) {
     await context.stdout.writeJson({ entries, skipped, stale, ...(existing === 0 ? {} : { existing }) });
     return;
   }
   const newer = stale === 0 ? '' : `; ${stale} of them stay as the store has them, which is newer`;
   const there =
-    words.dryRun === true ? 'of them have keys that are in the store' : 'stay as they are in the store';
+    options.dryRun === true ? 'of them have keys that are in the store' : 'stay as they are in the store';
   const known = existing === 0 ? '' : `; ${existing} ${there}`;
   await say(
     context,
-    counted(entries - expired, `entries ${words.dryRun === true ? 'to import' : 'imported'}${newer}${known}`),
+    counted(
+      entries - expired,
+      `entries ${options.dryRun === true ? 'to import' : 'imported'}${newer}${known}`,
+    ),
   );
 }

@@ -14,7 +14,7 @@ import { factsOf, grouped, readableBytes, tableOf } from '../print/plain-table.t
 import { damageFound, noManifest, notInStore } from '../terminal/failure.ts';
 import { withoutControls } from '../terminal/printable.ts';
 
-interface CheckpointWords extends JsonOption {
+interface CheckpointCommandOptions extends JsonOption {
   readonly id?: number;
 }
 
@@ -30,26 +30,26 @@ export function describeInspectCheckpoint(inspect: Command, context: CommandCont
         'its checksums. Exit code 3 if there is none, 5 if it is damaged, which costs nothing but time: ' +
         'the log is complete without it.',
     )
-    .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, instead of --data-dir')
     .option('--id <number>', 'number of the checkpoint, as its file is named', positiveNumber)
     .addOption(jsonOption('the checkpoint as one line of JSON'))
-    .action(async (directory: string | undefined, words: CheckpointWords, command: Command) => {
+    .action(async (directory: string | undefined, options: CheckpointCommandOptions, command: Command) => {
       const dataDir = dataDirOf(command, context, directory);
       const { readCheckpointFile, surveyFiles } = await import('@htkv/engine');
       const { files, manifest } = surveyFiles(dataDir);
-      if (manifest === undefined && words.id === undefined) throw noManifest(dataDir);
-      const id = words.id ?? manifest?.checkpointId ?? 0;
+      if (manifest === undefined && options.id === undefined) throw noManifest(dataDir);
+      const id = options.id ?? manifest?.checkpointId ?? 0;
       const isThere = files.some((file) => file.kind === 'checkpoint' && file.id === id);
-      if (!isThere) throw notInStore(words.id === undefined ? 'checkpoint' : `checkpoint ${id}`);
+      if (!isThere) throw notInStore(options.id === undefined ? 'checkpoint' : `checkpoint ${id}`);
       const reading = readCheckpointFile(dataDir, id);
-      await print(context, words, reading, id === manifest?.checkpointId);
+      await print(context, options, reading, id === manifest?.checkpointId);
       if (reading.damages.length > 0) throw damageFound(reading.damages.length);
     });
 }
 
 async function print(
   { stdout, style }: CommandContext,
-  words: CheckpointWords,
+  options: CheckpointCommandOptions,
   reading: CheckpointReading,
   isNamed: boolean,
 ): Promise<void> {
@@ -57,7 +57,7 @@ async function print(
   const { checkpointId, cellCount, begin, end, keys, deletedKeys, keysWithDeadline } = header;
   const { highestVersion, lastSequence, nextValueId } = header;
   const segments = reading.segments.map(({ segmentId, ...segment }) => ({ segment: segmentId, ...segment }));
-  if (words.json === true) {
+  if (options.json === true) {
     const shown = {
       checkpointId,
       path,

@@ -21,9 +21,9 @@ export function describeInspectIndex(inspect: Command, context: CommandContext):
     .description(
       'Open the store for reading, which builds the index from the log, and print what that came to.',
     )
-    .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, instead of --data-dir')
     .addOption(jsonOption('one line of JSON'))
-    .action(async (directory: string | undefined, words: JsonOption, command: Command) => {
+    .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const { stdout, style } = context;
       const dataDir = dataDirOf(command, context, directory);
       const began = performance.now();
@@ -33,7 +33,7 @@ export function describeInspectIndex(inspect: Command, context: CommandContext):
       }));
       const { indexedKeys, size, indexBytes, recovery } = stats;
       const bytesPerKey = indexedKeys === 0 ? 0 : indexBytes / indexedKeys;
-      if (words.json === true) {
+      if (options.json === true) {
         const shown = { keys: indexedKeys, present: size, bytes: indexBytes, bytesPerKey, openMs };
         await stdout.writeJson({ ...shown, records: recovery.records });
         return;

@@ -21,9 +21,9 @@ export function describeInspectManifest(inspect: Command, context: CommandContex
   addStoreCommand(inspect, 'manifest', EXAMPLE)
     .summary('print what the manifest says')
     .description('Print what the newest valid manifest says: which segments make up the log, and how much.')
-    .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, instead of --data-dir')
     .addOption(jsonOption('the manifest as one line of JSON'))
-    .action(async (directory: string | undefined, words: JsonOption, command: Command) => {
+    .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const { stdout, style } = context;
       const { STATE_NAMES, surveyFiles } = await import('@htkv/engine');
       const survey = surveyFiles(dataDirOf(command, context, directory));
@@ -38,7 +38,7 @@ export function describeInspectManifest(inspect: Command, context: CommandContex
         ...entry,
         state: STATE_NAMES[state],
       }));
-      if (words.json === true) {
+      if (options.json === true) {
         const shown = {
           path: survey.manifestPath,
           generation,

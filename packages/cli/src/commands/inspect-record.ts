@@ -20,7 +20,7 @@ import { recordAsJson, recordFacts } from '../print/shown-record.ts';
 import { keyNotFound, noManifest, notInStore, usage } from '../terminal/failure.ts';
 import { jsonLine } from '../terminal/printable.ts';
 
-interface RecordWords extends EncodingOptions, JsonOption {
+interface RecordCommandOptions extends EncodingOptions, JsonOption {
   readonly key?: string;
   readonly at?: Place;
 }
@@ -40,25 +40,25 @@ export function describeInspectRecord(inspect: Command, context: CommandContext)
       'Print the record at an offset, or every record that a key has in the log, oldest first: what it was ' +
         'before it was replaced or deleted. Exit code 3 if there is none.',
     )
-    .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, instead of --data-dir')
     .option('--key <key>', 'all records of KEY')
     .option('--at <segment:offset>', 'the record at that byte of a segment', location)
     .addOption(jsonOption('one line of JSON for each record'))
-    .action(async (directory: string | undefined, words: RecordWords, command: Command) => {
+    .action(async (directory: string | undefined, options: RecordCommandOptions, command: Command) => {
       const dataDir = dataDirOf(command, context, directory);
-      const encoding = encodingOf(words);
-      if ((words.key === undefined) === (words.at === undefined))
+      const encoding = encodingOf(options);
+      if ((options.key === undefined) === (options.at === undefined))
         throw usage('expected either --key or --at');
       const found =
-        words.at === undefined
-          ? recordsWithKey(dataDir, keyArgument(words.key ?? '', encoding))
-          : recordAtOffset(dataDir, words.at);
+        options.at === undefined
+          ? recordsWithKey(dataDir, keyArgument(options.key ?? '', encoding))
+          : recordAtOffset(dataDir, options.at);
       let count = 0;
       for await (const [segmentId, record] of found) {
         const json = (): string => jsonLine(recordAsJson(segmentId, record, encoding));
         const facts = (): string => factsOf(recordFacts(segmentId, record), context.style);
-        if (count > 0 && words.json !== true) await context.stdout.write('\n');
-        await context.stdout.write(words.json === true ? json() : facts());
+        if (count > 0 && options.json !== true) await context.stdout.write('\n');
+        await context.stdout.write(options.json === true ? json() : facts());
         count += 1;
       }
       if (count === 0) throw keyNotFound();

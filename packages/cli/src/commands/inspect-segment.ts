@@ -15,7 +15,7 @@ import { recordAsJson, recordLine } from '../print/shown-record.ts';
 import { notInStore } from '../terminal/failure.ts';
 import { jsonLine, withoutControls } from '../terminal/printable.ts';
 
-interface SegmentWords extends JsonOption {
+interface SegmentCommandOptions extends JsonOption {
   readonly groups?: boolean;
   readonly records?: boolean;
 }
@@ -31,25 +31,27 @@ export function describeInspectSegment(inspect: Command, context: CommandContext
         'offset, bytes, type, sequence, version, whether its checksum matches, key.',
     )
     .argument('<id>', 'number of the segment, as segments prints it', positiveNumber)
-    .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, instead of --data-dir')
     .option('--groups', 'one line for each commit group')
     .option('--records', 'one line for each record')
     .addOption(jsonOption('lines of JSON'))
-    .action(async (id: number, directory: string | undefined, words: SegmentWords, command: Command) => {
-      const dataDir = dataDirOf(command, context, directory);
-      const { readSegmentFile, surveyFiles } = await import('@htkv/engine');
-      const isThere = surveyFiles(dataDir).files.some((file) => file.kind === 'segment' && file.id === id);
-      if (!isThere) throw notInStore(`segment ${id}`);
-      const reading = readSegmentFile(dataDir, id);
-      if (words.records === true) await printRecords(context, words, id, reading);
-      else if (words.groups === true) await printGroups(context, words, reading);
-      else await printSummary(context, words, reading);
-    });
+    .action(
+      async (id: number, directory: string | undefined, options: SegmentCommandOptions, command: Command) => {
+        const dataDir = dataDirOf(command, context, directory);
+        const { readSegmentFile, surveyFiles } = await import('@htkv/engine');
+        const isThere = surveyFiles(dataDir).files.some((file) => file.kind === 'segment' && file.id === id);
+        if (!isThere) throw notInStore(`segment ${id}`);
+        const reading = readSegmentFile(dataDir, id);
+        if (options.records === true) await printRecords(context, options, id, reading);
+        else if (options.groups === true) await printGroups(context, options, reading);
+        else await printSummary(context, options, reading);
+      },
+    );
 }
 
 async function printSummary(
   { stdout, style }: CommandContext,
-  words: JsonOption,
+  options: JsonOption,
   { path, header, bytes, walk, footer }: SegmentReading,
 ): Promise<void> {
   const { segmentId, slot, predecessorId, firstSequence, createdAt } = header;
@@ -58,7 +60,7 @@ async function printSummary(
   const isSealed = footer !== undefined;
   const ends =
     walk.end.kind === 'complete' ? undefined : `${walk.end.expected} expected, ${walk.end.actual} found`;
-  if (words.json === true) {
+  if (options.json === true) {
     const shown = {
       segment: segmentId,
       path,
@@ -97,7 +99,7 @@ async function printSummary(
 
 async function printGroups(
   { stdout }: CommandContext,
-  words: JsonOption,
+  options: JsonOption,
   reading: SegmentReading,
 ): Promise<void> {
   for (const { trailer, records, end } of reading.walk.groups) {
@@ -111,19 +113,19 @@ async function printGroups(
       durableSegment: durableSegmentId,
       durableBytes,
     };
-    await stdout.write(words.json === true ? jsonLine(shown) : `${Object.values(shown).join('\t')}\n`);
+    await stdout.write(options.json === true ? jsonLine(shown) : `${Object.values(shown).join('\t')}\n`);
   }
 }
 
 async function printRecords(
   { stdout }: CommandContext,
-  words: JsonOption,
+  options: JsonOption,
   segmentId: number,
   reading: SegmentReading,
 ): Promise<void> {
   const { recordsOf } = await import('@htkv/engine');
   for (const record of recordsOf(reading)) {
     const json = (): string => jsonLine(recordAsJson(segmentId, record, 'utf8'));
-    await stdout.write(words.json === true ? json() : `${recordLine(record)}\n`);
+    await stdout.write(options.json === true ? json() : `${recordLine(record)}\n`);
   }
 }

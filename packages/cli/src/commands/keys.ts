@@ -1,7 +1,7 @@
 /** `keys`: prints keys, or with `--histogram` the distribution of key and value sizes and the common prefixes. */
 import type { Command } from 'commander';
 
-import { addRangeOptions, rangeOf, type RangeWords } from '../arguments/range-options.ts';
+import { addRangeOptions, rangeOf, type BoundOptions } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -27,7 +27,7 @@ import {
 } from '../store/visible-keys.ts';
 import { printable } from '../terminal/printable.ts';
 
-interface KeysWords extends AllOption, EncodingOptions, JsonOption, RangeWords {
+interface KeysCommandOptions extends AllOption, EncodingOptions, JsonOption, BoundOptions {
   readonly histogram?: boolean;
 }
 
@@ -46,18 +46,18 @@ export const addKeys: CommandDefinition = (program, context) => {
       'Print keys in their order, one a line, as list does. With --histogram print instead how many bytes keys and ' +
         'values have, and the most frequent beginnings up to the first of : / . | and NUL.',
     )
-    .option('--histogram', 'sizes and beginnings in place of the keys')
+    .option('--histogram', 'sizes and beginnings instead of the keys')
     .addOption(allOption())
     .addOption(jsonOption('one line of JSON for each key, or one for the whole histogram'))
-    .action(async (words: KeysWords, command: Command) => {
+    .action(async (options: KeysCommandOptions, command: Command) => {
       const { stdout } = context;
-      const encoding = encodingOf(words);
-      const range = rangeOf(words, encoding);
-      const print = words.json === true ? printJson : printLine;
+      const encoding = encodingOf(options);
+      const range = rangeOf(options, encoding);
+      const print = options.json === true ? printJson : printLine;
       const location = storeLocationOf(command, context);
-      const isAll = showsAll(location, words);
+      const isAll = showsAll(location, options);
       await readStoreAt(location, async (store) => {
-        if (words.histogram === true) {
+        if (options.histogram === true) {
           const spread = new KeySpread();
           await forEachVisible(
             range,
@@ -65,7 +65,7 @@ export const addKeys: CommandDefinition = (program, context) => {
             (part) => store.entries(part),
             ([key, value]) => spread.add(key, value),
           );
-          await printSpread(context, words, spread);
+          await printSpread(context, options, spread);
         } else {
           await forEachVisible(
             range,
@@ -98,14 +98,14 @@ class KeySpread {
 
 async function printSpread(
   { stdout, style }: CommandContext,
-  words: KeysWords,
+  options: KeysCommandOptions,
   { keySizes, valueSizes, beginnings }: KeySpread,
 ): Promise<void> {
   const frequent = [...beginnings]
     .sort(([, left], [, right]) => right - left)
     .slice(0, BEGINNINGS_SHOWN)
     .map(([beginning, count]) => ({ beginning, count }));
-  if (words.json === true) {
+  if (options.json === true) {
     const shown = {
       count: keySizes.total,
       keyBytes: keySizes.classes,

@@ -17,7 +17,7 @@ import { ServerUsers } from '../store/server-admin.ts';
 import { reportDamaged, shownUser, type ShownUser } from '../store/users.ts';
 import { withoutControls } from '../terminal/printable.ts';
 
-interface ListUsersWords extends JsonOption {
+interface ListUsersCommandOptions extends JsonOption {
   readonly plain?: boolean;
   readonly table?: boolean;
 }
@@ -34,14 +34,14 @@ export function describeListUsers(command: Command, context: CommandContext): vo
   command
     .summary('print the users')
     .description('Print the users in the order of their names: a table on a terminal, plain lines elsewhere.')
-    .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, instead of --data-dir')
     .addOption(new Option('--table', 'a table, also without a terminal').conflicts(['plain', 'json']))
     .addOption(new Option('--plain', 'plain lines, also on a terminal').conflicts('json'))
     .addOption(jsonOption('one line of JSON for each user'))
-    .action(async (directory: string | undefined, words: ListUsersWords, self: Command) => {
+    .action(async (directory: string | undefined, options: ListUsersCommandOptions, self: Command) => {
       const damaged: unknown[] = [];
       const users = await usersIn(storeLocationOf(self, context, directory), damaged);
-      await print(context, words, users.toSorted(byName));
+      await print(context, options, users.toSorted(byName));
       await reportDamaged(context, damaged);
     });
 }
@@ -54,15 +54,15 @@ async function usersIn(location: StoreLocation, damaged: unknown[]): Promise<rea
 
 async function print(
   context: CommandContext,
-  words: ListUsersWords,
+  options: ListUsersCommandOptions,
   users: readonly ShownUser[],
 ): Promise<void> {
   const { stdout, style } = context;
-  if (words.json === true) {
+  if (options.json === true) {
     for (const user of users) await stdout.writeJson(shownUser(user));
   } else if (users.length === 0) {
     await say(context, 'no users found');
-  } else if (words.table === true || (stdout.isTerminal && words.plain !== true)) {
+  } else if (options.table === true || (stdout.isTerminal && options.plain !== true)) {
     const columns = ['user', 'id', 'made', 'last login'].map((title) => ({ title, align: 'left' as const }));
     const rows = users.map(({ username, userId, createdAt, lastLogin }) => [
       withoutControls(username),

@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import type { KvStore } from '@htkv/engine';
 
-import { addRangeOptions, rangeOf, type RangeWords } from '../arguments/range-options.ts';
+import { addRangeOptions, rangeOf, type BoundOptions } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -25,7 +25,7 @@ import {
   type AllOption,
 } from '../store/visible-keys.ts';
 
-interface ListOptions extends AllOption, EncodingOptions, JsonOption, RangeWords {
+interface ListOptions extends AllOption, EncodingOptions, JsonOption, BoundOptions {
   readonly keysOnly?: boolean;
 }
 

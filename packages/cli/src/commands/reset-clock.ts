@@ -28,11 +28,11 @@ export const addResetClock: CommandDefinition = (program, context) => {
         'time had expired are there again, unless they were removed meanwhile. With --url of a node, it sets the time of a cluster ' +
         'to that of its log servers.',
     )
-    .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, instead of --data-dir')
     .addOption(jsonOption('{"setBackMs":31536000000}'))
-    .action(async (directory: string | undefined, words: JsonOption, command: Command) => {
+    .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const setBackMs = await reset(storeLocationOf(command, context, directory), context);
-      if (words.json === true) await context.stdout.writeJson({ setBackMs });
+      if (options.json === true) await context.stdout.writeJson({ setBackMs });
       else if (setBackMs === 0) await context.stdout.write("the store's time was not ahead\n");
       else await context.stdout.write(`the store's time is set back by ${grouped(setBackMs)} ms\n`);
     });

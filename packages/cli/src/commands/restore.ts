@@ -38,43 +38,49 @@ export const addRestore: CommandDefinition = (program, context) => {
     .argument('<dir>', 'directory that is empty or not there yet')
     .addOption(logSizeOption('that of the saved store, or twice the size of the backup if that is more'))
     .addOption(jsonOption('{"entries":7}; with a bucket that was checked also "objectsSound":true'))
-    .action(async (name: string, directory: string, words: JsonOption & LogSizeOption, command: Command) => {
-      const { env, stdin } = context.io;
-      const target = pathOf(directory, env);
-      const bucket = findBucket(env, command);
-      const {
-        entries,
-        valuesOutside = 0,
-        skipped,
-      } = await interruptible(context.io, (signal) =>
-        buildDirectory(target, async (dataDir, scratch) => {
-          const path = name === STANDARD_STREAM ? undefined : pathOf(name, env);
-          if (path !== undefined && !statSync(path).isFIFO())
-            return restoreFile({ context, file: path, dataDir, words, signal });
-          const file = await spool(path === undefined ? stdin : createReadStream(path), scratch, signal);
-          return restoreFile({ context, file, dataDir, words, signal }).catch((error: unknown) => {
-            if (error instanceof Error) error.message = error.message.replace(file, path ?? 'standard input');
-            throw error;
-          });
-        }),
-      );
-      await printSkipped(context.stderr, skipped);
-      const damages =
-        valuesOutside === 0 ? undefined : await checkRestoredObjects(context, target, valuesOutside, bucket);
-      const isWhole = valuesOutside === 0 || damages === 0;
-      if (words.json === true)
-        await context.stdout.writeJson({
+    .action(
+      async (name: string, directory: string, options: JsonOption & LogSizeOption, command: Command) => {
+        const { env, stdin } = context.io;
+        const target = pathOf(directory, env);
+        const bucket = findBucket(env, command);
+        const {
           entries,
-          ...(damages !== undefined && { objectsSound: isWhole }),
-          ...skippedCounts(skipped),
-        });
-      else await say(context, counted(entries, `entries in ${target}, ${isWhole ? 'checked, ' : ''}on disk`));
-      if ((damages ?? 0) > 0) {
-        const message =
-          'objects of the backup are missing or damaged, or the bucket or prefix is wrong; the rest is restored';
-        throw new CodedError('CLI_DAMAGE_FOUND', message);
-      }
-    });
+          valuesOutside = 0,
+          skipped,
+        } = await interruptible(context.io, (signal) =>
+          buildDirectory(target, async (dataDir, scratch) => {
+            const path = name === STANDARD_STREAM ? undefined : pathOf(name, env);
+            if (path !== undefined && !statSync(path).isFIFO())
+              return restoreFile({ context, file: path, dataDir, options, signal });
+            const file = await spool(path === undefined ? stdin : createReadStream(path), scratch, signal);
+            return restoreFile({ context, file, dataDir, options, signal }).catch((error: unknown) => {
+              if (error instanceof Error)
+                error.message = error.message.replace(file, path ?? 'standard input');
+              throw error;
+            });
+          }),
+        );
+        await printSkipped(context.stderr, skipped);
+        const damages =
+          valuesOutside === 0
+            ? undefined
+            : await checkRestoredObjects(context, target, valuesOutside, bucket);
+        const isWhole = valuesOutside === 0 || damages === 0;
+        if (options.json === true)
+          await context.stdout.writeJson({
+            entries,
+            ...(damages !== undefined && { objectsSound: isWhole }),
+            ...skippedCounts(skipped),
+          });
+        else
+          await say(context, counted(entries, `entries in ${target}, ${isWhole ? 'checked, ' : ''}on disk`));
+        if ((damages ?? 0) > 0) {
+          const message =
+            'objects of the backup are missing or damaged, or the bucket or prefix is wrong; the rest is restored';
+          throw new CodedError('CLI_DAMAGE_FOUND', message);
+        }
+      },
+    );
 };
 
 /** Copies a pipe to a file in `directory`, and returns its path: a restore needs the size and the end of a backup first. */

@@ -19,7 +19,7 @@ import { askJson } from '../store/server-admin.ts';
 import { reportDamaged } from '../store/users.ts';
 import { usage } from '../terminal/failure.ts';
 
-interface RewrapWords extends JsonOption {
+interface RewrapCommandOptions extends JsonOption {
   readonly masterKeyFile?: string;
   readonly oldMasterKeyFile?: readonly string[];
   readonly discardLost?: boolean;
@@ -42,13 +42,13 @@ export const addRewrap: CommandDefinition = (program, context) => {
     .option('-y, --yes', 'do not ask')
     .addOption(masterKeyOption())
     .addOption(jsonOption('{"examined":9,"rewrapped":4,"discarded":0,"failures":[]}'))
-    .action(async (words: RewrapWords, command: Command) => {
+    .action(async (options: RewrapCommandOptions, command: Command) => {
       const location = usersLocation(command, context);
       const report = await ('url' in location
-        ? atServer(location, words)
-        : inDirectory(location, words, context));
+        ? atServer(location, options)
+        : inDirectory(location, options, context));
       const { examined, rewrapped, discarded, failures } = report;
-      if (words.json === true) await context.stdout.writeJson({ examined, rewrapped, discarded, failures });
+      if (options.json === true) await context.stdout.writeJson({ examined, rewrapped, discarded, failures });
       else
         await say(context, `${examined} records, ${rewrapped} brought under the key, ${discarded} discarded`);
       const errors = failures.map(({ record, code }) => new CodedError(code, `${record} stays as it is`));
@@ -56,21 +56,21 @@ export const addRewrap: CommandDefinition = (program, context) => {
     });
 };
 
-async function atServer(location: ServerLocation, words: RewrapWords): Promise<RewrapReport> {
-  if ((words.masterKeyFile ?? words.oldMasterKeyFile ?? words.discardLost) !== undefined)
+async function atServer(location: ServerLocation, options: RewrapCommandOptions): Promise<RewrapReport> {
+  if ((options.masterKeyFile ?? options.oldMasterKeyFile ?? options.discardLost) !== undefined)
     throw usage('expected no key files and no --discard-lost with --url: start the server with both keys');
   return { ...(await askJson<Omit<RewrapReport, 'discarded'>>(location, 'POST', 'rewrap')), discarded: 0 };
 }
 
 async function inDirectory(
   { dataDir, masterKey }: AuthAccess,
-  words: RewrapWords,
+  options: RewrapCommandOptions,
   context: CommandContext,
 ): Promise<RewrapReport> {
-  const reading = (words.oldMasterKeyFile ?? []).map((path) => readKeyFile(path, context.io));
-  const discardLost = words.discardLost === true;
+  const reading = (options.oldMasterKeyFile ?? []).map((path) => readKeyFile(path, context.io));
+  const discardLost = options.discardLost === true;
   const question = 'Delete the metadata and API keys that none of these keys opens?';
-  if (discardLost) await confirmOrRefuse(context, question, words.yes === true);
+  if (discardLost) await confirmOrRefuse(context, question, options.yes === true);
   const access = { dataDir, masterKey: { writing: masterKey, reading } };
   return changeAuth(access, false, (auth) => auth.rewrapMetadata({ discardLost }));
 }

@@ -28,7 +28,7 @@ interface SalvageCount {
   readonly losses: number;
 }
 
-interface SalvageWords extends JsonOption, LogSizeOption {
+interface SalvageCommandOptions extends JsonOption, LogSizeOption {
   readonly strict?: boolean;
 }
 
@@ -52,14 +52,14 @@ export const addSalvage: CommandDefinition = (program, context) => {
     .addOption(logSizeOption('that of SRC'))
     .option('--strict', 'make no store, and exit with 5, if anything is lost')
     .addOption(jsonOption('one line of JSON for each loss, and one with the totals at the end'))
-    .action(async (sourceName: string, targetName: string, words: SalvageWords) => {
+    .action(async (sourceName: string, targetName: string, options: SalvageCommandOptions) => {
       const source = requireOneStore(pathOf(sourceName, context.io.env));
-      const maxLogSize = logSizeOf(words, logSizeIn(source));
+      const maxLogSize = logSizeOf(options, logSizeIn(source));
       const target = { dataDir: pathOf(targetName, context.io.env), maxLogSize };
       const count = await interruptible(context.io, (signal) =>
-        buildStore(target, signal, (engine) => salvage(context, engine, source, words, signal)),
+        buildStore(target, signal, (engine) => salvage(context, engine, source, options, signal)),
       );
-      if (words.json === true) await context.stdout.writeJson(count);
+      if (options.json === true) await context.stdout.writeJson(count);
       else {
         await context.stdout.flush();
         await say(context, `${count.writes} writes saved, ${count.entries} entries; ${count.losses} losses`);
@@ -80,7 +80,7 @@ async function salvage(
   context: CommandContext,
   engine: SingleNodeEngine,
   source: string,
-  words: SalvageWords,
+  options: SalvageCommandOptions,
   signal: AbortSignal,
 ): Promise<SalvageCount> {
   const { stdout, stderr } = context;
@@ -96,12 +96,13 @@ async function salvage(
     await progress.end();
   }
   const { writes, losses, notes, tornBytes, ...doubt } = report;
-  for (const loss of losses) await stdout.write(words.json === true ? jsonLine(jsonOf(loss)) : linesOf(loss));
+  for (const loss of losses)
+    await stdout.write(options.json === true ? jsonLine(jsonOf(loss)) : linesOf(loss));
   await stdout.flush();
   for (const note of notes) await say(context, `note: ${withoutControls(note)}`);
   const warnings = doubt.uncertainUpToVersion === undefined ? [] : [UNCERTAIN];
   if (losses.length > 0) {
-    if (writes === 0 || words.strict === true) {
+    if (writes === 0 || options.strict === true) {
       const reason = writes === 0 ? 'nothing could be saved' : '--strict allows no loss';
       throw new CodedError('CLI_DAMAGE_FOUND', `${reason}, so no store was made; ${losses.length} losses`);
     }

@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 
 import { cursorOf } from '../arguments/cursor.ts';
-import { addRangeOptions, rangeOf, type RangeWords } from '../arguments/range-options.ts';
+import { addRangeOptions, rangeOf, type BoundOptions } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -27,7 +27,7 @@ import {
 } from '../store/visible-keys.ts';
 import { jsonText } from '../terminal/printable.ts';
 
-interface ScanOptions extends AllOption, EncodingOptions, JsonOption, RangeWords {
+interface ScanOptions extends AllOption, EncodingOptions, JsonOption, BoundOptions {
   readonly keysOnly?: boolean;
 }
 

@@ -27,7 +27,7 @@ export const addSegments: CommandDefinition = (program, context) => {
       'Print the segments of the log, oldest first: a table on a terminal, plain lines elsewhere. ' +
         'Entries are sets and deletes, live or not.',
     )
-    .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, instead of --data-dir')
     .addOption(new Option('--table', 'a table, also without a terminal').conflicts(['plain', 'json']))
     .addOption(new Option('--plain', 'plain lines, also on a terminal').conflicts('json'))
     .addOption(jsonOption('one line of JSON for each segment'))

@@ -44,7 +44,7 @@ export const addShell: CommandDefinition = (program, context) => {
         'Questions are not asked: give --yes. Lines from a pipe end at the first that fails, with its exit ' +
         'code.',
     )
-    .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, instead of --data-dir')
     .option('--history <file>', 'keep what was typed in a file, which then holds keys and values')
     .action(async (directory: string | undefined, words: { history?: string }, command: Command) => {
       const location = storeLocationOf(command, context, directory);

@@ -30,14 +30,14 @@ export const addSpace: CommandDefinition = (program, context) => {
       'Print for each segment how much of it is live entries, tombstones, dead records, and the rest. Reads the whole ' +
         'log, and remembers every key meanwhile. Large values that are stored in files of their own do not count.',
     )
-    .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, instead of --data-dir')
     .addOption(jsonOption('one line of JSON for each segment'))
-    .action(async (directory: string | undefined, words: JsonOption, command: Command) => {
+    .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const { stdout, style } = context;
       const dataDir = dataDirOf(command, context, directory);
       const { spaceOfSegments } = await import('@htkv/engine');
       const segments = spaceOfSegments(dataDir);
-      if (words.json === true) {
+      if (options.json === true) {
         for (const { segmentId, ...space } of segments) {
           await stdout.writeJson({ segment: segmentId, ...space });
         }

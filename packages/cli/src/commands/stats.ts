@@ -10,7 +10,7 @@ import { intervalOption, millisecondsOf, type Duration } from '../arguments/time
 import {
   addAnyStoreCommand,
   jsonOption,
-  placeOrFolderOf,
+  storeOrFolderOf,
   type CommandContext,
   type CommandDefinition,
   type JsonOption,
@@ -21,7 +21,7 @@ import { withServer, type StoreLocation } from '../context/store-location.ts';
 import { factsOf, grouped, readableBytes } from '../print/plain-table.ts';
 import { whileRead } from '../terminal/pipe-reader.ts';
 
-interface StatsWords extends JsonOption {
+interface StatsCommandOptions extends JsonOption {
   readonly watch?: boolean;
   readonly interval: Duration;
   readonly count?: number;
@@ -55,34 +55,34 @@ export const addStats: CommandDefinition = (program, context) => {
       'Print the figures of a store, as its log says at the moment. With --watch again and again until Ctrl-C, with ' +
         'what changed since; each time the whole log is read, so a large store wants a longer interval.',
     )
-    .argument('[dir]', 'directory of the store, or folder of namespaces or shards, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, or folder of namespaces or shards, instead of --data-dir')
     .option('-w, --watch', 'print them again and again')
     .addOption(intervalOption('time between two readings'))
     .option('--count <count>', 'end after so many readings', positiveNumber)
     .addOption(jsonOption('one line of JSON for each reading'))
-    .action(async (directory: string | undefined, words: StatsWords, command: Command) => {
-      const location = placeOrFolderOf(command, context, directory);
-      if (words.watch !== true) {
-        await print(context, words, await take(location), undefined);
+    .action(async (directory: string | undefined, options: StatsCommandOptions, command: Command) => {
+      const location = storeOrFolderOf(command, context, directory);
+      if (options.watch !== true) {
+        await print(context, options, await take(location), undefined);
         return;
       }
-      await whileRead(context.io, (signal) => watch(context, location, words, signal));
+      await whileRead(context.io, (signal) => watch(context, location, options, signal));
     });
 };
 
 async function watch(
   context: CommandContext,
   location: StoreLocation,
-  words: StatsWords,
+  options: StatsCommandOptions,
   signal: AbortSignal,
 ): Promise<void> {
-  const { count = Number.POSITIVE_INFINITY } = words;
-  const interval = await millisecondsOf(context, '--interval', words.interval);
+  const { count = Number.POSITIVE_INFINITY } = options;
+  const interval = await millisecondsOf(context, '--interval', options.interval);
   let before: Reading | undefined;
   for (let taken = 1; !signal.aborted; taken += 1) {
     const reading = await take(location);
-    if (context.stdout.isTerminal && words.json !== true) await context.stdout.write(REDRAW);
-    await print(context, words, reading, before);
+    if (context.stdout.isTerminal && options.json !== true) await context.stdout.write(REDRAW);
+    await print(context, options, reading, before);
     await context.stdout.flush();
     before = reading;
     if (taken >= count) return;
@@ -166,11 +166,11 @@ function ofServer({ size, logBytes, residentBytes, hitRate }: ServerStats): Read
 
 async function print(
   { stdout, style }: CommandContext,
-  words: StatsWords,
+  options: StatsCommandOptions,
   reading: Reading,
   before: Reading | undefined,
 ): Promise<void> {
-  if (words.json === true) {
+  if (options.json === true) {
     await stdout.writeJson({ time: reading.takenAtMs, ...reading.members });
     return;
   }

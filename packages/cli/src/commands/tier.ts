@@ -42,7 +42,7 @@ import { damageFound, usage } from '../terminal/failure.ts';
 import { printDamages, type Damage } from '../terminal/lost-keys.ts';
 import { withoutControls } from '../terminal/printable.ts';
 
-interface TierWords extends JsonOption {
+interface TierCommandOptions extends JsonOption {
   readonly olderThan?: Duration;
   readonly diskMax?: number;
   readonly quick?: boolean;
@@ -54,7 +54,7 @@ interface Run {
   readonly context: CommandContext;
   readonly command: Command;
   readonly location: StoreLocation;
-  readonly words: TierWords;
+  readonly options: TierCommandOptions;
 }
 
 interface Check {
@@ -84,11 +84,11 @@ export const addTier: CommandDefinition = (program, context) => {
     const isLocal = name === 'fetch';
     const example = `htkvctl tier ${name} ${isLocal ? '--all ' : ''}${BUCKET} ./kv-data`;
     return addBucketOptions((isLocal ? addStoreCommand : addAnyStoreCommand)(tier, name, example), use)
-      .argument('[dir]', 'directory of the store, in place of --data-dir')
-      .action(async (directory: string | undefined, words: TierWords, command: Command) => {
+      .argument('[dir]', 'directory of the store, instead of --data-dir')
+      .action(async (directory: string | undefined, options: TierCommandOptions, command: Command) => {
         const location = (isLocal ? dataDirOf : storeLocationOf)(command, context, directory);
         if (typeof location !== 'string') requireNoSettings(command);
-        await action({ context, command, location, words });
+        await action({ context, command, location, options });
       });
   };
   add('migrate', 'write', migrate)
@@ -144,10 +144,10 @@ export const addTier: CommandDefinition = (program, context) => {
 };
 
 async function migrate(run: Run): Promise<void> {
-  const { location, words } = run;
+  const { location, options } = run;
   const moved: Partial<MoveReport> & Pick<MoveReport, 'values'> =
     typeof location === 'string'
-      ? await change(run, location, (store) => store.tier.migrate(words.olderThan?.milliseconds))
+      ? await change(run, location, (store) => store.tier.migrate(options.olderThan?.milliseconds))
       : await migrateOnServer(location);
   const bytes = moved.bytes === undefined ? '' : `, ${readableBytes(moved.bytes)}`;
   await print(run, moved, counted(grouped(moved.values), `values moved${bytes}\n`));
@@ -183,24 +183,24 @@ async function collect(run: Run): Promise<void> {
 }
 
 async function erase(run: Run): Promise<void> {
-  const { context, words } = run;
+  const { context, options } = run;
   await confirmOrRefuse(
     context,
     `Erase deleted values now? Then ${BACKUPS_LOSE_VALUES}.`,
-    words.yes === true,
+    options.yes === true,
   );
   await printGarbage(run, await asOwner(run, ({ tier }) => tier.erase()));
   await say(context, `${BACKUPS_LOSE_VALUES}: make a new one`);
 }
 
 async function verify(run: Run): Promise<void> {
-  const { context, location, words } = run;
-  const quick = words.quick === true;
+  const { context, location, options } = run;
+  const quick = options.quick === true;
   const { objects, values, damages }: Check =
     typeof location === 'string'
       ? await read(run, location, ({ tier }) => tier.verify({ quick }))
       : await verifyOnServer(location, quick);
-  if (words.json !== true) await printDamages(context.stdout, damages);
+  if (options.json !== true) await printDamages(context.stdout, damages);
   const keys = damages
     .flatMap((damage) => damage.keys ?? [])
     .map((key) => Buffer.from(key).toString('base64'));
@@ -245,8 +245,8 @@ async function status(run: Run): Promise<void> {
   await print(run, found, factsOf(facts, context.style));
 }
 
-async function print({ context: { stdout }, words }: Run, json: object, text: string): Promise<void> {
-  await (words.json === true ? stdout.writeJson(json) : stdout.write(text));
+async function print({ context: { stdout }, options }: Run, json: object, text: string): Promise<void> {
+  await (options.json === true ? stdout.writeJson(json) : stdout.write(text));
 }
 
 function printGarbage(run: Run, report: GarbageReport): Promise<void> {
@@ -270,7 +270,7 @@ function asOwner<Result>(run: Run, job: (store: TieredStore) => Promise<Result>)
 }
 
 function change<Result>(
-  { context, command, words }: Run,
+  { context, command, options }: Run,
   dataDir: string,
   work: (store: TieredStore, engine: SingleNodeEngine) => Promise<Result>,
 ): Promise<Result> {
@@ -278,7 +278,7 @@ function change<Result>(
   if (bucket === undefined) throw noBucket();
   return maintainStore(context, dataDir, (engine) => {
     requireNoNode(engine);
-    return withBucket(engine, { ...bucket, diskBytesMax: words.diskMax }, (store) => work(store, engine));
+    return withBucket(engine, { ...bucket, diskBytesMax: options.diskMax }, (store) => work(store, engine));
   });
 }
 

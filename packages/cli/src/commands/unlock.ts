@@ -29,17 +29,17 @@ export const addUnlock: CommandDefinition = (program, context) => {
         'then the lock is removed after a question. --yes says that the process is known to be gone. Two ' +
         'writers would destroy the store.',
     )
-    .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, instead of --data-dir')
     .option('-y, --yes', 'the holder is known to be gone: do not ask')
     .addOption(jsonOption('{"holder":"none"|"gone"|"removed","pid":7,"host":"...","since":"..."}'))
     .action(
-      async (directory: string | undefined, words: JsonOption & { yes?: boolean }, command: Command) => {
+      async (directory: string | undefined, options: JsonOption & { yes?: boolean }, command: Command) => {
         const dataDir = dataDirOf(command, context, directory);
         const { lockHolderOf, removeLockFile } = await import('@htkv/engine');
         const seen = lockHolderOf(dataDir);
         const print = async (holder: 'none' | 'gone' | 'removed', text: string): Promise<void> => {
           const { pid, host, since } = seen ?? {};
-          if (words.json === true) {
+          if (options.json === true) {
             await context.stdout.writeJson({ holder, pid, host, since });
           } else await say(context, text);
         };
@@ -57,7 +57,7 @@ export const addUnlock: CommandDefinition = (program, context) => {
           return;
         }
         await say(context, `the lock of ${holder}, which cannot be looked at from here`);
-        await confirmOrRefuse(context, 'Is it certain that this process is gone?', words.yes === true);
+        await confirmOrRefuse(context, 'Is it certain that this process is gone?', options.yes === true);
         if (!removeLockFile(dataDir, seen))
           throw stillHeld(dataDir, 'another process, since a moment ago', seen);
         await print('removed', 'removed');

@@ -28,14 +28,14 @@ export const addUpgrade: CommandDefinition = (program, context) => {
         'format that this build does not know is refused with both versions (exit code 1), a damaged one with file and ' +
         'byte (exit code 5). Opening a store never changes its version.',
     )
-    .argument('[dir]', 'directory of the store, in place of --data-dir')
+    .argument('[dir]', 'directory of the store, instead of --data-dir')
     .addOption(jsonOption('{"format":"1.0","newest":"1.0","files":7,"upgraded":false}'))
-    .action(async (directory: string | undefined, words: JsonOption, command: Command) => {
+    .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const { stdout } = context;
       const { formatOfFiles } = await import('@htkv/engine');
       const { known, files } = formatOfFiles(dataDirOf(command, context, directory));
       const stored = files.map(({ version }) => version).reduce(newer, { major: 0, minor: 0 });
-      if (words.json === true) {
+      if (options.json === true) {
         const shown = {
           format: text(stored),
           newest: text(known),

@@ -39,13 +39,13 @@ export function describeUserImport(command: Command, context: CommandContext): v
     .argument('[file]', 'standard input unless given')
     .addOption(masterKeyOption())
     .addOption(jsonOption('{"imported":7,"existing":0,"refused":1}'))
-    .action(async (path: string | undefined, words: JsonOption, self: Command) => {
+    .action(async (path: string | undefined, options: JsonOption, self: Command) => {
       const access = authAccess(self, context);
       const users = hashedUsers(await contentOf(path, context));
       const count = await changeAuth(access, true, (auth) =>
         importAll(users, context, (name, hash) => auth.importUser(name, hash)),
       );
-      if (words.json === true) await context.stdout.writeJson(count);
+      if (options.json === true) await context.stdout.writeJson(count);
       const { imported, existing, refused } = count;
       await say(context, `${imported} imported, ${existing} there already, ${refused} refused`);
       if (refused > 0)

@@ -19,7 +19,7 @@ import { passwordWrong, usage, userNotFound } from '../terminal/failure.ts';
 import { describeListUsers } from './list-users.ts';
 import { describeUserImport, IMPORT_EXAMPLE } from './user-import.ts';
 
-interface PasswdWords extends JsonOption {
+interface PasswdCommandOptions extends JsonOption {
   readonly reset?: boolean;
   readonly revokeKeys?: boolean;
 }
@@ -52,12 +52,12 @@ function describeAdd(add: Command, context: CommandContext): void {
     .argument('<name>', 'name of the new user')
     .addOption(masterKeyOption())
     .addOption(jsonOption('the user as one line of JSON'))
-    .action(async (name: string, words: JsonOption, command: Command) => {
+    .action(async (name: string, options: JsonOption, command: Command) => {
       const location = usersLocation(command, context);
       const password = await new SecretReader(context).read('the password', true);
       const user = await changeUsers(location, true, (auth) => auth.createUser(name, password));
       await context.stdout.write(
-        words.json === true ? `${JSON.stringify(shownUser(user))}\n` : `${user.userId}\n`,
+        options.json === true ? `${JSON.stringify(shownUser(user))}\n` : `${user.userId}\n`,
       );
     });
 }
@@ -75,19 +75,19 @@ function describePasswd(passwd: Command, context: CommandContext): void {
     .option('--revoke-keys', 'end all API keys of the user too')
     .addOption(masterKeyOption())
     .addOption(jsonOption('{"changed":true}'))
-    .action(async (user: string, words: PasswdWords, command: Command) => {
+    .action(async (user: string, options: PasswdCommandOptions, command: Command) => {
       const location = usersLocation(command, context);
-      if ('url' in location && words.reset !== true) throw usage('expected --reset with --url');
+      if ('url' in location && options.reset !== true) throw usage('expected --reset with --url');
       const reader = new SecretReader(context);
-      const revokeApiKeys = words.revokeKeys === true;
-      const old = words.reset === true ? undefined : await reader.read('the old password', false);
+      const revokeApiKeys = options.revokeKeys === true;
+      const old = options.reset === true ? undefined : await reader.read('the old password', false);
       const next = await reader.read('the new password', true);
       const changed = await changeUsers(location, false, async (auth) => {
         if (old !== undefined) return auth.changePassword(user, old, next, { revokeApiKeys });
         return auth.resetPassword(await userIdOf(auth, user), next, { revokeApiKeys });
       });
       if (!changed) throw old === undefined ? userNotFound() : passwordWrong();
-      if (words.json === true) await context.stdout.writeJson({ changed });
+      if (options.json === true) await context.stdout.writeJson({ changed });
       else await confirmDone(context, 'changed, on disk');
     });
 }
@@ -100,10 +100,10 @@ function describeDelete(remove: Command, context: CommandContext): void {
     .option('-y, --yes', 'do not ask')
     .addOption(masterKeyOption())
     .addOption(jsonOption('{"deleted":"usr-..."}'))
-    .action(async (nameOrId: string, words: JsonOption & { yes?: boolean }, command: Command) => {
+    .action(async (nameOrId: string, options: JsonOption & { yes?: boolean }, command: Command) => {
       const location = usersLocation(command, context);
       const question = 'Delete this user with all API keys?';
-      await confirmOrRefuse(context, question, words.yes === true);
+      await confirmOrRefuse(context, question, options.yes === true);
       const deleted = await changeUsers(location, false, async (auth) => {
         // By the id first, which also deletes a user whose record is damaged.
         if (await auth.deleteUser(nameOrId)) return nameOrId;
@@ -111,7 +111,7 @@ function describeDelete(remove: Command, context: CommandContext): void {
         await auth.deleteUser(userId);
         return userId;
       });
-      if (words.json === true) await context.stdout.writeJson({ deleted });
+      if (options.json === true) await context.stdout.writeJson({ deleted });
       else await confirmDone(context, `${deleted} deleted, on disk`);
     });
 }

@@ -9,7 +9,7 @@ import type { Expiries } from '@htkv/store/internal';
 import type { Change, ChangeFilter, ExpireChange, Position, SingleNodeEngine } from '@htkv/engine';
 
 import { keyArgument } from '../arguments/key-argument.ts';
-import { addBoundOptions, rangeOf, wholeNumber, type RangeWords } from '../arguments/range-options.ts';
+import { addBoundOptions, rangeOf, wholeNumber, type BoundOptions } from '../arguments/range-options.ts';
 import { intervalOption, millisecondsOf, type Duration } from '../arguments/time-argument.ts';
 import {
   addEncodingOptions,
@@ -32,7 +32,7 @@ import { needsDirectory, usage } from '../terminal/failure.ts';
 import { interruptible } from '../terminal/interruption.ts';
 import { whileRead } from '../terminal/pipe-reader.ts';
 
-interface WatchWords extends EncodingOptions, JsonOption, RangeWords {
+interface WatchCommandOptions extends EncodingOptions, JsonOption, BoundOptions {
   readonly key?: string;
   readonly since?: number | typeof OLDEST;
   readonly once?: boolean;
@@ -81,82 +81,82 @@ export const addWatch: CommandDefinition = (program, context) => {
     .option('-n, --limit <count>', 'end after so many', wholeNumber)
     .addOption(intervalOption('time between two looks'))
     .addOption(jsonOption('one line of JSON for each change'))
-    .action(async (words: WatchWords, command: Command) => {
+    .action(async (options: WatchCommandOptions, command: Command) => {
       const location = storeLocationOf(command, context);
       if (typeof location !== 'string') {
-        if (words.once === true) throw needsDirectory('--once');
-        if (words.since === OLDEST) throw needsDirectory(`--since ${OLDEST}`);
+        if (options.once === true) throw needsDirectory('--once');
+        if (options.since === OLDEST) throw needsDirectory(`--since ${OLDEST}`);
         if (command.getOptionValueSource('interval') === 'cli') throw needsDirectory('--interval');
-        await whileRead(context.io, (signal) => watchServer(context, location, words, signal));
+        await whileRead(context.io, (signal) => watchServer(context, location, options, signal));
         return;
       }
-      const run = words.once === true ? interruptible : whileRead;
-      await run(context.io, (signal) => watch(context, location, words, signal));
+      const run = options.once === true ? interruptible : whileRead;
+      await run(context.io, (signal) => watch(context, location, options, signal));
     });
 };
 
 async function watch(
   context: CommandContext,
   dataDir: string,
-  words: WatchWords,
+  options: WatchCommandOptions,
   signal: AbortSignal,
 ): Promise<void> {
-  const encoding = encodingOf(words);
-  const filter = filterOf(words, encoding);
+  const encoding = encodingOf(options);
+  const filter = filterOf(options, encoding);
   const progress: Progress = {
-    since: words.since === OLDEST ? undefined : words.since,
-    left: words.limit ?? Number.POSITIVE_INFINITY,
+    since: options.since === OLDEST ? undefined : options.since,
+    left: options.limit ?? Number.POSITIVE_INFINITY,
   };
-  const interval = await millisecondsOf(context, '--interval', words.interval);
+  const interval = await millisecondsOf(context, '--interval', options.interval);
   while (!signal.aborted) {
     const settledTime = Date.now() - WRITE_DELAY_MS;
     await readStore(dataDir, async (engine) => {
-      if (words.expiry === true) progress.expiries ??= await expiriesOf(engine, filter);
+      if (options.expiry === true) progress.expiries ??= await expiriesOf(engine, filter);
       progress.since ??=
-        words.since === OLDEST ? engine.commitLog.oldestSequence - 1 : engine.latestSequence();
+        options.since === OLDEST ? engine.commitLog.oldestSequence - 1 : engine.latestSequence();
       await printChanges(
         context,
         engine,
-        { filter, encoding, isJson: words.json === true, signal, settledTime },
+        { filter, encoding, isJson: options.json === true, signal, settledTime },
         progress,
       );
     });
     await context.stdout.flush();
-    if (words.once === true || progress.left === 0) break;
+    if (options.once === true || progress.left === 0) break;
     // An interruption ends both the wait and the loop.
     await delay(interval, undefined, { signal }).catch(() => undefined);
   }
-  await say(context, `go on with: --since ${progress.since ?? 0}`);
+  await say(context, `continue with: --since ${progress.since ?? 0}`);
 }
 
 /** Prints changes as the server reports them, which is once they are on disk. */
 async function watchServer(
   context: CommandContext,
   location: ServerLocation,
-  words: WatchWords,
+  options: WatchCommandOptions,
   signal: AbortSignal,
 ): Promise<void> {
-  const encoding = encodingOf(words);
-  const filter = filterOf(words, encoding);
-  let left = words.limit ?? Number.POSITIVE_INFINITY;
+  const encoding = encodingOf(options);
+  const filter = filterOf(options, encoding);
+  let left = options.limit ?? Number.POSITIVE_INFINITY;
   if (left === 0) return;
   await withServer(location, async (store) => {
     const changes = store.watch({
       ...filter,
-      expiry: words.expiry,
-      since: typeof words.since === 'number' ? words.since : undefined,
+      expiry: options.expiry,
+      since: typeof options.since === 'number' ? options.since : undefined,
     });
     const stop = (): void => void changes.return();
     signal.addEventListener('abort', stop);
     if (signal.aborted) stop();
     for await (const change of changes) {
-      await printChange(context, change, encoding, words.json === true);
+      await printChange(context, change, encoding, options.json === true);
       await context.stdout.flush();
       left -= 1;
       if (left === 0) break;
     }
     signal.removeEventListener('abort', stop);
-    if (changes.position !== '') await say(context, `go on with: --since ${changes.position}`);
+    if (changes.position !== '') await say(context, `continue with: --since ${changes.position}`);
   });
 }
 
@@ -200,7 +200,7 @@ async function expiriesOf(
   { key, ...range }: ChangeFilter,
 ): Promise<Expiries<number>> {
   const expiries = new (await import('@htkv/store/internal')).Expiries<number>();
-  for (const head of engine.heads(key === undefined ? range : { gte: key, lte: key })) expiries.add(head);
+  for (const header of engine.heads(key === undefined ? range : { gte: key, lte: key })) expiries.add(header);
   return expiries;
 }
 
@@ -223,13 +223,13 @@ async function printChange(
 }
 
 /** Throws `CLI_USAGE`. */
-function filterOf(words: WatchWords, encoding: ByteEncoding): ChangeFilter {
-  const { prefix, gt, gte, lt, lte } = rangeOf(words, encoding);
-  if (words.key === undefined) return { prefix, gt, gte, lt, lte };
+function filterOf(options: WatchCommandOptions, encoding: ByteEncoding): ChangeFilter {
+  const { prefix, gt, gte, lt, lte } = rangeOf(options, encoding);
+  if (options.key === undefined) return { prefix, gt, gte, lt, lte };
   if ([prefix, gt, gte, lt, lte].some((bound) => bound !== undefined)) {
     throw usage('expected --key or a range of keys, got both');
   }
-  return { key: keyArgument(words.key, encoding, 'KEY') };
+  return { key: keyArgument(options.key, encoding, 'KEY') };
 }
 
 function sinceWord(text: string): number | typeof OLDEST {

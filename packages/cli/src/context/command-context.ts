@@ -82,7 +82,7 @@ export function dataDirOption(): Option {
 
 export function addServerOptions(command: Command): Command {
   return command
-    .option('--url <url>', 'address of a server, in place of a directory')
+    .option('--url <url>', 'address of a server, instead of a directory')
     .option('--token <token>', 'API key for the server; better in HTKV_TOKEN, which other users cannot see');
 }
 
@@ -123,12 +123,12 @@ export function directoryOrFolderOf(
 
 /** The store for `command`: behind the server of `--url`, else in the directory of {@link dataDirOf}. */
 export function storeLocationOf(command: Command, context: CommandContext, argument?: string): StoreLocation {
-  const location = placeOrFolderOf(command, context, argument);
+  const location = storeOrFolderOf(command, context, argument);
   return typeof location === 'string' ? requireOneStore(location) : location;
 }
 
 /** The server of `--url`, else the directory of one store or of a folder of stores. Throws `CLI_USAGE`. */
-export function placeOrFolderOf(command: Command, context: CommandContext, argument?: string): StoreLocation {
+export function storeOrFolderOf(command: Command, context: CommandContext, argument?: string): StoreLocation {
   const url = serverOption(command, 'url');
   const token = serverOption(command, 'token');
   if (url === undefined) {

@@ -82,7 +82,7 @@ export async function holdFiles<Result>(
   const files = new HeldFiles();
   let result: Promise<Result> | undefined;
   const useHeld = (): Promise<Result> => (result = use({ ...machine, fileSystem: files.fileSystem }));
-  // Opening tells a good capture from one that a writer has disturbed.
+  // Opening distinguishes a good capture from one that a writer has disturbed.
   return holdStores(() => stores, useHeld, { memoryBudget: 2 ** 20 }, files).catch(
     () => result ?? use(machine),
   );

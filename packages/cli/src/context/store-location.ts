@@ -127,17 +127,19 @@ export function knownSize(store: KvStore): number | undefined {
  * one, which would hide a wrong address. A server that has responded before is waited for.
  */
 export function impatientFetch(url: string): typeof fetch {
-  let hasAnswered = false;
+  let hasResponded = false;
   return async (input, init) => {
     try {
       const response = await fetch(input, init);
-      hasAnswered = true;
+      hasResponded = true;
       return response;
     } catch (error) {
       const reason = error instanceof Error ? errorCode(error.cause) : undefined;
       const wasSent = reason === undefined || WAS_SENT.test(reason);
-      if (hasAnswered || wasSent || init?.signal?.aborted === true) throw error;
-      throw new CodedError('CLIENT_UNREACHABLE', `no server answers at ${url} (${reason})`, { cause: error });
+      if (hasResponded || wasSent || init?.signal?.aborted === true) throw error;
+      throw new CodedError('CLIENT_UNREACHABLE', `no server responds at ${url} (${reason})`, {
+        cause: error,
+      });
     }
   };
 }

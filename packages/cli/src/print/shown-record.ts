@@ -12,8 +12,8 @@ const SHOWN_MAX = 60;
 
 /** The stable JSON form of a record: members may be added, but not changed or removed. */
 export function recordAsJson(segmentId: number, record: PlacedRecord, encoding: ByteEncoding): object {
-  const { offset, bytes, head, key, value, pointer, isSound } = record;
-  const { type, version, sequence, timestamp, expiresAt, valueBytes } = head;
+  const { offset, bytes, head: header, key, value, pointer, isSound } = record;
+  const { type, version, sequence, timestamp, expiresAt, valueBytes } = header;
   return {
     segment: segmentId,
     offset,
@@ -31,16 +31,16 @@ export function recordAsJson(segmentId: number, record: PlacedRecord, encoding: 
 }
 
 /** A line of `inspect segment --records`, with columns separated by tabs. */
-export function recordLine({ offset, bytes, head, key, isSound }: PlacedRecord): string {
-  const { type, version, sequence } = head;
+export function recordLine({ offset, bytes, head: header, key, isSound }: PlacedRecord): string {
+  const { type, version, sequence } = header;
   const mark = isSound ? 'sound' : 'DAMAGED';
   return [offset, bytes, TYPES[type], sequence, version, mark, printable(key)].join('\t');
 }
 
 /** All fields of a record, as pairs of name and value. */
 export function recordFacts(segmentId: number, record: PlacedRecord): [name: string, value: string][] {
-  const { offset, bytes, head, key, value, pointer, isSound } = record;
-  const { type, version, sequence, timestamp, expiresAt, previous, valueBytes } = head;
+  const { offset, bytes, head: header, key, value, pointer, isSound } = record;
+  const { type, version, sequence, timestamp, expiresAt, previous, valueBytes } = header;
   return [
     ['place', `segment ${segmentId}, byte ${offset}, ${bytes} bytes`],
     ['type', TYPES[type]],

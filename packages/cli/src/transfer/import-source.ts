@@ -2,8 +2,9 @@
  * Opens what an import reads: a file in any of the forms that are known, standard input, a directory of LevelDB, or a
  * running Redis.
  */
-import { statSync } from 'node:fs';
+import { createReadStream, statSync } from 'node:fs';
 
+import { CodedError } from '@htkv/engine';
 import {
   decoderOf,
   readEntryFile,
@@ -12,9 +13,9 @@ import {
   type TransferEntry,
 } from '@htkv/transfer/internal';
 
-import { usage } from '../terminal/failure.ts';
+import { inputFailure, usage } from '../terminal/failure.ts';
+import { untilAborted } from '../terminal/interruption.ts';
 import type { InputStream } from '../terminal/io.ts';
-import { openSourceFile } from './source-file.ts';
 
 /** Names a server in place of a file. */
 function isRedisUrl(text: string): boolean {
@@ -66,4 +67,39 @@ export async function openImportSource(
 function requireNoChoice({ key, value }: SourceOptions, source: string): void {
   if ((key ?? value) !== undefined)
     throw usage(`--key and --value are for JSON, CSV and CBOR, not for ${source}`);
+}
+
+interface SourceFile {
+  readonly chunks: AsyncIterable<Uint8Array>;
+  /** Size of the file, and how much of it was read, for the progress. */
+  readonly totalBytes: number | undefined;
+  readonly doneBytes: () => number;
+}
+
+/** Opens `path`, or `stdin` without one. Throws `CLI_INPUT`. */
+function openSourceFile(path: string | undefined, stdin: InputStream, signal: AbortSignal): SourceFile {
+  const totalBytes = path === undefined ? undefined : sizeOf(path);
+  let doneBytes = 0;
+  const chunks = async function* (): AsyncGenerator<Uint8Array, void, undefined> {
+    try {
+      for await (const chunk of untilAborted(path === undefined ? stdin : createReadStream(path), signal)) {
+        doneBytes += chunk.length;
+        yield chunk;
+      }
+    } catch (error) {
+      if (error instanceof CodedError) throw error;
+      throw inputFailure(`cannot read ${path === undefined ? 'standard input' : `the file ${path}`}`, error);
+    }
+  };
+  return { chunks: chunks(), totalBytes, doneBytes: () => doneBytes };
+}
+
+/** Throws `CLI_INPUT`, before a store is opened. */
+function sizeOf(path: string): number | undefined {
+  try {
+    const status = statSync(path);
+    return status.isFile() ? status.size : undefined;
+  } catch (error) {
+    throw inputFailure(`cannot read the file ${path}`, error);
+  }
 }

@@ -1,7 +1,7 @@
 /** The JSON lines of an export, in the form that `list --json` prints, with version and times. */
 import { Buffer } from 'node:buffer';
 
-import { entryFrom, jsonEntryPieces, placed, type TransferEntry } from '@htkv/transfer/internal';
+import { entryFrom, jsonEntryPieces, located, type TransferEntry } from '@htkv/transfer/internal';
 import { decodePlace } from '@htkv/tiering';
 
 import { encodingFor, jsonEntry } from '../print/json-entry.ts';
@@ -38,28 +38,28 @@ export async function* readWrittenLines(
   let line = 0;
   for await (const bytes of linesOf(chunks)) {
     line += 1;
-    const place = `line ${line}`;
+    const location = `line ${line}`;
     const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('utf8');
     if (bytes.at(-1) !== LINE_FEED) {
-      if (!beginsLine(text)) throw malformedInput(place, 'the beginning of an entry');
+      if (!beginsLine(text)) throw malformedInput(location, 'the beginning of an entry');
       return;
     }
     end += bytes.length;
     yield {
-      entry: placed(
-        () => place,
-        () => entryFrom(parsed(text, place), OPTION_NAMES),
+      entry: located(
+        () => location,
+        () => entryFrom(parsed(text, location), OPTION_NAMES),
       ),
       end,
     };
   }
 }
 
-function parsed(text: string, place: string): Readonly<Record<string, unknown>> {
+function parsed(text: string, location: string): Readonly<Record<string, unknown>> {
   try {
     return { ...(JSON.parse(text) as object) };
   } catch {
-    throw malformedInput(place, 'an entry');
+    throw malformedInput(location, 'an entry');
   }
 }
 

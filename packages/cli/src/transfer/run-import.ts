@@ -100,7 +100,7 @@ export const runImport: Run = async (context, request, notes, signal) => {
   } finally {
     await progress.end();
     if (!isDone && done > 0) {
-      await say(context, `${done} entries of the file are on disk: go on with --skip ${done}`);
+      await say(context, `${done} entries of the file are on disk: continue with --skip ${done}`);
     }
   }
 };

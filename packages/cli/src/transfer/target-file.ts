@@ -35,7 +35,7 @@ export class TargetFile {
   }
 
   /** Opens an existing file, or a new one, and truncates it to `bytes`. */
-  static goOn(path: string, bytes: number): TargetFile {
+  static resume(path: string, bytes: number): TargetFile {
     try {
       const descriptor = openSync(path, 'a', 0o600);
       ftruncateSync(descriptor, bytes);

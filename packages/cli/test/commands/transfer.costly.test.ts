@@ -176,7 +176,7 @@ test('an import that failed resumes after what is on disk', async () => {
   writeFileSync(file, `${lines.slice(0, 3000).join('')}broken\n`);
   const failed = await runCommand(['import', '-d', target, '--resume', state, file]);
   expect(failed.code).toBe(1);
-  expect(failed.stderr).toContain('2048 entries of the file are on disk: go on with --skip 2048\n');
+  expect(failed.stderr).toContain('2048 entries of the file are on disk: continue with --skip 2048\n');
   expect((await runCommand(['count', '-d', target])).stdout).toBe('2048\n');
   expect(readFileSync(state, 'utf8')).toMatch(
     /^htkvctl import: 2048 entries are on disk\ndigest [\da-f]{64}\nstore [\da-f]{32}\n$/,

@@ -69,7 +69,7 @@ test.for([['get', 'k'], ['put', 'k', 'v'], ['list'], ['watch'], ['stats'], ['exp
     expect(await runCommand([...words, '--url', url])).toMatchObject({
       code: 1,
       stdout: '',
-      stderr: `error: no server answers at ${url} (ECONNREFUSED) (CLIENT_UNREACHABLE)\n`,
+      stderr: `error: no server responds at ${url} (ECONNREFUSED) (CLIENT_UNREACHABLE)\n`,
     });
   },
 );

@@ -42,7 +42,7 @@ test.for<{ words: string[]; lines: string; last?: number }>([
   expect(await runCommand(['watch', '-d', dataDir, '--once', ...words])).toMatchObject({
     code: 0,
     stdout: lines,
-    stderr: `go on with: --since ${last}\n`,
+    stderr: `continue with: --since ${last}\n`,
   });
 });
 
@@ -89,7 +89,7 @@ test('it goes on as changes come', async () => {
   for (let value = 2; value <= 5; value += 1) await engine.put('k', String(value));
   const { stdout, stderr } = await watching;
   expect(stdout).toBe([1, 2, 3, 4, 5].map((value) => `${value}\tset\tk\t${value}\n`).join(''));
-  expect(stderr).toBe('go on with: --since 5\n');
+  expect(stderr).toBe('continue with: --since 5\n');
   await engine.close();
 });
 

@@ -122,7 +122,10 @@ test.for<[kind: RegExp, content: Uint8Array | string]>([
   [/expected a time with its zone/, 'key,value,expiresAt\na,1,2100-01-31 12:00:00\n'],
   [/expected a line of JSON in UTF-8 at line 1, character 12 of the entry/, '{"key":"a" "value":"1"}\n'],
   [/line 1, found NaN/, '{"key":"a","value":"1","expiresAt":NaN}\n'],
-  [/line 2, found blanks behind lines/, 'VERSION=3\nformat=print \nHEADER=END \n a \n 1 \nDATA=END \n'],
+  [
+    /line 2, found blanks at the ends of lines/,
+    'VERSION=3\nformat=print \nHEADER=END \n a \n 1 \nDATA=END \n',
+  ],
   [/expected a value as long as it says/, '*2\r\n$3\r\nDEL\r\n$1\r\nab\r\n'],
   [/found a dump of ldb that does not say where keys end: dump it with --hex/, 'a ==> 1\n'],
   [/at line 1, found a number and no text; --json-values/, '{"key":"a","value":1}\n'],

@@ -10,7 +10,7 @@ export function entryOf(header: EntryHead, value: Uint8Array): Entry {
 }
 
 /** The entry as it is stored locally: where the value was offloaded, with the tier's pointer and `outside`. */
-export function heldEntryOf(header: EntryHead, value: Uint8Array): Entry {
+export function localEntryOf(header: EntryHead, value: Uint8Array): Entry {
   const { outside, version, timestamp, expiresAt } = header;
   if (outside !== true) return entryOf(header, value);
   const entry = { value, version, timestamp, outside };

@@ -19,7 +19,6 @@ import type { Environment } from '../base/environment.ts';
 import { commitFailure, commitUnknown, writesRolledBack } from '../base/failure.ts';
 import { CommitTimers } from './commit-timers.ts';
 import { LostWrites } from './lost-writes.ts';
-import { joined, newWaiters, type RunningCommit, type Waiters } from './waiters.ts';
 
 /** Appended bytes above which a group is written to the operating system, even if no caller waits for it. */
 const OPEN_BYTES_MAX = 4 * 1024 * 1024;
@@ -70,11 +69,11 @@ export class Committer {
 
   /**
    * Resolves when everything applied so far has reached `level`; rejects if its group fails. At level `'memory'` it
-   * may throw, as {@link settleNow} does.
+   * may throw, as {@link reachLevelNow} does.
    */
   whenDone(level: Durability): Promise<void> {
     if (level === 'memory') {
-      this.settleNow('memory');
+      this.reachLevelNow('memory');
       return DONE;
     }
     const { poison, progress } = this.#store;
@@ -133,7 +132,7 @@ export class Committer {
    * Takes a write to `level` before it returns, and bounds what is undurable in time and in bytes, even if the event
    * loop never runs. `now` is when the write was made. Throws what the commit throws.
    */
-  settleNow(level: Durability, now: number = this.#environment.systemTime()): void {
+  reachLevelNow(level: Durability, now: number = this.#environment.systemTime()): void {
     const { lastSequence } = this.#store.progress;
     this.noteUnwatched(lastSequence - 1);
     if (level === 'memory' && lastSequence > this.#accountedSequence) this.#unwatchedSequence = lastSequence;
@@ -160,7 +159,7 @@ export class Committer {
    * Bounds the undurable bytes that compaction has copied. Losing them loses no data, so they become durable
    * with the next write, or before the originals are removed. Throws what the commit throws.
    */
-  settleCopies(): void {
+  boundCopies(): void {
     if (this.#running !== undefined) this.#store.pollBackground();
     if (this.#store.progress.openGroupBytes > OPEN_BYTES_MAX) this.#commitAsync('os');
   }
@@ -396,4 +395,36 @@ export class Committer {
     this.#forOs = this.#settle(this.#forOs, 'os', failure);
     this.#forDisk = this.#settle(this.#forDisk, 'disk', failure);
   }
+}
+
+interface Waiters {
+  readonly promise: Promise<void>;
+  readonly resolve: () => void;
+  readonly reject: (error: unknown) => void;
+  /** Sequences of the first and the last write that is waited for. */
+  from: number;
+  upTo: number;
+}
+
+/** A commit in the background and the callers that wait for it. */
+interface RunningCommit {
+  readonly forDisk: Waiters | undefined;
+  readonly forOs: Waiters | undefined;
+  /** When it began: writes that it does not cover are younger. */
+  readonly beganAt: number;
+  /** Whether only the event loop reports its end. */
+  readonly needsLoop: boolean;
+}
+
+/** New waiters, without any write yet. */
+function newWaiters(): Waiters {
+  return { ...Promise.withResolvers<void>(), from: Infinity, upTo: 0 };
+}
+
+/** Makes the waiters of an earlier group wait with those of the next one. */
+function joined(waiting: Waiters | undefined, before: Waiters | undefined): Waiters | undefined {
+  if (before === undefined || waiting === undefined) return waiting ?? before;
+  waiting.promise.then(before.resolve, before.reject);
+  waiting.from = Math.min(waiting.from, before.from);
+  return waiting;
 }

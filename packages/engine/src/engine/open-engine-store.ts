@@ -3,7 +3,7 @@ import { isAbsolute, resolve } from 'node:path';
 
 import { systemKey, utf8 } from '@htkv/state';
 import { attachStore, openStore, type LogStore } from '@htkv/storage';
-import { isDamage, withWayOn } from '@htkv/storage/internal';
+import { isDamage, withToleranceAdvice } from '@htkv/storage/internal';
 
 import type { Environment } from '../base/environment.ts';
 import { replicaDirectory } from '../base/failure.ts';
@@ -25,7 +25,7 @@ export function openEngineStore(config: CheckedConfig, environment: Environment)
     return store;
   } catch (error) {
     store.close();
-    throw isDamage(error) && config.tolerateDamage !== true ? withWayOn(error) : error;
+    throw isDamage(error) && config.tolerateDamage !== true ? withToleranceAdvice(error) : error;
   }
 }
 

@@ -88,7 +88,7 @@ export class ExpirySweeper {
       this.#keysSwept += sweep.keysSwept - before;
       this.#committer.afterApply();
       // The deletions become durable like writes at level `memory`.
-      this.#committer.settleNow('memory');
+      this.#committer.reachLevelNow('memory');
     } catch (error) {
       const failure = applyFailure(error as Error, this.#store.poison !== undefined);
       this.#committer.afterFailedApply(failure);

@@ -48,7 +48,7 @@ export class SpaceWatch {
     this.#compaction = compaction;
     this.#tasks = tasks;
     this.#checking = tasks.add('look for space', () => this.#check());
-    this.#recovering = tasks.add('making room', () => this.#recover());
+    this.#recovering = tasks.add('freeing space', () => this.#recover());
     this.#growing = tasks.add('ballast', () => this.#grow());
     this.#relieving = tasks.add('compaction', () => this.#relieve());
     this.#environment = environment;

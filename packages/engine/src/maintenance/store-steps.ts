@@ -40,7 +40,7 @@ export class StoreSteps {
       const step = work.stepSoon();
       // Its commits include other writes, whose callers may wait for them.
       this.#committer.afterApply();
-      this.#committer.settleCopies();
+      this.#committer.boundCopies();
       return await step;
     } catch (error) {
       const failure = applyFailure(error as Error, this.#store.poison !== undefined);

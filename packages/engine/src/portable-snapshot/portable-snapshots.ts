@@ -3,9 +3,10 @@ import type { SnapshotStream } from '@htkv/replication';
 import {
   ArgumentTypeError,
   CodedError,
+  errorCode,
   systemKey,
   type Entry,
-  type KvState,
+  KvState,
   type SnapshotChunks,
   type SnapshotPosition,
   type Tombstone,
@@ -19,7 +20,6 @@ import type { Clock } from '../base/clock.ts';
 import type { Environment } from '../base/environment.ts';
 import { applyFailure, snapshotDisposed } from '../base/failure.ts';
 import { readBackup, type ReadBackup } from './backup-file.ts';
-import { copyState } from './copy-state.ts';
 import {
   checkFlag,
   checkTakeSnapshotOptions,
@@ -251,4 +251,26 @@ function requireIterable(chunks: unknown): void {
 
 function yieldTo(soon: Environment['soon']): Promise<void> {
   return new Promise((resolve) => soon(resolve));
+}
+
+/**
+ * The copy is consistent even while other threads write. O(store). Throws what reading throws, and
+ * `STORAGE_BUSY`.
+ */
+function copyState(store: LogStore, now: number): KvState {
+  for (;;) {
+    const view = viewNow(store, now, () => undefined);
+    try {
+      const state = new KvState();
+      for (const [key, record] of view.records()) state.insertSnapshot(key, record);
+      for (const [key, record] of view.systemRecords()) state.insertSnapshot(key, record, true);
+      return state;
+    } catch (error) {
+      // Another thread ran out of disk space, and writes in the copy were rolled back. Copy the current state
+      // instead.
+      if (errorCode(error) !== 'STORAGE_SNAPSHOT_REVOKED') throw error;
+    } finally {
+      view.release();
+    }
+  }
 }

@@ -7,7 +7,7 @@ import { compareBytes, errorCode, isExpired, type SnapshotRecord } from '@htkv/s
 import type { LogStore, StoredEntry, StoredHead } from '@htkv/storage';
 import { isDamage, type KeyCount } from '@htkv/storage/internal';
 
-import { heldEntryOf } from '../base/entry-of.ts';
+import { localEntryOf } from '../base/entry-of.ts';
 import { withSkipHint } from './skipped-keys.ts';
 
 /** One key space of a store at one moment. */
@@ -51,7 +51,7 @@ export function* storedRecords(
     const { deleted, version, timestamp } = entry;
     if (!deleted) stored -= 1;
     if (!deleted && !isExpired(entry, store.takenAt)) live -= 1;
-    yield [key, deleted ? { deleted, version, timestamp } : heldEntryOf(entry, entry.value)];
+    yield [key, deleted ? { deleted, version, timestamp } : localEntryOf(entry, entry.value)];
   }
   // Either can be too high: expired entries are swept meanwhile, and those in a damaged page count as live.
   return Math.max(0, Math.min(stored, live));
@@ -62,9 +62,9 @@ function readOrExpire(store: StoredKeys, key: Uint8Array): StoredEntry | undefin
   try {
     return store.read(key);
   } catch (error) {
-    const head = isDamage(error) ? store.head(key) : undefined;
-    if (head === undefined || !isExpired(head, store.takenAt)) throw error;
-    return { ...head, deleted: true, timestamp: head.expiresAt!, value: new Uint8Array(), valueBytes: 0 };
+    const header = isDamage(error) ? store.head(key) : undefined;
+    if (header === undefined || !isExpired(header, store.takenAt)) throw error;
+    return { ...header, deleted: true, timestamp: header.expiresAt!, value: new Uint8Array(), valueBytes: 0 };
   }
 }
 

@@ -11,7 +11,7 @@ import {
 } from '@htkv/store';
 import { checkTarget } from '@htkv/store/internal';
 
-import { entryOf, heldEntryOf, valueOf } from '../base/entry-of.ts';
+import { entryOf, localEntryOf, valueOf } from '../base/entry-of.ts';
 import type { ReadMarks } from '../base/read-marks.ts';
 import { EntryRangeReader, type ToItem } from './entry-range-reader.ts';
 import type { EntrySource, ReadContext } from './entry-source.ts';
@@ -87,7 +87,7 @@ export class Reader {
   getHeld(key: BytesLike): Entry | undefined {
     this.#source.requireOpen();
     const found = this.#source.liveEntry(keyBytes(key));
-    return found === undefined ? undefined : heldEntryOf(found, found.value);
+    return found === undefined ? undefined : localEntryOf(found, found.value);
   }
 
   getPrefix(prefix: BytesLike): [key: Uint8Array, value: Uint8Array][] {
@@ -112,7 +112,7 @@ export class Reader {
   }
 
   /** Keys and headers of a range: all fields of each entry but its value. */
-  heads(range?: RangeOptions): RangeReader<[key: Uint8Array, head: EntryHead]> {
+  heads(range?: RangeOptions): RangeReader<[key: Uint8Array, header: EntryHead]> {
     return this.#range(range, { values: false, heads: true }, (key, _, header) => [key, header]);
   }
 
@@ -125,7 +125,7 @@ export class Reader {
   /** Entries of a range, as {@link getHeld} returns them. */
   heldEntries(range?: RangeOptions): RangeReader<[key: Uint8Array, entry: Entry]> {
     const wanted = { values: true, heads: true };
-    return this.#range(range, wanted, (key, value, header) => [key, heldEntryOf(header, value)]);
+    return this.#range(range, wanted, (key, value, header) => [key, localEntryOf(header, value)]);
   }
 
   count(range?: RangeOptions): number {

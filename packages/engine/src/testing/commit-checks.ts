@@ -7,7 +7,7 @@ const set = (key: string, value = 'v') => ({ type: 'set', key, value }) as const
 const remove = (key: string) => ({ type: 'delete', key }) as const;
 
 export const commitChecks: Record<string, StoreCheck> = {
-  async 'a commit tells which keys were there, command by command'(store) {
+  async 'a commit returns which keys were there, command by command'(store) {
     await store.put('a', '1');
     const commit = await store.commit([set('a'), set('b'), remove('b'), remove('b'), remove('never')]);
     equal(commit.applied, true);
@@ -16,7 +16,7 @@ export const commitChecks: Record<string, StoreCheck> = {
     equal(commit.versions[4], undefined);
   },
 
-  async 'a commit tells the versions that later writes can name'(store) {
+  async 'a commit returns the versions that later writes can name'(store) {
     const { versions } = await store.commit([set('a'), set('b')]);
     deepEqual(versions, [(await store.getEntry('a'))!.version, (await store.getEntry('b'))!.version]);
     const next = await store.commit([{ ...set('a', '2'), ifVersion: versions[0] }]);

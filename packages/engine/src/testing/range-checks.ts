@@ -43,7 +43,7 @@ export const rangeChecks: Record<string, StoreCheck> = {
     equal(await store.count(), KEYS.length);
   },
 
-  async 'every kind of range tells the same'(store) {
+  async 'every kind of range returns the same'(store) {
     await store.putMany(KEYS.map((key) => [key, `value of ${key}`]));
     await store.delete('b');
     await store.put('c', 'gone', { expiresAt: 1 });

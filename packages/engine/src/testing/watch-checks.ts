@@ -43,7 +43,7 @@ export const watchChecks: Record<string, StoreCheck> = {
     equal((await watch.next()).done, true);
   },
 
-  async 'a watch goes on behind a commit, and behind another watch'(store) {
+  async 'a watch continues after a commit, and after another watch'(store) {
     const { sequence } = await store.commit([{ type: 'set', key: 'a', value: '1' }]);
     await store.put('b', '2');
     await store.put('c', '3');

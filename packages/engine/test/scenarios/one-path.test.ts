@@ -79,15 +79,15 @@ test.for(['one', 'two', 'three', 'four', 'five', 'six'])('seed %s: the files are
 test('nearly all puts and deletes of a loop only append', () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open();
-  const settleNow = vi.spyOn(Committer.prototype, 'settleNow');
-  onTestFinished(() => settleNow.mockRestore());
+  const reachLevelNow = vi.spyOn(Committer.prototype, 'reachLevelNow');
+  onTestFinished(() => reachLevelNow.mockRestore());
   for (let count = 0; count < 1000; count += 1) {
     if (count % 10 === 9) engine.deleteSync(`${count % 300}`);
     else engine.putSync(`${count % 300}`, 'value');
   }
-  expect(settleNow.mock.calls.length).toBeLessThan(50);
-  settleNow.mockClear();
+  expect(reachLevelNow.mock.calls.length).toBeLessThan(50);
+  reachLevelNow.mockClear();
   machine.now += 1;
   engine.putSync('1', 'value');
-  expect(settleNow).toHaveBeenCalledOnce();
+  expect(reachLevelNow).toHaveBeenCalledOnce();
 });

@@ -40,10 +40,10 @@ const KIND_SET = 1;
 const KIND_DELETE = 2;
 const KIND_BATCH = 3;
 const KIND_CONDITIONAL_BATCH = 4;
-const KIND_MOVE_OUTSIDE = 5;
+const KIND_OFFLOAD = 5;
 const KIND_MOVE_INSIDE = 6;
 
-const KIND_OF_SET = { none: KIND_SET, outside: KIND_MOVE_OUTSIDE, inside: KIND_MOVE_INSIDE } as const;
+const KIND_OF_SET = { none: KIND_SET, outside: KIND_OFFLOAD, inside: KIND_MOVE_INSIDE } as const;
 
 const MODE_PER_ITEM = 0;
 const MODE_ALL_OR_NOTHING = 1;
@@ -59,12 +59,7 @@ const FLAGS_OF_SET = 0x7f;
 const FLAGS_OF_DELETE: number =
   FLAG_VERSION | FLAG_TIMESTAMP | FLAG_IF_VERSION | FLAG_IF_PRESENT | FLAG_SYSTEM;
 
-const KINDS_OF_ITEMS: ReadonlySet<number> = new Set([
-  KIND_SET,
-  KIND_DELETE,
-  KIND_MOVE_OUTSIDE,
-  KIND_MOVE_INSIDE,
-]);
+const KINDS_OF_ITEMS: ReadonlySet<number> = new Set([KIND_SET, KIND_DELETE, KIND_OFFLOAD, KIND_MOVE_INSIDE]);
 
 type Draft<Of> = { -readonly [Property in keyof Of]: Of[Property] };
 
@@ -173,7 +168,7 @@ function writeItem(writer: ByteWriter, item: SingleCommand): void {
 function readBody(reader: ByteReader, kind: number): Command {
   switch (kind) {
     case KIND_SET:
-    case KIND_MOVE_OUTSIDE:
+    case KIND_OFFLOAD:
     case KIND_MOVE_INSIDE:
       return readSet(reader, kind);
     case KIND_DELETE:
@@ -223,7 +218,7 @@ function readSet(reader: ByteReader, kind: number): SetCommand {
   set.key = reader.bytes(keyLength, 'key');
   set.value = reader.bytes(valueLength, 'value');
   if (kind === KIND_SET) return set;
-  set.move = kind === KIND_MOVE_OUTSIDE ? 'outside' : 'inside';
+  set.move = kind === KIND_OFFLOAD ? 'outside' : 'inside';
   const isMove = set.ifVersion !== undefined && set.expiresAt === undefined;
   if (isMove && (set.version ?? set.ifVersion) === set.ifVersion) {
     if (set.move === 'inside' || valueLength <= PLACE_BYTES_MAX) return set;

@@ -40,20 +40,20 @@ export const BEFORE_EVERY_EXPIRY: number = Number.NEGATIVE_INFINITY;
 export const BEFORE_EVERY_DEADLINE: number = BEFORE_EVERY_EXPIRY;
 
 /** Whether the entry has expired: true from `expiresAt` on, inclusive. */
-export function isExpired(head: { readonly expiresAt?: number | undefined }, now: number): boolean {
-  return head.expiresAt !== undefined && now >= head.expiresAt;
+export function isExpired(header: { readonly expiresAt?: number | undefined }, now: number): boolean {
+  return header.expiresAt !== undefined && now >= header.expiresAt;
 }
 
 /**
  * Whether the key was deleted or has expired at least `graceMs` before `now`. Its old version then no longer makes a
  * write stale, as if the key had never been written.
  */
-export function isForgotten(head: EntryHead, now: number, graceMs: number): boolean {
-  const goneSince = head.deleted ? head.timestamp : head.expiresAt;
+export function isForgotten(header: EntryHead, now: number, graceMs: number): boolean {
+  const goneSince = header.deleted ? header.timestamp : header.expiresAt;
   return goneSince !== undefined && goneSince + graceMs <= now;
 }
 
 /** Whether the key counts as present at `now`: it has a record that is neither a tombstone nor expired. */
-export function isPresent(head: EntryHead | undefined, now: number): head is EntryHead {
-  return head !== undefined && !head.deleted && !isExpired(head, now);
+export function isPresent(header: EntryHead | undefined, now: number): header is EntryHead {
+  return header !== undefined && !header.deleted && !isExpired(header, now);
 }

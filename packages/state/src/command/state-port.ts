@@ -48,7 +48,7 @@ export interface StatePort extends HeadReader {
    * The keys of a range with the headers of their newest records, in key order, tombstones and expired
    * entries included. Each is borrowed until the next one, and nothing is written during the iteration.
    */
-  headsIn(range: KeyBounds): Iterable<readonly [key: Uint8Array, head: EntryHead]>;
+  headsIn(range: KeyBounds): Iterable<readonly [key: Uint8Array, header: EntryHead]>;
   /**
    * Applies all changes in order, as one atomic unit: visible together, durable together. `mutations` is never empty
    * and may name a key more than once; the array and its bytes are borrowed until the call returns. If it throws,

@@ -37,15 +37,15 @@ import { isForgotten, isPresent } from '../command/entry.ts';
  */
 export function decide(
   command: StampedSingle,
-  head: EntryHead | undefined,
+  header: EntryHead | undefined,
   graceMs: number = Number.POSITIVE_INFINITY,
 ): ApplyOutcome {
   assert(Number.isSafeInteger(command.version) && command.version > 0, 'a command to decide has a version');
   assert(Number.isSafeInteger(command.timestamp), 'a command to decide has a timestamp');
-  if (!conditionsHold(command, head)) return 'conflict';
+  if (!conditionsHold(command, header)) return 'conflict';
   if (command.type === 'set' && command.move !== undefined) return 'applied';
-  const isStale = head !== undefined && command.version <= head.version;
-  if (isStale && !isForgotten(head, command.timestamp, graceMs)) return 'ignoredStale';
+  const isStale = header !== undefined && command.version <= header.version;
+  if (isStale && !isForgotten(header, command.timestamp, graceMs)) return 'ignoredStale';
   return command.type === 'set' ? 'applied' : 'removed';
 }
 

@@ -42,7 +42,7 @@ export class MemoryEntries implements StatePort, StateView {
     return this.#records.get(keyText(key, system));
   }
 
-  *headsIn(range: KeyBounds): Generator<[key: Uint8Array, head: EntryHead], void, undefined> {
+  *headsIn(range: KeyBounds): Generator<[key: Uint8Array, header: EntryHead], void, undefined> {
     for (const record of this.#sorted(({ key }) => isWithin(range, key), range.system))
       yield [record.key, record];
   }

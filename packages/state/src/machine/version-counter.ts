@@ -17,8 +17,8 @@ import type { EntryHead } from '../command/entry.ts';
  *
  * @throws CodedError `STATE_VERSION_EXHAUSTED` if the key already has the highest version
  */
-export function nextVersion(counter: number, head: EntryHead | undefined): number {
-  const afterKey = head === undefined ? 1 : head.version + 1;
+export function nextVersion(counter: number, header: EntryHead | undefined): number {
+  const afterKey = header === undefined ? 1 : header.version + 1;
   const version = isUsable(counter) && counter > afterKey ? counter : afterKey;
   if (isUsable(version)) return version;
   throw new CodedError(
@@ -56,8 +56,8 @@ export class VersionCounter {
    *
    * @throws CodedError `STATE_VERSION_EXHAUSTED` if the key already has the highest version
    */
-  next(head: EntryHead | undefined): number {
-    const version = nextVersion(this.#unused, head);
+  next(header: EntryHead | undefined): number {
+    const version = nextVersion(this.#unused, header);
     this.observe(version);
     return version;
   }

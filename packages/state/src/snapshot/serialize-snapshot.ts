@@ -75,7 +75,7 @@ export function* serializeSnapshot(
   const features =
     (skipsDamaged ? SnapshotFeature.skippedKeys : 0) |
     (firstSystemRecord?.done === true ? 0 : SnapshotFeature.systemKeys) |
-    (hasOffloaded ? SnapshotFeature.outsideValues : 0);
+    (hasOffloaded ? SnapshotFeature.offloadedValues : 0);
   const header = encodeSnapshotHeader(stated, features);
   const blocks = new BlockWriter(
     new DataView(header.buffer).getUint32(snapshotHeaderLayout.offsets.checksum, true),

@@ -121,11 +121,11 @@ export const SnapshotRecordKind = {
   systemEntry: 4,
   systemEntryWithExpiry: 5,
   systemTombstone: 6,
-  outsideEntry: 7,
-  outsideEntryWithExpiry: 8,
-  outsideSystemEntry: 10,
-  outsideSystemEntryWithExpiry: 11,
+  offloadedEntry: 7,
+  offloadedEntryWithExpiry: 8,
+  offloadedSystemEntry: 10,
+  offloadedSystemEntryWithExpiry: 11,
 } as const;
 
 /** The features that a reader must support: records of system keys, tier pointers, the field `maxLogGib`, and a list of skipped keys. */
-export const SnapshotFeature = { systemKeys: 1, outsideValues: 2, logSize: 4, skippedKeys: 8 } as const;
+export const SnapshotFeature = { systemKeys: 1, offloadedValues: 2, logSize: 4, skippedKeys: 8 } as const;

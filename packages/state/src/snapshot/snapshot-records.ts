@@ -31,7 +31,7 @@ const KINDS: ReadonlySet<number> = new Set(Object.values(SnapshotRecordKind));
 /** The difference between the kind of a system key's record and that of a user key's. */
 const SYSTEM = SnapshotRecordKind.systemEntry - SnapshotRecordKind.entry;
 /** The difference between the kind of an entry with an offloaded value and that of a local one. */
-const OFFLOADED = SnapshotRecordKind.outsideEntry - SnapshotRecordKind.entry;
+const OFFLOADED = SnapshotRecordKind.offloadedEntry - SnapshotRecordKind.entry;
 
 /** The record header, which precedes the key, in a new array. */
 export function encodeRecordHeader(
@@ -130,7 +130,7 @@ export class SnapshotRecordReader {
     const isOffloaded = stated > OFFLOADED;
     const isSystem = stated - (isOffloaded ? OFFLOADED : 0) > SYSTEM;
     const needed =
-      (isOffloaded ? SnapshotFeature.outsideValues : 0) | (isSystem ? SnapshotFeature.systemKeys : 0);
+      (isOffloaded ? SnapshotFeature.offloadedValues : 0) | (isSystem ? SnapshotFeature.systemKeys : 0);
     return KINDS.has(stated) && (needed & ~this.#features) === 0;
   }
 

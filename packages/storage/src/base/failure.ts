@@ -40,7 +40,7 @@ export function isDamage(error: unknown): error is CodedError {
 }
 
 /** The error of damage that `tolerateDamage` would have got past, with that advice. */
-export function withWayOn({ code, message, details, cause }: CodedError): CodedError {
+export function withToleranceAdvice({ code, message, details, cause }: CodedError): CodedError {
   const advice =
     'restore a backup, or read the undamaged keys with tolerateDamage: true (htkvctl --tolerate-damage, or ' +
     'TOLERATE_DAMAGE=true for the server); htkvctl salvage copies the records into a new store';

@@ -29,7 +29,7 @@ import {
 } from '../format/segment-header.ts';
 import { VALUE_HEADER_BYTES, type ValueWrite } from '../format/value-header.ts';
 import { pathOf } from '../fs/checked-io.ts';
-import { validateFooter, validateSections } from '../index/cold/segment-ending.ts';
+import { validateFooter, validateSections } from '../index/cold/index-and-footer.ts';
 import { CheckedFile, type CheckContext, type Damage } from '../segment/checked-file.ts';
 import type { SegmentContext } from '../segment/segment-context.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
@@ -57,14 +57,14 @@ export interface SeparatedValueSeen {
 
 /** The separate value of a record in the segment at `slot`; undefined if it has none. */
 export function separatedValueOf(
-  { head, offset, view, at }: CheckedRecord,
+  { head: header, offset, view, at }: CheckedRecord,
   slot: number,
   addresses: AddressSpace,
 ): SeparatedValueSeen | undefined {
-  if (!head.separated) return undefined;
-  const { valueBytes, keyHash, sequence } = head;
+  if (!header.separated) return undefined;
+  const { valueBytes, keyHash, sequence } = header;
   const address = addresses.addressOf(slot, offset);
-  return { pointer: recordPointer(view, at, head), valueBytes, keyHash, sequence, address };
+  return { pointer: recordPointer(view, at, header), valueBytes, keyHash, sequence, address };
 }
 
 /** The segments of a store that is in use. */
@@ -297,9 +297,9 @@ class PageCheck {
 
   #isRecord(bytes: Uint8Array, view: DataView, at: number, start: number): boolean {
     if (!isValidRecord(bytes, view, at, this.#seed, start + at)) return false;
-    const head = decodeRecordHeader(view, at)!;
+    const header = decodeRecordHeader(view, at)!;
     this.#groupRecords += 1;
-    this.#sink.onRecord({ head, offset: start + at, bytes, view, at });
+    this.#sink.onRecord({ head: header, offset: start + at, bytes, view, at });
     return true;
   }
 
@@ -343,9 +343,9 @@ export function* checkValue(
 export function* writesOfValues(context: SegmentContext): Steps<ReadonlyMap<number, ValueWrite>> {
   const writes = new Map<number, ValueWrite>();
   const { addresses, pageBytes } = context.ring;
-  const onRecord = ({ head, view, at }: CheckedRecord): void => {
-    const { keyHash, sequence } = head;
-    if (head.separated) writes.set(recordPointer(view, at, head).valueId, { keyHash, sequence });
+  const onRecord = ({ head: header, view, at }: CheckedRecord): void => {
+    const { keyHash, sequence } = header;
+    if (header.separated) writes.set(recordPointer(view, at, header).valueId, { keyHash, sequence });
   };
   const checkContext = { ...context, addresses, pageBytes, found: () => undefined, onRecord };
   for (const segment of extentsOf(context.segments)) {

@@ -167,18 +167,18 @@ class LogCheck {
   }
 
   #checkRecord(record: CheckedRecord, slot: number): void {
-    const { head, bytes, at } = record;
+    const { head: header, bytes, at } = record;
     this.#totals.records += 1;
-    const key = recordKey(bytes, at, head);
-    this.missing.replace(key, head.system);
+    const key = recordKey(bytes, at, header);
+    this.missing.replace(key, header.system);
     const value = separatedValueOf(record, slot, this.#context.addresses);
     if (value === undefined) return;
     this.values.add(value.pointer.valueId);
     this.#totals.values = this.values.size;
     const found = (damage: Damage): void => {
-      const named: NamedDamage = { ...damage, keys: [{ key: key.slice(), system: head.system }] };
+      const named: NamedDamage = { ...damage, keys: [{ key: key.slice(), system: header.system }] };
       // A missing file only matters if no newer record of the key follows.
-      if (isMissing(damage)) this.missing.add(key, head.system, named);
+      if (isMissing(damage)) this.missing.add(key, header.system, named);
       else this.#context.found(named);
     };
     finished(checkValue({ ...this.#context, found }, value));

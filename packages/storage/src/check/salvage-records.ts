@@ -140,21 +140,22 @@ export class LogSalvage {
 
   /** Undefined if the separate value of the record is lost. */
   #writeAt({ image: { bytes, view } }: SegmentRemains, offset: number): SalvagedWrite | undefined {
-    const head = decodeRecordHeader(view, offset)!;
-    const { version, timestamp, expiresAt, system } = head;
-    const key = recordKey(bytes, offset, head);
+    const header = decodeRecordHeader(view, offset)!;
+    const { version, timestamp, expiresAt, system } = header;
+    const key = recordKey(bytes, offset, header);
     let value: Uint8Array | undefined;
     try {
-      if (head.separated) value = this.#values.salvage(recordPointer(view, offset, head), head.valueBytes);
-      else if (head.type === RecordType.set) value = recordValue(bytes, offset, head).slice();
+      if (header.separated)
+        value = this.#values.salvage(recordPointer(view, offset, header), header.valueBytes);
+      else if (header.type === RecordType.set) value = recordValue(bytes, offset, header).slice();
     } catch (error) {
       if (!isDamage(error)) throw error;
-      this.ledger.loseValue(error, key, head);
+      this.ledger.loseValue(error, key, header);
       return undefined;
     }
-    this.ledger.save(key, head);
-    const copied = head.outside === true ? 'outside' : 'inside';
-    const copy = head.relocated === true && value !== undefined ? copied : undefined;
+    this.ledger.save(key, header);
+    const copied = header.outside === true ? 'outside' : 'inside';
+    const copy = header.relocated === true && value !== undefined ? copied : undefined;
     return { key: key.slice(), value, version, timestamp, expiresAt, system, copy };
   }
 }

@@ -74,16 +74,16 @@ export function recordAt({ bytes, seed }: SegmentReading, offset: number): Place
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (offset < SEGMENT_HEADER_BYTES || offset % UNIT_BYTES !== 0) return undefined;
   if (offset + RECORD_HEADER_BYTES > bytes.length) return undefined;
-  const head = decodeRecordHeader(view, offset);
-  if (head === undefined) return undefined;
-  const isInline = head.type === RecordType.set && !head.separated;
+  const header = decodeRecordHeader(view, offset);
+  if (header === undefined) return undefined;
+  const isInline = header.type === RecordType.set && !header.separated;
   return {
     offset,
     bytes: itemBytes(view, offset),
-    head,
-    key: recordKey(bytes, offset, head),
-    value: isInline ? recordValue(bytes, offset, head) : undefined,
-    pointer: head.separated ? recordPointer(view, offset, head) : undefined,
+    head: header,
+    key: recordKey(bytes, offset, header),
+    value: isInline ? recordValue(bytes, offset, header) : undefined,
+    pointer: header.separated ? recordPointer(view, offset, header) : undefined,
     isSound: isValidRecord(bytes, view, offset, seed, offset),
   };
 }

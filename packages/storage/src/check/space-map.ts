@@ -44,13 +44,13 @@ export function spaceMap(fileSystem: FileSystem, directory: string, now: number)
     const reading = readSegment(fileSystem, directory, segmentId);
     const size = sizes[index]!;
     size.file = reading.bytes.length;
-    for (const { key, bytes, head } of recordsOf(reading, limitOf(manifest, index))) {
+    for (const { key, bytes, head: header } of recordsOf(reading, limitOf(manifest, index))) {
       size.records += bytes;
-      const isDue = head.expiresAt !== undefined && head.expiresAt <= now;
+      const isDue = header.expiresAt !== undefined && header.expiresAt <= now;
       const set = isDue ? 'dead' : 'live';
-      const kind = head.type === RecordType.delete ? 'tombstone' : set;
+      const kind = header.type === RecordType.delete ? 'tombstone' : set;
       const name = nameOf(key);
-      const { version } = head;
+      const { version } = header;
       // Of two records with the same version, the index points at the later one.
       if (version < (newest.get(name)?.version ?? 0)) continue;
       newest.set(name, { segment: index, bytes, version, kind });

@@ -12,7 +12,7 @@
 import { systemThread } from '../fs/node-system-thread.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { COMMIT_SLOT, Word, type ControlMemory } from '../threads/shared-memory.ts';
-import { Field, FillingState } from '../threads/store-fields.ts';
+import { Field, InstallState } from '../threads/store-fields.ts';
 import { StoreLock } from '../threads/store-lock.ts';
 import { revokeBias, SETTLE_MS } from '../threads/store-session.ts';
 import type { ThreadSlots } from '../threads/thread-slots.ts';
@@ -117,7 +117,7 @@ export class OverdueCommit {
   #post(): boolean {
     const { cell, segments } = this.#context;
     const control = this.#control;
-    const isWritable = control.get(Field.isClosed) === 0 && control.get(Field.filling) === FillingState.none;
+    const isWritable = control.get(Field.isClosed) === 0 && control.get(Field.filling) === InstallState.none;
     if (!isWritable || this.#context.shared.words[Word.poison] !== 0) return false;
     if (cell.isDone) {
       // Failures are handled by a writer, which has the index that a rollback needs.

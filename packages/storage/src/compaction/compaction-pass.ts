@@ -51,10 +51,10 @@ export class PassState implements CompactionPass {
   hasSealed = false;
   /** Whether the snapshots that were open at the first step let the pass copy; undefined until then. */
   mayCopy: boolean | undefined;
-  /** The running survey of a segment, and the bytes of all segments whose survey the pass has begun. */
+  /** The running inspection, or survey, of a segment, and the bytes of all segments whose inspection the pass has begun. */
   survey: Steps<void> | undefined;
   surveyedBytes = 0;
-  /** Whether the active segment was surveyed: it keeps growing, and once is enough. */
+  /** Whether the active segment was inspected: it keeps growing, and once is enough. */
   hasSurveyedActive = false;
   /** The syncs of the manifests that the pass publishes. */
   readonly syncs: StepSyncs = new StepSyncs();

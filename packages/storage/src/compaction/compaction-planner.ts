@@ -1,30 +1,30 @@
 /**
- * Chooses the next move of a compaction pass. No segment is emptied on an estimate: it is surveyed first, and then assessed
+ * Chooses the next move of a compaction pass. No segment is emptied on an estimate: it is inspected first, and then assessed
  * by the rule that its evacuation follows. Callers hold the writer lock. O(segments) for each move.
  */
 import { SLOT_BYTES } from '../format/geometry.ts';
 import { SegmentState } from '../format/manifest.ts';
 import type { LogContext } from '../log/log-context.ts';
-import { ENDING_BYTES } from '../log/log-tail.ts';
+import { CLOSING_BYTES } from '../log/log-tail.ts';
 import type { Segment } from '../segment/segment.ts';
 import { Field } from '../threads/store-fields.ts';
 import type { PassState } from './compaction-pass.ts';
 import { chooseOldest, chooseVictim, isWorthEmptying, termsOf, type Terms } from './compaction-policy.ts';
 import type { LogLedger, SegmentAccount } from './log-ledger.ts';
 import { holdsHistory } from './retention.ts';
-import { countedGarbage, mayHideGarbage } from './segment-survey.ts';
+import { countedGarbage, mayHideGarbage } from './segment-inspection.ts';
 import { unsortedSegment } from './sorted-records.ts';
 
 export interface Move {
   /** `sort` empties a segment for the order of its records, not for its garbage. */
-  readonly kind: 'survey' | 'seal' | 'empty' | 'sort';
+  readonly kind: 'inspection' | 'seal' | 'empty' | 'sort';
   readonly segment: Segment;
 }
 
 /** A snapshot older than this many milliseconds is not expected to end soon. */
 const BRIEF_SNAPSHOT_MS = 60_000;
-/** Bytes that a background pass surveys of segments that are not likely to be worth emptying. */
-const IDLE_SURVEY_BYTES = 64 * 1024 * 1024;
+/** Bytes that a background pass inspects of segments that are not likely to be worth emptying. */
+const IDLE_INSPECTION_BYTES = 64 * 1024 * 1024;
 
 export class CompactionPlanner {
   /** Ids of the segments that cannot be emptied, because some of their data cannot be read. */
@@ -67,8 +67,8 @@ export class CompactionPlanner {
     const own = accounts.at(-1)!;
     if (isWorthEmptying(countedGarbage(own.counts), terms)) return seal;
     const oldest = chooseOldest(leading(accounts, this.#openTo(pass)), terms);
-    if (isWorthEmptying(own, terms)) return surveyOf([own]) ?? seal;
-    return oldest.at(-1) === own ? (surveyOf(oldest) ?? seal) : undefined;
+    if (isWorthEmptying(own, terms)) return inspectionOf([own]) ?? seal;
+    return oldest.at(-1) === own ? (inspectionOf(oldest) ?? seal) : undefined;
   }
 
   /** The next move; undefined if the pass is complete. */
@@ -87,7 +87,7 @@ export class CompactionPlanner {
     if (asked !== undefined) return { kind: 'empty', segment: asked };
     const unsorted = unsortedSegment(this.#context, pass, segments);
     if (unsorted !== undefined) return { kind: 'sort', segment: unsorted };
-    return pass.extent.isWhole ? undefined : this.#idleSurvey(pass, closed, terms);
+    return pass.extent.isWhole ? undefined : this.#idleInspection(pass, closed, terms);
   }
 
   /**
@@ -114,14 +114,14 @@ export class CompactionPlanner {
     terms: Terms,
   ): Move | undefined {
     const run = chooseOldest(oldest, terms);
-    if (run.length > 0) return surveyOf(run) ?? { kind: 'empty', segment: run[0]!.segment };
+    if (run.length > 0) return inspectionOf(run) ?? { kind: 'empty', segment: run[0]!.segment };
     const victim = chooseVictim(
       this.#ledger.isShortOfSlots ? open.map((each) => this.#asSlot(each)) : open,
       terms,
     );
     if (victim === undefined) return undefined;
     return (
-      (victim.counts.expired > 0 ? surveyOf([victim]) : undefined) ?? {
+      (victim.counts.expired > 0 ? inspectionOf([victim]) : undefined) ?? {
         kind: 'empty',
         segment: victim.segment,
       }
@@ -131,20 +131,20 @@ export class CompactionPlanner {
   /** A short segment, as a crash or a full device leaves it, frees a whole slot if two such fit in one. */
   #asSlot(account: SegmentAccount): SegmentAccount {
     const { maxSegmentSize } = this.#context.identity;
-    if (2 * (account.copiedBytes + ENDING_BYTES) > maxSegmentSize) return account;
+    if (2 * (account.copiedBytes + CLOSING_BYTES) > maxSegmentSize) return account;
     return { ...account, garbageBytes: Math.max(account.garbageBytes, maxSegmentSize - account.copiedBytes) };
   }
 
-  /** Estimates can be too low, so every segment that may hide garbage is surveyed in time. */
-  #idleSurvey(pass: PassState, closed: readonly SegmentAccount[], terms: Terms): Move | undefined {
-    if (!pass.isForced && pass.surveyedBytes >= IDLE_SURVEY_BYTES) return undefined;
-    const found = closed.find(({ segment, counts, isSurveyed, isEstimate }) => {
-      if (isSurveyed || segment.segmentId > pass.lastSegmentId) return false;
+  /** Estimates can be too low, so every segment that may hide garbage is inspected in time. */
+  #idleInspection(pass: PassState, closed: readonly SegmentAccount[], terms: Terms): Move | undefined {
+    if (!pass.isForced && pass.surveyedBytes >= IDLE_INSPECTION_BYTES) return undefined;
+    const found = closed.find(({ segment, counts, isInspected, isEstimate }) => {
+      if (isInspected || segment.segmentId > pass.lastSegmentId) return false;
       if (isEstimate) return true;
       const isKnown = isWorthEmptying(countedGarbage(counts), terms);
       return !isKnown && mayHideGarbage(counts, terms.ratio, this.#context.ring.pageBytes);
     });
-    return found === undefined ? undefined : { kind: 'survey', segment: found.segment };
+    return found === undefined ? undefined : { kind: 'inspection', segment: found.segment };
   }
 
   #termsOf(pass: PassState): Terms {
@@ -196,8 +196,8 @@ function leading(
   return end < 0 ? accounts : accounts.slice(0, end);
 }
 
-/** The survey that is still missing to assess these segments. */
-function surveyOf(accounts: readonly SegmentAccount[]): Move | undefined {
+/** The inspection that is still missing to assess these segments. */
+function inspectionOf(accounts: readonly SegmentAccount[]): Move | undefined {
   const found = accounts.find(({ isEstimate }) => isEstimate);
-  return found === undefined ? undefined : { kind: 'survey', segment: found.segment };
+  return found === undefined ? undefined : { kind: 'inspection', segment: found.segment };
 }

@@ -3,7 +3,7 @@
  * gathers the figures, and `compactor.ts` carries it out.
  */
 import type { CompactionOptions } from '../base/store-identity.ts';
-import type { SegmentGarbage } from './segment-survey.ts';
+import type { SegmentGarbage } from './segment-inspection.ts';
 
 /** The thresholds at which copying a segment pays off. */
 export interface Terms {
@@ -113,7 +113,7 @@ export function bytesOverBound(
 }
 
 /** Approximate size of sections and footer of a sealed segment. */
-export function endingBytesOf(recordCount: number): number {
+export function footerBytesOf(recordCount: number): number {
   return recordCount * SECTION_BYTES_PER_RECORD + FOOTER_BYTES;
 }
 

@@ -189,8 +189,8 @@ export class Compactor {
   #next(pass: PassState): boolean {
     if (!pass.hasSealed && pass.isForced && pass.surveyedBytes === 0) this.#ledger.countExpired();
     const move = pass.hasSealed ? this.#planner.nextMove(pass) : this.#planner.firstMove(pass);
-    if (move?.kind === 'survey') {
-      pass.survey = this.#ledger.survey(move.segment);
+    if (move?.kind === 'inspection') {
+      pass.survey = this.#ledger.inspect(move.segment);
       pass.surveyedBytes += move.segment.bytes;
       pass.hasSurveyedActive ||= move.segment === this.#context.segments.active;
     } else if (!pass.hasSealed) {

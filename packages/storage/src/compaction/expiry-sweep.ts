@@ -85,15 +85,15 @@ export class ExpirySweep {
     const { reader, index } = this.#context;
     try {
       reader.open(address);
-      const head = reader.head();
-      if (head.expiresAt === undefined || fateOf(endingOf(head), horizon) === 'keep') return undefined;
+      const header = reader.head();
+      if (header.expiresAt === undefined || fateOf(endingOf(header), horizon) === 'keep') return undefined;
       const key = reader.copyKey();
       // Looking up a key that the index has evicted puts it back.
-      const isCold = index.cold !== undefined && !index.isNewest(head.keyHash, address);
+      const isCold = index.cold !== undefined && !index.isNewest(header.keyHash, address);
       const isNewest = isCold
-        ? index.find(key, head.system) === address
-        : index.isNewest(head.keyHash, address);
-      return isNewest ? { head, key } : undefined;
+        ? index.find(key, header.system) === address
+        : index.isNewest(header.keyHash, address);
+      return isNewest ? { head: header, key } : undefined;
     } catch (error) {
       // A check of the store reports damage; records that cannot be read are left as they are.
       if (error instanceof CodedError) return undefined;
@@ -109,17 +109,17 @@ export class ExpirySweep {
 export function replaceExpired(
   { control, log, writer }: LogContext,
   address: number,
-  head: RecordHead,
+  header: RecordHead,
   key: Uint8Array,
 ): void {
-  const bytes = recordBytes(head.keyBytes, 0, false, false);
+  const bytes = recordBytes(header.keyBytes, 0, false, false);
   log.reserveOne(bytes);
-  writer.findAt(address, key, head.system);
+  writer.findAt(address, key, header.system);
   const deletion: RecordHead = {
-    ...head,
+    ...header,
     type: RecordType.delete,
     valueBytes: 0,
-    timestamp: head.expiresAt ?? head.timestamp,
+    timestamp: header.expiresAt ?? header.timestamp,
     expiresAt: undefined,
     separated: false,
     relocated: true,

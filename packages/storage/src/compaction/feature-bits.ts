@@ -22,7 +22,7 @@ export function beginFeatures(control: ControlBlock): void {
 export function noteFeatures(control: ControlBlock, flags: number): void {
   const found =
     ((flags & RecordFlag.system) === 0 ? 0 : IncompatibleFeature.systemKeys) |
-    ((flags & RecordFlag.outside) === 0 ? 0 : IncompatibleFeature.outsideValues);
+    ((flags & RecordFlag.outside) === 0 ? 0 : IncompatibleFeature.offloadedValues);
   const before = control.get(Field.features);
   if ((found & ~before) !== 0) control.set(Field.features, before | found);
 }

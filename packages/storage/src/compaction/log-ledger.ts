@@ -1,6 +1,6 @@
 /**
  * The accounts that compaction decides by: the time, what each segment would free, how much history the store can afford,
- * and how close it is to its limits. Surveys and counts of expired entries are this thread's own. Callers hold the writer
+ * and how close it is to its limits. Inspections and counts of expired entries are this thread's own. Callers hold the writer
  * lock.
  */
 import { CodedError } from '@htkv/base';
@@ -12,25 +12,25 @@ import type { LogContext } from '../log/log-context.ts';
 import { SlotReserve } from '../segment/segment-table.ts';
 import type { Segment } from '../segment/segment.ts';
 import { Field } from '../threads/store-fields.ts';
-import { bytesOverBound, endingBytesOf, type Pressure } from './compaction-policy.ts';
+import { bytesOverBound, footerBytesOf, type Pressure } from './compaction-policy.ts';
 import { historyOf, horizonAt, type Forgetting, type History, type Horizon } from './retention.ts';
 import {
   countedGarbage,
   estimatedGarbage,
-  surveyedGarbage,
-  surveySegment,
+  inspectedGarbage,
+  inspectSegment,
   type SegmentCounts,
   type SegmentGarbage,
-  type SegmentSurvey,
-} from './segment-survey.ts';
+  type SegmentInspection,
+} from './segment-inspection.ts';
 
 export interface SegmentAccount extends SegmentGarbage {
   readonly segment: Segment;
   readonly counts: SegmentCounts;
   /** What emptying the segment copies at most. */
   readonly copiedBytes: number;
-  readonly isSurveyed: boolean;
-  /** Whether it has tombstones or expired entries that only a survey can assess. */
+  readonly isInspected: boolean;
+  /** Whether it has tombstones or expired entries that only an inspection can assess. */
   readonly isEstimate: boolean;
 }
 
@@ -51,7 +51,7 @@ export class LogLedger {
   clock: (() => number) | undefined;
   readonly #context: LogContext;
 
-  readonly #surveys = new WeakMap<Segment, SegmentSurvey>();
+  readonly #inspections = new WeakMap<Segment, SegmentInspection>();
   /** The id of the first segment that was begun after this thread opened the store. */
   readonly #firstNewId: number;
   /** Expired entries by segment, and the time and the next segment id when they were counted. */
@@ -145,7 +145,7 @@ export class LogLedger {
     let live = total - control.get(Field.valueGarbageBytes);
     for (const { bytes, state, recordCount, emptiedAt } of segments.inOrder) {
       if (emptiedAt > pinned) continue;
-      total += bytes + (state === SegmentState.sealed ? endingBytesOf(recordCount) : 0);
+      total += bytes + (state === SegmentState.sealed ? footerBytesOf(recordCount) : 0);
     }
     for (const { liveBytes } of this.accounts()) live += liveBytes;
     return bytesOverBound(total, live, identity.maxSegmentSize, this.historyBytes);
@@ -153,23 +153,23 @@ export class LogLedger {
 
   /**
    * The segments of the log, in order. Tombstones in the active one count as live unless `active` is given: `exact` asks
-   * for a survey of all of it, `once` is content with one of a part. O(segments).
+   * for an inspection of all of it, `once` is content with one of a part. O(segments).
    */
   accounts(active?: 'exact' | 'once'): SegmentAccount[] {
     const horizon = this.horizonAt();
     return this.#context.segments.inLog.map((segment) => {
       const counts = this.#countsOf(segment);
       const isActive = segment.state === SegmentState.active;
-      const survey = this.#surveys.get(segment);
-      const isSurveyed =
-        survey?.bytes === counts.bytes || (survey !== undefined && isActive && active === 'once');
+      const inspection = this.#inspections.get(segment);
+      const isInspected =
+        inspection?.bytes === counts.bytes || (inspection !== undefined && isActive && active === 'once');
       const isEvaluated = !isActive || active !== undefined;
-      const isEstimate = isEvaluated && !isSurveyed && counts.tombstonesMax + counts.expired > 0;
+      const isEstimate = isEvaluated && !isInspected && counts.tombstonesMax + counts.expired > 0;
       let garbage = countedGarbage(counts);
       // With generous estimates for the segments that a store is opened with, its first write would read the
       // whole log.
       if (isEstimate) garbage = estimatedGarbage(counts, segment.segmentId >= this.#firstNewId);
-      else if (isEvaluated && isSurveyed) garbage = surveyedGarbage(counts, survey, horizon);
+      else if (isEvaluated && isInspected) garbage = inspectedGarbage(counts, inspection, horizon);
       const { garbageBytes, tombstoneBytes, tombstones, liveBytes } = garbage;
       const copiedBytes = counts.bytes - garbageBytes;
       return {
@@ -180,17 +180,17 @@ export class LogLedger {
         segment,
         counts,
         copiedBytes,
-        isSurveyed,
+        isInspected,
         isEstimate,
       };
     });
   }
 
-  *survey(segment: Segment): Steps<void> {
+  *inspect(segment: Segment): Steps<void> {
     // After a restart, the time of commands is 0 until the first one comes.
     const endedBy = (this.#commandTime || this.time) - this.#context.identity.compaction.tombstoneGraceMs;
-    const survey = segment.isPresent ? yield* surveySegment(segment, this.#context, endedBy) : undefined;
-    if (survey !== undefined) this.#surveys.set(segment, survey);
+    const inspection = segment.isPresent ? yield* inspectSegment(segment, this.#context, endedBy) : undefined;
+    if (inspection !== undefined) this.#inspections.set(segment, inspection);
   }
 
   /**

@@ -14,7 +14,7 @@ import type { LogImage } from '../format/page-walk.ts';
 import { encodePad, isDeleteAt, markAsCopy, RecordType, type RecordHead } from '../format/record.ts';
 import { countedRecord } from '../index/expiry/key-counts.ts';
 import type { LogContext } from '../log/log-context.ts';
-import { ENDING_BYTES, offsetAfter, placeRecords, stageRecords } from '../log/log-tail.ts';
+import { CLOSING_BYTES, offsetAfter, placeRecords, stageRecords } from '../log/log-tail.ts';
 import { Field } from '../threads/store-fields.ts';
 
 /** What was copied so far. */
@@ -86,11 +86,11 @@ export class RecordCopier {
   /**
    * Copies all added records, and then one that may have an expiry time. Throws what reserving space throws.
    */
-  copyWith(page: CopySource, from: number, length: number, address: number, head: RecordHead): void {
+  copyWith(page: CopySource, from: number, length: number, address: number, header: RecordHead): void {
     this.copyAdded(page);
-    this.add(from, length, head.keyHash, address);
+    this.add(from, length, header.keyHash, address);
     this.#reserve(0);
-    this.#copy(page, 0, 1, head);
+    this.#copy(page, 0, 1, header);
     this.#count = 0;
   }
 
@@ -107,7 +107,7 @@ export class RecordCopier {
     const start = offsetAfter(addresses.aligned(log.tail), bytes, pageBytes);
     const bytesMax = Math.min(
       pageBytes - (start % pageBytes) - COMMIT_TRAILER_BYTES,
-      identity.maxSegmentSize - ENDING_BYTES - start,
+      identity.maxSegmentSize - CLOSING_BYTES - start,
     );
     let end = first + 1;
     for (; end < this.#count && addresses.aligned(bytes) + lengths[end]! < bytesMax; end += 1) {
@@ -118,7 +118,7 @@ export class RecordCopier {
   }
 
   /** Copies the records from `first` up to `end`, for which there is space; with `head`, only a single one. */
-  #copy(page: CopySource, first: number, end: number, head: RecordHead | undefined): void {
+  #copy(page: CopySource, first: number, end: number, header: RecordHead | undefined): void {
     const { control, index, log, ring } = this.#context;
     const [lengths, addresses] = [this.#lengths, this.#addresses];
     let bytes = 0;
@@ -135,8 +135,8 @@ export class RecordCopier {
     const start = ring.addresses.addressOf(slot, placeRecords(ring, slot, log.tail, bytes));
     this.#copyRuns(page.image.words, ring.at(start) >>> 2, first, end);
     this.#stageCopies(start, seed, first, end);
-    if (head !== undefined) {
-      const counted = countedRecord(head.type === RecordType.delete, head.expiresAt, head.system);
+    if (header !== undefined) {
+      const counted = countedRecord(header.type === RecordType.delete, header.expiresAt, header.system);
       index.counts.stage(start, counted, addresses[first]! >>> 0, counted);
     }
     control.stage(Field.bytesRelocated, control.get(Field.bytesRelocated) + bytes);

@@ -234,11 +234,11 @@ export class SegmentEvacuation {
     const { index } = this.#context;
     for (let record = 0; record < this.#group.count; record += 1) {
       const from = this.#group.froms[record]!;
-      const head = this.#head(from);
-      if (index.isNewest(head.keyHash, this.#group.addresses[record]! >>> 0)) continue;
+      const header = this.#header(from);
+      if (index.isNewest(header.keyHash, this.#group.addresses[record]! >>> 0)) continue;
       // The key must be valid before it is looked up.
       this.#requireValid(from);
-      this.#orKeepSegment(() => index.find(this.#key(from, head), head.system));
+      this.#orKeepSegment(() => index.find(this.#key(from, header), header.system));
     }
   }
 
@@ -316,18 +316,18 @@ export class SegmentEvacuation {
   #drops(record: number, horizon: Horizon): boolean {
     const { index, control } = this.#context;
     const from = this.#group.froms[record]!;
-    const head = this.#head(from);
+    const header = this.#header(from);
     // A separate value may be removed before the segment is, and recovery would miss it, so a delete replaces
     // the record.
-    if (head.separated || fateOf(endingOf(head), horizon) !== 'drop') return false;
+    if (header.separated || fateOf(endingOf(header), horizon) !== 'drop') return false;
     if (control.get(Field.droppingKeys) === 0) {
       control.stage(Field.heldSegmentId, this.segment.segmentId);
       control.set(Field.droppingKeys, 1);
     }
     // The ordered index comes first: if this thread dies in between, ranges must not list a key that no
     // record will ever remove.
-    index.ordered.remove(this.#key(from, head), head.system);
-    index.drop(this.#group.addresses[record]! >>> 0, head);
+    index.ordered.remove(this.#key(from, header), header.system);
+    index.drop(this.#group.addresses[record]! >>> 0, header);
     this.counts.keysDropped += 1;
     return true;
   }
@@ -335,48 +335,48 @@ export class SegmentEvacuation {
   /** Copies a delete or a record with an expiry time; one that has expired is replaced by a delete. */
   #processExpiring(record: number, horizon: Horizon, graceMs: number): void {
     const from = this.#group.froms[record]!;
-    const head = this.#head(from);
+    const header = this.#header(from);
     const bytes = itemBytes(this.#page.image.view, from);
     const address = this.#group.addresses[record]! >>> 0;
-    if (head.expiresAt !== undefined && fateOf(endingOf(head), horizon) !== 'keep') {
-      replaceExpired(this.#context, address, head, this.#key(from, head));
-      if (head.separated) this.#noteValue(from, head);
+    if (header.expiresAt !== undefined && fateOf(endingOf(header), horizon) !== 'keep') {
+      replaceExpired(this.#context, address, header, this.#key(from, header));
+      if (header.separated) this.#noteValue(from, header);
       this.counts.recordsRelocated += 1;
       this.counts.bytesRelocated += bytes;
-    } else if (head.expiresAt === undefined) {
-      this.forgettableAt = Math.max(this.forgettableAt, head.timestamp + graceMs);
-      this.#copier.add(from, bytes, head.keyHash, address);
-    } else this.#copier.copyWith(this.#page, from, bytes, address, head);
+    } else if (header.expiresAt === undefined) {
+      this.forgettableAt = Math.max(this.forgettableAt, header.timestamp + graceMs);
+      this.#copier.add(from, bytes, header.keyHash, address);
+    } else this.#copier.copyWith(this.#page, from, bytes, address, header);
   }
 
   /** Records the separate value of a record that is not the newest of its key, unless damage only makes it seem so. */
   #processReplaced(from: number): void {
     this.#requireValid(from);
     const flags = flagsAt(this.#page.image.words, from >>> 2);
-    if ((flags & RecordFlag.separated) !== 0) this.#noteValue(from, this.#head(from));
+    if ((flags & RecordFlag.separated) !== 0) this.#noteValue(from, this.#header(from));
   }
 
   /**
    * Records that the value of an obsolete record can be removed, unless the current record of the key uses it
    * too.
    */
-  #noteValue(from: number, head: RecordHead): void {
-    const { valueId } = recordPointer(this.#page.image.view, from, head);
+  #noteValue(from: number, header: RecordHead): void {
+    const { valueId } = recordPointer(this.#page.image.view, from, header);
     const isNeeded = this.#orKeepSegment(() =>
-      this.#context.index.refersTo(this.#key(from, head), head.system, valueId),
+      this.#context.index.refersTo(this.#key(from, header), header.system, valueId),
     );
     if (!isNeeded) this.unneededValues.push(valueId);
   }
 
   /** The key of a record; borrowed until the next page is loaded. */
-  #key(from: number, head: RecordHead): Uint8Array {
-    return recordKey(this.#page.image.bytes, from, head);
+  #key(from: number, header: RecordHead): Uint8Array {
+    return recordKey(this.#page.image.bytes, from, header);
   }
 
-  #head(from: number): RecordHead {
-    const head = decodeRecordHeader(this.#page.image.view, from);
-    if (head === undefined) throw this.#page.contradiction(from);
-    return head;
+  #header(from: number): RecordHead {
+    const header = decodeRecordHeader(this.#page.image.view, from);
+    if (header === undefined) throw this.#page.contradiction(from);
+    return header;
   }
 
   #requireValid(from: number): void {

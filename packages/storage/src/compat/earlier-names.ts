@@ -39,9 +39,9 @@ export abstract class EarlierNames {
   }
 
   /** Copies the result of {@link head} to `head`; false if there is none. */
-  readHeadForWriting(key: Uint8Array, head: StoredHeadFields): boolean {
+  readHeadForWriting(key: Uint8Array, header: StoredHeadFields): boolean {
     const found = this.head(key);
-    Object.assign(head, found);
+    Object.assign(header, found);
     return found !== undefined;
   }
 }

@@ -71,8 +71,8 @@ export function findItems(
     return isValidRecord(bytes, view, at, seed, at) ? takeRecord(at) : 0;
   };
   // A sector that was written to the wrong offset has records too, whose keys are not the lost ones.
-  const belongsAt = ({ head }: NamedRecord, at: number): boolean => {
-    if (head.relocated !== true && nextSequence !== undefined) return head.sequence === nextSequence;
+  const belongsAt = ({ head: header }: NamedRecord, at: number): boolean => {
+    if (header.relocated !== true && nextSequence !== undefined) return header.sequence === nextSequence;
     const isAfterValid = at === SEGMENT_HEADER_BYTES ? isHeaderValid : gaps.at(-1)?.end !== at;
     return isAfterValid && sharesSectorWithItemBefore(at);
   };

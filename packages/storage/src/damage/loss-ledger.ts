@@ -43,20 +43,20 @@ export class LossLedger {
   readonly #saved: SpacedKey[] = [];
   readonly #lost: LogLoss[] = [];
 
-  save(key: Uint8Array, head: RecordHead): void {
-    const { system } = head;
+  save(key: Uint8Array, header: RecordHead): void {
+    const { system } = header;
     if (this.#byKey.size > 0) this.#replace(nameOf(key, system));
-    if (head.relocated === true) return;
+    if (header.relocated === true) return;
     this.#saved.push({ key, system });
-    if (head.continued !== true) this.endCommit();
+    if (header.continued !== true) this.endCommit();
   }
 
-  loseRecord(error: CodedError, key: Uint8Array, head: RecordHead): void {
-    this.losses.push(this.#lose(error, key, head));
+  loseRecord(error: CodedError, key: Uint8Array, header: RecordHead): void {
+    this.losses.push(this.#lose(error, key, header));
   }
 
-  loseValue(error: CodedError, key: Uint8Array, head: RecordHead): void {
-    this.#values.add(this.#lose(error, key, head));
+  loseValue(error: CodedError, key: Uint8Array, header: RecordHead): void {
+    this.#values.add(this.#lose(error, key, header));
   }
 
   /** The commit before a stretch may reach into it, and the one after it may begin there. */

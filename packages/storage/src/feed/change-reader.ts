@@ -24,7 +24,7 @@ import {
 } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
-import { Field, FillingState } from '../threads/store-fields.ts';
+import { Field, InstallState } from '../threads/store-fields.ts';
 import { LogCursor, type CursorPlace, type FeedContext, type LogSlice } from './log-cursor.ts';
 import { changeAt, isKeyInside, keyAt, type StoredChange } from './stored-change.ts';
 
@@ -160,7 +160,7 @@ export class ChangeReader {
     const compacted = control.get(Field.compactedSequence);
     const seen = Math.max(this.#since, this.#position);
     // The data of a snapshot install does not count as changes.
-    const isFilled = control.get(Field.filling) !== FillingState.none;
+    const isFilled = control.get(Field.filling) !== InstallState.none;
     if (isFilled || compacted > seen) throw new HistoryCompacted(seen, compacted);
   }
 
@@ -222,10 +222,10 @@ export class ChangeReader {
 
   #separatedValue(slice: LogSlice, at: number): Uint8Array {
     const { view } = this.#context.image;
-    const head = decodeRecordHeader(view, at);
-    if (head === undefined) throw damaged(slice, at, 'lengths that contradict each other');
+    const header = decodeRecordHeader(view, at);
+    if (header === undefined) throw damaged(slice, at, 'lengths that contradict each other');
     try {
-      return this.#context.values.read(recordPointer(view, at, head), head.valueBytes);
+      return this.#context.values.read(recordPointer(view, at, header), header.valueBytes);
     } catch (error) {
       const { segment, offset } = slice;
       const address = this.#context.ring.addresses.addressOf(segment.slot, offset + at);
@@ -233,8 +233,8 @@ export class ChangeReader {
         this.#requireHistory();
         // The record may have been copied, and its value file removed once the copy was replaced.
         const isGone = error instanceof CodedError && errorCode(error.cause) === 'ENOENT';
-        if (!isGone || this.#context.index.isNewestOfKey(head.keyHash, address)) return;
-        throw new HistoryCompacted(Math.max(this.#since, this.#position), head.sequence);
+        if (!isGone || this.#context.index.isNewestOfKey(header.keyHash, address)) return;
+        throw new HistoryCompacted(Math.max(this.#since, this.#position), header.sequence);
       });
       throw error;
     }

@@ -56,11 +56,11 @@ export function nameRecord(source: ItemSource, hasher: KeyHasher): NamedRecord |
   const named = (bytes: Uint8Array | undefined, isExact: boolean): NamedRecord | undefined => {
     if (bytes === undefined || bytes.length < RECORD_HEADER_BYTES) return undefined;
     const image = imageOf(bytes);
-    const head = decodeRecordHeader(image.view, 0);
-    if (head === undefined) return undefined;
-    const key = recordKey(bytes, 0, head);
-    hasher.load(key, head.system);
-    return hasher.hash >>> 0 === head.keyHash ? { image, head, key, isExact } : undefined;
+    const header = decodeRecordHeader(image.view, 0);
+    if (header === undefined) return undefined;
+    const key = recordKey(bytes, 0, header);
+    hasher.load(key, header.system);
+    return hasher.hash >>> 0 === header.keyHash ? { image, head: header, key, isExact } : undefined;
   };
   return (
     named(corrected(source, stated), true) ??

@@ -22,7 +22,7 @@ export const FileKind = { segment: 1, manifest: 2, value: 3, checkpoint: 4, orde
 export type FileKind = (typeof FileKind)[keyof typeof FileKind];
 
 /** Bits of `featuresIncompatible`. */
-export const IncompatibleFeature = { systemKeys: 1, outsideValues: 2 } as const;
+export const IncompatibleFeature = { systemKeys: 1, offloadedValues: 2 } as const;
 const KNOWN_FEATURES = Object.values(IncompatibleFeature).reduce((bits, bit) => bits | bit, 0);
 
 const HEADER = {

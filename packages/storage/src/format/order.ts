@@ -40,7 +40,7 @@ export const orderBlockLayout: Layout<keyof typeof BLOCK_HEADER> = defineLayout(
 
 export const ORDER_HEADER_BYTES: number = orderHeaderLayout.totalBytes;
 export const ORDER_LEAF_BYTES: number = orderLeafLayout.totalBytes;
-export const ORDER_BLOCK_HEAD_BYTES: number = orderBlockLayout.totalBytes;
+export const ORDER_BLOCK_HEADER_BYTES: number = orderBlockLayout.totalBytes;
 
 /**
  * The bit of `featuresCompatible` that says that the file has exactly the keys of the store. Writers that do not set it can
@@ -139,13 +139,13 @@ export function orderBlockChecksum(block: Uint8Array, seed: number, index: numbe
 
 /** Returns a new buffer. */
 export function encodeOrderBlock({ bytes, checksum, separator }: OrderBlock): Uint8Array {
-  const head = new Uint8Array(ORDER_BLOCK_HEAD_BYTES + separator.length);
-  const view = new LayoutView(orderBlockLayout, head);
+  const header = new Uint8Array(ORDER_BLOCK_HEADER_BYTES + separator.length);
+  const view = new LayoutView(orderBlockLayout, header);
   view.set('bytes', bytes);
   view.set('checksum', checksum);
   view.set('separatorBytes', separator.length);
-  head.set(separator, ORDER_BLOCK_HEAD_BYTES);
-  return head;
+  header.set(separator, ORDER_BLOCK_HEADER_BYTES);
+  return header;
 }
 
 /** The blocks of a directory that matches its checksum; they borrow it. */
@@ -154,7 +154,7 @@ export function decodeOrderDirectory(directory: Uint8Array): OrderBlock[] {
   const view = new DataView(directory.buffer, directory.byteOffset, directory.byteLength);
   const { bytes, checksum, separatorBytes } = orderBlockLayout.fields;
   for (let at = 0; at < directory.length;) {
-    const start = at + ORDER_BLOCK_HEAD_BYTES;
+    const start = at + ORDER_BLOCK_HEADER_BYTES;
     const end = start + view.getUint32(at + separatorBytes.offset, true);
     blocks.push({
       bytes: view.getUint32(at + bytes.offset, true),

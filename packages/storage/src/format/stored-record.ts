@@ -74,28 +74,28 @@ export interface StoredEntry extends StoredHead, StoredValueHead {
 }
 
 /** Converts a record header for callers. */
-export function storedHead(head: RecordHead): StoredValueHead {
+export function storedHeader(header: RecordHead): StoredValueHead {
   return {
-    deleted: head.type === RecordType.delete,
-    version: head.version,
-    timestamp: head.timestamp,
-    expiresAt: head.expiresAt,
-    sequence: head.sequence,
-    valueBytes: head.valueBytes,
-    outside: head.outside,
+    deleted: header.type === RecordType.delete,
+    version: header.version,
+    timestamp: header.timestamp,
+    expiresAt: header.expiresAt,
+    sequence: header.sequence,
+    valueBytes: header.valueBytes,
+    outside: header.outside,
   };
 }
 
 /** Converts a record header and its value for callers. */
-export function storedEntry(head: RecordHead, value: Uint8Array): StoredEntry {
+export function storedEntry(header: RecordHead, value: Uint8Array): StoredEntry {
   return {
-    deleted: head.type === RecordType.delete,
-    version: head.version,
-    timestamp: head.timestamp,
-    expiresAt: head.expiresAt,
-    sequence: head.sequence,
-    valueBytes: head.valueBytes,
-    outside: head.outside,
+    deleted: header.type === RecordType.delete,
+    version: header.version,
+    timestamp: header.timestamp,
+    expiresAt: header.expiresAt,
+    sequence: header.sequence,
+    valueBytes: header.valueBytes,
+    outside: header.outside,
     value,
   };
 }

@@ -14,7 +14,7 @@ import type { LogStore } from '../store/log-store.ts';
 /** A writer that can replace damaged records. */
 export type MendingWriter = RecordWriter & {
   readonly isDamaged: boolean;
-  move(value: Uint8Array, to: 'outside' | 'inside', head: StoredHead): void;
+  move(value: Uint8Array, to: 'outside' | 'inside', header: StoredHead): void;
 };
 
 export function writerOf(store: LogStore): MendingWriter {

@@ -15,7 +15,7 @@ export {
   writerOf,
 } from './engine-access.ts';
 export type { MendingWriter } from './engine-access.ts';
-export { isDamage, withWayOn } from '../base/failure.ts';
+export { isDamage, withToleranceAdvice } from '../base/failure.ts';
 export { LogSalvage } from '../check/salvage-records.ts';
 export { nameOf, type LogLoss, type SpacedKey } from '../damage/loss-ledger.ts';
 export type { OrderMismatch } from '../check/check-order.ts';

@@ -183,17 +183,17 @@ function* unsyncedValues(ring: PageRing, group: ClosedGroup): Generator<Unsynced
     for (const walk = new PageWalk(view, start, start + bytes); walk.nextRecord();) {
       if ((walk.flags & RecordFlag.separated) === 0) continue;
       const { at } = walk;
-      const head = decodeRecordHeader(view, at);
-      if (head === undefined) continue;
-      const { valueId, checksum } = recordPointer(view, at, head);
+      const header = decodeRecordHeader(view, at);
+      if (header === undefined) continue;
+      const { valueId, checksum } = recordPointer(view, at, header);
       // Compaction copies records of older groups, whose values are durable.
       if (valueId < group.firstValueId) continue;
       const sync = Atomics.exchange(
         words,
-        (pointerOffset(at, head) + POINTER_SYNC_OFFSET) / 4,
+        (pointerOffset(at, header) + POINTER_SYNC_OFFSET) / 4,
         ValueSync.writeAgain,
       );
-      if (sync !== ValueSync.nothing) yield { valueId, valueBytes: head.valueBytes, checksum, sync };
+      if (sync !== ValueSync.nothing) yield { valueId, valueBytes: header.valueBytes, checksum, sync };
     }
   }
 }

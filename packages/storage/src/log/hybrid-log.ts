@@ -19,7 +19,7 @@ import { SegmentState } from '../format/manifest.ts';
 import { itemType, RecordType } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { syncFile, writeFile } from '../fs/checked-io.ts';
-import { encodeEnding, sectionsOf } from '../index/cold/segment-ending.ts';
+import { encodeIndexAndFooter, sectionsOf } from '../index/cold/index-and-footer.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { SegmentContext } from '../segment/segment-context.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
@@ -31,7 +31,7 @@ import { CommitGroups, stageEmptyGroup } from './commit-groups.ts';
 import { groupEnd, isFreeing, performGroup, type ClosedGroup } from './group-writer.ts';
 import {
   endAfter,
-  ENDING_BYTES,
+  CLOSING_BYTES,
   framesForBatch,
   offsetAfter,
   recordsBetween,
@@ -126,7 +126,7 @@ export class HybridLog {
   /** One attempt of {@link reserve}; false if too few frames can be freed. */
   #tryReserve(sizes: readonly number[]): boolean {
     const { pageBytes } = this.#ring;
-    const end = endAfter(this.tail, sizes, this.#ring) + ENDING_BYTES;
+    const end = endAfter(this.tail, sizes, this.#ring) + CLOSING_BYTES;
     if (
       this.#segments.active !== undefined &&
       end > this.#segmentBytesMax &&
@@ -149,7 +149,7 @@ export class HybridLog {
     // Most records fit the page that is in memory, together with their trailer.
     if (
       needed + COMMIT_TRAILER_BYTES < left &&
-      tail + needed + ENDING_BYTES <= this.#segmentBytesMax &&
+      tail + needed + CLOSING_BYTES <= this.#segmentBytesMax &&
       tail % pageBytes !== 0 &&
       this.#control.get(Field.active) !== 0
     ) {
@@ -311,10 +311,10 @@ export class HybridLog {
     const canWait = identity.indexMemoryBudget === undefined;
     if (canWait && segment.recordCount > identity.recordsSealedAtOnce) return false;
     const sections = finished(sectionsOf(segment, ring, identity));
-    const ending = encodeEnding(segment, control.get(Field.highestVersion), sections);
+    const footer = encodeIndexAndFooter(segment, control.get(Field.highestVersion), sections);
     // The manifest may still mark the store as closed, with this segment at its current length.
     if (control.get(Field.newGeneration) !== 0) catalog.publish(false);
-    writeFile(segment.writableFile, ending, segment.bytes);
+    writeFile(segment.writableFile, footer, segment.bytes);
     syncFile(segment.writableFile);
     return true;
   }

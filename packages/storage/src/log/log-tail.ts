@@ -79,7 +79,7 @@ export function stageRecords(
 }
 
 /** Bytes that a segment keeps free for its end: trailer, the padding before it, and footer. */
-export const ENDING_BYTES: number = 2 * COMMIT_TRAILER_BYTES + SEGMENT_FOOTER_BYTES;
+export const CLOSING_BYTES: number = 2 * COMMIT_TRAILER_BYTES + SEGMENT_FOOTER_BYTES;
 
 /** Frames beyond a batch's size: it begins inside a page, and its trailer may begin another. */
 const SPARE_FRAMES = 2;
@@ -90,7 +90,7 @@ const SPARE_FRAMES = 2;
  * limits.
  */
 export function framesForBatch(sizes: readonly number[], ring: PageRing): number {
-  const bytes = endAfter(SEGMENT_HEADER_BYTES, sizes, ring) + ENDING_BYTES;
+  const bytes = endAfter(SEGMENT_HEADER_BYTES, sizes, ring) + CLOSING_BYTES;
   const limit = Math.min(SLOT_BYTES, (ring.framesMax - SPARE_FRAMES) * ring.pageBytes);
   if (bytes <= limit) return Math.ceil(bytes / ring.pageBytes) + SPARE_FRAMES;
   throw new CodedError(

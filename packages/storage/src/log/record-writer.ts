@@ -59,7 +59,7 @@ const SEPARATED = flagBits(RecordFlag.separated);
 const CONTINUED = flagBits(RecordFlag.continued);
 const SYSTEM = flagBits(RecordFlag.system);
 const RELOCATED = flagBits(RecordFlag.relocated);
-const OUTSIDE = flagBits(RecordFlag.outside);
+const OFFLOADED = flagBits(RecordFlag.outside);
 
 export class RecordWriter {
   readonly #control: ControlBlock;
@@ -230,15 +230,15 @@ export class RecordWriter {
    */
   move(value: Uint8Array, to: 'outside' | 'inside'): void;
   /** @internal Replaces a damaged record, whose header the caller knows. */
-  move(value: Uint8Array, to: 'outside' | 'inside', head: StoredHead): void;
-  move(value: Uint8Array, to: 'outside' | 'inside', head: StoredHead | undefined = this.head): void {
-    assert(head?.deleted === false, 'only a value that is there moves');
-    const { sequence, version, timestamp, expiresAt } = head;
+  move(value: Uint8Array, to: 'outside' | 'inside', header: StoredHead): void;
+  move(value: Uint8Array, to: 'outside' | 'inside', header: StoredHead | undefined = this.head): void {
+    assert(header?.deleted === false, 'only a value that is there moves');
+    const { sequence, version, timestamp, expiresAt } = header;
     const { lookup } = this.#index;
     let kind =
       SET | RELOCATED | (expiresAt === undefined ? 0 : EXPIRES) | (lookup.system === true ? SYSTEM : 0);
     let stored: Uint8Array | ValuePointer = value;
-    if (to === 'outside') kind |= OUTSIDE;
+    if (to === 'outside') kind |= OFFLOADED;
     else if (value.length > this.#inlineBytesMax) {
       kind |= SEPARATED;
       stored = this.#writeValue(value, lookup.hash >>> 0, sequence);
@@ -251,11 +251,11 @@ export class RecordWriter {
    * Appends a record that is not a new write, for the key looked up last: it keeps its sequence. The caller
    * has reserved space for it. `groupSequence` is the latest sequence that the log has reached.
    */
-  rewrite(head: RecordHead, value: Uint8Array | ValuePointer | undefined, groupSequence: number): void {
+  rewrite(header: RecordHead, value: Uint8Array | ValuePointer | undefined, groupSequence: number): void {
     assert(groupSequence >= this.#control.get(Field.groupFirstSequence), 'sequences grow along the log');
-    const { valueBytes, version, timestamp, expiresAt, sequence } = head;
+    const { valueBytes, version, timestamp, expiresAt, sequence } = header;
     this.#append(
-      firstWordOf(head, 0),
+      firstWordOf(header, 0),
       value,
       valueBytes,
       version,

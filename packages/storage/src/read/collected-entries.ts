@@ -103,11 +103,11 @@ export class CollectedEntries {
     timestamp: number,
     expiry: number | undefined,
     valueBytes: number,
-    outside: boolean,
+    isOffloaded: boolean,
   ): void {
     const numbers = (this.#numbers ??= []);
     while (numbers.length < this.count * NUMBERS) numbers.push(0, 0, NO_EXPIRY, 0);
-    numbers.push(version, timestamp, expiry ?? NO_EXPIRY, outside ? ~valueBytes : valueBytes);
+    numbers.push(version, timestamp, expiry ?? NO_EXPIRY, isOffloaded ? ~valueBytes : valueBytes);
   }
 
   /** The key at `index` as bytes. */

@@ -183,8 +183,8 @@ export class EntryCollector {
     const flags = flagsAt(words, at);
     const length = valueLengthAt(words, at);
     if ((flags & RecordFlag.expires) !== 0 || this.#wantsHeaders) {
-      const outside = (flags & RecordFlag.outside) !== 0;
-      entries.note(versionAt(words, at), timestampAt(words, at), expiryAt(words, at), length, outside);
+      const isOffloaded = (flags & RecordFlag.outside) !== 0;
+      entries.note(versionAt(words, at), timestampAt(words, at), expiryAt(words, at), length, isOffloaded);
     }
     let value: Uint8Array | string | undefined;
     // Without headers, the caller would mistake a tier pointer for the value.

@@ -128,11 +128,11 @@ export class ExpiredRuns {
 
 /** Whether the record at byte `from` is an entry in the run that may not have expired. */
 function writesInto({ keys, expiredAt }: Run, { bytes, view }: LogImage, from: number): boolean {
-  const head = decodeRecordHeader(view, from);
-  if (head === undefined) return true;
-  if (head.type === RecordType.delete || head.system !== keys.system) return false;
-  if (head.expiresAt !== undefined && head.expiresAt <= expiredAt) return false;
-  const key = recordKey(bytes, from, head);
+  const header = decodeRecordHeader(view, from);
+  if (header === undefined) return true;
+  if (header.type === RecordType.delete || header.system !== keys.system) return false;
+  if (header.expiresAt !== undefined && header.expiresAt <= expiredAt) return false;
+  const key = recordKey(bytes, from, header);
   return !isEmptyRange(rangeUpTo(keys, key, false)) && !isEmptyRange(rangeUpTo(keys, key, true));
 }
 

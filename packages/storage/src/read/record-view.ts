@@ -15,7 +15,12 @@ import {
   type RecordHead,
   type ValuePointer,
 } from '../format/record.ts';
-import { storedEntry, storedHead, type StoredEntry, type StoredValueHead } from '../format/stored-record.ts';
+import {
+  storedEntry,
+  storedHeader,
+  type StoredEntry,
+  type StoredValueHead,
+} from '../format/stored-record.ts';
 import { DirectResult } from '../index/hash/direct-lookup.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import type { KeyIndex } from '../index/key-index.ts';
@@ -76,9 +81,9 @@ export class RecordView {
     for (;;) {
       const version = this.#seqlock.version;
       const look = this.#look(key, version, upTo);
-      const head = look === Look.found ? this.#reader.tryHead() : undefined;
+      const header = look === Look.found ? this.#reader.tryHead() : undefined;
       if (!this.#isValid(look, version)) continue;
-      return head === undefined ? undefined : storedHead(head);
+      return header === undefined ? undefined : storedHeader(header);
     }
   }
 
@@ -183,14 +188,14 @@ export class RecordView {
       const isAbsent = look !== Look.found || reader.isDelete;
       const isSeparated = !isAbsent && reader.isSeparated;
       const expiresAt = isAbsent ? undefined : reader.expiresAt;
-      const isOutside = !isAbsent && reader.isOutside;
-      const isInline = !isAbsent && !isSeparated && !isOutside;
+      const isOffloaded = !isAbsent && reader.isOutside;
+      const isInline = !isAbsent && !isSeparated && !isOffloaded;
       const length = isInline ? reader.copyInlineValueInto(target, offset) : -1;
       if (!this.#isValid(look, version)) continue;
       if (isSeparated)
         return copyInto(this.#separatedValue(key, expiresAt, hasExpired, upTo), target, offset);
       if (isAbsent || (expiresAt !== undefined && hasExpired(expiresAt))) return -1;
-      if (isOutside) throw valueOutside();
+      if (isOffloaded) throw valueOutside();
       return length;
     }
   }
@@ -200,14 +205,14 @@ export class RecordView {
     for (;;) {
       const version = this.#seqlock.version;
       const look = this.#look(key, version, upTo);
-      const head = look === Look.found ? this.#reader.tryHead() : undefined;
-      const value = head === undefined || head.separated ? EMPTY : this.#reader.copyValue(head);
-      const pointer = head?.separated === true ? this.#reader.pointer(head) : undefined;
+      const header = look === Look.found ? this.#reader.tryHead() : undefined;
+      const value = header === undefined || header.separated ? EMPTY : this.#reader.copyValue(header);
+      const pointer = header?.separated === true ? this.#reader.pointer(header) : undefined;
       if (!this.#isValid(look, version)) continue;
-      if (head === undefined) return undefined;
-      if (pointer === undefined) return storedEntry(head, value);
-      const separated = this.#readValue(key, head, pointer, upTo);
-      if (separated !== undefined) return storedEntry(head, separated);
+      if (header === undefined) return undefined;
+      if (pointer === undefined) return storedEntry(header, value);
+      const separated = this.#readValue(key, header, pointer, upTo);
+      if (separated !== undefined) return storedEntry(header, separated);
     }
   }
 
@@ -231,14 +236,19 @@ export class RecordView {
   }
 
   /** The value of a record; undefined if the record was replaced, and its value file may be gone. */
-  #readValue(key: Uint8Array, head: RecordHead, pointer: ValuePointer, upTo: number): Uint8Array | undefined {
+  #readValue(
+    key: Uint8Array,
+    header: RecordHead,
+    pointer: ValuePointer,
+    upTo: number,
+  ): Uint8Array | undefined {
     this.#reader.valueReads += 1;
     try {
-      return this.#values.read(pointer, head.valueBytes);
+      return this.#values.read(pointer, header.valueBytes);
     } catch (error) {
       const newest = this.head(key, upTo);
       // An entry that expired long ago is replaced by a delete with the same sequence.
-      if (newest?.sequence !== head.sequence || newest.deleted) return undefined;
+      if (newest?.sequence !== header.sequence || newest.deleted) return undefined;
       this.#reader.onFailure?.(error);
       throw error;
     }

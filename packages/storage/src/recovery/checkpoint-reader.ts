@@ -104,7 +104,7 @@ function requireSameLog(
     throw outdated(path, 'a later segment is gone');
 }
 
-/** The refusal of a checkpoint that is sound, but older than a compaction. It only reaches the report of recovery. */
+/** The refusal of a checkpoint that is valid, but older than a compaction. It only reaches the report of recovery. */
 function outdated(path: string, reason: string): CodedError {
   return new CodedError('STORAGE_CORRUPT', `${path} is older than the last compaction: ${reason}`);
 }

@@ -57,7 +57,7 @@ export class IndexBuilder {
   /** Units of records that are not the newest of their keys, by slot. */
   readonly #garbage: Int32Array;
   #deletedKeys = 0;
-  #keysWithDeadline = 0;
+  #keysWithExpiry = 0;
   #systemKeys = 0;
   /** Expiry times by address; undefined if some are only known from the records. */
   #expiryTimes: ExpiryTimes | undefined = new ExpiryTimes();
@@ -91,7 +91,7 @@ export class IndexBuilder {
     return {
       keys: this.#loader.used + (this.#keysWithoutCell ?? 0),
       deletedKeys: this.#deletedKeys,
-      keysWithDeadline: this.#keysWithDeadline,
+      keysWithDeadline: this.#keysWithExpiry,
       systemKeys: this.#systemKeys,
     };
   }
@@ -108,7 +108,7 @@ export class IndexBuilder {
     this.#unread.length = 0;
     this.#unreadCold.length = 0;
     this.#deletedKeys = 0;
-    this.#keysWithDeadline = 0;
+    this.#keysWithExpiry = 0;
     this.#systemKeys = 0;
     this.#expiryTimes = new ExpiryTimes();
     this.#loadedMark = 0;
@@ -129,7 +129,7 @@ export class IndexBuilder {
     this.#heldSegmentId = expected.heldSegmentId;
     this.#keysWithoutCell = isPartial === 1 ? 0 : undefined;
     this.#deletedKeys = deletedKeys;
-    this.#keysWithDeadline = keysWithDeadline;
+    this.#keysWithExpiry = keysWithDeadline;
     this.#systemKeys = expected.systemKeys;
     this.#areColdPlain = deletedKeys + this.#systemKeys === 0;
     this.#loadedMark = this.#areColdPlain && keysWithDeadline === 0 ? 0 : Mark.isUnknown;
@@ -327,7 +327,7 @@ export class IndexBuilder {
     if ((mark & Mark.isDelete) !== 0) this.#deletedKeys -= 1;
     if ((mark & Mark.isSystem) !== 0) this.#systemKeys -= 1;
     if ((mark & Mark.hasExpiry) !== 0) {
-      this.#keysWithDeadline -= 1;
+      this.#keysWithExpiry -= 1;
       this.#expiryTimes?.delete(address);
     }
   }
@@ -338,7 +338,7 @@ export class IndexBuilder {
     const system = (mark & Mark.isSystem) === 0 ? undefined : true;
     if (system === true) this.#systemKeys += 1;
     if ((mark & Mark.hasExpiry) !== 0) {
-      this.#keysWithDeadline += 1;
+      this.#keysWithExpiry += 1;
       this.#expiryTimes?.set(address, keptExpiry(expiryAt(words, at)!, system));
     }
   }
@@ -346,9 +346,9 @@ export class IndexBuilder {
 
 /** Key of the record at `offset`; borrowed from the image. */
 function keyAt({ bytes, view }: LogImage, offset: number): Uint8Array {
-  const head = decodeRecordHeader(view, offset);
-  assert(head !== undefined, 'a valid record has a header');
-  return recordKey(bytes, offset, head);
+  const header = decodeRecordHeader(view, offset);
+  assert(header !== undefined, 'a valid record has a header');
+  return recordKey(bytes, offset, header);
 }
 
 /** Mark of the record at word `at`. A delete has no expiry time. */

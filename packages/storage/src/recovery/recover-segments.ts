@@ -356,10 +356,10 @@ function separatedValues(
   const values: SeparatedValue[] = [];
   for (const offset of records) {
     if ((flagsAt(words, offset >>> 2) & RecordFlag.separated) === 0) continue;
-    const head = decodeRecordHeader(view, offset);
-    assert(head !== undefined, 'a valid record has a header');
-    const { keyHash, valueBytes } = head;
-    values.push({ pointer: recordPointer(view, offset, head), bytes: valueBytes, keyHash, offset });
+    const header = decodeRecordHeader(view, offset);
+    assert(header !== undefined, 'a valid record has a header');
+    const { keyHash, valueBytes } = header;
+    values.push({ pointer: recordPointer(view, offset, header), bytes: valueBytes, keyHash, offset });
   }
   return values;
 }

@@ -51,12 +51,12 @@ export class TailRewriter {
     const { log, writer } = this.#context;
     const { groups } = log;
     groups.rewriteSequence = Math.max(groups.rewriteSequence, firstSequence);
-    for (const { head, key, value } of records) {
-      if (head.relocated !== true) groups.rewriteSequence = head.sequence;
-      const { keyBytes, valueBytes, expiresAt, separated } = head;
+    for (const { head: header, key, value } of records) {
+      if (header.relocated !== true) groups.rewriteSequence = header.sequence;
+      const { keyBytes, valueBytes, expiresAt, separated } = header;
       log.reserveOne(recordBytes(keyBytes, valueBytes, expiresAt !== undefined, separated));
-      writer.find(key, head.system);
-      writer.rewrite(head, value, groups.rewriteSequence);
+      writer.find(key, header.system);
+      writer.rewrite(header, value, groups.rewriteSequence);
     }
   }
 
@@ -109,9 +109,13 @@ function rewrittenRecords({ bytes, records }: UnprovenGroup): RewrittenRecord[] 
 /** The valid record at `offset`; its value is borrowed from `bytes`. */
 export function rewrittenRecord(bytes: Uint8Array, offset: number): RewrittenRecord {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const head = decodeRecordHeader(view, offset)!;
+  const header = decodeRecordHeader(view, offset)!;
   // A copy: the index keeps the key of its last lookup, which would keep the whole segment in memory.
-  const key = recordKey(bytes, offset, head).slice();
-  if (head.separated) return { head, key, value: recordPointer(view, offset, head) };
-  return { head, key, value: head.type === RecordType.set ? recordValue(bytes, offset, head) : undefined };
+  const key = recordKey(bytes, offset, header).slice();
+  if (header.separated) return { head: header, key, value: recordPointer(view, offset, header) };
+  return {
+    head: header,
+    key,
+    value: header.type === RecordType.set ? recordValue(bytes, offset, header) : undefined,
+  };
 }

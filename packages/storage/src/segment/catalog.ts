@@ -22,7 +22,7 @@ import {
   type StoreDirectory,
 } from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
-import { Field, FillingState } from '../threads/store-fields.ts';
+import { Field, InstallState } from '../threads/store-fields.ts';
 import type { ThreadContext } from '../threads/thread-context.ts';
 import {
   publishManifest,
@@ -158,7 +158,7 @@ export class Catalog {
       pageLog2: identity.pageLog2,
       clean,
       segments: segments.inLog.map((segment) => segment.entry()),
-      incomplete: control.get(Field.filling) === FillingState.underWay,
+      incomplete: control.get(Field.filling) === InstallState.underWay,
       nextSegmentId: control.get(Field.nextSegmentId),
       nextValueId: control.get(Field.nextValueId),
       highestVersion: control.get(Field.highestVersion),

@@ -202,7 +202,7 @@ export class Segment {
   }
 
   /**
-   * Whether the segment is obsolete: no longer part of the log, and kept only for readers that still use it.
+   * Whether the segment is obsolete, or condemned: no longer part of the log, and kept only for readers that still use it.
    */
   get isCondemned(): boolean {
     return this.goneWithGeneration !== 0;

@@ -62,7 +62,7 @@ export class StoreSpace {
   /** Maximum size of the ballast; 0 for none, in which case every write has to find space by itself. */
   readonly #limit: number;
   #failure: string | undefined;
-  #roomForFiles: number | undefined;
+  #spaceForFiles: number | undefined;
   /** When this thread last found no space, and how long it waits before it tries again. */
   #searchedAt = -Infinity;
   #restMs = 0;
@@ -421,7 +421,7 @@ export class StoreSpace {
   /** {@link roomForFiles} while the manifests are short. */
   get #filesBytes(): number {
     const { fileSystem, directory, identity } = this.#context;
-    return (this.#roomForFiles ??= roomForFiles(
+    return (this.#spaceForFiles ??= roomForFiles(
       identity.maxSegmentSize,
       fileSystem.room?.(directory)?.blockBytes ?? BLOCK_BYTES,
     ));

@@ -35,7 +35,7 @@ export function freeSlots(context: LogContext, unproven: readonly UnprovenGroup[
     throw error;
   }
   if (victims.length === 0) return undefined;
-  for (const { key, head } of records) index.drop(index.find(key, head.system), head);
+  for (const { key, head: header } of records) index.drop(index.find(key, header.system), header);
   for (const segment of victims) {
     ring.forgetSlot(segment.slot);
     segments.remove(segment);
@@ -70,12 +70,13 @@ function liveRecordsOf(segment: Segment, { index, ring }: LogContext): Rewritten
     const { bytes, view } = page.image;
     for (let record = 0; record < group.count; record += 1) {
       const from = group.froms[record]!;
-      const head = decodeRecordHeader(view, from);
+      const header = decodeRecordHeader(view, from);
       const length = itemBytes(view, from);
-      if (head === undefined || !page.isValid(from)) throw page.damage(from);
-      if (index.find(recordKey(bytes, from, head), head.system) !== group.addresses[record]! >>> 0) continue;
+      if (header === undefined || !page.isValid(from)) throw page.damage(from);
+      if (index.find(recordKey(bytes, from, header), header.system) !== group.addresses[record]! >>> 0)
+        continue;
       const copy = rewrittenRecord(bytes.slice(from, from + length), 0);
-      records.push({ ...copy, head: { ...head, relocated: true, continued: undefined } });
+      records.push({ ...copy, head: { ...header, relocated: true, continued: undefined } });
     }
   }
   if (seen !== segment.recordCount)

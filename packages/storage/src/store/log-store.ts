@@ -91,6 +91,7 @@ export class LogStore extends EarlierNames implements KeyReads {
   readonly compactor: Compactor;
   /** Seals segments that were closed without footer. Only for the thread that opened the store. */
   readonly sealing: SegmentSealing;
+  /** Installs a snapshot; the released name of that is filling. */
   readonly filling: StoreFilling;
   readonly time: StoreTime;
   /** The space on the device; use it in {@link withLock}. */

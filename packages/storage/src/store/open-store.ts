@@ -21,7 +21,7 @@ import {
   storeExists,
   storeIncomplete,
   storeMissing,
-  withWayOn,
+  withToleranceAdvice,
   wrapFailure,
 } from '../base/failure.ts';
 import type { StartRunner } from '../commit/background-commit.ts';
@@ -65,7 +65,7 @@ export function openStore(options: StoreOptions): LogStore {
     return attemptOpening(options);
   } catch (error) {
     if (!isDamage(error)) throw error;
-    if (options.tolerateDamage !== true) throw withWayOn(error);
+    if (options.tolerateDamage !== true) throw withToleranceAdvice(error);
     return attemptOpening({ ...options, refusal: error });
   }
 }

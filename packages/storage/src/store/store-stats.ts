@@ -155,7 +155,7 @@ export function statsOf(
     openGroupBytes,
     logBytes,
     valueBytes: fields[Field.valueBytes]!,
-    hasValuesOutside: (features & IncompatibleFeature.outsideValues) !== 0,
+    hasValuesOutside: (features & IncompatibleFeature.offloadedValues) !== 0,
     hasSystemKeys: (features & IncompatibleFeature.systemKeys) !== 0,
     segments,
     lastSequence: appliedSequenceIn(fields),

@@ -32,7 +32,7 @@ export class MemoryFileSystem implements FileSystem {
    */
   capacity: number = Infinity;
 
-  readonly room?: AskForRoom = () => this.#room;
+  readonly room?: AskForRoom = () => this.#space;
   readonly #blockBytes: number;
 
   /** Files occupy whole blocks of `blockBytes`. */
@@ -57,7 +57,7 @@ export class MemoryFileSystem implements FileSystem {
     return [...files].reduce((sum, file) => sum + this.#blocksOf(file), 0);
   }
 
-  get #room(): DeviceRoom {
+  get #space(): DeviceRoom {
     const { capacity } = this;
     const freeBytes = capacity === Infinity ? Infinity : Math.max(0, capacity - this.usedBytes);
     return { totalBytes: capacity, freeBytes, blockBytes: this.#blockBytes };
@@ -101,7 +101,7 @@ export class MemoryFileSystem implements FileSystem {
     const [directory, name] = this.#entry(path, 'open');
     if (directory.cached.has(name) || directory.directories.has(name))
       throw systemError('EEXIST', 'open', path);
-    if (this.#room.freeBytes === 0) throw systemError('ENOSPC', 'open', path);
+    if (this.#space.freeBytes === 0) throw systemError('ENOSPC', 'open', path);
     const file = new FileNode(path);
     directory.cached.set(name, file);
     directory.pending.push({ kind: 'create', order: this.#order(), name, file });

@@ -105,7 +105,7 @@ export const Field = {
   /** Bytes of the removed segments, and of the log when the store was opened. */
   bytesRemoved: 49,
   bytesOpened: 50,
-  /** The state of a snapshot install; see {@link FillingState}. */
+  /** The state of a snapshot install; see {@link InstallState}. */
   filling: 51,
   /** The checkpoint that the next manifest refers to; 0 for none. */
   checkpointId: 52,
@@ -167,7 +167,7 @@ export const Field = {
  * The states of a snapshot install. `underWay`: the manifest marks the store as incomplete. `ending`: all
  * data is durable, and the manifest that marks the store as complete is being written.
  */
-export const FillingState = { none: 0, underWay: 1, ending: 2 } as const;
+export const InstallState = { none: 0, underWay: 1, ending: 2 } as const;
 
 export const RECORD_FIELDS = 16;
 

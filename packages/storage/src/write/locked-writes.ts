@@ -9,11 +9,11 @@ import { KeyPrefetch } from '../index/key-prefetch.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
 import type { LogContext } from '../log/log-context.ts';
 import type { LogGuard } from '../log/log-guard.ts';
-import { ENDING_BYTES } from '../log/log-tail.ts';
+import { CLOSING_BYTES } from '../log/log-tail.ts';
 import type { RecordWriter } from '../log/record-writer.ts';
 import { segmentsFull, SlotReserve } from '../segment/segment-table.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
-import { Field, FillingState } from '../threads/store-fields.ts';
+import { Field, InstallState } from '../threads/store-fields.ts';
 import { rollBackBatch } from './repair-store.ts';
 
 /** Bytes that the fast path may append before the next write must take the slow path. */
@@ -106,7 +106,7 @@ export class LockedWrites {
       const write = writes[index]!;
       bytes += writer.bytesOf(write);
       if (write.system === true) features |= IncompatibleFeature.systemKeys;
-      if (write.type === 'set' && write.move === 'outside') features |= IncompatibleFeature.outsideValues;
+      if (write.type === 'set' && write.move === 'outside') features |= IncompatibleFeature.offloadedValues;
     }
     const isAnnounced = (features & ~this.#control.get(Field.features)) === 0;
     if (!isAnnounced || !writer.hasRoomFor(writes.length - first, bytes)) {
@@ -238,13 +238,13 @@ export class LockedWrites {
   /** Records that everything was checked; see {@link RecordWriter.ready}. */
   #noteReady(): void {
     const control = this.#control;
-    if (control.get(Field.noSpaceSince) !== 0 || control.get(Field.filling) !== FillingState.none) return;
+    if (control.get(Field.noSpaceSince) !== 0 || control.get(Field.filling) !== InstallState.none) return;
     if (this.#context.segments.freeSlots < SlotReserve.newKeys) return;
     // The next write has to check the size of the log.
     if (this.#quarters !== this.#quarterSeen) return;
     const { maxSegmentSize } = this.#context.identity;
     const quarter = (this.#quarterSeen % 4) + 1;
-    const quarterEnd = quarter === 4 ? maxSegmentSize - ENDING_BYTES : (quarter * maxSegmentSize) / 4;
+    const quarterEnd = quarter === 4 ? maxSegmentSize - CLOSING_BYTES : (quarter * maxSegmentSize) / 4;
     const bytesMax = Math.min(READY_BYTES_MAX, this.#context.space.lookAt - this.#position);
     const tailMax = Math.min(quarterEnd, control.get(Field.tail) + bytesMax);
     this.writer.ready(tailMax, this.#garbageSeen + maxSegmentSize / 8);

@@ -1,5 +1,5 @@
 /**
- * Snapshot install: loads the state of another store into an empty one, such that an incomplete copy is never
+ * Snapshot install, or filling in released names: loads the state of another store into an empty one, such that an incomplete copy is never
  * mistaken for a complete one: before the first write, a durable manifest marks the store as incomplete,
  * until everything is durable. Meanwhile there are no other writes, and a store that was left incomplete does
  * not open.
@@ -11,12 +11,12 @@ import { assert } from '@htkv/base';
 import { storeEnded, storeIncomplete, storeNotEmpty } from '../base/failure.ts';
 import type { RecordWrite } from '../format/stored-record.ts';
 import type { LogContext } from '../log/log-context.ts';
-import { Field, FillingState } from '../threads/store-fields.ts';
+import { Field, InstallState } from '../threads/store-fields.ts';
 import type { LockedWrites } from './locked-writes.ts';
 
 /** Local constants, since the compiler does not treat imported ones as constant, and each read checks them. */
-const FILLING = Field.filling;
-const NONE = FillingState.none;
+const INSTALLING = Field.filling;
+const NONE = InstallState.none;
 
 /** Position of the other store. */
 export interface FilledPosition {
@@ -39,7 +39,7 @@ export class StoreFilling {
 
   /** Throws `STORAGE_INCOMPLETE` during a snapshot install, and after one has failed. */
   requireNone(): void {
-    if (this.#control.get(FILLING) === NONE) return;
+    if (this.#control.get(INSTALLING) === NONE) return;
     throw storeIncomplete(this.#context.identity.directory);
   }
 
@@ -54,11 +54,11 @@ export class StoreFilling {
       this.requireNone();
       const lastSequence = control.get(Field.lastSequence);
       if (lastSequence > 0 || index.keys > 0) throw storeNotEmpty(identity.directory, lastSequence);
-      control.set(Field.filling, FillingState.underWay);
+      control.set(Field.filling, InstallState.underWay);
       try {
         this.#context.guard.publish();
       } catch (error) {
-        control.set(Field.filling, FillingState.none);
+        control.set(Field.filling, InstallState.none);
         throw error;
       }
     });
@@ -83,20 +83,20 @@ export class StoreFilling {
   finish(position: FilledPosition): void {
     this.#step(() => {
       const { clock, control } = this.#context;
-      assert(control.get(Field.filling) === FillingState.underWay, 'a snapshot install that ends has begun');
+      assert(control.get(Field.filling) === InstallState.underWay, 'a snapshot install that ends has begun');
       this.#context.guard.commit(true);
       clock.note(position.time);
       // The records came in key order, so they are not the history of the store.
       this.#stagePosition(position);
-      control.stage(Field.filling, FillingState.ending);
+      control.stage(Field.filling, InstallState.ending);
       control.publish();
       try {
         this.#context.guard.publish();
       } catch (error) {
-        control.set(Field.filling, FillingState.underWay);
+        control.set(Field.filling, InstallState.underWay);
         throw error;
       }
-      control.set(Field.filling, FillingState.none);
+      control.set(Field.filling, InstallState.none);
     });
   }
 

@@ -92,10 +92,10 @@ function* restampSegment(segment: Segment, context: LogContext): Steps<void> {
   ) {
     if (!page.tryLoad(segment, offset)) return;
     offset = group.take(page, offset, bytes);
-    for (const { address, head, key } of tombstonesAfter(clock.highWater, group, page)) {
-      if (!isInLog() || !index.isNewestOfKey(head.keyHash, address)) continue;
+    for (const { address, head: header, key } of tombstonesAfter(clock.highWater, group, page)) {
+      if (!isInLog() || !index.isNewestOfKey(header.keyHash, address)) continue;
       context.guard.append(() =>
-        replaceExpired(context, address, { ...head, timestamp: clock.highWater }, key),
+        replaceExpired(context, address, { ...header, timestamp: clock.highWater }, key),
       );
     }
     if (groups % GROUPS_PER_STEP === 0) yield;
@@ -106,9 +106,13 @@ function* restampSegment(segment: Segment, context: LogContext): Steps<void> {
 function tombstonesAfter(time: number, group: RecordGroup, page: PageReader): Tombstone[] {
   const { bytes, view } = page.image;
   return [...group.froms.subarray(0, group.count)].flatMap((from, record) => {
-    const head = decodeRecordHeader(view, from);
-    if (head?.type !== RecordType.delete || head.timestamp <= time) return [];
+    const header = decodeRecordHeader(view, from);
+    if (header?.type !== RecordType.delete || header.timestamp <= time) return [];
     if (!page.isValid(from)) return [];
-    return { address: group.addresses[record]! >>> 0, head, key: recordKey(bytes, from, head).slice() };
+    return {
+      address: group.addresses[record]! >>> 0,
+      head: header,
+      key: recordKey(bytes, from, header).slice(),
+    };
   });
 }

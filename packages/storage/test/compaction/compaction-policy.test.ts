@@ -9,7 +9,7 @@ import {
   type Pressure,
 } from '../../src/compaction/compaction-policy.ts';
 import { fateOf, horizonAt } from '../../src/compaction/retention.ts';
-import type { SegmentGarbage } from '../../src/compaction/segment-survey.ts';
+import type { SegmentGarbage } from '../../src/compaction/segment-inspection.ts';
 
 const OPTIONS = { garbageRatio: 0.5, tombstoneGraceMs: 0 };
 const AT_EASE: Pressure = { isDeviceFull: false, isShortOfSlots: false, logBytes: 1e6, freeCells: 1e6 };

@@ -21,9 +21,9 @@ export class EntryFault extends Error {
     this.#found = found;
   }
 
-  at(place: string): Error {
+  at(location: string): Error {
     return malformedInput(
-      this.#found === undefined ? place : `${place}, found ${this.#found}`,
+      this.#found === undefined ? location : `${location}, found ${this.#found}`,
       this.#expected,
     );
   }

@@ -7,8 +7,7 @@ import { Buffer } from 'node:buffer';
 
 import { VALUE_BYTES_MAX } from '@htkv/store';
 
-import { arrayHeaderOf, type ArrayHeader } from './cbor-array.ts';
-import { placed, type EntryParser } from '../parser/entry-parser.ts';
+import { located, type EntryParser } from '../parser/entry-parser.ts';
 import type { ImportNotes } from '../base/import-notes.ts';
 import { EntryFault, malformedInput } from '../base/entry-fault.ts';
 import { RecordEntries, type FileRecord, type RecordOptions } from '../parser/record-entries.ts';
@@ -71,7 +70,7 @@ export class CborEntries implements EntryParser {
     if (this.#array !== undefined && !isWhole) throw malformedInput(`byte ${this.#end}`, 'the whole array');
     const map = this.#map;
     if (map === undefined) return;
-    const members = placed(
+    const members = located(
       () => 'entry 1',
       () => this.#records.entriesOfMap(map),
     );
@@ -100,7 +99,7 @@ export class CborEntries implements EntryParser {
     for (const value of values) {
       this.#count += 1;
       entries.push(
-        ...placed(
+        ...located(
           () => `entry ${this.#count}`,
           () => this.#entriesOf(value),
         ),
@@ -161,4 +160,27 @@ function partlyDecoded(error: unknown): {
     lastPosition: typeof lastPosition === 'number' ? lastPosition : 0,
     isIncomplete: incomplete === true,
   };
+}
+
+interface ArrayHeader {
+  readonly bytes: number;
+  /** The number of elements; `undefined` if a stop code ends the array. */
+  readonly count: number | undefined;
+}
+
+const ARRAY = 0x80;
+/** The additional information in the initial byte. Values below `ONE_BYTE` are the count itself. */
+const [ONE_BYTE, EIGHT_BYTES, UNTIL_STOP] = [0x18, 0x1b, 0x1f];
+/** The self-describe tag, which some encoders write first to mark the data as CBOR. */
+const MARK = Buffer.from('d9d9f7', 'hex');
+
+/** The array header with which `bytes` begin; `undefined` if they do not begin with an array. */
+function arrayHeaderOf(bytes: Uint8Array): ArrayHeader | undefined {
+  const start = MARK.equals(bytes.subarray(0, MARK.length)) ? MARK.length : 0;
+  const size = (bytes[start] ?? 0) - ARRAY;
+  if (size === UNTIL_STOP) return { bytes: start + 1, count: undefined };
+  if (size < 0 || size > EIGHT_BYTES) return undefined;
+  if (size < ONE_BYTE) return { bytes: start + 1, count: size };
+  const hex = Buffer.from(bytes.subarray(start + 1, start + 1 + 2 ** (size - ONE_BYTE))).toString('hex');
+  return { bytes: start + 1 + hex.length / 2, count: Number(`0x0${hex}`) };
 }

@@ -6,7 +6,7 @@ import { VALUE_BYTES_MAX } from '@htkv/store';
 
 import { rowsOf, textOfCell, type Dialect } from './csv-cells.ts';
 import { EntryFault, malformedInput } from '../base/entry-fault.ts';
-import { placed, type EntryParser } from '../parser/entry-parser.ts';
+import { located, type EntryParser } from '../parser/entry-parser.ts';
 import type { ImportNotes, OptionNames } from '../base/import-notes.ts';
 import { RecordEntries, type RecordOptions } from '../parser/record-entries.ts';
 import type { Members, TransferEntry } from '../base/transfer-entry.ts';
@@ -101,7 +101,7 @@ export class CsvEntries implements EntryParser {
       if (this.#row === header.rows || (cells.length === 1 && cells[0]!.trim() === '')) continue;
       if (this.#row < header.rows) this.#notes.add('rows above the header left out');
       else if (cells.every((cell) => NOTHING.test(cell))) this.#notes.add('rows without content left out');
-      else entries.push(placed(location, () => this.#entryOf(cells, header)));
+      else entries.push(located(location, () => this.#entryOf(cells, header)));
     }
     if (isMalformed) {
       throw malformedInput(`row ${this.#row + 1}`, 'every quote to be closed, and doubled within a text,');

@@ -4,7 +4,7 @@
  */
 import { Buffer } from 'node:buffer';
 
-import { placed, type EntryParser } from '../parser/entry-parser.ts';
+import { located, type EntryParser } from '../parser/entry-parser.ts';
 import { Lines } from '../parser/lines.ts';
 import { EntryFault, malformedInput } from '../base/entry-fault.ts';
 import { bytesOf, checkedEntry, type TransferEntry } from '../base/transfer-entry.ts';
@@ -16,7 +16,7 @@ abstract class LineEntries implements EntryParser {
 
   constructor() {
     this.#lines = new Lines((line, number) =>
-      placed(
+      located(
         () => `line ${number}`,
         () => this.take(line.toString('latin1')),
       ),
@@ -65,7 +65,7 @@ export class MdbDumpEntries extends LineEntries {
       if (words === 'HEADER=END') this.#isHeader = false;
       // Trailing blanks would become part of each key and value.
       if (this.#isPrint && line !== words)
-        throw new EntryFault('a dump as mdb_dump has written it', 'blanks behind lines');
+        throw new EntryFault('a dump as mdb_dump has written it', 'blanks at the ends of lines');
     } else if (words === 'DATA=END') {
       if (this.#key !== undefined) throw new EntryFault('a value');
       this.#isEnded = true;

@@ -5,7 +5,7 @@
  */
 import { Buffer } from 'node:buffer';
 
-import { placed, type EntryParser } from '../parser/entry-parser.ts';
+import { located, type EntryParser } from '../parser/entry-parser.ts';
 import type { ImportNotes } from '../base/import-notes.ts';
 import { Lines } from '../parser/lines.ts';
 import { RedisTexts } from './redis-texts.ts';
@@ -31,7 +31,7 @@ export class RedisEntries implements EntryParser {
   constructor(notes: ImportNotes) {
     this.#texts = new RedisTexts(notes);
     this.#lines = new Lines((line, number) =>
-      placed(
+      located(
         () => `line ${number}`,
         () => {
           const text = line.toString('latin1');
@@ -74,12 +74,12 @@ export class RedisEntries implements EntryParser {
     const bytes = Buffer.concat(this.#rest, this.#bytes);
     let used = 0;
     for (;;) {
-      const command = placed(
+      const command = located(
         () => `byte ${this.#offset + used}`,
         () => commandAt(bytes, used),
       );
       if (command === undefined) break;
-      placed(
+      located(
         () => `byte ${this.#offset + used}`,
         () => this.#texts.run(command.words),
       );

@@ -16,4 +16,4 @@ export type { SourceForm } from '../file/recognise-form.ts';
 export { jsonEntryPieces, jsonLine, objectPieces, textOfBytes } from '../json/json-writer.ts';
 export { entriesPastLoss, LostValues } from '../losses/past-loss.ts';
 export type { EntrySource } from '../losses/past-loss.ts';
-export { entriesOf, placed } from '../parser/entry-parser.ts';
+export { entriesOf, located } from '../parser/entry-parser.ts';

@@ -5,7 +5,7 @@
 import { Buffer, isUtf8 } from 'node:buffer';
 
 import { EntryFault, malformedInput } from '../base/entry-fault.ts';
-import { placed, type EntryParser } from '../parser/entry-parser.ts';
+import { located, type EntryParser } from '../parser/entry-parser.ts';
 import {
   foreignEntry,
   foreignFormOf,
@@ -85,7 +85,7 @@ export class JsonEntries implements EntryParser {
     if (this.#buffered.length > 0) this.#decide();
     const map = this.#map;
     if (map === undefined) return;
-    for (const entry of placed(map.location, () => this.#records.entriesOfMap(map))) entries.push(entry);
+    for (const entry of located(map.location, () => this.#records.entriesOfMap(map))) entries.push(entry);
   }
 
   #take(record: JsonRecord, isInArray: boolean): void {
@@ -123,7 +123,7 @@ export class JsonEntries implements EntryParser {
       this.#notes.add('responses of etcd with only a part of its keys, as --limit leaves them');
     for (const each of kvs) {
       const { members, location } = new JsonRecord(each, '', line);
-      this.#entries.push(placed(location, () => this.#foreignEntry('etcd', members)));
+      this.#entries.push(located(location, () => this.#foreignEntry('etcd', members)));
     }
   }
 
@@ -147,7 +147,7 @@ export class JsonEntries implements EntryParser {
   }
 
   #add(record: JsonRecord): void {
-    this.#entries.push(placed(record.location, () => this.#entryOf(record)));
+    this.#entries.push(located(record.location, () => this.#entryOf(record)));
   }
 
   #entryOf(record: JsonRecord): TransferEntry {

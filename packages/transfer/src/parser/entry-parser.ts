@@ -39,10 +39,10 @@ function* attempt(
 }
 
 /** Runs `convert`, and turns an `EntryFault` into a `MalformedFile` at the location that `place` returns. */
-export function placed<Result>(place: () => string, convert: () => Result): Result {
+export function located<Result>(location: () => string, convert: () => Result): Result {
   try {
     return convert();
   } catch (error) {
-    throw error instanceof EntryFault ? error.at(place()) : error;
+    throw error instanceof EntryFault ? error.at(location()) : error;
   }
 }

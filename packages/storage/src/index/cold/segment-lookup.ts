@@ -158,11 +158,11 @@ export class SegmentLookup {
   #holds(offset: number, hash: number, key: Uint8Array): boolean {
     const record = this.#readRecord(offset);
     const view = new DataView(record.buffer, record.byteOffset, record.length);
-    const head = decodeRecordHeader(view, 0);
-    if (head === undefined || !checkRecord(record, view, record.length, this.#seed, offset)) {
+    const header = decodeRecordHeader(view, 0);
+    if (header === undefined || !checkRecord(record, view, record.length, this.#seed, offset)) {
       throw damaged(this.#source, offset, 'a record');
     }
-    return head.keyHash === hash && equalBytes(recordKey(record, 0, head), key);
+    return header.keyHash === hash && equalBytes(recordKey(record, 0, header), key);
   }
 
   /** The whole record, whose first word holds its length. */

@@ -15,13 +15,13 @@ import type { File } from '../../fs/file-system.ts';
 import { SteppedTask, type Task } from '../../fs/stepped-task.ts';
 import type { SegmentContext } from '../../segment/segment-context.ts';
 import type { Segment } from '../../segment/segment.ts';
-import { encodeEnding, sectionsOf, type EncodedSections } from './segment-ending.ts';
+import { encodeIndexAndFooter, sectionsOf, type EncodedSections } from './index-and-footer.ts';
 
 /** Bytes written and synced per step. */
 const BYTES_PER_STEP = 512 * 1024;
 
 /** Sections and footer, to write after the groups of a segment, at `offset` of its file. */
-interface Ending {
+interface SealBytes {
   readonly bytes: Uint8Array;
   readonly offset: number;
 }
@@ -96,7 +96,7 @@ export class SegmentSealing {
     }
     if (made === undefined) return false;
     const { value } = made;
-    const ending = this.#whileThere(segment, () => endingOf(segment, value));
+    const ending = this.#whileThere(segment, () => sealBytesOf(segment, value));
     if (ending === undefined) return false;
     for (let done = 0; done < ending.bytes.length; done += BYTES_PER_STEP) {
       yield;
@@ -112,7 +112,7 @@ export class SegmentSealing {
    * Writes the next part of the sections and footer, of which `done` bytes are written. Returns false if that
    * fails: another thread may have removed the segment, or the device is full.
    */
-  #write(path: string, { bytes, offset }: Ending, done: number): boolean {
+  #write(path: string, { bytes, offset }: SealBytes, done: number): boolean {
     let file: File | undefined;
     try {
       file = this.#context.fileSystem.open(path, 'write');
@@ -140,7 +140,7 @@ export class SegmentSealing {
  * Encodes the sections and footer of a segment. Undefined if the last trailer cannot be read back; a reader
  * of the segment will report the error.
  */
-function endingOf(segment: Segment, sections: EncodedSections): Ending | undefined {
+function sealBytesOf(segment: Segment, sections: EncodedSections): SealBytes | undefined {
   const { bytes: offset, seed, file } = segment;
   const trailer = new Uint8Array(COMMIT_TRAILER_BYTES);
   const at = offset - trailer.length;
@@ -152,7 +152,7 @@ function endingOf(segment: Segment, sections: EncodedSections): Ending | undefin
   const last = decodeCommitTrailer(trailer, 0, at, seed);
   return last === undefined
     ? undefined
-    : { bytes: encodeEnding(segment, last.highestVersion, sections), offset };
+    : { bytes: encodeIndexAndFooter(segment, last.highestVersion, sections), offset };
 }
 
 function truncateQuietly(file: File, bytes: number): void {

@@ -21,7 +21,7 @@ import { Field } from '../../threads/store-fields.ts';
 import type { LogLocation, LogWalk, VisitDamaged, VisitRecord, WalkContext } from '../walk/log-walk.ts';
 import { KEY_HEADER } from './key-run.ts';
 import { KeyRuns } from './key-runs.ts';
-import type { KeySpace } from './key-space.ts';
+import type { OrderedKeySpace } from './ordered-key-space.ts';
 import { KEY_BYTES_MAX } from './key-tree/key-entries.ts';
 import type { TreeNodes } from './key-tree/tree-nodes.ts';
 import { NewestKeys } from './newest-keys.ts';
@@ -60,8 +60,8 @@ export interface OrderContext extends WalkContext {
 export class OrderFollower {
   readonly #context: OrderContext;
   readonly #nodes: TreeNodes;
-  readonly #users: KeySpace;
-  readonly #system: KeySpace;
+  readonly #users: OrderedKeySpace;
+  readonly #system: OrderedKeySpace;
   readonly #recent: RecentDeletes;
   readonly #key = new Uint8Array(KEY_BYTES_MAX);
   #collected: Collected | undefined;
@@ -73,8 +73,8 @@ export class OrderFollower {
   constructor(
     context: OrderContext,
     nodes: TreeNodes,
-    users: KeySpace,
-    system: KeySpace,
+    users: OrderedKeySpace,
+    system: OrderedKeySpace,
     recent: RecentDeletes,
   ) {
     this.#context = context;
@@ -227,13 +227,13 @@ const RECENT_MAX = 256;
 
 /** Keeps the trees of recently deleted keys small; `ordered-index.ts` explains what they are for. */
 export class RecentDeletes {
-  readonly #spaces: readonly KeySpace[];
+  readonly #spaces: readonly OrderedKeySpace[];
   readonly #progress: ProgressRecord;
   readonly #control: ControlBlock;
   /** Keys that this thread has added since it last emptied the trees. */
   #count = 0;
 
-  constructor(spaces: readonly KeySpace[], progress: ProgressRecord, control: ControlBlock) {
+  constructor(spaces: readonly OrderedKeySpace[], progress: ProgressRecord, control: ControlBlock) {
     this.#spaces = spaces;
     this.#progress = progress;
     this.#control = control;
@@ -252,7 +252,7 @@ export class RecentDeletes {
   settle(): void {
     const recentFrom = this.#control.get(Field.lastSequence);
     this.#progress.write({ ...this.#progress.read(), recentFrom });
-    for (const space of this.#spaces) space.settleRecent();
+    for (const space of this.#spaces) space.mergeRecent();
     this.#count = 0;
   }
 }

@@ -22,7 +22,7 @@ import { readWhole } from '../../fs/checked-io.ts';
 import type { File, FileSystem } from '../../fs/file-system.ts';
 import type { SavedLeaf, SavedOrder } from './order-loader.ts';
 
-export interface OrderFilePlace {
+export interface OrderFileLocation {
   readonly fileSystem: FileSystem;
   readonly directory: string;
   readonly storeId: Uint8Array;
@@ -38,14 +38,14 @@ interface OpenOrder {
 }
 
 export class OrderReader implements SavedOrder {
-  readonly #store: OrderFilePlace;
+  readonly #store: OrderFileLocation;
   readonly checkpointId: number;
   readonly path: string;
   #open: OpenOrder | undefined;
   #buffer = new Uint8Array();
 
   /** A reader for the index saved beside checkpoint `checkpointId`. Nothing is read yet. */
-  constructor(place: OrderFilePlace, checkpointId: number) {
+  constructor(place: OrderFileLocation, checkpointId: number) {
     const { fileSystem, directory } = place;
     this.#store = place;
     this.checkpointId = checkpointId;

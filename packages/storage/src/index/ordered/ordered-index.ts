@@ -20,7 +20,7 @@ import { Field } from '../../threads/store-fields.ts';
 import type { CountedRecord } from '../expiry/key-counts.ts';
 import type { LogLocation } from '../walk/log-walk.ts';
 import type { KeySet } from './key-set.ts';
-import { KeySpace } from './key-space.ts';
+import { OrderedKeySpace } from './ordered-key-space.ts';
 import { KeyLister, type VisitLeaf } from './key-tree/key-lister.ts';
 import { isEmptyRange, type KeyRange } from './key-tree/key-range.ts';
 import { NodeImage } from './key-tree/node-image.ts';
@@ -43,8 +43,8 @@ const LOG_START: LogLocation = { segmentId: 0, offset: 0 };
 export class OrderedIndex implements SavableOrder {
   readonly #context: OrderContext;
   readonly #nodes: TreeNodes;
-  readonly #users: KeySpace;
-  readonly #system: KeySpace;
+  readonly #users: OrderedKeySpace;
+  readonly #system: OrderedKeySpace;
   readonly #progress: ProgressRecord;
   readonly #loader: OrderLoader;
   readonly #follower: OrderFollower;
@@ -70,8 +70,8 @@ export class OrderedIndex implements SavableOrder {
     this.#nodes = new TreeNodes(memory, growsToBytes);
     const images = [new NodeImage(), new NodeImage()] as const;
     const lister = new KeyLister(this.#nodes);
-    this.#users = new KeySpace(this.#nodes, 0, images, lister);
-    this.#system = new KeySpace(this.#nodes, KeySpace.trees, images, lister);
+    this.#users = new OrderedKeySpace(this.#nodes, 0, images, lister);
+    this.#system = new OrderedKeySpace(this.#nodes, OrderedKeySpace.trees, images, lister);
     this.#sets = [...this.#users.sets, ...this.#system.sets];
     this.#progress = new ProgressRecord(this.#nodes);
     this.#recent = new RecentDeletes([this.#users, this.#system], this.#progress, context.control);
@@ -431,7 +431,7 @@ export class OrderedIndex implements SavableOrder {
     }
   }
 
-  #space(system: true | undefined): KeySpace {
+  #space(system: true | undefined): OrderedKeySpace {
     return system === true ? this.#system : this.#users;
   }
 

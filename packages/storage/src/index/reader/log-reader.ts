@@ -150,12 +150,12 @@ export class LogReader implements KeyMatcher {
    * contradict each other.
    */
   tryHead(): RecordHead | undefined {
-    const head = decodeRecordHeader(this.#view, this.#at);
+    const header = decodeRecordHeader(this.#view, this.#at);
     if (!this.isIntact) return undefined;
-    if (head === undefined) {
+    if (header === undefined) {
       throw corrupt('a page in memory', this.#at, 'a record', 'lengths that contradict each other');
     }
-    return head;
+    return header;
   }
 
   /**
@@ -163,9 +163,9 @@ export class LogReader implements KeyMatcher {
    * each other.
    */
   head(): RecordHead {
-    const head = this.tryHead();
-    assert(head !== undefined, 'the page of the record stays in memory');
-    return head;
+    const header = this.tryHead();
+    assert(header !== undefined, 'the page of the record stays in memory');
+    return header;
   }
 
   /**
@@ -271,17 +271,17 @@ export class LogReader implements KeyMatcher {
   }
 
   /** The key, valid until the cursor moves or the log is appended to. */
-  key(head: RecordHead): Uint8Array {
-    return recordKey(this.#bytes, this.#at, head);
+  key(header: RecordHead): Uint8Array {
+    return recordKey(this.#bytes, this.#at, header);
   }
 
   /** The inline value, owned by the caller. */
-  copyValue(head: RecordHead): Uint8Array {
-    return recordValue(this.#bytes, this.#at, head).slice();
+  copyValue(header: RecordHead): Uint8Array {
+    return recordValue(this.#bytes, this.#at, header).slice();
   }
 
-  pointer(head: RecordHead): ValuePointer {
-    return recordPointer(this.#view, this.#at, head);
+  pointer(header: RecordHead): ValuePointer {
+    return recordPointer(this.#view, this.#at, header);
   }
 
   #openCold(address: number): void {

@@ -9,7 +9,7 @@
  */
 import type { CodedError } from '@htkv/base';
 
-import { corrupt, withWayOn } from '../../base/failure.ts';
+import { corrupt, withToleranceAdvice } from '../../base/failure.ts';
 import { nameRecord } from '../../format/damaged-item.ts';
 import { UNIT_BYTES } from '../../format/geometry.ts';
 import type { LogImage } from '../../format/page-walk.ts';
@@ -197,7 +197,7 @@ export class LogWalk {
     const key = (this.#damagedKey ??= new LookupKey(identity.keyHashSeed));
     const address = ring.addresses.addressOf(page.slot, from + page.shift);
     if (nameRecord(page.itemAt(from), key) !== undefined && table.holds(key.hash, address)) visitDamaged(key);
-    else if (identity.tolerateDamage !== true) throw withWayOn(page.damage(from));
+    else if (identity.tolerateDamage !== true) throw withToleranceAdvice(page.damage(from));
     else {
       control.set(Field.hasOrderOmitted, 1);
       const { path } = segments.at(page.slot);

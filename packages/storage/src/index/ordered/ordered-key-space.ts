@@ -13,7 +13,7 @@ import { KeySet } from './key-set.ts';
 import type { NewestKeys } from './newest-keys.ts';
 import type { OrderProgress } from './order-progress.ts';
 
-export class KeySpace {
+export class OrderedKeySpace {
   /** Number of trees in a key space. */
   static readonly trees: number = 2 * KeySet.trees + 1;
   /** The keys that exist, and those that were deleted: the sets that are saved. */
@@ -110,7 +110,7 @@ export class KeySpace {
   }
 
   /** Merges the recently deleted keys into the other deleted keys. */
-  settleRecent(): void {
+  mergeRecent(): void {
     const keys = new KeyList(this.#lister.list([this.#recent], EVERY_KEY, false, Number.POSITIVE_INFINITY));
     while (!keys.isAtEnd) this.#deleted.insertSorted(keys);
     this.#recent.clear();

@@ -24,7 +24,7 @@ import type { PageRing } from '../../segment/page-ring.ts';
 import type { Segment } from '../../segment/segment.ts';
 import { collectEntries, sortedByHash } from './collect-entries.ts';
 
-export interface EndingOptions {
+export interface FooterOptions {
   /** Entries per block of the sparse index; a lookup reads one block. */
   readonly sparseIndexEvery: number;
   /** The share of absent keys that the Bloom filter may report as present. */
@@ -46,7 +46,7 @@ function noSections(): EncodedSections {
  * Encodes the end of a segment whose groups are all durable; `highestVersion` is that of its last trailer.
  * Reuses the memory of the sections.
  */
-export function encodeEnding(
+export function encodeIndexAndFooter(
   segment: Segment,
   highestVersion: number,
   { sections, bytes }: EncodedSections,
@@ -65,7 +65,7 @@ export function encodeEnding(
 export function* sectionsOf(
   segment: Segment,
   ring: PageRing,
-  { sparseIndexEvery, bloomFalsePositiveRate }: EndingOptions,
+  { sparseIndexEvery, bloomFalsePositiveRate }: FooterOptions,
 ): Steps<EncodedSections> {
   const collected = yield* collectEntries(segment, ring);
   if (collected === undefined || collected.count === 0) return noSections();

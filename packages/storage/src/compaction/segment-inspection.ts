@@ -1,6 +1,6 @@
 /**
  * Reads a segment once to learn what the garbage counters cannot know: how large its tombstones and expiring entries
- * are, when they end, and how much of it is trailers and padding. A survey only guides compaction, so it verifies nothing.
+ * are, when they end, and how much of it is trailers and padding. An inspection only guides compaction, so it verifies nothing.
  */
 import type { Steps } from '../base/steps.ts';
 import type { AddressSpace } from '../format/address.ts';
@@ -29,7 +29,7 @@ export interface Cohort extends Ending {
   readonly tombstoneBytes: number;
 }
 
-export interface SegmentSurvey {
+export interface SegmentInspection {
   /** Length of the segment when it was read. */
   readonly bytes: number;
   /** The part of it that is records. */
@@ -46,14 +46,14 @@ const STEP_BYTES = 512 * 1024;
 const COHORTS_PER_DOUBLING = 8;
 
 /**
- * Surveys a segment. Each step needs the writer lock. Records that ended up to `endedBy` share one cohort.
+ * Inspects a segment. Each step needs the writer lock. Records that ended up to `endedBy` share one cohort.
  * What cannot be read is left out: emptying the segment reports it.
  */
-export function* surveySegment(
+export function* inspectSegment(
   segment: Segment,
   { index, ring }: LogContext,
   endedBy: number,
-): Steps<SegmentSurvey | undefined> {
+): Steps<SegmentInspection | undefined> {
   const group = new RecordGroup(index.table, ring.addresses);
   const page = new PageReader(ring);
   const cohorts = new Map<number, GrowingCohort>();
@@ -74,11 +74,12 @@ export function* surveySegment(
       const from = group.froms[record]!;
       const length = ring.addresses.aligned(itemBytes(view, from));
       recordBytes += length;
-      const head = isPlainAt(words, from >>> 2) ? undefined : decodeRecordHeader(view, from);
-      if (head === undefined) continue;
+      const header = isPlainAt(words, from >>> 2) ? undefined : decodeRecordHeader(view, from);
+      if (header === undefined) continue;
       // The index may have evicted the key. A replaced record then counts twice, which only makes a pass come early.
-      const isLive = index.cold !== undefined || index.isNewest(head.keyHash, group.addresses[record]! >>> 0);
-      if (isLive) enrol(cohorts, head, length, endedBy, ring.addresses);
+      const isLive =
+        index.cold !== undefined || index.isNewest(header.keyHash, group.addresses[record]! >>> 0);
+      if (isLive) enrol(cohorts, header, length, endedBy, ring.addresses);
     }
   }
   return { bytes, recordBytes: recordBytes + unread, cohorts: [...cohorts.values()] };
@@ -86,12 +87,12 @@ export function* surveySegment(
 
 function enrol(
   cohorts: Map<number, GrowingCohort>,
-  head: RecordHead,
+  header: RecordHead,
   bytes: number,
   endedBy: number,
   addresses: AddressSpace,
 ): void {
-  const ending = endingOf(head);
+  const ending = endingOf(header);
   if (ending.endsAt === Infinity) return;
   const wait = Math.ceil(COHORTS_PER_DOUBLING * Math.log2(1 + Math.max(0, ending.endsAt - endedBy)));
   const name = 2 * wait + (ending.isTombstone ? 1 : 0);
@@ -101,8 +102,8 @@ function enrol(
   cohort.endsAt = Math.max(cohort.endsAt, ending.endsAt);
   cohort.sequence = Math.max(cohort.sequence, ending.sequence);
   cohort.count += 1;
-  cohort.bytes += bytes + (head.separated ? head.valueBytes : 0);
-  cohort.tombstoneBytes += addresses.aligned(bytesOfRecord(head.keyBytes, 0, false, false));
+  cohort.bytes += bytes + (header.separated ? header.valueBytes : 0);
+  cohort.tombstoneBytes += addresses.aligned(bytesOfRecord(header.keyBytes, 0, false, false));
 }
 
 /** What is known of a segment without reading it. */
@@ -131,19 +132,19 @@ export interface SegmentGarbage {
 /** The tombstone of the longest key. */
 const TOMBSTONE_BYTES_MAX = RECORD_HEADER_BYTES + 2 ** 16;
 
-/** What emptying a segment would free, according to its survey. */
-export function surveyedGarbage(
+/** What emptying a segment would free, according to its inspection. */
+export function inspectedGarbage(
   counts: SegmentCounts,
-  survey: SegmentSurvey,
+  inspection: SegmentInspection,
   horizon: Horizon,
 ): SegmentGarbage {
-  const due = survey.cohorts.filter((cohort) => fateOf(cohort, horizon) !== 'keep');
+  const due = inspection.cohorts.filter((cohort) => fateOf(cohort, horizon) !== 'keep');
   const expired = due.reduce((sum, { isTombstone, count }) => sum + (isTombstone ? 0 : count), 0);
   let garbageBytes = counts.replacedBytes;
   let tombstoneBytes = 0;
   let tombstones = 0;
   for (const cohort of due) {
-    // Records that were replaced since the survey are among `replacedBytes`.
+    // Records that were replaced since the inspection are among `replacedBytes`.
     const left = cohort.isTombstone
       ? Math.min(1, counts.tombstonesMax)
       : Math.min(1, counts.expired / expired);
@@ -152,13 +153,14 @@ export function surveyedGarbage(
     tombstoneBytes += left * cohort.tombstoneBytes;
     tombstones += left * cohort.count;
   }
-  const scale = survey.recordBytes === 0 ? 1 : (survey.bytes - SEGMENT_HEADER_BYTES) / survey.recordBytes;
+  const scale =
+    inspection.recordBytes === 0 ? 1 : (inspection.bytes - SEGMENT_HEADER_BYTES) / inspection.recordBytes;
   return partsOf(counts, scale * garbageBytes, scale * tombstoneBytes, tombstones);
 }
 
 /**
- * Estimates the garbage of a segment without a survey. Takes every tombstone to be removable, and of the mean
- * length of a record; with `isGenerous`, as long as it can be, so that no key length puts off the survey.
+ * Estimates the garbage of a segment without an inspection. Takes every tombstone to be removable, and of the mean
+ * length of a record; with `isGenerous`, as long as it can be, so that no key length puts off the inspection.
  */
 export function estimatedGarbage(counts: SegmentCounts, isGenerous: boolean): SegmentGarbage {
   const { bytes, recordCount, replacedBytes, tombstonesMax, expired } = counts;

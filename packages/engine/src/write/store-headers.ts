@@ -6,7 +6,7 @@ import { EVERY_KEY } from '@htkv/storage/internal';
 /** Keys of a range that are looked up at a time. */
 const KEYS_PER_STEP = 1024;
 
-export class StoreHeads implements Pick<StatePort, 'head' | 'headsIn'> {
+export class StoreHeaders implements Pick<StatePort, 'head' | 'headsIn'> {
   readonly #store: LogStore;
 
   constructor(store: LogStore) {

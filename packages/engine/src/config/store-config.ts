@@ -3,10 +3,10 @@
  * is an error, and a value is checked before anything on disk is touched.
  */
 import type { Durability } from '@htkv/replication';
-import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state';
 import { SEGMENT_SIZE_MAX, SEGMENT_SIZE_MIN } from '@htkv/storage';
 import { checkKnownOptions } from '@htkv/store';
-import { checkDurability, shown } from '@htkv/store/internal';
+import { checkDurability, checkInteger, checkNumber, shown } from '@htkv/store/internal';
 
 import { defaultBudgets, ORDER_BUDGET_MIN } from './memory-budget.ts';
 
@@ -292,19 +292,4 @@ export function checkConfig(config: StoreConfig = {}): CheckedConfig {
   }
   const historyBytes = config.historyBytes ?? HISTORY_SEGMENTS * checked.maxSegmentSize;
   return Object.freeze({ ...checked, historyBytes });
-}
-
-function checkNumber(option: string, value: unknown, least: number, most: number): void {
-  if (typeof value !== 'number') {
-    throw new ArgumentTypeError(`expected ${option} to be a number, got ${shown(value)}`);
-  }
-  if (value >= least && value <= most) return;
-  const range = least === most ? `${least}` : `between ${least} and ${most}`;
-  throw new ArgumentRangeError(`expected ${option} to be ${range}, got ${value}`);
-}
-
-function checkInteger(option: string, value: unknown, least: number, most: number): void {
-  checkNumber(option, value, least, most);
-  if (Number.isSafeInteger(value)) return;
-  throw new ArgumentRangeError(`expected ${option} to be a whole number, got ${String(value)}`);
 }

@@ -1,6 +1,7 @@
 /** The name and the settings of a namespace. */
 import { checkKnownOptions, keyBytes } from '@htkv/engine/store';
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+import { checkInteger } from '@htkv/store/internal';
 
 export interface NamespaceConfig {
   /** The maximum number of keys; 0 for no limit. */
@@ -48,10 +49,7 @@ export function checkNamespaceConfig(
 
 /** Throws a `TypeError` or `RangeError` unless `count` is a whole number from 0 to `max`. */
 export function checkCount(count: unknown, name: string, max: number = Number.MAX_SAFE_INTEGER): void {
-  if (typeof count !== 'number')
-    throw new ArgumentTypeError(`expected ${name} to be a number, got ${typeof count}`);
-  if (Number.isInteger(count) && count >= 0 && count <= max) return;
-  throw new ArgumentRangeError(`expected ${name} to be a whole number from 0 to ${max}, got ${count}`);
+  checkInteger(name, count, 0, max);
 }
 
 /** The settings without those that are `undefined`, which count as not given. */

@@ -3,7 +3,10 @@ import { errorCode, type CodedError, type SingleCommand } from '@htkv/state';
 
 import { isPromise, type Awaitable } from './awaitable.ts';
 
-/** Whether the record of a key has wrong bytes, or bytes that the device does not return. The error may have come over a socket. */
+/**
+ * Whether the record of a key has wrong bytes, or bytes that the device does not return. The error may have come over a socket, and
+ * so without its cause: every failed read counts. Storage's function of this name has the cause, and takes only a bad sector.
+ */
 export function isDamage(error: unknown): error is Error {
   const code = errorCode(error);
   if (code !== 'STORAGE_IO') return code === 'STORAGE_CORRUPT';

@@ -1,5 +1,5 @@
-/** Checks the option objects and functions that callers pass: an unknown property is an error, never ignored. */
-import { ArgumentTypeError } from '@htkv/state';
+/** Checks the option objects, functions and numbers that callers pass: an unknown property is an error, never ignored. */
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
 
 /**
  * Throws a `TypeError` unless `options` is an object with no other properties than `known`. `name` describes it
@@ -27,6 +27,23 @@ export function checkFunction(given: unknown, name: string): void {
   throw new ArgumentTypeError(
     `expected ${name} to be a function, got ${given === null ? 'null' : `a ${typeof given}`}`,
   );
+}
+
+/** Throws a `TypeError` unless `value` is a number, and a `RangeError` unless it is from `least` to `most`. */
+export function checkNumber(option: string, value: unknown, least: number, most: number): void {
+  if (typeof value !== 'number') {
+    throw new ArgumentTypeError(`expected ${option} to be a number, got ${shown(value)}`);
+  }
+  if (value >= least && value <= most) return;
+  const range = least === most ? `${least}` : `between ${least} and ${most}`;
+  throw new ArgumentRangeError(`expected ${option} to be ${range}, got ${value}`);
+}
+
+/** {@link checkNumber} for a whole number. */
+export function checkInteger(option: string, value: unknown, least: number, most: number): void {
+  checkNumber(option, value, least, most);
+  if (Number.isSafeInteger(value)) return;
+  throw new ArgumentRangeError(`expected ${option} to be a whole number, got ${String(value)}`);
 }
 
 /**

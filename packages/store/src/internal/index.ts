@@ -3,7 +3,7 @@ export { isPromise, run, runAtOnce, wait } from '../base/awaitable.ts';
 export type { Steps } from '../base/awaitable.ts';
 export { catchDamage, isDamage, mayBeRefused } from '../base/damage.ts';
 export { tooManyConflicts } from '../base/failure.ts';
-export { checkFunction, shown } from '../base/known-options.ts';
+export { checkFunction, checkInteger, checkNumber, shown } from '../base/known-options.ts';
 export { pooledText, pooledValue } from '../input/byte-pool.ts';
 export { encodeInput } from '../input/command-input.ts';
 export { commitWithReceipt } from '../input/commit-input.ts';

@@ -18,22 +18,6 @@ import { runCommand, runScript } from '../packages/repo-tests/runner/run-command
 import { workspacePackages, type WorkspacePackage } from '../packages/repo-tests/tidy/repository.ts';
 
 const PATCHED = '@htkv/store';
-/** Those that import its internals, those that import theirs, and the bundles. A caret range covers the patch for all others. */
-const MOVED = [
-  ...[
-    'cli',
-    'client',
-    'coordination',
-    'documents',
-    'engine',
-    'server',
-    'sharding',
-    'shared-store',
-    'store',
-  ].map((name) => `@htkv/${name}`),
-  'htkv-server',
-  'htkvctl',
-];
 const REPOSITORY = 'git+https://example.com/htkv.git';
 
 const folder = mkdtempSync(join(tmpdir(), 'htkv-release-'));
@@ -57,7 +41,7 @@ await runScript(async () => {
     releasePatch();
     const second = await requirePublished();
     const moved = names.filter((name) => second.get(name) !== first.get(name));
-    assert.deepEqual(moved.toSorted(), MOVED);
+    assert.deepEqual(moved, names.filter(movesWithPatch));
     console.log(`A patch of ${PATCHED} has moved ${moved.join(', ')}, and nothing else`);
     // A user who updates one package keeps the engine of before, and so has two copies of what was patched.
     const earlier = { '@htkv/engine': first.get('@htkv/engine')! };
@@ -71,6 +55,15 @@ await runScript(async () => {
     rmSync(folder, { recursive: true });
   }
 });
+
+/** Those that import its internals, those that import theirs, and the bundles. A caret range covers the patch for all others. */
+function movesWithPatch(name: string): boolean {
+  const { bin, dependencies = {} } = published.find(({ manifest }) => manifest.name === name)!.manifest;
+  if (name === PATCHED || bin !== undefined) return true;
+  return Object.entries(dependencies).some(
+    ([other, range]) => range === 'workspace:*' && movesWithPatch(other),
+  );
+}
 
 /** A built copy, in which an owner has named the repository and pending changesets are applied. */
 function prepareSources(): void {

@@ -34,8 +34,7 @@ test(`no source file is longer than ${linesMax} lines`, () => {
 test('no source file names a package above its own', () => {
   const drawing = parseDrawing(read('docs/architecture.md'));
   for (const { directory, label, manifest } of workspacePackages()) {
-    const ofTests = Object.keys(manifest.devDependencies ?? {}).map((name) => name.replace('@htkv/', ''));
-    const below = new Set([...reachable(drawing, label), label, ...ofTests]);
+    const below = new Set([...reachable(drawing, label), label]);
     const above = [...drawing.keys()].filter((each) => !below.has(each) && !each.includes('/'));
     const names = new RegExp(`@htkv/(${above.join('|')})\\b`);
     const found = sources.filter((path) => path.startsWith(`${directory}/`) && names.test(read(path)));

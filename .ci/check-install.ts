@@ -10,6 +10,7 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   rmSync,
   symlinkSync,
   writeFileSync,
@@ -110,6 +111,12 @@ async function compareRuntimes(project: string): Promise<void> {
   // Not every runtime has SQLite. The demos `start` and `cluster` run in a clone, and have tests of their own.
   const examples = readdirSync(join(root, 'examples')).filter((name) =>
     /^(?!start|cluster|cache).*\.ts$/.test(name),
+  );
+  // The library of schemas that an example uses, as its user would have installed it.
+  symlinkSync(
+    realpathSync(join(root, 'examples/node_modules/zod')),
+    join(project, 'node_modules/zod'),
+    'junction',
   );
   for (const name of examples) {
     const text = readFileSync(join(root, 'examples', name), 'utf8');

@@ -98,7 +98,7 @@ const ARGUMENTS: Readonly<Record<string, unknown>> = {
 const PLAIN = new Set(
   [
     '_name after ageMs bytes count error event handle index length listener layout namespace offset prefix signal',
-    'shard surroundings target ttl views watcher',
+    'shard context target ttl views watcher',
   ].flatMap((line) => line.split(' ')),
 );
 

@@ -12,7 +12,7 @@ const members = workspacePackages().filter(({ directory }) => /^(packages|apps)\
 /** The package that a page or an example belongs to, so that it finds what it imports. */
 function homeOf(page: string, text: string): string {
   const member = members.find(({ directory }) => page === `${directory}/README.md`);
-  const name = /from '@htkv\/(?!engine|state|crypto)(\w+)/.exec(text)?.[1] ?? 'engine';
+  const name = /from '@htkv\/(?!engine|state|crypto)([\w-]+)/.exec(text)?.[1] ?? 'engine';
   return member?.directory ?? `packages/${name}`;
 }
 

@@ -17,6 +17,8 @@ import type { EntrySource } from './entry-source.ts';
 const KEYS_PER_GROUP = 256;
 const KEYS_FIRST = 16;
 const KEYS_ONLY: EntryParts = { values: false };
+/** Counting so many keys holds the writer lock for well under a millisecond. */
+const COUNTED_KEYS: EntryParts = { values: false, skippable: 32_768 };
 const TEXT_VALUES: EntryParts = { values: true, text: true };
 const TEXT_ENTRIES: EntryParts = { values: true, text: true, textKeys: true };
 
@@ -124,8 +126,9 @@ export class EntryRangeReader<
   count(): number {
     let count = 0;
     const { limit } = this.#range;
-    const groups = this.#groups(KEYS_PER_GROUP, KEYS_ONLY);
+    const groups = this.#groups(KEYS_PER_GROUP, limit > KEYS_PER_GROUP ? COUNTED_KEYS : KEYS_ONLY);
     for (let entries = groups.next(); entries !== undefined; entries = groups.next()) {
+      count = Math.min(limit, count + entries.skipped);
       for (let index = 0; index < entries.count && count < limit; index += 1) {
         if (!this.#isExpiredAt(entries, index)) count += 1;
       }
@@ -210,10 +213,10 @@ class EntryGroups {
 
   /** The first group has up to `first` keys. Keys lack their first `omitted` bytes. */
   constructor(source: EntrySource, range: CheckedRange, wanted: EntryParts, omitted: number, first: number) {
-    const { values, heads = false, text = false, textKeys = false } = wanted;
+    const { values, heads = false, text = false, textKeys = false, skippable = 0 } = wanted;
     this.#source = source;
     this.#range = range;
-    this.#query = { values, heads, text, textKeys, hasExpired: source.hasExpired };
+    this.#query = { values, heads, text, textKeys, skippable, hasExpired: source.hasExpired };
     this.#omitted = omitted;
     // An empty range reads nothing, but throws if the store has no ordered index.
     this.#most = range.isEmpty ? 0 : Math.min(first, range.limit);

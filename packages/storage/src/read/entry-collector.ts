@@ -47,6 +47,8 @@ export interface EntryParts {
   readonly textKeys?: boolean;
   /** @deprecated Allows values to share a buffer, which they no longer do; use {@link text}. */
   readonly sharesBuffers?: boolean;
+  /** About how many of the first keys may be counted in `CollectedEntries.skipped` instead of being collected. */
+  readonly skippable?: number;
   /** Entries as they were at this sequence, which a snapshot holds; as they are now by default. */
   readonly upTo?: number;
   /** Whether an expiry time has passed for the caller. Such entries may be left out then. */
@@ -98,7 +100,9 @@ export class EntryCollector {
     const { values, heads = false, upTo = Number.POSITIVE_INFINITY } = wanted;
     const { index, control, shared } = this.#context;
     const isNow = upTo === Number.POSITIVE_INFINITY;
-    const keys = this.#list(range, reverse, limit, upTo);
+    // Only keys are wanted and none can expire, so no record is needed.
+    const needsNoRecord = isNow && !values && !heads && control.get(Field.keysWithDeadline) === 0;
+    const keys = this.#list(range, reverse, limit, upTo, needsNoRecord ? (wanted.skippable ?? 0) : 0);
     if (keys === undefined) return undefined;
     this.#wantsValues = values;
     this.#wantsHeaders = heads;
@@ -110,20 +114,27 @@ export class EntryCollector {
     const entries = new CollectedEntries(keys.count, isNow, index.table, shared);
     entries.omitted = range.omitted ?? 0;
     if (keys.count === limit && limit > 0) entries.lastKey = keys.keyAt(limit - 1);
-    if (isNow && !values && !heads && control.get(Field.keysWithDeadline) === 0) {
-      // Only keys are wanted and none can expire, so no record is needed.
+    if (needsNoRecord) {
+      entries.skipped = keys.skipped;
       for (let key = 0; key < keys.count; key += 1)
         entries.add(this.#key(entries, keys, key), undefined, 0, 0);
     } else this.#readRecords(entries, keys);
     return entries;
   }
 
-  #list(range: KeyRange, reverse: boolean, limit: number, upTo: number): PackedKeys | undefined {
+  #list(
+    range: KeyRange,
+    reverse: boolean,
+    limit: number,
+    upTo: number,
+    skippable: number,
+  ): PackedKeys | undefined {
     const { ordered } = this.#context.index;
     const isNow = upTo === Number.POSITIVE_INFINITY;
     const known = isNow ? this.#heads.known(range, reverse, limit) : undefined;
     if (known !== undefined) return known;
     if (limit > 0 && !ordered.advance(RECORDS_PER_STEP)) return undefined;
+    if (skippable > 0) return ordered.listAfterSkipping(range, reverse, limit, skippable);
     return isNow ? this.#heads.list(range, reverse, limit) : ordered.list(range, reverse, limit, upTo);
   }
 

@@ -81,6 +81,8 @@ export class KeySet {
   /** See {@link KeyLister.pack}. */
   pack(keys: PackedKeys, range: KeyRange, reverse: boolean, limit: number): void {
     const first = keys.count;
+    // Pending changes have to be merged key by key.
+    if (!this.#added.isEmpty || !this.#removed.isEmpty) keys.skippable = 0;
     if (this.#removed.isEmpty) this.#lister.pack(keys, this.#tree, range, reverse, limit);
     else for (const key of this.#listRest(range, reverse, limit)) keys.add(key);
     const middle = keys.count;

@@ -217,6 +217,15 @@ export class OrderedIndex implements SavableOrder {
    * `STORAGE_ORDER_FULL`, `STORAGE_CORRUPT` and `STORAGE_IO`.
    */
   list(range: KeyRange, reverse: boolean, limit: number, since: number): PackedKeys {
+    return this.#list(range, reverse, limit, since, 0);
+  }
+
+  /** @internal The same for the live keys, of which about the first `skippable` are only counted, a leaf at a time. */
+  listAfterSkipping(range: KeyRange, reverse: boolean, limit: number, skippable: number): PackedKeys {
+    return this.#list(range, reverse, limit, Number.POSITIVE_INFINITY, skippable);
+  }
+
+  #list(range: KeyRange, reverse: boolean, limit: number, since: number, skippable: number): PackedKeys {
     this.requireOrder();
     const keys = this.#listed;
     keys.clear();
@@ -226,6 +235,7 @@ export class OrderedIndex implements SavableOrder {
     const space = this.#space(range.system);
     const pack = (): PackedKeys => {
       keys.clear();
+      keys.skippable = skippable;
       space.packLive(keys, range, reverse, limit);
       if (since !== Infinity) space.packDeleted(keys, range, reverse, limit, since, this.#progress.read());
       return keys;

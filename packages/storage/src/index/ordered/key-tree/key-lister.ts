@@ -29,6 +29,8 @@ export class KeyLister {
     const root = this.#nodes.at(tree.root);
     if (root === 0) return;
     this.#descend(root, 0, reverse ? range.upper : range.lower, reverse);
+    while (keys.skipped < keys.skippable)
+      if (!this.#skipLeaf(keys, range, reverse) || !this.#move(reverse ? -1 : 1)) return;
     const begun = keys.count;
     let hasMore = true;
     do hasMore = this.#packLeaf(keys, range, reverse, limit - (keys.count - begun));
@@ -84,6 +86,16 @@ export class KeyLister {
     const search = this.#search;
     search.find(nodes.bytes, nodes.startOf(leaf), nodes.endOf(leaf), key, key.length);
     return search.isFound && isAfter ? search.index + 1 : search.index;
+  }
+
+  /** Counts the keys of the current leaf. Returns what {@link #packLeaf} does. */
+  #skipLeaf(keys: PackedKeys, range: KeyRange, reverse: boolean): boolean {
+    const leaf = this.#path[this.#depth]!;
+    const count = this.#nodes.countOf(leaf);
+    const end = this.#indexOf(leaf, range.upper, range.upperInclusive, count);
+    const from = this.#indexOf(leaf, range.lower, !range.lowerInclusive, 0);
+    keys.skipped += Math.max(0, end - from);
+    return reverse ? from === 0 : end === count;
   }
 
   /** Adds up to `most` keys of the current leaf. Returns false if the range ends in this leaf, and not beside it. */

@@ -6,7 +6,7 @@
  */
 import { joinBytes } from '@htkv/state';
 import type { CollectedEntries, EntryHead, EntryParts, KeyRange } from '@htkv/storage';
-import { isDamage } from '@htkv/storage/internal';
+import { isDamage, skippedOf, type CountingParts } from '@htkv/storage/internal';
 import type { BytesLike, CheckedRange, RangeReader } from '@htkv/store';
 import { decodeText, rangeAfter } from '@htkv/store/internal';
 
@@ -18,7 +18,7 @@ const KEYS_PER_GROUP = 256;
 const KEYS_FIRST = 16;
 const KEYS_ONLY: EntryParts = { values: false };
 /** Counting so many keys holds the writer lock for well under a millisecond. */
-const COUNTED_KEYS: EntryParts = { values: false, skippable: 32_768 };
+const COUNTED_KEYS: CountingParts = { values: false, skippable: 32_768 };
 const TEXT_VALUES: EntryParts = { values: true, text: true };
 const TEXT_ENTRIES: EntryParts = { values: true, text: true, textKeys: true };
 
@@ -128,7 +128,7 @@ export class EntryRangeReader<
     const { limit } = this.#range;
     const groups = this.#groups(KEYS_PER_GROUP, limit > KEYS_PER_GROUP ? COUNTED_KEYS : KEYS_ONLY);
     for (let entries = groups.next(); entries !== undefined; entries = groups.next()) {
-      count = Math.min(limit, count + entries.skipped);
+      count = Math.min(limit, count + skippedOf(entries));
       for (let index = 0; index < entries.count && count < limit; index += 1) {
         if (!this.#isExpiredAt(entries, index)) count += 1;
       }
@@ -203,7 +203,7 @@ async function completeOrder(source: EntrySource, { isEmpty, limit, signal }: Ch
 class EntryGroups {
   readonly #source: EntrySource;
   readonly #range: CheckedRange;
-  readonly #query: EntryParts;
+  readonly #query: EntryParts & CountingParts;
   readonly #omitted: number;
   /** The maximum number of keys in the next group. */
   #most: number;
@@ -212,7 +212,13 @@ class EntryGroups {
   #hasEnded = false;
 
   /** The first group has up to `first` keys. Keys lack their first `omitted` bytes. */
-  constructor(source: EntrySource, range: CheckedRange, wanted: EntryParts, omitted: number, first: number) {
+  constructor(
+    source: EntrySource,
+    range: CheckedRange,
+    wanted: CountingParts,
+    omitted: number,
+    first: number,
+  ) {
     const { values, heads = false, text = false, textKeys = false, skippable = 0 } = wanted;
     this.#source = source;
     this.#range = range;

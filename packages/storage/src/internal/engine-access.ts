@@ -9,6 +9,8 @@ import type { CommitStart } from '../commit/background-commit.ts';
 import type { CompactionPass } from '../compaction/compaction-pass.ts';
 import type { StoredHead } from '../format/stored-record.ts';
 import type { RecordWriter } from '../log/record-writer.ts';
+import type { CollectedEntries } from '../read/collected-entries.ts';
+import type { EntryParts } from '../read/entry-collector.ts';
 import type { LogStore } from '../store/log-store.ts';
 
 /** A writer that can replace damaged records. */
@@ -51,4 +53,13 @@ export function resetCommandTime(store: LogStore): void {
 
 export function skipTo(store: LogStore, lastSequence: number, highestVersion: number): void {
   store.filling.skipTo({ lastSequence, highestVersion });
+}
+
+/** A query of which about the first `skippable` keys may be counted instead of being collected; see {@link skippedOf}. */
+export interface CountingParts extends EntryParts {
+  readonly skippable?: number;
+}
+
+export function skippedOf(entries: CollectedEntries): number {
+  return entries.skipped;
 }

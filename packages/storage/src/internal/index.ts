@@ -11,10 +11,11 @@ export {
   beginProvisionalCheckpoint,
   checksOf,
   resetCommandTime,
+  skippedOf,
   skipTo,
   writerOf,
 } from './engine-access.ts';
-export type { MendingWriter } from './engine-access.ts';
+export type { CountingParts, MendingWriter } from './engine-access.ts';
 export { isDamage, withToleranceAdvice } from '../base/failure.ts';
 export { LogSalvage } from '../check/salvage-records.ts';
 export { nameOf, type LogLoss, type SpacedKey } from '../damage/loss-ledger.ts';

@@ -44,7 +44,7 @@ export class CollectedEntries {
    */
   lastKey: Uint8Array | undefined;
   count = 0;
-  /** The number of keys before the entries that were only counted; see `EntryParts.skippable`. */
+  /** @internal The number of keys before the entries that were only counted; see `EntryParts.skippable`. */
   skipped = 0;
   /** The {@link NUMBERS} of each entry; only if headers were requested, or an entry has an expiry time. */
   #numbers: number[] | undefined;

@@ -47,7 +47,7 @@ export interface EntryParts {
   readonly textKeys?: boolean;
   /** @deprecated Allows values to share a buffer, which they no longer do; use {@link text}. */
   readonly sharesBuffers?: boolean;
-  /** About how many of the first keys may be counted in `CollectedEntries.skipped` instead of being collected. */
+  /** @internal About how many of the first keys may be counted in `CollectedEntries.skipped` instead of being collected. */
   readonly skippable?: number;
   /** Entries as they were at this sequence, which a snapshot holds; as they are now by default. */
   readonly upTo?: number;

@@ -38,10 +38,12 @@ if (!Number.isSafeInteger(rounds) || rounds < 1) throw new RangeError('expected 
 
 const USERS = 30_000;
 const PAGE = 20;
+const CALLERS = 64;
 
 /** Spreads consecutive numbers over all users. */
 const scattered = (serial: number): number => (serial * 7_919) % USERS;
-const joinedAt = (number: number): Date => new Date(1_700_000_000_000 + ((number * 104_729) % USERS) * 60_000);
+const joinedAt = (number: number): Date =>
+  new Date(1_700_000_000_000 + ((number * 104_729) % USERS) * 60_000);
 
 /** The first puts insert every user, and the others change the address of each. */
 function userOf(serial: number): User {
@@ -55,11 +57,20 @@ function userOf(serial: number): User {
   };
 }
 
-const CALLS: Readonly<Record<string, [count: number, call: (users: Users, serial: number) => unknown]>> = {
+const CALLS: Readonly<
+  Record<string, [count: number, call: (users: Users, serial: number) => unknown, callers?: number]>
+> = {
   put: [2 * USERS, (users, serial) => users.put(userOf(serial))],
   [`query of ${PAGE}`]: [10_000, (users, serial) => users.since(joinedAt(serial))],
-  'get by unique term': [USERS, (users, serial) => users.byEmail(`user${USERS + scattered(serial)}@example.com`)],
-  [`count of ${USERS / 2}`]: [200, (users) => users.countSince(new Date(1_700_000_000_000 + (USERS / 2) * 60_000))],
+  'get by unique term': [
+    USERS,
+    (users, serial) => users.byEmail(`user${USERS + scattered(serial)}@example.com`),
+  ],
+  [`count of ${USERS / 2}`]: [
+    200,
+    (users) => users.countSince(new Date(1_700_000_000_000 + (USERS / 2) * 60_000)),
+  ],
+  [`put, ${CALLERS} callers`]: [USERS, (users, serial) => users.put(userOf(2 * USERS + serial)), CALLERS],
 };
 
 async function openCollection(dataDir: string, isEncrypted: boolean): Promise<Users> {
@@ -92,7 +103,8 @@ function openSqlite(directory: string): Users {
     create table users (id text primary key, email text not null unique, joined integer not null, document text not null) without rowid;
     create index users_by_joined on users (joined);
   `);
-  const select = <Row>(sql: string): Database.Statement<unknown[], Row> => database.prepare<unknown[], Row>(`select ${sql}`).pluck();
+  const select = <Row>(sql: string): Database.Statement<unknown[], Row> =>
+    database.prepare<unknown[], Row>(`select ${sql}`).pluck();
   const put = database.prepare(`
     insert into users values (?, ?, ?, ?)
     on conflict (id) do update set email = excluded.email, joined = excluded.joined, document = excluded.document
@@ -129,13 +141,16 @@ const results = new Map<string, unknown>();
 async function measure(store: string): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'htkv-bench-'));
   const users = await STORES[store]!(directory);
-  for (const [name, [count, call]] of Object.entries(CALLS)) {
-    let result: unknown;
+  for (const [name, [count, call, callers = 1]] of Object.entries(CALLS)) {
+    let [serial, result]: [number, unknown] = [0, undefined];
+    const work = async (): Promise<void> => {
+      while (serial < count) result = await call(users, (serial += 1) - 1);
+    };
     const before = process.cpuUsage();
-    for (let serial = 0; serial < count; serial += 1) result = await call(users, serial);
+    await Promise.all(Array.from({ length: callers }, work));
     const { user, system } = process.cpuUsage(before);
     times.set(`${store} ${name}`, [...(times.get(`${store} ${name}`) ?? []), (user + system) / count]);
-    if (name !== 'put') deepEqual(result, results.get(name) ?? results.set(name, result).get(name));
+    if (!name.startsWith('put')) deepEqual(result, results.get(name) ?? results.set(name, result).get(name));
   }
   await users.close();
   rmSync(directory, { recursive: true });
@@ -145,7 +160,12 @@ console.log(describeMachine(tmpdir()));
 for (let round = 0; round < rounds; round += 1) for (const store of Object.keys(STORES)) await measure(store);
 for (const name of Object.keys(CALLS)) {
   for (const store of Object.keys(STORES)) {
-    const [time, peer] = [store, 'better-sqlite3'].map((each) => median(times.get(`${each} ${name}`)!)) as [number, number];
-    console.log(`${name.padEnd(20)}${store.padEnd(24)}${time.toFixed(1).padStart(8)} us${(time / peer).toFixed(2).padStart(7)} x`);
+    const [time, peer] = [store, 'better-sqlite3'].map((each) => median(times.get(`${each} ${name}`)!)) as [
+      number,
+      number,
+    ];
+    console.log(
+      `${name.padEnd(20)}${store.padEnd(24)}${time.toFixed(1).padStart(8)} us${(time / peer).toFixed(2).padStart(7)} x`,
+    );
   }
 }

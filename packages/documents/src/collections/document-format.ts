@@ -7,13 +7,14 @@
  * body:  the version in 4 bytes, big-endian; then fc <CBOR>  or  fd <DEFLATE of the CBOR>
  * ```
  */
+import { Buffer } from 'node:buffer';
 import { CodedError, joinBytes } from '@htkv/state';
 import type { Encoding } from '@htkv/store';
 import { isPromise } from '@htkv/store/internal';
 
 import { compressed, STORED } from '../encodings/compressed.ts';
 import { encrypted, type EncryptionOptions } from '../encodings/encrypted.ts';
-import { structured } from '../encodings/structured.ts';
+import { decodeAfter, structured } from '../encodings/structured.ts';
 import { invalid, type Validate } from './schema.ts';
 
 export interface FormatOptions {
@@ -63,7 +64,8 @@ function encodePlain(document: unknown, { version, compression }: FormatOptions)
     throw invalid([{ message, path: unstorablePath(document) }], message);
   }
   const start = 1 + VERSION_BYTES + (compression ? 0 : 1);
-  const bytes = new Uint8Array(start + content.length);
+  // From a pool, which costs a fraction of a new array.
+  const bytes = Buffer.allocUnsafe(start + content.length);
   bytes[0] = PLAIN;
   for (let at = 0; at < VERSION_BYTES; at += 1) bytes[VERSION_BYTES - at] = version >>> (8 * at);
   bytes[1 + VERSION_BYTES] = STORED;
@@ -82,7 +84,7 @@ function decodeBody(bytes: Uint8Array, start: number, options: FormatOptions): u
   }
   const document =
     bytes[contentAt] === STORED
-      ? cbor.decode(bytes.subarray(contentAt + 1))
+      ? decodeAfter(bytes, contentAt + 1)
       : deflating.decode(bytes.subarray(contentAt));
   return version === options.version ? document : migrated(document, version, options);
 }

@@ -6,7 +6,7 @@ import { encodings, type BytesLike, type Encoding, type KeyPart, type RangeOptio
 import { checkRangeNames, encodeTuple, EntryCodec, kindOf } from '@htkv/store/internal';
 
 import type { TermRange } from '../indexes/bound-types.ts';
-import type { RangeSyntax } from '../indexes/document-index.ts';
+import { END_OF_TERMS, type RangeSyntax } from '../indexes/document-index.ts';
 
 export type CollectionKey = string | number | bigint | Date | readonly [KeyPart, KeyPart, ...KeyPart[]];
 export type Term = NonNullable<KeyPart> | readonly [KeyPart | undefined, ...(KeyPart | undefined)[]];
@@ -47,7 +47,6 @@ const KEY_NAMES = [...BOUNDS, 'reverse', 'limit', 'signal'];
 const TERM_NAMES = [...KEY_NAMES, 'eq', 'distinct'];
 /** Higher than the byte that begins any part, and than the one after the terms of an entry. */
 const AFTER_ALL = Uint8Array.of(0xff);
-const END_OF_TERMS = Uint8Array.of(0);
 
 const tuples = new EntryCodec(encodings.tuple, encodings.bytes);
 
@@ -110,7 +109,7 @@ export const TERM_RANGES: RangeSyntax = {
     terms['distinct'] ??= true;
     return terms;
   },
-  exactly: (term) => ({ eq: partsOf(term) }),
+  termsOf: partsOf,
   bounds: byteBounds,
 };
 

@@ -29,6 +29,12 @@ const codec = new Encoder(OPTIONS);
 /** The other encoder writes -0 as the integer 0. */
 const floatCodec = new Encoder({ ...OPTIONS, alwaysUseFloat: true });
 
+/** The decoder makes a view of each new source, which takes longer than copying a short one. */
+const HEADER_BYTES_MAX = 8;
+const reused = new Uint8Array(4096);
+const reusedSource = reused.subarray(HEADER_BYTES_MAX);
+const decoder = codec as { decode(source: Uint8Array, end: number): unknown };
+
 /**
  * CBOR with the type that the program gives it; nothing checks that the values are of that type. Writing throws a `TypeError`
  * for what would not come back as it is, such as a function or an instance of a class.
@@ -52,9 +58,18 @@ function encode(value: unknown): Uint8Array {
 }
 
 function decode(bytes: Uint8Array): unknown {
+  return decodeAfter(bytes, 0);
+}
+
+/** The structured value that follows a header of up to 8 bytes. */
+export function decodeAfter(bytes: Uint8Array, headerBytes: number): unknown {
+  const length = bytes.length - headerBytes;
+  let source: Uint8Array = reusedSource;
+  if (length <= source.length) reused.set(bytes, HEADER_BYTES_MAX - headerBytes);
+  // Byte strings come back in the class of the source.
+  else source = new Uint8Array(bytes.buffer, bytes.byteOffset + headerBytes, length);
   try {
-    // Byte strings come back in the class of the source.
-    const item: unknown = codec.decode(new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length));
+    const item: unknown = decoder.decode(source, length);
     return item instanceof Tag && item.tag === PADDED_TEXTS
       ? withTexts(item.value, (text) => text.slice(1))
       : item;
@@ -89,7 +104,7 @@ function check(value: unknown, depth: number, found: Findings): void {
   } else if (prototype === Array.prototype || prototype === Set.prototype || prototype === Map.prototype) {
     for (const item of value as Iterable<unknown>) check(item, depth + 1, found);
   } else if (prototype === Date.prototype) {
-    const time = Number(value);
+    const time = (value as Date).getTime();
     // CBOR has seconds, whose fractions are no longer exact after the year 70,000 or so.
     if (Math.round((time / 1_000) * 1_000) !== time) refuse('an invalid Date, or one too far from today');
   }

@@ -9,7 +9,7 @@ import {
   type RangeOptions,
   type StoreRange,
 } from '@htkv/store';
-import { checkRangeNames, EntryCodec, shown, whenReady } from '@htkv/store/internal';
+import { checkRangeNames, encodeTuple, EntryCodec, shown, whenReady } from '@htkv/store/internal';
 
 import type { BoundTypes, TermRange } from './bound-types.ts';
 import { pageOf, splitPage, type FoundDocument, type DocumentPage, type CursorOptions } from './cursor.ts';
@@ -46,15 +46,16 @@ export interface PagedIndex<Key, Document, Term = Terms, Range = IndexRange> {
   count(range?: Range & Distinct): Promise<number>;
 }
 
-/** How the ranges of a program become those of the keys of an index. All three throw a `TypeError` or `RangeError`. */
+/** How the ranges of a program become those of the keys of an index. They throw a `TypeError` or `RangeError`. */
 export interface RangeSyntax {
   /** With each bound as a tuple of its own. */
   terms(range: object): TermRange;
-  exactly(terms: unknown): TermRange;
+  termsOf(given: unknown): Terms;
   bounds(range: TermRange): RangeOptions;
 }
 
 /** After the terms of an entry comes 0, and after those of longer ones a higher byte. */
+export const END_OF_TERMS: Uint8Array = Uint8Array.of(0);
 const AFTER_TERMS = Uint8Array.of(1);
 const NAMES = [
   'gt',
@@ -76,7 +77,7 @@ export const TUPLE_RANGES: RangeSyntax = {
     checkRangeNames(range, NAMES);
     return range as TermRange;
   },
-  exactly: (terms) => ({ gte: terms ?? null, lte: terms }),
+  termsOf: (given) => given as Terms,
   bounds(range) {
     const { gt, lte, ...others } = termCodec.bounds(range) as RangeOptions & {
       gt?: Uint8Array;
@@ -100,8 +101,8 @@ export function pagedIndex(
     return { ...checkRange(syntax.bounds(range)), distinct };
   };
   /** Checks and copies the range at once. */
-  const prepare = (range: TermRange): (() => Awaitable<Query>) => {
-    const query = queryOf(range);
+  const prepare = (range: TermRange, toQuery = queryOf): (() => Awaitable<Query>) => {
+    const query = toQuery(range);
     if (types.areConfirmed(range)) return () => query;
     const own = Object.fromEntries(
       Object.entries(range).map(([each, bound]) => [
@@ -109,7 +110,7 @@ export function pagedIndex(
         Array.isArray(bound) ? structuredClone(bound) : bound,
       ]),
     );
-    return async () => queryOf(await types.adapted(await completeIndex(source, name), own));
+    return async () => toQuery(await types.adapted(await completeIndex(source, name), own));
   };
   const scan = (query: Query, position?: Uint8Array): Awaitable<IndexScan> => {
     // A scan that reads anything finds out whether the index is still current.
@@ -131,9 +132,9 @@ export function pagedIndex(
     entries: (range = {}) => items(syntax.terms(range), ({ key, document }) => [decodeKey(key), document]),
     keys: (range = {}) => items(syntax.terms(range), ({ key }) => decodeKey(key)),
     values: (range = {}) => items(syntax.terms(range), ({ document }) => document),
-    async get(terms) {
-      const query = prepare({ ...syntax.exactly(terms), limit: 1 })();
-      return (await whenReady(whenReady(query, scan), (each) => each.all()))[0]?.document;
+    async get(given) {
+      const started = whenReady(prepare({ terms: syntax.termsOf(given) }, exactQuery)(), scan);
+      return (await whenReady(started, (each) => each.all()))[0]?.document;
     },
     async page(options) {
       const { range, position } = splitPage(options);
@@ -150,5 +151,20 @@ export function pagedIndex(
       for (const each = await scan(query); !each.isDone;) count += (await each.next()).length;
       return count;
     },
+  };
+}
+
+function exactQuery({ terms }: TermRange): Query {
+  const bytes = encodeTuple(terms as Terms);
+  const [lower, upper] = [joinBytes(bytes, END_OF_TERMS), joinBytes(bytes, AFTER_TERMS)];
+  const keys = { lower, lowerInclusive: true, upper, upperInclusive: false };
+  return {
+    keys,
+    reverse: false,
+    limit: 1,
+    signal: undefined,
+    isEmpty: false,
+    distinct: false,
+    exactly: lower,
   };
 }

@@ -22,11 +22,14 @@ export interface QuerySource {
 export interface Query extends CheckedRange {
   /** Whether a document comes only at the first of its terms in the range. */
   readonly distinct: boolean;
+  /** Set if the range is that of exactly these terms, with the 0 after them. */
+  readonly exactly?: Uint8Array;
 }
 
-/** Entries that are read at a time; fewer at first by an iteration, which is often left early. */
+/** Entries that are read at a time: fewer at first, since many ranges are left early, unless a limit says how many are wanted. */
 const ENTRIES_FIRST = 16;
-const ENTRIES_MAX = 1_000;
+const ENTRIES_MAX = 256;
+const LIMIT_AT_ONCE = 1_024;
 
 export class IndexScan {
   readonly #source: QuerySource;
@@ -45,7 +48,7 @@ export class IndexScan {
     this.#query = query;
     this.#rest = restOf(query, position);
     this.#left = this.#rest.isEmpty ? 0 : query.limit;
-    this.#entriesNext = Number.isFinite(query.limit) ? Math.min(query.limit, ENTRIES_MAX) : ENTRIES_FIRST;
+    this.#entriesNext = query.limit <= LIMIT_AT_ONCE ? query.limit : ENTRIES_FIRST;
     this.#returned = query.distinct && index.hasSeveral ? new Set() : undefined;
   }
 
@@ -66,7 +69,7 @@ export class IndexScan {
     const limit = this.#entriesNext;
     // A store that responds at once would keep the event loop from running.
     if (limit === ENTRIES_MAX) await setImmediate();
-    const listed = reader.entries({ ...rangeIn(index, this.#rest), limit }).toArray();
+    const listed = this.#entries(limit);
     const entries = listed instanceof Promise ? await listed : listed;
     const keys = [layout.catalogKey];
     for (const [, key] of entries) keys.push(layout.documentKey(key));
@@ -76,6 +79,15 @@ export class IndexScan {
       return this.#take(entries, values, limit);
     this.#index = await completeIndex(this.#source, index.name);
     return [];
+  }
+
+  #entries(limit: number): Awaitable<[Uint8Array, Uint8Array][]> {
+    const { reader } = this.#source;
+    const [index, { exactly }] = [this.#index, this.#query];
+    if (exactly === undefined || !index.unique || this.#rest !== this.#query)
+      return reader.entries({ ...rangeIn(index, this.#rest), limit }).toArray();
+    const entryKey = joinBytes(index.prefix, exactly);
+    return whenReady(reader.get(entryKey), (key) => (key === undefined ? [] : [[entryKey, key]]));
   }
 
   /** Each document is checked against its entry, since it may have changed between the two reads. */

@@ -1,5 +1,5 @@
 /** Writes of documents, as bytes, that keep the indexes in the same commit. */
-import { keyText, withOwnBytes, type SingleCommand } from '@htkv/state';
+import { keyText, copyBytes, type SingleCommand } from '@htkv/state';
 import {
   BaseStore,
   commitCommand,
@@ -16,7 +16,14 @@ import {
   type StoreWatch,
   type TransactionEntry,
 } from '@htkv/store';
-import { clockOf, KeyLocks, tooManyConflicts, unsupported, whenReady } from '@htkv/store/internal';
+import {
+  clockOf,
+  KeyLocks,
+  pooledCopy,
+  tooManyConflicts,
+  unsupported,
+  whenReady,
+} from '@htkv/store/internal';
 
 import { entryChanges, readReplaced, type DocumentChange, type EntryChange } from './entry-changes.ts';
 import type { IndexLayout } from './layout.ts';
@@ -96,7 +103,7 @@ export class IndexingStore extends BaseStore {
     const { root, view } = this.#layout;
     const { keys } = view.whole;
     const { synchronous } = root.supports;
-    const commands = withOwnBytes(commitCommand(given, options).commands);
+    const commands = commitCommand(given, options).commands.map(withOwnCopy);
     const [writes, prefixed] = [keys.commands(commands), keys.commitOptions(options)];
     const hasConditions = (prefixed.conditions?.length ?? 0) + (prefixed.ranges?.length ?? 0) > 0;
     const release = synchronous ? undefined : await this.#locks.lock({ commands });
@@ -184,6 +191,12 @@ export class IndexingStore extends BaseStore {
       return whenReady(changed, (entries) => ({ entries, changesAny: changes.size > 0 }));
     });
   }
+}
+
+/** A command is used again after the call has returned, if the commit has to be repeated. */
+function withOwnCopy(command: SingleCommand): SingleCommand {
+  const key = copyBytes(command.key);
+  return command.type === 'set' ? { ...command, key, value: pooledCopy(command.value) } : { ...command, key };
 }
 
 function isConflict(outcome: ApplyOutcome): boolean {

@@ -12,7 +12,7 @@
  * bytes    50  the same, without UTF-8
  * ```
  */
-import { ArgumentRangeError, ArgumentTypeError, CodedError } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError, CodedError, joinBytes, KEY_BYTES_MAX } from '@htkv/state';
 
 import { kindOf } from '../base/known-options.ts';
 import { textBytes } from '../input/key-bytes.ts';
@@ -42,13 +42,42 @@ const ARGUMENTS_MAX = 256;
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const NUMBER = new DataView(new ArrayBuffer(8));
 
+/** The bytes of a tuple while it is encoded. */
+class TupleBytes {
+  length = 0;
+  #bytes = new Uint8Array(256);
+
+  push(byte: number): void {
+    if (this.length === this.#bytes.length) this.#bytes = joinBytes(this.#bytes, this.#bytes);
+    this.#bytes[this.length] = byte;
+    this.length += 1;
+  }
+
+  /** A copy; it is empty afterwards. A loop is faster than `slice` for the usual lengths. */
+  take(): Uint8Array {
+    const { length } = this;
+    const source = this.#bytes;
+    const bytes = new Uint8Array(length);
+    for (let index = 0; index < length; index += 1) bytes[index] = source[index]!;
+    this.length = 0;
+    if (source.length > KEY_BYTES_MAX) this.#bytes = new Uint8Array(256);
+    return bytes;
+  }
+}
+
+let idleBytes: TupleBytes | undefined;
+
 /** Throws a `TypeError` or `RangeError` for anything that is no tuple. */
 export function encodeTuple(tuple: readonly KeyPart[]): Uint8Array {
   if (!Array.isArray(tuple))
     throw new ArgumentTypeError(`expected a key to be an array, got ${kindOf(tuple)}`);
-  const bytes: number[] = [];
+  // A getter of the array could encode another tuple meanwhile.
+  const bytes = idleBytes ?? new TupleBytes();
+  idleBytes = undefined;
   for (let index = 0; index < tuple.length; index += 1) addPart(bytes, (tuple as KeyPart[])[index]!, index);
-  return new Uint8Array(bytes);
+  const encoded = bytes.take();
+  idleBytes = bytes;
+  return encoded;
 }
 
 /**
@@ -72,26 +101,31 @@ export function decodeTuple(key: Uint8Array): KeyPart[] {
   return parts;
 }
 
-function addPart(bytes: number[], part: KeyPart, index: number): void {
-  const refuse = (expected: string, actual: string): never => {
-    throw new ArgumentTypeError(`expected part ${index} of a tuple to be ${expected}, got ${actual}`);
-  };
+function addPart(bytes: TupleBytes, part: KeyPart, index: number): void {
   if (typeof part === 'string') {
-    if (!part.isWellFormed()) refuse('well-formed text', 'half of a surrogate pair');
+    if (!part.isWellFormed()) refuse(index, 'well-formed text', 'half of a surrogate pair');
     addText(bytes, part);
   } else if (typeof part === 'number' || isDate(part)) {
-    if (Number.isNaN(Number(part))) refuse('a number or a valid Date', 'NaN');
-    addNumber(bytes, typeof part === 'number' ? PartType.number : PartType.date, Number(part));
+    const value = typeof part === 'number' ? part : part.getTime();
+    if (Number.isNaN(value)) refuse(index, 'a number or a valid Date', 'NaN');
+    addNumber(bytes, typeof part === 'number' ? PartType.number : PartType.date, value);
   } else if (typeof part === 'bigint') addBigint(bytes, part);
   else if (isBytes(part)) addEscaped(bytes, PartType.bytes, part);
   else if (typeof part === 'boolean') bytes.push(part ? PartType.true : PartType.false);
   else if (part === null) bytes.push(PartType.null);
-  else refuse('a string, number, bigint, Date, Uint8Array, boolean or null', kindOf(part));
+  else refuse(index, 'a string, number, bigint, Date, Uint8Array, boolean or null', kindOf(part));
+}
+
+function refuse(index: number, expected: string, actual: string): never {
+  throw new ArgumentTypeError(`expected part ${index} of a tuple to be ${expected}, got ${actual}`);
 }
 
 /** Neither check relies on `instanceof`, which fails for objects of another realm, such as those of a test in Jest. */
 function isDate(part: unknown): part is Date {
-  return part instanceof Date || Object.prototype.toString.call(part) === '[object Date]';
+  return (
+    part instanceof Date ||
+    (typeof part === 'object' && Object.prototype.toString.call(part) === '[object Date]')
+  );
 }
 
 function isBytes(part: unknown): part is Uint8Array {
@@ -125,7 +159,7 @@ function partAt(key: Uint8Array, at: number): [part: KeyPart, end: number] {
   }
 }
 
-function addNumber(bytes: number[], type: number, value: number): void {
+function addNumber(bytes: TupleBytes, type: number, value: number): void {
   // Normalise -0 to 0, so that both are one key.
   NUMBER.setFloat64(0, value === 0 ? 0 : value);
   const isNegative = value < 0;
@@ -146,7 +180,7 @@ function numberAt(key: Uint8Array, at: number): number {
   return NUMBER.getFloat64(0);
 }
 
-function addBigint(bytes: number[], value: bigint): void {
+function addBigint(bytes: TupleBytes, value: bigint): void {
   const isNegative = value < 0n;
   const hex = value === 0n ? '' : (isNegative ? -value : value).toString(16);
   const length = Math.ceil(hex.length / 2);
@@ -155,7 +189,8 @@ function addBigint(bytes: number[], value: bigint): void {
       `expected a bigint in a key to have at most ${BIGINT_BYTES_MAX} bytes, got ${length}`,
     );
   }
-  bytes.push(PartType.bigint, isNegative ? ZERO - length : ZERO + length);
+  bytes.push(PartType.bigint);
+  bytes.push(isNegative ? ZERO - length : ZERO + length);
   const padded = hex.padStart(2 * length, '0');
   for (let at = 0; at < padded.length; at += 2) {
     const byte = Number.parseInt(padded.slice(at, at + 2), 16);
@@ -176,7 +211,7 @@ function bigintAt(key: Uint8Array, at: number): [value: bigint, end: number] {
   return [isNegative ? -value : value, end];
 }
 
-function addText(bytes: number[], text: string): void {
+function addText(bytes: TupleBytes, text: string): void {
   const start = bytes.length;
   bytes.push(PartType.text);
   for (let index = 0; index < text.length; index += 1) {
@@ -190,11 +225,14 @@ function addText(bytes: number[], text: string): void {
   bytes.push(0);
 }
 
-function addEscaped(bytes: number[], type: number, part: Uint8Array): void {
+function addEscaped(bytes: TupleBytes, type: number, part: Uint8Array): void {
   bytes.push(type);
   for (const byte of part) {
     if (byte > 1) bytes.push(byte);
-    else bytes.push(1, byte + 1);
+    else {
+      bytes.push(1);
+      bytes.push(byte + 1);
+    }
   }
   bytes.push(0);
 }

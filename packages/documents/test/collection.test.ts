@@ -2,6 +2,7 @@
 import { Buffer } from 'node:buffer';
 
 import { collection, type Collection } from '@htkv/documents';
+import { encoded } from '@htkv/engine';
 import { expect, expectTypeOf, test } from 'vitest';
 import { z } from 'zod';
 
@@ -226,11 +227,11 @@ test('no name reaches into another collection', async () => {
     '\0',
   ];
   const open = (name: string) =>
-    collection(engine, name, { indexes: { all: { of: (number: number) => 0 * number, unique: true } } });
+    collection(engine, name, { indexes: { all: { of: (number: number) => number >= 0, unique: true } } });
   const all = await Promise.all(names.map(open));
   await Promise.all(all.map((each, at) => each.put(at)));
   for (const [at, each] of all.entries())
-    expect([await each.values().toArray(), await each.by.all.get(0), await each.clear()]).toEqual([
+    expect([await each.values().toArray(), await each.by.all.get(true), await each.clear()]).toEqual([
       [at],
       at,
       1,
@@ -324,6 +325,7 @@ test('bad input changes nothing', async () => {
   expect(engine.size).toBe(0);
   const users = await usersIn(engine);
   const calls = [
+    () => collection(encoded(engine, {}) as never, 'a'),
     () => users.get(undefined as never),
     () => users.get(['ada'] as never),
     () => users.put(user('ada'), { key: 'eve' }),

@@ -1,4 +1,5 @@
 /** A collection: indexed documents with a schema, keys of their own, and a stored form that can change. */
+import { ArgumentTypeError } from '@htkv/state';
 import {
   prefixed,
   type ChangeStream,
@@ -11,7 +12,7 @@ import {
   type TransactionOptions,
   type WatchOptions,
 } from '@htkv/store';
-import type { AnyTransaction, EncodedExpiryChange } from '@htkv/store/internal';
+import { EncodedStore, type AnyTransaction, type EncodedExpiryChange } from '@htkv/store/internal';
 
 import type { DocumentPage, CursorOptions } from '../indexes/cursor.ts';
 import type { PagedIndex } from '../indexes/document-index.ts';
@@ -120,6 +121,8 @@ export async function collection<
   name: string,
   options: CollectionOptions<Document, Key, Indexes, Input> = {},
 ): Promise<Collection<Document, Key, TermsOf<Indexes>, Input>> {
+  if (store instanceof EncodedStore)
+    throw new ArgumentTypeError('expected a store with bytes, got an encoded one');
   const declaration = checkDeclaration(name, options as never);
   const { prefix, format, definitions } = declaration;
   const layout = new IndexLayout(prefixed(store, prefix), new CollectionCodec(format), definitions, true);

@@ -1,7 +1,7 @@
 /** What a program says about a collection, and what `indexed` is given for that. */
-import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state';
 import { checkKnownOptions, type Encoding, type KeyPart } from '@htkv/store';
-import { checkFunction, isPromise, kindOf, shown } from '@htkv/store/internal';
+import { checkFunction, checkInteger, isPromise, kindOf, shown } from '@htkv/store/internal';
 
 import type { EncryptionOptions } from '../encodings/encrypted.ts';
 import { isPlainObject } from '../encodings/structured.ts';
@@ -89,8 +89,8 @@ export function checkDeclaration(
   const { key, indexes = {}, ttl, version = 0, migrate, compression = false, encryption } = options;
   if (key !== undefined) checkFunction(key, 'key');
   if (migrate !== undefined) checkFunction(migrate, 'migrate');
-  checkInteger(version, 'version', migrate === undefined ? 0 : 1, VERSION_MAX);
-  if (ttl !== undefined) checkInteger(ttl, 'ttl', 1, Number.MAX_SAFE_INTEGER);
+  checkInteger('version', version, migrate === undefined ? 0 : 1, VERSION_MAX);
+  if (ttl !== undefined) checkInteger('ttl', ttl, 1, Number.MAX_SAFE_INTEGER);
   if (typeof compression !== 'boolean')
     throw new ArgumentTypeError(`expected compression to be a boolean, got ${shown(compression)}`);
   if (encryption !== undefined) checkKnownOptions(encryption, ['masterKey'], 'encryption');
@@ -132,7 +132,7 @@ function definitionOf(name: string, index: CollectionIndex<unknown>, documentVer
   checkKnownOptions(given, ['of', 'each', 'unique', 'version', 'standby'], what);
   const { of, each, version = 0 } = given;
   checkFunction(of ?? each, `of or each of ${what}`);
-  checkInteger(version, `version of ${what}`, 0, INDEX_VERSIONS - 1);
+  checkInteger(`version of ${what}`, version, 0, INDEX_VERSIONS - 1);
   const allOf = (document: unknown): Terms[] => {
     const terms = each!(document) ?? [];
     // A text is iterable too.
@@ -154,11 +154,4 @@ function termsOf(term: Term | null | undefined): Terms | undefined {
   if (term === undefined || term === null) return undefined;
   const parts = partsOf(term);
   return parts.includes(undefined as never) ? undefined : parts;
-}
-
-function checkInteger(given: unknown, name: string, least: number, most: number): void {
-  if (!Number.isSafeInteger(given))
-    throw new ArgumentTypeError(`expected ${name} to be an integer, got ${shown(given)}`);
-  if ((given as number) < least || (given as number) > most)
-    throw new ArgumentRangeError(`expected ${name} to be from ${least} to ${most}, got ${shown(given)}`);
 }

@@ -106,7 +106,8 @@ export const TERM_RANGES: RangeSyntax = {
     if ('eq' in range && range.eq === undefined)
       throw new ArgumentTypeError('expected eq to be a term, got undefined');
     const terms = tupleBounds(range);
-    terms['distinct'] ??= true;
+    // One term has each document once anyway, and its entries can be counted without being read.
+    terms['distinct'] ??= !('eq' in range);
     return terms;
   },
   termsOf: partsOf,

@@ -1,5 +1,5 @@
 /** The calls of a collection. Each validates documents and finds their keys, and leaves the rest to indexed documents. */
-import { ArgumentTypeError, CodedError, equalBytes } from '@htkv/state';
+import { ArgumentTypeError, CodedError, equalBytes, errorCode } from '@htkv/state';
 import {
   boundsOf,
   checkKnownOptions,
@@ -10,14 +10,7 @@ import {
   type StoreRange,
   type TransactionOptions,
 } from '@htkv/store';
-import {
-  checkFunction,
-  isPromise,
-  KeyLocks,
-  kindOf,
-  whenReady,
-  type AnyTransaction,
-} from '@htkv/store/internal';
+import { checkFunction, isPromise, kindOf, whenReady, type AnyTransaction } from '@htkv/store/internal';
 
 import { reencode } from '../encodings/encrypted.ts';
 import { pageOf, restOf, splitPage, type DocumentPage, type CursorOptions } from '../indexes/cursor.ts';
@@ -54,8 +47,6 @@ export class OpenCollection {
   readonly by: Documents['by'];
   readonly #documents: Documents;
   readonly #declaration: Declaration;
-  /** Updates of one document take turns, so that they do not refuse each other. */
-  readonly #locks = new KeyLocks();
 
   constructor(documents: Documents, declaration: Declaration) {
     this.by = documents.by;
@@ -129,21 +120,18 @@ export class OpenCollection {
   }
 
   async update(key: unknown, change: Updater, options: ExpiryOptions = {}): Promise<unknown> {
-    checkFunction(change, 'the change');
     checkKnownOptions(options, WRITE_NAMES, 'options');
     const { durability, ...expiry } = options;
-    const documents = this.#documents;
-    const [bytes, own] = this.#ownKey(key);
-    const release = await this.#locks.lock({ commands: [{ key: bytes }] });
-    try {
-      for (;;) {
-        const entry = requirePresent(await documents.getEntry(own));
-        const document = await this.#changed(bytes, change(entry.value));
-        const condition = { ...expiryAfter(entry, expiry), durability, ifVersion: entry.version };
-        if ((await documents.put(own, document, condition)) === 'applied') return document;
+    const [, own] = this.#ownKey(key);
+    for (;;) {
+      try {
+        return await this.#documents.transaction((tx) => this.#updateIn(tx, own, change, expiry), {
+          durability,
+        });
+      } catch (error) {
+        // As with the `update` of a store, another writer has made progress each time.
+        if (errorCode(error) !== 'ENGINE_CONFLICT') throw error;
       }
-    } finally {
-      release();
     }
   }
 
@@ -194,16 +182,8 @@ export class OpenCollection {
       ...inner,
       put: (document: unknown, options?: DocumentOptions) => put(document, options, false),
       add: (document: unknown, options?: DocumentOptions) => put(document, options, true),
-      update: (key: unknown, change: Updater, options?: Expiry) => {
-        checkFunction(change, 'the change');
-        const [[bytes, own], expiry] = [this.#ownKey(key), checkExpiry(options)];
-        return documents.inTurn(transaction, async (write) => {
-          const entry = requirePresent(await inner.getEntry(own));
-          const document = await this.#changed(bytes, change(entry.value));
-          await write(bytes, codec.valueToWrite(document), expiryAfter(entry, expiry));
-          return document;
-        });
-      },
+      update: (key: unknown, change: Updater, options?: Expiry) =>
+        this.#updateIn(transaction, key, change, options),
       delete: (key: unknown) => {
         const [bytes, own] = this.#ownKey(key);
         return documents.inTurn(transaction, async (write) => {
@@ -268,15 +248,26 @@ export class OpenCollection {
     return { ttl: ttl === undefined && expiresAt === undefined ? this.#declaration.ttl : ttl, expiresAt };
   }
 
-  /** The valid result of an update of the document with this key. */
-  async #changed(key: Uint8Array, result: unknown): Promise<unknown> {
+  #updateIn(
+    transaction: AnyTransaction,
+    key: unknown,
+    change: Updater,
+    options: Expiry | undefined,
+  ): unknown {
+    checkFunction(change, 'the change');
+    const documents = this.#documents;
     const { validate, keyOf } = this.#declaration;
-    const document = await validate(result);
-    if (keyOf === undefined || equalBytes(this.#documents.codec.key(keyOf(document)) as Uint8Array, key))
+    const [[bytes, own], expiry] = [this.#ownKey(key), checkExpiry(options)];
+    return documents.inTurn(transaction, async (write) => {
+      const entry = requirePresent(await documents.in(transaction).getEntry(own));
+      const document = await validate(change(entry.value));
+      if (keyOf !== undefined && !equalBytes(this.#ownKey(keyOf(document))[0], bytes))
+        throw new ArgumentTypeError(
+          'expected the change to keep the key; to move a document, delete and put it in a transaction',
+        );
+      await write(bytes, documents.codec.valueToWrite(document), expiryAfter(entry, expiry));
       return document;
-    throw new ArgumentTypeError(
-      'expected the change to keep the key; to move a document, delete and put it in a transaction',
-    );
+    });
   }
 }
 

@@ -66,10 +66,19 @@ function checkDefinition(name: string, definition: IndexDefinition<unknown>): Ch
       `expected ${what} to return an array, got ${isPromise(list) ? 'a promise' : kindOf(list)}`,
     );
   };
+  const encode = (terms: Terms): Uint8Array => {
+    const parts = listOf(terms);
+    try {
+      return encodeTuple(parts);
+    } catch (error) {
+      if (error instanceof Error) error.message += `, in ${what}`;
+      throw error;
+    }
+  };
   const termsOf = (document: unknown): Uint8Array[] => {
-    if (each !== undefined) return listOf(each(document)).map((terms) => encodeTuple(listOf(terms)));
+    if (each !== undefined) return listOf(each(document)).map(encode);
     const terms = of(document);
-    return terms === undefined ? [] : [encodeTuple(listOf(terms))];
+    return terms === undefined ? [] : [encode(terms)];
   };
   return { name, unique, version, standby, hasSeveral: each !== undefined, termsOf };
 }

@@ -34,7 +34,7 @@ interface UniqueEntry {
 /** Up to this many keys, comparing each is faster than making a set. */
 const FEW_KEYS = 8;
 /** A key of this length fits every store, also one that adds a prefix, as a namespace does. */
-const SAFE_KEY_BYTES = 65_000;
+export const SAFE_KEY_BYTES = 65_000;
 
 /**
  * The catalog, and the documents that a write replaces. A damaged one counts as absent: its entries are unknown and stay,

@@ -6,7 +6,7 @@ import { setImmediate } from 'node:timers/promises';
 import { CodedError, equalBytes, errorCode, keyText } from '@htkv/state';
 import type { DurabilityOption, StoreTransaction, TransactionEntry } from '@htkv/store';
 
-import { claimOf } from './entry-changes.ts';
+import { claimOf, SAFE_KEY_BYTES } from './entry-changes.ts';
 import type { Index, IndexLayout } from './layout.ts';
 import { readPastDamage } from './reads.ts';
 
@@ -108,21 +108,23 @@ export async function inspectDocuments(
   const keys = await layout.documents.keys({ gt: after, limit }).toArray();
   const documents = await readDocuments(layout, transaction, keys);
   const faults: RawIndexFault[] = [];
-  const report = (kind: RawIndexFault['kind'], key: Uint8Array, error?: Error): [] => {
+  const report = (kind: RawIndexFault['kind'], key: Uint8Array, error?: Error): void => {
     faults.push({ kind, index: index.name, key, ...(error && { error }) });
-    return [];
   };
-  const wanted = keys.flatMap((key, at) => {
+  const wanted: { entryKey: Uint8Array; key: Uint8Array; expiresAt: number | undefined }[] = [];
+  for (const [at, key] of keys.entries()) {
     const stored = documents[at];
-    if (stored === undefined) return [];
-    if (stored instanceof DamagedDocument) return report('unreadable', key, stored.error);
+    if (stored instanceof DamagedDocument) report('unreadable', key, stored.error);
+    if (stored === undefined || stored instanceof DamagedDocument) continue;
     try {
-      const entryKeys = layout.entryKeysToWrite(index, layout.codec.decodeValue(stored.value, key), key);
-      return entryKeys.map((entryKey) => ({ entryKey, key, expiresAt: stored.expiresAt }));
+      const own = layout.entryKeysToWrite(index, layout.codec.decodeValue(stored.value, key), key);
+      // Only the store knows how long its keys can be.
+      for (const entryKey of own) if (entryKey.length > SAFE_KEY_BYTES) await layout.root.has(entryKey);
+      for (const entryKey of own) wanted.push({ entryKey, key, expiresAt: stored.expiresAt });
     } catch (cause) {
-      return report('unreadable', key, buildFailed(layout, index, key, cause));
+      report('unreadable', key, buildFailed(layout, index, key, cause));
     }
-  });
+  }
   const entryKeys = mode === 'build' && !index.unique ? [] : wanted.map(({ entryKey }) => entryKey);
   const entries = await readPastDamage(transaction, entryKeys, () => undefined);
   const taken = new Map<string, Uint8Array>();

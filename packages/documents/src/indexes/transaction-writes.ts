@@ -52,15 +52,7 @@ export function inTurn<Result>(whole: StoreTransaction, write: () => Awaitable<R
   const written = earlier === undefined ? write() : earlier.then(write, write);
   if (!(written instanceof Promise)) return written;
   pending.set(whole, written);
-  const part = partOf(
-    whole,
-    written.then(() => undefined),
-  );
-  // Only a caller who awaits the result takes over its failure.
-  const observed: Promise<Result>['then'] = (...handlers) => part.then(() => written).then(...handlers);
-  return new Proxy(written, {
-    get: (_, name): unknown => (name === 'then' ? observed : Reflect.get(written, name)),
-  });
+  return partOf(whole, written);
 }
 
 /** Call it {@link inTurn}. One that fails has written nothing. */

@@ -1,10 +1,12 @@
 /** Proves that collections work on every kind of store: two handles sell the same stock at once, and then page through the orders. */
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { HttpStore } from '@htkv/client';
 import { collection } from '@htkv/documents';
 import { errorCode, prefixed, type KvStore } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
+import { served } from '../served.ts';
 import { KINDS, openTwo } from './kinds-of-store.ts';
 
 const ALL_KINDS = [...KINDS, 'a shared store', 'a view', 'a namespace', 'a namespace of shards'] as const;
@@ -66,3 +68,14 @@ test.for(ALL_KINDS)(
     ]).toEqual([{ sku: 'tea', left: 0 }, 'DOCUMENTS_NOT_UNIQUE', 4, [], true, 5, 0]);
   },
 );
+
+test('over HTTP, neither a page nor a putMany takes a request for each document', async () => {
+  await using server = await served();
+  const send = vi.fn<typeof fetch>(fetch);
+  const { orders } = await shopIn(new HttpStore(server.url, { fetch: send }));
+  const requestsOf = (call: Promise<unknown>): Promise<number> =>
+    call.then(() => send.mock.calls.splice(0).length);
+  await requestsOf(orders.ready());
+  expect(await requestsOf(orders.putMany(Array.from({ length: 300 }, (_, serial) => ({ serial }))))).toBe(3);
+  expect(await requestsOf(orders.by.serial.page({ limit: 200 }))).toBe(2);
+});

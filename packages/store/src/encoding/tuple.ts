@@ -45,7 +45,7 @@ const NUMBER = new DataView(new ArrayBuffer(8));
 /** The bytes of a tuple while it is encoded. */
 class TupleBytes {
   length = 0;
-  #bytes = new Uint8Array(256);
+  #bytes: Uint8Array = new Uint8Array(256);
 
   push(byte: number): void {
     if (this.length === this.#bytes.length) this.#bytes = joinBytes(this.#bytes, this.#bytes);

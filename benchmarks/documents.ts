@@ -36,7 +36,7 @@ interface Users {
 const rounds = Number(process.argv[2] ?? 5);
 if (!Number.isSafeInteger(rounds) || rounds < 1) throw new RangeError('expected a number of rounds from 1');
 
-const USERS = 30_000;
+const USERS = 20_000;
 const PAGE = 20;
 const CALLERS = 64;
 
@@ -61,7 +61,7 @@ const CALLS: Readonly<
   Record<string, [count: number, call: (users: Users, serial: number) => unknown, callers?: number]>
 > = {
   put: [2 * USERS, (users, serial) => users.put(userOf(serial))],
-  [`query of ${PAGE}`]: [10_000, (users, serial) => users.since(joinedAt(serial))],
+  [`query of ${PAGE}`]: [5_000, (users, serial) => users.since(joinedAt(serial))],
   'get by unique term': [
     USERS,
     (users, serial) => users.byEmail(`user${USERS + scattered(serial)}@example.com`),

@@ -34,7 +34,9 @@ async function expectIndexesToAgree(store: KvStore, wasCleared = false): Promise
   expect((await people.verify()).filter(({ kind }) => !wasCleared || kind !== 'stale')).toEqual([]);
   if (wasCleared) await people.repair();
   // Queries would hide entries that no document has. Those of replaced indexes are deleted in the background.
-  await until(async () => (await store.count({ gte: 'people#/1', lt: 'people#/:' })) === expected.flat().length);
+  await until(
+    async () => (await store.count({ gte: 'people#/1', lt: 'people#/:' })) === expected.flat().length,
+  );
 }
 
 test.for([...KINDS, 'a shared store'] as const)(

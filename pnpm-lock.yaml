@@ -313,6 +313,9 @@ importers:
       '@htkv/auth':
         specifier: workspace:^
         version: link:../packages/auth
+      '@htkv/coordination':
+        specifier: workspace:^
+        version: link:../packages/coordination
       '@htkv/crypto':
         specifier: workspace:^
         version: link:../packages/crypto
@@ -514,6 +517,12 @@ importers:
       '@htkv/engine':
         specifier: workspace:^
         version: link:../engine
+      '@htkv/namespaces':
+        specifier: workspace:^
+        version: link:../namespaces
+      '@htkv/shared-store':
+        specifier: workspace:^
+        version: link:../shared-store
 
   packages/crypto:
     dependencies:

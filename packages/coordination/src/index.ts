@@ -1,3 +1,16 @@
-export { acquireLock, lockHolder } from './acquire-lock.ts';
-export type { LockHolder, LockOptions } from './acquire-lock.ts';
-export type { Lock } from './lock.ts';
+export { acquireLock, lockHolder } from './locks/acquire-lock.ts';
+export type { LockHolder, LockOptions } from './locks/acquire-lock.ts';
+export type { Lock } from './locks/lock.ts';
+export type { JobContext } from './queues/attempt.ts';
+export { openQueue } from './queues/open-queue.ts';
+export type {
+  AddedJob,
+  AddOptions,
+  DeadJob,
+  DeadJobsOptions,
+  Queue,
+  QueueOptions,
+  QueueWorker,
+  WorkOptions,
+} from './queues/queue.ts';
+export type { QueueCounts } from './queues/tally.ts';

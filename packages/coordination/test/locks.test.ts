@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 
-import { acquireLock, lockHolder } from '@htkv/coordination';
+import { acquireLock, lockHolder, type Lock } from '@htkv/coordination';
 import { errorCode, prefixed, SingleNodeEngine } from '@htkv/engine';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
@@ -41,7 +41,7 @@ async function pass(milliseconds: number): Promise<void> {
   }
 }
 
-test('a lock renews itself, and its waiter makes no call until it is released', async () => {
+test('a lock renews itself, and its waiter only renews its ticket until it is released', async () => {
   const first = await acquireLock(engine, 'job', { ttl: 1_000, value: 'first' });
   const view = prefixed(engine, '');
   const waiting = acquireLock(view, 'job', { ttl: 1_000 });
@@ -50,7 +50,7 @@ test('a lock renews itself, and its waiter makes no call until it is released', 
   await pass(5_000);
   expect([
     first.signal.aborted,
-    calls.flatMap(({ mock }): unknown[] => mock.calls),
+    calls.flatMap(({ mock }) => mock.calls.map(([key]) => key)).filter((key) => key === 'locks/job'),
     (await lockHolder(engine, 'job'))?.value,
   ]).toEqual([false, [], 'first']);
   expect(await codeOf(acquireLock(engine, 'job', { wait: false }))).toBe('COORDINATION_LOCK_TAKEN');
@@ -62,6 +62,40 @@ test('a lock renews itself, and its waiter makes no call until it is released', 
   await using second = await waiting;
   expect(second.token).toBeGreaterThan(first.token);
   expect(await codeOf(first.commit(WRITE))).toBe('COORDINATION_LOCK_LOST');
+});
+
+test('the waiters of two processes are served in order, each with one attempt', async () => {
+  const views = [prefixed(engine, ''), prefixed(engine, '')];
+  const puts = views.map((view) => vi.spyOn(view, 'put'));
+  const holder = await acquireLock(engine, 'job');
+  const served: number[] = [];
+  const waiting: Promise<void>[] = [];
+  for (const [waiter, view] of [0, 1, 1, 0, 0, 1, 0, 1].entries()) {
+    waiting.push(acquireLock(views[view]!, 'job').then((lock) => (served.push(waiter), lock.release())));
+    await pass(100);
+  }
+  for (const put of puts) put.mockClear();
+  await Promise.all([holder.release(), ...waiting]);
+  const attempts = puts.flatMap(({ mock }) => mock.calls).filter(([key]) => key === 'locks/job');
+  expect([served, attempts.length, engine.size]).toEqual([[0, 1, 2, 3, 4, 5, 6, 7], 8, 0]);
+});
+
+test('a signal is aborted as soon as its time is up, also if no timer has fired', async () => {
+  await using lock = await acquireLock(engine, 'job', { ttl: 1_000 });
+  const { signal } = lock;
+  vi.spyOn(performance, 'now').mockReturnValue(1_000);
+  expect([signal.aborted, errorCode(signal.reason)]).toEqual([true, 'COORDINATION_LOCK_LOST']);
+});
+
+test("a dead holder's lock is free after its ttl, also when the clock was set back", async () => {
+  await engine.put('locks/job', 'dead', { ttl: 1_000 });
+  vi.setSystemTime(vi.getMockedSystemTime()!.getTime() - 3_600_000);
+  const acquired = vi.fn<(lock: Lock) => Promise<void>>((lock) => lock.release());
+  const waiting = acquireLock(engine, 'job').then(acquired);
+  await pass(1_000);
+  expect(acquired).not.toHaveBeenCalled();
+  await pass(300);
+  await waiting;
 });
 
 test('a holder that cannot renew gives up before the next one has the lock', async () => {

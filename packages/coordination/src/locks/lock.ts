@@ -2,15 +2,18 @@
  * A lock that is held: an entry with an expiry time, which its holder writes again after a third of that time. Its value has a
  * random id, by which the holder recognises it after a write whose outcome it has not learned.
  */
-import { CodedError, equalBytes, errorCode, utf8, withOwnBytes } from '@htkv/state';
-import { PartOfStore, type Commit, type CommitOptions, type KvStore, type SingleInput } from '@htkv/store';
+import { CodedError, equalBytes, utf8, withOwnBytes } from '@htkv/state';
+import { type Commit, type CommitOptions, type KvStore, type SingleInput } from '@htkv/store';
 import {
   addLastStep,
   commitWithReceipt,
+  isPrefixedView,
   joinTransaction,
   type AnyTransaction,
   type PrefixedTransaction,
 } from '@htkv/store/internal';
+
+import { Lease } from '../base/lease.ts';
 
 export interface Lock extends AsyncDisposable {
   /** Higher than that of every earlier holder. Send it along to what the lock protects, which refuses lower ones. */
@@ -33,30 +36,40 @@ export interface Claim {
   readonly ttl: number;
 }
 
-const RENEWALS_PER_TTL = 3;
-/** After a failed renewal, the next comes so much sooner. */
-const RETRIES_PER_TTL = 10;
+/** Undefined if another has the lock. */
+export async function tryClaim(claim: Claim): Promise<Lock | undefined> {
+  const { store, key, value, ttl } = claim;
+  const sentAt = performance.now();
+  try {
+    // A token that a crash could give out again would fence nothing.
+    if ((await store.put(key, value, { ttl, ifAbsent: true, durability: 'disk' })) !== 'applied')
+      return undefined;
+    const version = await versionOf(claim);
+    return version === undefined ? undefined : new HeldLock(claim, version, sentAt);
+  } catch (error) {
+    // The write may have been made.
+    void withdraw(claim);
+    throw error;
+  }
+}
 
-export class HeldLock implements Lock {
+class HeldLock implements Lock {
   readonly token: number;
   readonly #claim: Claim;
-  readonly #ended = new AbortController();
+  readonly #lease: Lease;
   #version: number;
-  #renewing: Promise<void> | undefined;
   #releasing: Promise<void> | undefined;
-  #renewal: ReturnType<typeof setTimeout> | undefined;
-  #deadline: ReturnType<typeof setTimeout> | undefined;
 
   /** `sentAt` is the monotonic time before the write of `version` began. */
   constructor(claim: Claim, version: number, sentAt: number) {
     this.#claim = claim;
     this.token = version;
     this.#version = version;
-    this.#extend(sentAt);
+    this.#lease = new Lease({ ttl: claim.ttl, renew: () => this.#renew(), lost: lockLost }, sentAt);
   }
 
   get signal(): AbortSignal {
-    return this.#ended.signal;
+    return this.#lease.signal;
   }
 
   async commit(lent: readonly SingleInput[], lentOptions: CommitOptions = {}): Promise<Commit> {
@@ -64,7 +77,7 @@ export class HeldLock implements Lock {
     commitWithReceipt(lent, lentOptions);
     const [commands, options] = withOwnBytes([lent, lentOptions] as const);
     for (;;) {
-      await this.#renewing;
+      await this.#lease.renewing;
       this.signal.throwIfAborted();
       const version = this.#version;
       const commit = await store.commit(commands, {
@@ -79,12 +92,12 @@ export class HeldLock implements Lock {
   check(transaction: AnyTransaction): void {
     const { store, key } = this.#claim;
     const joined = joinTransaction(store, transaction);
-    const isView = store instanceof PartOfStore;
+    const isView = isPrefixedView(store);
     const wholeKey = isView ? store.whole.keys.add(key) : utf8(key);
     this.signal.throwIfAborted();
     // The version of that moment: one that was read earlier would make each renewal a conflict.
     addLastStep(isView ? (joined as PrefixedTransaction).whole : joined, async () => {
-      await this.#renewing;
+      await this.#lease.renewing;
       return { key: wholeKey, version: await this.#confirm() };
     });
   }
@@ -99,69 +112,42 @@ export class HeldLock implements Lock {
   }
 
   async #release(): Promise<void> {
-    this.#end('it was released');
+    this.#lease.end(lockLost('it was released'));
     const { promise: expired, resolve } = Promise.withResolvers<void>();
     const timer = setTimeout(resolve, this.#claim.ttl);
-    await Promise.race([expired, Promise.resolve(this.#renewing).then(() => withdraw(this.#claim))]);
+    await Promise.race([expired, Promise.resolve(this.#lease.renewing).then(() => withdraw(this.#claim))]);
     clearTimeout(timer);
   }
 
-  /** Counts from before the write, so the holder gives up no later than the store does. */
-  #extend(sentAt: number): void {
-    if (this.signal.aborted) return;
-    const { ttl } = this.#claim;
-    const leftMs = sentAt + ttl - performance.now();
-    clearTimeout(this.#deadline);
-    this.#deadline = setTimeout(() => this.#end('it was not renewed in time'), leftMs);
-    this.#renewIn(Math.min(ttl, leftMs) / RENEWALS_PER_TTL);
-  }
-
-  #renewIn(delayMs: number): void {
-    if (this.signal.aborted) return;
-    this.#renewal = setTimeout(() => void (this.#renewing = this.#renew()), delayMs);
-  }
-
-  async #renew(): Promise<void> {
+  async #renew(): Promise<boolean> {
     const { store, key, value, ttl } = this.#claim;
-    const sentAt = performance.now();
-    try {
-      const outcome = await store.put(key, value, { ttl, ifVersion: this.#version, durability: 'disk' });
-      await this.#confirm();
-      if (outcome === 'applied') this.#extend(sentAt);
-      else this.#renewIn(0);
-    } catch (error) {
-      if (errorCode(error)?.endsWith('_CLOSED') === true) this.#end('its store is closed', error);
-      this.#renewIn(ttl / RETRIES_PER_TTL);
-    }
+    const outcome = await store.put(key, value, { ttl, ifVersion: this.#version, durability: 'disk' });
+    await this.#confirm();
+    return outcome === 'applied';
   }
 
   /** Reads the version of the entry. Rejects with `COORDINATION_LOCK_LOST` if that is no longer this holder's. */
   async #confirm(): Promise<number> {
     const version = await versionOf(this.#claim);
-    if (version === undefined) this.#end('it has expired, or was deleted');
+    if (version === undefined) this.#lease.end(lockLost('it has expired, or was deleted'));
     this.signal.throwIfAborted();
     this.#version = Math.max(this.#version, version!);
     return version!;
   }
-
-  #end(reason: string, cause?: unknown): void {
-    clearTimeout(this.#renewal);
-    clearTimeout(this.#deadline);
-    this.#ended.abort(lockLost(reason, cause));
-  }
 }
 
 /** The version of the entry, if it is this claim. */
-export async function versionOf({ store, key, value }: Claim): Promise<number | undefined> {
+async function versionOf({ store, key, value }: Claim): Promise<number | undefined> {
   const entry = await store.getEntry(key);
   return entry !== undefined && equalBytes(entry.value, value) ? entry.version : undefined;
 }
 
 /** Deletes the entry, if it is this claim. Never rejects: the entry expires. */
-export async function withdraw(claim: Claim): Promise<void> {
+async function withdraw(claim: Claim): Promise<void> {
   try {
     const ifVersion = await versionOf(claim);
-    if (ifVersion !== undefined) await claim.store.delete(claim.key, { ifVersion });
+    // A waiter's watch reports the deletion only once it is on disk.
+    if (ifVersion !== undefined) await claim.store.delete(claim.key, { ifVersion, durability: 'disk' });
   } catch {}
 }
 

@@ -1,0 +1,78 @@
+/** Waits for an entry to go: a lock, or the ticket of an earlier waiter. */
+import { errorCode } from '@htkv/state';
+import type { Entry, KvStore, Position } from '@htkv/store';
+
+import { TIMER_MS_MAX } from '../base/timers.ts';
+
+type Head = Pick<Entry, 'version' | 'timestamp' | 'expiresAt'>;
+
+/** The least wait for an expiry. It doubles while the store's clock is later than expected. */
+const RETRY_MS_FIRST = 10;
+const RETRY_MS_MAX = 1_000;
+/** Covers the rounding of clocks. */
+const MARGIN_MS = 50;
+
+export class Blocker {
+  readonly key: string;
+  readonly #store: KvStore;
+  #version: number | undefined;
+  /** The monotonic time by which the writer of that version has given up, whatever the store's clock says. */
+  #staleAt = Infinity;
+  #retryMs = RETRY_MS_FIRST;
+
+  constructor(store: KvStore, key: string) {
+    this.#store = store;
+    this.key = key;
+  }
+
+  /** Resolves with true if the entry is absent. Otherwise with false, once it is deleted or has probably expired. */
+  async isGone(signal: AbortSignal): Promise<boolean> {
+    const [store, key] = [this.#store, this.key];
+    // Writes nothing. A watch from its sequence on misses no deletion, however long it takes to begin.
+    const { sequence } = await store.commit([], {
+      conditions: [{ key, version: undefined }],
+      durability: 'memory',
+    });
+    const entry = await store.getEntry(key);
+    if (entry === undefined) return true;
+    // After its clock was set back, the store's time stands still, and nothing expires.
+    if (entry.version === this.#version && performance.now() >= this.#staleAt)
+      await store.delete(key, { ifVersion: entry.version });
+    else await this.#watch(entry, sequence, signal);
+    return false;
+  }
+
+  async #watch(entry: Head, since: Position, signal: AbortSignal): Promise<void> {
+    const changes = this.#store.watch({ key: this.key, since, signal });
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const endAtExpiry = (head: Head): void => {
+      clearTimeout(timer);
+      const leftMs = this.#note(head);
+      if (leftMs < Infinity) timer = setTimeout(() => void changes.return(), Math.min(leftMs, TIMER_MS_MAX));
+    };
+    try {
+      endAtExpiry(entry);
+      for await (const change of changes) {
+        if (change.type === 'delete') return;
+        endAtExpiry(change);
+      }
+    } catch (error) {
+      if (!signal.aborted && errorCode(error) !== 'ENGINE_SEQUENCE_COMPACTED') throw error;
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  /** Returns how long to wait before reading the entry again. */
+  #note({ version, timestamp, expiresAt = Infinity }: Head): number {
+    const now = performance.now();
+    if (version === this.#version) this.#retryMs = Math.min(RETRY_MS_MAX, 2 * this.#retryMs);
+    else
+      [this.#version, this.#staleAt, this.#retryMs] = [
+        version,
+        now + expiresAt - timestamp + MARGIN_MS,
+        RETRY_MS_FIRST,
+      ];
+    return Math.max(this.#retryMs, Math.min(expiresAt - Date.now(), this.#staleAt - now));
+  }
+}

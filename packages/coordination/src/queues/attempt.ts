@@ -1,0 +1,102 @@
+/** One run of a job: its lease, its handler, and the commit that says how it ended. */
+import { CodedError } from '@htkv/state';
+
+import { Lease } from '../base/lease.ts';
+import { isClosed } from '../base/store-failure.ts';
+import { Sleep } from '../base/timers.ts';
+import { DATA, type JobState } from './job-key.ts';
+import { leaseLost, type StoredJobs } from './stored-jobs.ts';
+
+export interface JobContext {
+  /** The same in every attempt: the key for making the handler's effects idempotent. */
+  readonly id: string;
+  /** 1 for the first attempt. */
+  readonly attempt: number;
+  /** Aborts when the time is up or the lease is lost. From then on the attempt has failed, whatever the handler returns. */
+  readonly signal: AbortSignal;
+}
+
+/** What a worker does with a job. */
+export interface Task {
+  readonly handle: (data: Uint8Array, context: JobContext) => unknown;
+  readonly timeoutMs: number | undefined;
+  /** Gets the reason of each failed attempt, and without a context the failures of the store. */
+  readonly onError: (error: unknown, context?: JobContext) => void;
+}
+
+export interface ClaimedJob {
+  readonly job: JobState;
+  /** Its running key. */
+  readonly key: string;
+  /** The monotonic time before the claim was sent. */
+  readonly sentAt: number;
+}
+
+const RETRY_MS_FIRST = 20;
+const RETRY_MS_MAX = 1_000;
+
+/** Never rejects. If the outcome cannot be stored, the lease runs out and the job runs again. */
+export async function runAttempt(
+  jobs: StoredJobs,
+  { job, key, sentAt }: ClaimedJob,
+  task: Task,
+): Promise<void> {
+  const renew = async (): Promise<boolean> => {
+    const isHeld = await jobs.renew(key);
+    if (!isHeld) lease.end(leaseLost('another worker has taken the job, or it was deleted'));
+    return isHeld;
+  };
+  const lease: Lease = new Lease({ ttl: jobs.rules.leaseMs, renew, lost: leaseLost }, sentAt);
+  const context: JobContext = {
+    id: job.id,
+    attempt: job.attempts,
+    get signal() {
+      return lease.signal;
+    },
+  };
+  let store = (): Promise<boolean> => jobs.finish(key, job);
+  let hasFailed = false;
+  try {
+    const data = await jobs.store.get(DATA + job.id);
+    if (data === undefined) throw new CodedError('ENGINE_KEY_ABSENT', 'the data of the job was deleted');
+    if (lease.leftMs <= 0) lease.end(leaseLost('it ran out before the handler began'));
+    if (lease.reason === undefined) await withinTime(task, lease, () => task.handle(data, context));
+    // A handler may return early because its signal has aborted.
+    if (lease.reason !== undefined) throw lease.reason;
+  } catch (error) {
+    store = () => jobs.fail(key, job, error);
+    hasFailed = true;
+    task.onError(error, context);
+  }
+  lease.stop();
+  for (let retryMs = RETRY_MS_FIRST; ; retryMs = Math.min(RETRY_MS_MAX, 2 * retryMs)) {
+    try {
+      // After a failure of the store, the earlier try may have been applied.
+      if (!(await store()) && !hasFailed && retryMs === RETRY_MS_FIRST)
+        task.onError(leaseLost('it had run out when the handler returned'), context);
+      return;
+    } catch (error) {
+      if (isClosed(error) || lease.leftMs < retryMs) return task.onError(error);
+      await new Sleep().for(retryMs);
+    }
+  }
+}
+
+/** A handler that is late runs on, but the worker no longer waits for it. */
+async function withinTime({ timeoutMs }: Task, lease: Lease, handle: () => unknown): Promise<void> {
+  if (timeoutMs === undefined) return void (await handle());
+  const { promise: late, reject } = Promise.withResolvers<never>();
+  const timer = setTimeout(() => {
+    const error = new CodedError(
+      'COORDINATION_JOB_TIMEOUT',
+      `the handler has not returned within ${timeoutMs} ms`,
+    );
+    reject(error);
+    lease.end(error);
+  }, timeoutMs);
+  try {
+    await Promise.race([late, handle()]);
+  } finally {
+    clearTimeout(timer);
+  }
+}

@@ -1,0 +1,145 @@
+/**
+ * The pending jobs that a dispatcher may take next. It reads the first keys of each area, and only of areas that can have a job.
+ * Alone it takes them in order. While it loses them to other processes, it picks at random among the first ones.
+ */
+import type { KvStore } from '@htkv/store';
+
+import { AREAS, prefixOf, textOf, timeOf, type Area } from './job-key.ts';
+
+export interface Candidate {
+  readonly area: Area;
+  /** Its key after the prefix of the area. */
+  readonly state: string;
+}
+
+const READ_AHEAD = 32;
+const NOTICED_MAX = 64;
+/** Bounds the keys that are read for a job. Where that is too few, dispatchers pause. */
+const SPREAD_PER_CLAIM = 48;
+const SPREAD_MAX = 512;
+/** The spread doubles with each lost claim and shrinks by this with each won, so about one in eight is lost. */
+const SPREAD_DECAY = 0.9;
+/** What was read is not trusted for longer. */
+const FRESH_MS = 100;
+
+export class Candidates {
+  /** Whether {@link notice} is called for every new pending key. */
+  isInformed = false;
+  readonly #store: KvStore;
+  /** For each area, the system time from which it may have a job that is not in the list. */
+  readonly #dueAt: Record<Area, number> = { ready: 0, timed: 0, suspect: 0 };
+  /** Keys of jobs that can run, which were added since the last read and are not known to be taken. */
+  readonly #noticed = new Map<string, Area>();
+  #list: Candidate[] = [];
+  #readAt = -Infinity;
+  #spread = 0;
+
+  constructor(store: KvStore) {
+    this.#store = store;
+  }
+
+  /** Milliseconds until there may be a job. */
+  waitMs(takesSuspect: boolean): number {
+    const { ready, timed, suspect } = this.#dueAt;
+    const known = [...this.#list.map(({ area }) => area), ...this.#noticed.values()];
+    const isListed = known.some((area) => takesSuspect || area !== 'suspect');
+    return isListed ? 0 : Math.min(ready, timed, takesSuspect ? suspect : Infinity) - Date.now();
+  }
+
+  /** A key has become pending. */
+  notice(key: string): void {
+    const area = AREAS.find((each) => key.startsWith(prefixOf(each)));
+    if (area === undefined) return;
+    if (area !== 'timed' && this.#noticed.size < NOTICED_MAX) this.#noticed.set(key, area);
+    else this.#expect(area, dueOf(area, key.slice(prefixOf(area).length)));
+  }
+
+  /** The job that was noticed first and is still pending; undefined if there may be others that were not noticed. */
+  get oldestNoticed(): string | undefined {
+    return Math.min(this.#dueAt.ready, this.#dueAt.timed) <= Date.now()
+      ? undefined
+      : this.#noticed.keys().next().value;
+  }
+
+  /** A key is no longer pending. */
+  dismiss(key: string): void {
+    this.#noticed.delete(key);
+  }
+
+  /** Anything may have changed. */
+  reset(): void {
+    for (const area of AREAS) this.#dueAt[area] = 0;
+    this.#list = [];
+  }
+
+  /** Up to `count` jobs, of which at most one is a suspect. They leave the list. */
+  async take(count: number, takesSuspect: boolean): Promise<Candidate[]> {
+    if (performance.now() - this.#readAt > FRESH_MS) {
+      this.#readAt = performance.now();
+      if (this.isInformed) this.#forget();
+      else this.reset();
+    }
+    if (this.#list.length < count) await this.#read(count, takesSuspect);
+    const taken: Candidate[] = [];
+    while (taken.length < count && this.#list.length > 0) {
+      const choice = Math.floor(Math.random() * Math.min(this.#spread, this.#list.length));
+      const [candidate] = this.#list.splice(choice, 1) as [Candidate];
+      if (takesSuspect || candidate.area !== 'suspect') taken.push(candidate);
+    }
+    return taken;
+  }
+
+  afterClaims(won: number, lost: number): void {
+    this.#spread *= SPREAD_DECAY ** won;
+    if (lost === 0) return;
+    this.#spread = Math.min(SPREAD_MAX, SPREAD_PER_CLAIM * (won + lost), 2 * (this.#spread + lost));
+    this.#forget();
+  }
+
+  async #read(count: number, takesSuspect: boolean): Promise<void> {
+    this.#forget();
+    for (const area of this.#noticed.values()) this.#expect(area, 0);
+    this.#noticed.clear();
+    if (!this.isInformed) this.#dueAt.ready = 0;
+    const areas = AREAS.filter(
+      (area) => this.#dueAt[area] <= Date.now() && (takesSuspect || area !== 'suspect'),
+    );
+    const limit = count + Math.max(READ_AHEAD, Math.ceil(this.#spread));
+    const found = await Promise.all(
+      areas.map((area) => this.#readArea(area, area === 'suspect' ? 1 : limit)),
+    );
+    this.#list = found.flat().sort((one, other) => (one.state < other.state ? -1 : 1));
+  }
+
+  async #readArea(area: Area, limit: number): Promise<Candidate[]> {
+    const prefix = prefixOf(area);
+    // Before the read, so that what is noticed meanwhile counts.
+    this.#dueAt[area] = Infinity;
+    const keys = await this.#store.keys({ prefix, limit }).toArray();
+    const now = Date.now();
+    const found: Candidate[] = [];
+    for (const key of keys) {
+      const state = textOf(key).slice(prefix.length);
+      if (dueOf(area, state) > now) {
+        this.#expect(area, dueOf(area, state));
+        break;
+      }
+      found.push({ area, state });
+    }
+    if (found.length === limit) this.#expect(area, 0);
+    return found;
+  }
+
+  #forget(): void {
+    for (const { area } of this.#list) this.#expect(area, 0);
+    this.#list = [];
+  }
+
+  #expect(area: Area, dueAt: number): void {
+    this.#dueAt[area] = Math.min(this.#dueAt[area], dueAt);
+  }
+}
+
+function dueOf(area: Area, state: string): number {
+  return area === 'timed' ? timeOf(state) || 0 : 0;
+}

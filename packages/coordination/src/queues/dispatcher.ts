@@ -1,0 +1,252 @@
+/**
+ * Takes jobs for all workers of one queue that use the same store object. While there are jobs it only reads and claims; when there
+ * are none it watches. One that loses jobs to others waits longer and longer before it tries, and does not try if it has seen the job
+ * go meanwhile. So however many processes there are, only as many compete as the jobs keep busy.
+ */
+import { errorCode } from '@htkv/state';
+import type { StoreWatch } from '@htkv/store';
+
+import { isClosed } from '../base/store-failure.ts';
+import { Sleep } from '../base/timers.ts';
+import { runAttempt, type Task } from './attempt.ts';
+import { Candidates, type Candidate } from './candidates.ts';
+import { PENDING, prefixOf, runningKey, stateOf, textOf } from './job-key.ts';
+import { Recovery } from './recovery.ts';
+import type { StoredJobs } from './stored-jobs.ts';
+
+interface Member {
+  readonly task: Task;
+  /** Its claims and attempts that are under way. */
+  readonly running: Set<Promise<void>>;
+}
+
+const MISSES_PER_WIN = 0.25;
+/** For a job that went to another while this one waited. */
+const MISSES_PER_RESTRAINT = 0.02;
+const MISSES_MAX = 7;
+const PAUSE_MS_FIRST = 8;
+const PAUSE_GROWTH = 4;
+const PAUSE_MS_MAX = 4_000;
+const UNHEEDED_MAX = 128;
+const FAILURE_MS_FIRST = 50;
+const FAILURE_MS_MAX = 5_000;
+/** The most claims at a time. */
+const CLAIMS_MAX = 256;
+
+export class Dispatcher {
+  readonly #jobs: StoredJobs;
+  readonly #candidates: Candidates;
+  readonly #recovery: Recovery;
+  readonly #sleep = new Sleep();
+  /** The number of free slots of each worker; one that has just got a job comes last. */
+  readonly #free = new Map<Member, number>();
+  readonly #members = new Set<Member>();
+  #isRunning = false;
+  /** Only one suspect runs at a time, so that a job which kills its process takes no other job's last attempt with it. */
+  #hasSuspect = false;
+  #watch: StoreWatch | undefined;
+  #watchFailure: { readonly error: unknown } | undefined;
+  /** The changes that the watch has reported since the dispatcher was last idle. */
+  #unheeded = 0;
+  #isPausing = false;
+  /** Whether it has been idle since its last claims. */
+  #wasIdle = true;
+  /** Whether it has left its wait to look for a job, and has got none since. */
+  #isOwedJob = false;
+  /** Grows by one with each such miss, and each round of lost claims; it decides the length of pauses. */
+  #misses = 0;
+
+  constructor(jobs: StoredJobs) {
+    this.#jobs = jobs;
+    this.#candidates = new Candidates(jobs.store);
+    this.#recovery = new Recovery(jobs, ({ id, attempts }, error) => {
+      const [member] = this.#members;
+      member?.task.onError(error, { id, attempt: attempts, signal: AbortSignal.abort(error) });
+    });
+    jobs.onPending = (key) => {
+      this.#candidates.notice(key);
+      if (!this.#isPausing) this.#sleep.wake();
+    };
+  }
+
+  /** Adds a worker. The result removes it, and resolves when its jobs have ended. */
+  add(task: Task, concurrency: number): () => Promise<void> {
+    const member: Member = { task, running: new Set() };
+    this.#members.add(member);
+    this.#free.set(member, concurrency);
+    if (this.#isRunning) this.#sleep.wake();
+    else void this.#run();
+    return async () => {
+      this.#members.delete(member);
+      this.#free.delete(member);
+      this.#sleep.wake();
+      await Promise.all(member.running);
+      if (this.#members.size === 0) await this.#jobs.tally.fold();
+    };
+  }
+
+  async #run(): Promise<void> {
+    this.#isRunning = true;
+    this.#startOver();
+    for (let retryMs = FAILURE_MS_FIRST; this.#members.size > 0;) {
+      try {
+        await this.#step();
+        retryMs = FAILURE_MS_FIRST;
+      } catch (error) {
+        this.#startOver();
+        if (isClosed(error) || errorCode(error) === 'NAMESPACES_NOT_FOUND') this.#endAll(error);
+        else {
+          for (const { task } of this.#members) task.onError(error);
+          if (this.#members.size > 0) await this.#sleep.for(retryMs);
+          retryMs = Math.min(FAILURE_MS_MAX, 2 * retryMs);
+        }
+      }
+    }
+    this.#unwatch();
+    this.#isRunning = false;
+  }
+
+  async #step(): Promise<void> {
+    if (this.#watchFailure !== undefined) throw this.#watchFailure.error;
+    let slots = 0;
+    for (const free of this.#free.values()) if ((slots += free) >= CLAIMS_MAX) break;
+    if (slots === 0) return this.#sleep.for(Infinity);
+    if (performance.now() >= this.#recovery.dueAt) await this.#recovery.run();
+    const candidates = await this.#candidates.take(Math.min(slots, CLAIMS_MAX), !this.#hasSuspect);
+    if (candidates.length === 0) return this.#idle();
+    const claims = await Promise.allSettled(candidates.map(async (candidate) => this.#claim(candidate)));
+    const won = claims.filter((claim) => claim.status === 'fulfilled' && claim.value).length;
+    this.#recovery.expectLease();
+    this.#candidates.afterClaims(won, claims.length - won);
+    for (const claim of claims) if (claim.status === 'rejected') throw claim.reason;
+    const wasIdle = this.#wasIdle;
+    this.#wasIdle = false;
+    if (won > 0) this.#isOwedJob = false;
+    if (2 * won > claims.length) this.#misses = wasIdle ? 0 : Math.max(0, this.#misses - MISSES_PER_WIN);
+    // Idle dispatchers all try the first job, and there may be a second.
+    else if (!wasIdle) {
+      this.#noteMiss();
+      await this.#pause();
+    }
+  }
+
+  /** Resolves when the claim is decided; the attempt goes on. */
+  #claim({ area, state }: Candidate): Promise<boolean> {
+    const pending = stateOf(state);
+    const [member] = this.#free.keys();
+    if (member === undefined) {
+      this.#candidates.reset();
+      return Promise.resolve(false);
+    }
+    const job = { ...pending, attempts: pending.attempts + 1 };
+    const [key, sentAt] = [runningKey(job, this.#jobs.rules.leaseMs), performance.now()];
+    const claiming = this.#jobs.claim(prefixOf(area) + state, key);
+    const running = claiming
+      .then(
+        (isWon) => (isWon ? runAttempt(this.#jobs, { job, key, sentAt }, member.task) : undefined),
+        () => undefined,
+      )
+      .finally(() => {
+        member.running.delete(running);
+        if (area === 'suspect') this.#hasSuspect = false;
+        this.#addSlots(member, 1);
+        if (!this.#isPausing) this.#sleep.wake();
+      });
+    member.running.add(running);
+    if (area === 'suspect') this.#hasSuspect = true;
+    this.#addSlots(member, -1);
+    return claiming;
+  }
+
+  #addSlots(member: Member, count: number): void {
+    const free = (this.#free.get(member) ?? 0) + count;
+    this.#free.delete(member);
+    if (free > 0 && this.#members.has(member)) this.#free.set(member, free);
+  }
+
+  async #idle(): Promise<void> {
+    if (this.#members.size === 0) return;
+    if (this.#isOwedJob) this.#noteMiss();
+    [this.#wasIdle, this.#unheeded] = [true, 0];
+    if (this.#watch === undefined) return this.#beginWatch();
+    const waitMs = Math.min(
+      this.#candidates.waitMs(!this.#hasSuspect),
+      this.#recovery.dueAt - performance.now(),
+    );
+    if (waitMs > 0) await this.#sleep.for(waitMs);
+    while (this.#candidates.waitMs(!this.#hasSuspect) <= 0) {
+      const oldest = this.#candidates.oldestNoticed;
+      this.#unheeded = 0;
+      await this.#pause();
+      this.#isOwedJob = oldest === undefined || oldest === this.#candidates.oldestNoticed;
+      if (this.#isOwedJob || this.#watch === undefined || performance.now() >= this.#recovery.dueAt) return;
+      this.#misses = Math.max(0, this.#misses - MISSES_PER_RESTRAINT);
+    }
+  }
+
+  #noteMiss(): void {
+    this.#isOwedJob = false;
+    this.#misses = Math.min(MISSES_MAX, this.#misses + 1);
+  }
+
+  async #pause(): Promise<void> {
+    if (this.#misses < 2 || this.#members.size === 0) return;
+    const longestMs = Math.min(PAUSE_MS_MAX, PAUSE_MS_FIRST * PAUSE_GROWTH ** (this.#misses - 2));
+    this.#isPausing = true;
+    await this.#sleep.for(Math.random() * longestMs);
+    this.#isPausing = false;
+  }
+
+  async #beginWatch(): Promise<void> {
+    const { store } = this.#jobs;
+    // Writes nothing. The watch has all that follows its sequence, and the next read all that precedes it.
+    const { sequence } = await store.commit([], {
+      conditions: [{ key: PENDING, version: undefined }],
+      durability: 'memory',
+    });
+    const watch = (this.#watch = store.watch({ prefix: PENDING, since: sequence }));
+    this.#candidates.isInformed = true;
+    this.#candidates.reset();
+    this.#recovery.expectLease();
+    this.#follow(watch)
+      .catch((error: unknown) => {
+        if (this.#watch === watch && errorCode(error) !== 'ENGINE_SEQUENCE_COMPACTED')
+          this.#watchFailure = { error };
+      })
+      .finally(() => {
+        if (this.#watch !== watch) return;
+        this.#unwatch();
+        this.#sleep.wake();
+      });
+  }
+
+  async #follow(watch: StoreWatch): Promise<void> {
+    for await (const changes of watch.batches()) {
+      for (const { type, key } of changes)
+        this.#candidates[type === 'set' ? 'notice' : 'dismiss'](textOf(key));
+      this.#recovery.expectLease();
+      // A dispatcher that is never idle finds its jobs without a watch.
+      if ((this.#unheeded += changes.length) > UNHEEDED_MAX) return;
+      if (!this.#isPausing) this.#sleep.wake();
+    }
+  }
+
+  #unwatch(): void {
+    void this.#watch?.return();
+    this.#watch = undefined;
+    this.#candidates.isInformed = false;
+  }
+
+  #startOver(): void {
+    this.#unwatch();
+    this.#watchFailure = undefined;
+    this.#candidates.reset();
+    this.#recovery.dueAt = 0;
+  }
+
+  #endAll(error: unknown): void {
+    if (!isClosed(error)) for (const { task } of this.#members) task.onError(error);
+    this.#members.clear();
+    this.#free.clear();
+  }
+}

@@ -1,0 +1,88 @@
+/**
+ * The keys of a queue, below its prefix. A job has its data under its id, and exactly one other key, which says where it is. That key
+ * holds all its state, so one `ifPresent` makes each step happen once, and taking a job needs no space for values.
+ */
+import { CodedError } from '@htkv/state';
+
+export const PENDING = 'pending/';
+export const RUNNING = 'running/';
+export const DEAD = 'dead/';
+export const DATA = 'data/';
+
+/** `ready` jobs can run now, whatever a clock says; `timed` ones at the time of their stamp; `suspect` ones may kill their process. */
+export const AREAS: readonly ['ready', 'timed', 'suspect'] = ['ready', 'timed', 'suspect'];
+export type Area = (typeof AREAS)[number];
+
+export interface JobState {
+  /** Its rank among the pending jobs; see {@link newStamp}. */
+  readonly stamp: string;
+  /** The number of attempts that have begun. */
+  readonly attempts: number;
+  /** The number of those whose lease ran out. */
+  readonly lost: number;
+  readonly id: string;
+}
+
+const TIME_DIGITS = 12;
+const SERIAL_MAX = 0xffff;
+const STATE = /^([\da-f]{32})\/(\d+)\/(\d+)\/(.*)$/s;
+const RUN = /^running\/[\da-f]{32}\/(\d+)\/(.*)$/s;
+
+const decoder = new TextDecoder();
+let last = { time: 0, serial: 0, random: '' };
+
+/** 32 hex digits that are unique, and sort by `time`. Without a time, by the order of the calls, also if the clock is set back. */
+export function newStamp(time?: number): string {
+  const now = Date.now();
+  if (now > last.time || last.serial === SERIAL_MAX) {
+    const random = crypto.getRandomValues(new BigUint64Array(1))[0]!.toString(16).padStart(16, '0');
+    last = { time: Math.max(now, last.time + 1), serial: 0, random };
+  } else last.serial += 1;
+  return timeText(time ?? last.time) + last.serial.toString(16).padStart(4, '0') + last.random;
+}
+
+export function timeText(time: number): string {
+  return time.toString(16).padStart(TIME_DIGITS, '0');
+}
+
+/** The time at the start of a stamp. */
+export function timeOf(stamp: string): number {
+  return Number.parseInt(stamp.slice(0, TIME_DIGITS), 16);
+}
+
+export function prefixOf(area: Area): string {
+  return `${PENDING}${area}/`;
+}
+
+export function pendingKey(area: Area, job: JobState): string {
+  return prefixOf(area) + stateText(job);
+}
+
+/** Unique, so a worker whose lease was taken over never finds its key again. */
+export function runningKey(job: JobState, leaseMs: number): string {
+  return `${RUNNING}${newStamp()}/${leaseMs}/${stateText(job)}`;
+}
+
+/** `text` is what follows the prefix of an area. Throws `STATE_RECORD_UNSUPPORTED`. */
+export function stateOf(text: string): JobState {
+  const [, stamp, attempts, lost, id] = STATE.exec(text) ?? foreignKey();
+  return { stamp: stamp!, attempts: Number(attempts), lost: Number(lost), id: id || stamp! };
+}
+
+/** Throws `STATE_RECORD_UNSUPPORTED`. */
+export function runOf(key: string): { readonly leaseMs: number; readonly job: JobState } {
+  const [, leaseMs, state] = RUN.exec(key) ?? foreignKey();
+  return { leaseMs: Number(leaseMs), job: stateOf(state!) };
+}
+
+export function textOf(bytes: Uint8Array): string {
+  return decoder.decode(bytes);
+}
+
+function stateText({ stamp, attempts, lost, id }: JobState): string {
+  return `${stamp}/${attempts}/${lost}/${id === stamp ? '' : id}`;
+}
+
+function foreignKey(): never {
+  throw new CodedError('STATE_RECORD_UNSUPPORTED', 'a key below the prefix of a queue is not that of a job');
+}

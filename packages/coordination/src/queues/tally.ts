@@ -1,0 +1,138 @@
+/**
+ * The number of jobs in a queue, without a scan and without a counter that writers contend for. Each commit that changes a number adds a
+ * key with the difference, and now and then a writer folds those keys into one. Jobs with a delay are also counted by the second at
+ * which they are due, so that the passing of time costs no write.
+ */
+import type { KvStore, SingleInput } from '@htkv/store';
+
+import { newStamp, prefixOf, RUNNING, textOf, timeText } from './job-key.ts';
+
+export interface QueueCounts {
+  /** Jobs that the next free worker can take. */
+  readonly waiting: number;
+  /** Jobs whose delay or back-off has not passed. */
+  readonly delayed: number;
+  /** Jobs with a lease, including one that has run out and that no worker has noticed yet. */
+  readonly running: number;
+  /** Jobs that have used up their attempts. */
+  readonly dead: number;
+}
+
+export interface Difference {
+  /** Jobs that are neither finished nor dead. */
+  readonly live: number;
+  readonly dead: number;
+  /** Jobs that are counted by their due second. */
+  readonly timed: number;
+  /** That second, as a time, while they have no key below {@link DUE} yet. */
+  readonly due?: number | undefined;
+}
+
+/** All keys that make up the numbers at one time, and what they add up to. */
+interface Reading extends Difference {
+  readonly keys: readonly Uint8Array[];
+  /** The jobs that still need a key below {@link DUE}, by their second. */
+  readonly byDue: ReadonlyMap<number, number>;
+}
+
+const COUNTS = 'counts/';
+/** Sorts before the differences, and is replaced by each fold. */
+const SUM = `${COUNTS}-`;
+const DUE = 'due/';
+const WRITES_PER_FOLD = 128;
+/** The most keys of each kind in one fold. */
+const FOLD_KEYS_MAX = 1_000;
+const READINGS_MAX = 5;
+
+export const FINISHED: Difference = { live: -1, dead: 0, timed: 0 };
+
+/** Of `live` more jobs, and one that is due at `time`. */
+export function differenceOf(live: number, time: number | undefined): Difference {
+  return time === undefined ? { live, dead: 0, timed: 0 } : { live, dead: 0, timed: 1, due: secondOf(time) };
+}
+
+export function countCommand(
+  difference: Difference,
+  key: string = COUNTS + newStamp(),
+): { readonly type: 'set'; readonly key: string; readonly value: string } {
+  const { live, dead, timed, due } = difference;
+  // Empty, so that finishing a job never exceeds a quota.
+  const value =
+    difference === FINISHED ? '' : [live, dead, timed, ...(due === undefined ? [] : [due])].join(' ');
+  return { type: 'set', key, value };
+}
+
+export class Tally {
+  readonly #store: KvStore;
+  #folding: Promise<unknown> = Promise.resolve();
+
+  constructor(store: KvStore) {
+    this.#store = store;
+  }
+
+  async counts(): Promise<QueueCounts> {
+    const store = this.#store;
+    const now = Date.now();
+    const timed = prefixOf('timed');
+    const thisSecond = { gte: timed + timeText(now + 1), lt: timed + timeText(secondOf(now) + 1) };
+    let reading: Reading;
+    for (let readings = 1; ; readings += 1) {
+      reading = await this.#read(now, undefined);
+      // A fold deletes the first key, so if that is still there, none came in between.
+      if (reading.keys.length === 0 || readings === READINGS_MAX || (await store.has(reading.keys[0]!)))
+        break;
+    }
+    const [leased, dueSoon] = await Promise.all([store.count({ prefix: RUNNING }), store.count(thisSecond)]);
+    // Jobs that came due while nothing was written.
+    for (let left = reading.keys.length; left > FOLD_KEYS_MAX; left -= FOLD_KEYS_MAX) await this.fold();
+    const live = Math.max(0, reading.live);
+    const running = Math.min(live, leased);
+    const delayed = Math.min(live - running, Math.max(0, reading.timed + dueSoon));
+    return { waiting: live - running - delayed, delayed, running, dead: Math.max(0, reading.dead) };
+  }
+
+  /** To be called with each difference. By chance, so that processes which write only once also do their share. */
+  foldSometimes(): Promise<unknown> | undefined {
+    return Math.random() * WRITES_PER_FOLD < 1 ? this.fold() : undefined;
+  }
+
+  /** Never rejects: the numbers are right without it. */
+  fold(): Promise<unknown> {
+    return (this.#folding = this.#folding.then(() => this.#fold()).catch(() => undefined));
+  }
+
+  async #fold(): Promise<void> {
+    const { keys, byDue, ...sum } = await this.#read(Date.now(), FOLD_KEYS_MAX);
+    const isZero = sum.live === 0 && sum.dead === 0 && sum.timed === 0;
+    if (keys.length < (isZero ? 1 : 2)) return;
+    const commands: SingleInput[] = keys.map((key) => ({ type: 'delete', key, ifPresent: true }));
+    if (!isZero) commands.push(countCommand(sum, SUM + newStamp()));
+    for (const [due, jobs] of byDue)
+      commands.push({ type: 'set', key: DUE + newStamp(due), value: String(jobs) });
+    await this.#store.commit(commands, { atomic: 'allOrNothing', durability: 'memory', freesRoom: true });
+  }
+
+  /** `timed` of the result has the jobs that are due after the present second. */
+  async #read(now: number, limit: number | undefined): Promise<Reading> {
+    const second = secondOf(now);
+    const differences = await this.#store.entries({ prefix: COUNTS, limit }).toArray();
+    const passed = await this.#store.entries({ gte: DUE, lt: DUE + timeText(second + 1), limit }).toArray();
+    const sum = { live: 0, dead: 0, timed: 0 };
+    const byDue = new Map<number, number>();
+    for (const [, value] of differences) {
+      const [live = 0, dead = 0, timed = 0, due] =
+        value.length === 0 ? [-1] : textOf(value).split(' ').map(Number);
+      sum.live += live;
+      sum.dead += dead;
+      if (due === undefined || due > second) sum.timed += timed;
+      if (due !== undefined && due > second) byDue.set(due, (byDue.get(due) ?? 0) + timed);
+    }
+    for (const [, jobs] of passed) sum.timed -= Number(textOf(jobs));
+    return { ...sum, byDue, keys: [...differences, ...passed].map(([key]) => key) };
+  }
+}
+
+/** The end of the second that `time` is in. */
+function secondOf(time: number): number {
+  return Math.ceil(time / 1_000) * 1_000;
+}

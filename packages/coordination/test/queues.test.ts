@@ -1,0 +1,321 @@
+/** Proves each promise of a queue on an engine whose clock and timers the test moves. `server/test/layers` has the model. */
+import { setImmediate } from 'node:timers/promises';
+
+import {
+  openQueue,
+  type JobContext,
+  type Queue,
+  type QueueWorker,
+  type WorkOptions,
+} from '@htkv/coordination';
+import { freshDirectory } from '@htkv/development/fresh-directory';
+import { encoded, errorCode, prefixed, SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { StorageManager } from '@htkv/namespaces';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+
+const NONE = { waiting: 0, delayed: 0, running: 0, dead: 0 };
+
+let engine: SingleNodeEngine;
+/** How far the engine's clock is ahead of the workers'. */
+let skewMs: number;
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date', 'performance'], now: 1_800_000_000_000 });
+  skewMs = 0;
+  const clock = (): number => vi.getMockedSystemTime()!.getTime() + skewMs;
+  engine = SingleNodeEngine.openSync({
+    dataDir: freshDirectory(),
+    memoryBudget: 2 ** 22,
+    workerThreads: 0,
+    ballastBytes: 0,
+    durability: 'memory',
+    clock,
+  });
+});
+
+afterEach(async () => {
+  vi.restoreAllMocks();
+  await engine.close();
+  vi.useRealTimers();
+});
+
+/** Lets the workers do all they can without time passing. */
+async function settle(): Promise<void> {
+  for (let quiet = 0; quiet < 3;) {
+    const before = engine.latestSequence();
+    await engine.flush();
+    await setImmediate();
+    quiet = before === engine.latestSequence() ? quiet + 1 : 0;
+  }
+}
+
+async function pass(milliseconds: number): Promise<void> {
+  await settle();
+  for (let left = milliseconds; left > 0; left -= 100) {
+    await vi.advanceTimersByTimeAsync(Math.min(left, 100));
+    await settle();
+  }
+}
+
+interface Run<Data> extends PromiseWithResolvers<void> {
+  readonly data: Data;
+  readonly job: JobContext;
+}
+
+/** A worker whose handlers end when the test says so. */
+function byHand<Data>(
+  queue: Queue<Data>,
+  options: WorkOptions = {},
+): { runs: Run<Data>[]; errors: unknown[]; worker: QueueWorker } {
+  const [runs, errors] = [[] as Run<Data>[], [] as unknown[]];
+  const handle = (data: Data, job: JobContext): Promise<void> =>
+    runs[runs.push({ data, job, ...Promise.withResolvers<void>() }) - 1]!.promise;
+  return {
+    runs,
+    errors,
+    worker: queue.work(handle, { onError: (error) => errors.push(errorCode(error)), ...options }),
+  };
+}
+
+/** The store as another process has it, and a switch that makes its writes fail. */
+function otherProcess(): { store: KvStore; cut: (isCut: boolean) => void } {
+  let isCut = false;
+  const get = (_: object, name: keyof SingleNodeEngine): unknown => {
+    if (name === 'commit' && isCut) return () => Promise.reject(new Error('cut off'));
+    const member = (engine as KvStore)[name as keyof KvStore];
+    if (name === 'supports') return { ...engine.supports, synchronous: false };
+    return typeof member === 'function' ? member.bind(engine) : undefined;
+  };
+  return { store: new Proxy({}, { get }) as KvStore, cut: (now) => (isCut = now) };
+}
+
+test('jobs run in order and when they are due, an id keeps duplicates out, and nothing is left', async () => {
+  const queue = openQueue<string>(engine, 'a/ü 📬');
+  await queue.add('later', { delay: 2_500 });
+  await Promise.all(['a', 'b'].map((job) => queue.add(job)));
+  expect([await queue.add('c', { id: 'x/y' }), await queue.add('again', { id: 'x/y' })]).toEqual([
+    { id: 'x/y', added: true },
+    { id: 'x/y', added: false },
+  ]);
+  expect([await queue.counts(), await openQueue(engine, 'a').counts()]).toEqual([
+    { ...NONE, waiting: 3, delayed: 1 },
+    NONE,
+  ]);
+  const seen: string[] = [];
+  const worker = queue.work((job) => seen.push(job));
+  await pass(2_499);
+  expect([seen, await queue.counts()]).toEqual([['a', 'b', 'c'], { ...NONE, delayed: 1 }]);
+  await pass(1);
+  await worker.close();
+  expect([seen.at(-1), engine.size]).toEqual(['later', 0]);
+});
+
+test('an idle worker makes no call, and is woken by the job of another process', async () => {
+  const { runs } = byHand(openQueue(engine, 'mails', { leaseMs: 200 }));
+  await pass(500);
+  const commit = vi.spyOn(engine, 'commit');
+  const keys = vi.spyOn(engine, 'keys');
+  await pass(3_000);
+  expect([commit.mock.calls, keys.mock.calls]).toEqual([[], []]);
+  await openQueue(otherProcess().store, 'mails').add('hello');
+  await settle();
+  expect(runs).toMatchObject([{ data: 'hello', job: { attempt: 1 } }]);
+});
+
+test('a job does not make all idle processes try for it', async () => {
+  let done = 0;
+  for (let index = 0; index < 20; index += 1)
+    openQueue(prefixed(engine, ''), 'mails').work(() => (done += 1));
+  const keys = vi.spyOn(engine, 'keys');
+  for (let job = 0; job < 30; job += 1) {
+    if (job === 10) keys.mockClear();
+    await openQueue(engine, 'mails').add(job);
+    await pass(100);
+  }
+  await pass(4_000);
+  expect(done).toBe(30);
+  expect(keys.mock.calls.length).toBeLessThan(20 * 4);
+});
+
+test('a job that fails waits longer each time, becomes a dead letter, and can be retried or discarded', async () => {
+  const queue = openQueue<string>(engine, 'mails', { attempts: 3, backoffMs: 200 });
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  const attempts: number[] = [];
+  queue.work((_, { id, attempt }) => {
+    if (id === 'a') attempts.push(attempt);
+    throw Object.assign(new Error('no such address'), { code: 'ENOENT' });
+  });
+  await Promise.all(['a', 'b'].map((id) => queue.add(`mail ${id}`, { id })));
+  await pass(599);
+  expect([attempts, await queue.counts(), warn.mock.calls]).toEqual([[1, 2], { ...NONE, delayed: 2 }, []]);
+  await pass(1);
+  expect(await queue.deadJobs({ limit: 1 })).toEqual([
+    {
+      id: 'a',
+      data: 'mail a',
+      attempts: 3,
+      error: 'no such address',
+      code: 'ENOENT',
+      failedAt: 1_800_000_000_600,
+    },
+  ]);
+  expect([await queue.deadJobs({ after: 'a' }), warn.mock.calls.length]).toMatchObject([[{ id: 'b' }], 1]);
+  expect([
+    await queue.retry('a'),
+    await queue.retry('a'),
+    await queue.discard('a'),
+    await queue.discard('b'),
+  ]).toEqual([true, false, false, true]);
+  await settle();
+  expect([attempts, await queue.counts()]).toEqual([[1, 2, 3, 1], { ...NONE, delayed: 1 }]);
+});
+
+test.for([0, 3_600_000, -3_600_000])(
+  'with clocks %i ms apart, a lease holds while it is renewed, and who lost it cannot finish',
+  async (skew) => {
+    skewMs = skew;
+    const { store, cut } = otherProcess();
+    const queue = openQueue(engine, 'mails', { leaseMs: 500 });
+    const first = byHand(openQueue(store, 'mails', { leaseMs: 500 }));
+    await queue.add('mail');
+    await settle();
+    const second = byHand(queue);
+    await pass(1_500);
+    expect([first.runs.length, second.runs.length]).toEqual([1, 0]);
+    const { signal } = first.runs[0]!.job;
+    cut(true);
+    await pass(1_200);
+    expect([errorCode(signal.reason), second.runs]).toMatchObject([
+      'COORDINATION_LEASE_LOST',
+      [{ job: { attempt: 2 } }],
+    ]);
+    cut(false);
+    first.runs[0]!.resolve();
+    await pass(100);
+    expect(await queue.counts()).toEqual({ ...NONE, running: 1 });
+  },
+);
+
+test('a worker that has not noticed the loss of its job does not finish the next one with that id', async () => {
+  const queue = openQueue(engine, 'mails');
+  const { runs, errors, worker } = byHand(queue);
+  await queue.add('old', { id: 'a' });
+  await settle();
+  await engine.clear();
+  await queue.add('new', { id: 'a' });
+  runs[0]!.resolve();
+  await settle();
+  expect([errors, runs[1]?.data, await queue.counts()]).toEqual([
+    ['COORDINATION_LEASE_LOST'],
+    'new',
+    { ...NONE, running: 1 },
+  ]);
+  runs[1]!.resolve();
+  await worker.close();
+});
+
+test('a time-out frees the slot of a handler that hangs, and closing waits for the others', async () => {
+  const queue = openQueue(engine, 'mails', { attempts: 1 });
+  const { runs, worker } = byHand(queue, { timeoutMs: 300 });
+  for (const job of ['hangs', 'runs', 'waits']) await queue.add(job);
+  await pass(300);
+  expect([runs.length, runs[0]!.job.signal.aborted, await queue.deadJobs()]).toMatchObject([
+    2,
+    true,
+    [{ code: 'COORDINATION_JOB_TIMEOUT' }],
+  ]);
+  const closed = vi.fn<() => void>();
+  void worker.close().then(closed);
+  await pass(200);
+  expect(closed).not.toHaveBeenCalled();
+  runs[1]!.resolve();
+  await settle();
+  expect([closed.mock.calls.length, await queue.counts()]).toEqual([1, { ...NONE, waiting: 1, dead: 1 }]);
+});
+
+test('jobs of a transaction are added with its writes, or not at all', async () => {
+  const orders = encoded(prefixed(engine, 'order/'), { key: 'text', value: 'json' });
+  const queue = openQueue(engine, 'mails');
+  await orders.transaction((tx) => {
+    tx.put('1', {});
+    for (const id of ['a', 'a', undefined]) void queue.in(tx).add('mail', { id });
+  });
+  engine.transactionSync((tx) => void queue.in(tx).add('mail', { delay: 5_000 }));
+  const failing = engine.transaction((tx) => {
+    void queue.in(tx).add('mail');
+    void queue.in(tx).add(new Map());
+  });
+  await expect(failing).rejects.toMatchObject({ code: 'VALIDATION_TYPE' });
+  expect(await queue.counts()).toEqual({ ...NONE, waiting: 2, delayed: 1 });
+});
+
+test('counts follow the time, and read far fewer keys than there are jobs', async () => {
+  const queue = openQueue(engine, 'mails');
+  vi.spyOn(Math, 'random').mockImplementation(
+    (
+      (calls) => () =>
+        ((calls += 1) % 128) / 128
+    )(0),
+  );
+  for (let job = 0; job < 3_000; job += 1) await queue.add(job, { delay: [0, 1_500, 60_000][job % 3] });
+  const keysOfCounts =
+    engine.count({ prefix: 'queues/mails/counts/' }) + engine.count({ prefix: 'queues/mails/due/' });
+  expect(keysOfCounts).toBeLessThan(200);
+  const delayed: number[] = [];
+  for (const step of [0, 1_499, 1, 58_499, 1]) {
+    vi.advanceTimersByTime(step);
+    delayed.push((await queue.counts()).delayed);
+    await queue.work(() => undefined).close();
+  }
+  expect(delayed).toEqual([2_000, 2_000, 1_000, 1_000, 0]);
+});
+
+test('a queue in a full namespace drains, and takes jobs again', async () => {
+  await using storage = await StorageManager.open({ store: engine });
+  const queue = openQueue<number>(
+    (await storage.createNamespace('app', { maxKeys: 10, maxTotalSize: 60 })).store,
+    'mails',
+  );
+  for (let round = 0; round < 3; round += 1) {
+    let added = 0;
+    while (await queue.add(added).catch(() => false)) added += 1;
+    const seen: number[] = [];
+    const worker = queue.work((job) => seen.push(job));
+    await pass(100);
+    await worker.close();
+    expect([added, seen.length]).toEqual([4, 4]);
+  }
+});
+
+test('data that cannot be decoded kills its job, which can still be listed', async () => {
+  await openQueue<string>(engine, 'mails', { encoding: { encode: (text) => text, decode: String } }).add('{');
+  const queue = openQueue(engine, 'mails', { attempts: 1 });
+  byHand(queue);
+  await settle();
+  const [dead] = await queue.deadJobs();
+  expect(dead!.code).toBe('ENGINE_NOT_DECODABLE');
+  expect(() => dead!.data).toThrow('JSON');
+});
+
+test('bad input writes nothing', async () => {
+  const queue = openQueue(engine, 'mails');
+  const calls = [
+    ...['', '\ud800', 'x'.repeat(257), 1].map((name) => () => openQueue(engine, name as string)),
+    ...[{ attempts: 0 }, { leaseMs: 99 }, { backoffMs: '1s' }, { encoding: 1 }, { retries: 1 }].map(
+      (options) => () => openQueue(engine, 'a', options as never),
+    ),
+    ...[undefined, { at: [new Date(0)] }, Promise.resolve(), Number.NaN].map((data) => () => queue.add(data)),
+    ...[{ delay: Number.NaN }, { delay: Infinity }, { id: '' }, { id: 1 }, { priority: 1 }, 5].map(
+      (options) => () => queue.add(1, options as never),
+    ),
+    ...[{ concurrency: 0 }, { timeoutMs: 0 }, { onError: 1 }, { limiter: {} }].map(
+      (options) => () => queue.work(() => undefined, options as never),
+    ),
+    () => queue.in({} as never),
+    () => queue.deadJobs({ limit: -1 }),
+  ];
+  const codes = await Promise.all(
+    calls.map((call) => Promise.resolve().then<unknown>(call).catch(errorCode)),
+  );
+  expect([codes, engine.size]).toEqual([calls.map(() => expect.stringMatching(/^VALIDATION_/)), 0]);
+});

@@ -2,7 +2,7 @@
  * Proves that every section of `docs/durability.md` has a row in `docs/internals/durability-tests.md`, and that every test
  * which those rows name exists.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 const root = new URL('../../../', import.meta.url);
@@ -12,10 +12,10 @@ const named = Array.from(table.matchAll(/`((?:storage|engine)\/test\/[\w/-]+)`/g
 
 test('every test that is named exists', () => {
   expect(named.length).toBeGreaterThan(20);
-  // A test may be one that only the long run takes, or takes whole, or one that has a process of its own.
-  const names = (path: string): string[] =>
-    ['', '.sweep', '.long', '.isolated'].map((kind) => `packages/${path}${kind}.test.ts`);
-  const missing = named.filter((path) => !names(path).some((name) => existsSync(new URL(name, root))));
+  // A name leaves out the suffixes of its kind.
+  const missing = named.filter(
+    (path) => globSync(`packages/${path}{,.*}.test.ts`, { cwd: root }).length === 0,
+  );
   expect(missing).toEqual([]);
 });
 

@@ -10,7 +10,8 @@ test('its entry points need nothing of Node, and no package but the state machin
   );
   for (const file of files) {
     const source = readFileSync(file, 'utf8');
-    expect(source, file).not.toMatch(/\b(?:process|Buffer|setImmediate|require)\b[.(]/);
+    const code = source.replaceAll(/\/\*\*[\s\S]*?\*\//g, '');
+    expect(code, file).not.toMatch(/\b(?:process|Buffer|setImmediate|require)\b[.(]/);
     for (const [, name = ''] of source.matchAll(/^(?:import|export) (?!type\b)[^;]*? from '([^']+)';/gm)) {
       if (name.startsWith('.')) files.add(join(dirname(file), name));
       else packages.add(name);

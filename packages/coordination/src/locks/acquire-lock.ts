@@ -1,9 +1,9 @@
 /** Waits for a lock: the key `locks/<name>`, which is written only if it is absent. */
 import { ArgumentTypeError, CodedError, utf8 } from '@htkv/state';
 import { checkKnownOptions, checkRange, type KvStore } from '@htkv/store';
-import { checkStore, untilAborted } from '@htkv/store/internal';
+import { checkInteger, checkStore, untilAborted } from '@htkv/store/internal';
 
-import { checkInteger } from '../base/timers.ts';
+import { TIMER_MS_MAX } from '../base/timers.ts';
 import { waitInLine } from './line.ts';
 import { tryClaim, type Claim, type Lock } from './lock.ts';
 
@@ -73,7 +73,7 @@ function checkOptions(options: LockOptions): {
   checkKnownOptions(options, ['ttl', 'signal', 'wait', 'value'], 'options');
   const { ttl = TTL_MS, signal, wait = true, value = '' } = options;
   checkRange({ signal });
-  checkInteger(ttl, 'ttl', TTL_MS_MIN);
+  checkInteger('ttl', ttl, TTL_MS_MIN, TIMER_MS_MAX);
   if (typeof wait !== 'boolean') throw new ArgumentTypeError('expected wait to be a boolean');
   if (typeof value !== 'string' || !value.isWellFormed())
     throw new ArgumentTypeError('expected value to be well-formed text');

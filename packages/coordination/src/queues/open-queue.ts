@@ -3,6 +3,8 @@ import { ArgumentRangeError, ArgumentTypeError, CodedError, withOwnBytes } from 
 import { checkKnownOptions, prefixed, valueBytes, type Encoding, type KvStore } from '@htkv/store';
 import {
   checkFunction,
+  checkInteger,
+  checkNumber,
   checkStore,
   encodingOf,
   joinTransaction,
@@ -12,7 +14,7 @@ import {
   type PrefixedTransaction,
 } from '@htkv/store/internal';
 
-import { checkInteger } from '../base/timers.ts';
+import { TIMER_MS_MAX } from '../base/timers.ts';
 import { TransactionAdds } from './add-in-transaction.ts';
 import type { JobContext, Task } from './attempt.ts';
 import { Dispatcher } from './dispatcher.ts';
@@ -63,9 +65,9 @@ export function openQueue<Data = unknown>(
   checkText(name, 'the name of a queue', NAME_LENGTH_MAX);
   checkKnownOptions(options, ['attempts', 'backoffMs', 'leaseMs', 'encoding'], 'options');
   const { attempts = 3, backoffMs = 1_000, leaseMs = 30_000, encoding = PLAIN_JSON } = options;
-  checkInteger(attempts, 'attempts', 1);
-  checkInteger(backoffMs, 'backoffMs', 0);
-  checkInteger(leaseMs, 'leaseMs', LEASE_MS_MIN);
+  checkInteger('attempts', attempts, 1, TIMER_MS_MAX);
+  checkInteger('backoffMs', backoffMs, 0, TIMER_MS_MAX);
+  checkInteger('leaseMs', leaseMs, LEASE_MS_MIN, TIMER_MS_MAX);
   if (!store.supports.ranges || !store.supports.watch)
     throw unsupported('queues, which need ranges and watches');
   const ofStore = opened.get(store) ?? new Map<string, WeakRef<QueueParts>>();
@@ -119,8 +121,8 @@ class StoredQueue<Data> implements Queue<Data> {
     checkFunction(handler, 'the handler');
     checkKnownOptions(options, ['concurrency', 'timeoutMs', 'onError'], 'options');
     const { concurrency = 1, timeoutMs, onError = (error, job) => this.#warn(error, job) } = options;
-    checkInteger(concurrency, 'concurrency', 1);
-    if (timeoutMs !== undefined) checkInteger(timeoutMs, 'timeoutMs', 1);
+    checkInteger('concurrency', concurrency, 1, TIMER_MS_MAX);
+    if (timeoutMs !== undefined) checkInteger('timeoutMs', timeoutMs, 1, TIMER_MS_MAX);
     checkFunction(onError, 'onError');
     const report = async (error: unknown, job: JobContext | undefined): Promise<void> => {
       try {
@@ -147,7 +149,7 @@ class StoredQueue<Data> implements Queue<Data> {
   async deadJobs(options: DeadJobsOptions = {}): Promise<DeadJob<Data>[]> {
     checkKnownOptions(options, ['limit', 'after'], 'options');
     const { limit = 100, after } = options;
-    checkInteger(limit, 'limit', 0);
+    checkInteger('limit', limit, 0, TIMER_MS_MAX);
     if (after !== undefined) checkId(after);
     const range = { prefix: DEAD, gt: DEAD + (after ?? ''), limit };
     const letters = await this.#parts.jobs.store.fullEntries(range).toArray();
@@ -178,12 +180,7 @@ class StoredQueue<Data> implements Queue<Data> {
   #newJob(data: Data, options: AddOptions): NewJob {
     checkKnownOptions(options, ['delay', 'id'], 'options');
     const { delay = 0, id } = options;
-    if (typeof delay !== 'number')
-      throw new ArgumentTypeError(`expected delay to be a number, got a ${typeof delay}`);
-    if (!(Math.abs(delay) <= DELAY_MS_MAX))
-      throw new ArgumentRangeError(
-        `expected delay to be at most a hundred years in milliseconds, got ${delay}`,
-      );
+    checkNumber('delay', delay, -DELAY_MS_MAX, DELAY_MS_MAX);
     if (id !== undefined) checkId(id);
     const encoded = this.#encoding.encode(data);
     const own = typeof encoded === 'string' ? encoded : withOwnBytes(valueBytes(encoded));

@@ -5,6 +5,7 @@ import { resolve } from 'node:path';
 import { DEFAULT_CONFIG, type SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 import { checkKnownOptions } from '@htkv/engine/store';
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+import { checkInteger } from '@htkv/store/internal';
 
 import type { LogServers } from '../log/log.ts';
 import type { NatsOptions } from '../log/nats-options.ts';
@@ -230,12 +231,4 @@ function checkEngine(config: StoreConfig = {}): StoreConfig {
 function checkType(option: string, value: unknown, type: 'boolean' | 'function' | 'string'): void {
   if (value === undefined || typeof value === type) return;
   throw new ArgumentTypeError(`expected ${option} to be a ${type}, got ${typeof value}`);
-}
-
-function checkInteger(option: string, value: unknown, least: number, most: number): void {
-  if (typeof value !== 'number')
-    throw new ArgumentTypeError(`expected ${option} to be a number, got ${typeof value}`);
-  if (Number.isInteger(value) && value >= least && value <= most) return;
-  const range = most === Number.MAX_SAFE_INTEGER ? `from ${least}` : `from ${least} to ${most}`;
-  throw new ArgumentRangeError(`expected ${option} to be a whole number ${range}, got ${value}`);
 }

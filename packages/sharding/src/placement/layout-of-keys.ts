@@ -14,8 +14,7 @@ export async function layoutOfKeys(
   claimed: number,
   saved?: Layout,
 ): Promise<Layout> {
-  const hasKeys = await Promise.all(stores.map(async (store) => (await store.count({ limit: 1 })) > 0));
-  const used = Math.max(1, hasKeys.lastIndexOf(true) + 1);
+  const used = await shardsInUse(stores);
   // Fewer shards than are in use stand for a resize, in either direction, that was interrupted.
   let fitting = Array.from({ length: Math.max(used, claimed) }, (_, index) =>
     Layout.of(index + 1, Math.max(used, index + 1), saved === undefined ? 0 : saved.serial + 1),
@@ -29,4 +28,13 @@ export async function layoutOfKeys(
   }
   if (fitting.length === 0) throw recordCorrupt('the number of shards');
   return fitting.at(-1)!;
+}
+
+export async function hasKeys(store: KvStore): Promise<boolean> {
+  return (await store.count({ limit: 1 })) > 0;
+}
+
+/** The number of stores up to the last that has keys; at least one. */
+export async function shardsInUse(stores: readonly KvStore[]): Promise<number> {
+  return Math.max(1, (await Promise.all(stores.map(hasKeys))).lastIndexOf(true) + 1);
 }

@@ -8,6 +8,7 @@ import { completeBatches, completeRecord, type BatchTurn } from '../commit/compl
 import { keyHash } from '../placement/key-hash.ts';
 import { LayoutBoard } from '../placement/layout-board.ts';
 import { layoutOfKeys } from '../placement/layout-of-keys.ts';
+import { hasKeys, shardsInUse } from '../placement/layout-of-keys.ts';
 import { Layout, SHARDS_MAX } from '../placement/layout.ts';
 import { lastLossIn } from '../records/last-loss.ts';
 import {
@@ -23,7 +24,7 @@ import { BATCHES, deleteRecord, setRecord } from '../records/records.ts';
 import { nextTurn } from '../resize/pace.ts';
 import type { EngineShard, Shard } from '../shard/shard.ts';
 import { checkShardStore, isStore, type Shards } from '../shard/shards.ts';
-import { hasKeys, isBlank, isIdentityLost, isLayoutDoubtful, restoreLayout } from './restore-layout.ts';
+import { isBlank, isIdentityLost, isLayoutDoubtful, restoreLayout } from './restore-layout.ts';
 
 /** Opens the shard with this index, which may be new. */
 export type OpenShard = (index: number) => Awaitable<KvStore>;
@@ -181,7 +182,7 @@ async function checkClaimable(
 /** Throws `SHARDING_WRONG_SHARD` unless the stores are the shards of `layout`; without one, all up to the last that has keys. */
 async function checkIdentities(shards: Shards, layout: Layout | undefined): Promise<void> {
   const stores = storesOf(shards);
-  const count = layout?.width ?? Math.max(1, (await Promise.all(stores.map(hasKeys))).lastIndexOf(true) + 1);
+  const count = layout?.width ?? (await shardsInUse(stores));
   let first: ShardIdentity | undefined;
   for (const [index, store] of stores.slice(0, count).entries()) {
     const identity = await identityIn(store);

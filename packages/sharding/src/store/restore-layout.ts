@@ -3,7 +3,7 @@ import type { KvStore } from '@htkv/engine';
 import { run } from '@htkv/store/internal';
 
 import { completeBatches } from '../commit/complete-batches.ts';
-import { layoutOfKeys } from '../placement/layout-of-keys.ts';
+import { hasKeys, layoutOfKeys } from '../placement/layout-of-keys.ts';
 import type { Layout } from '../placement/layout.ts';
 import { LOSS } from '../records/last-loss.ts';
 import {
@@ -17,10 +17,6 @@ import {
 } from '../records/layout-records.ts';
 import { RECORDS } from '../records/records.ts';
 import { Shards } from '../shard/shards.ts';
-
-export async function hasKeys(store: KvStore): Promise<boolean> {
-  return (await store.count({ limit: 1 })) > 0;
-}
 
 /** Whether the store has neither keys nor system keys of sharding. */
 export async function isBlank(store: KvStore): Promise<boolean> {

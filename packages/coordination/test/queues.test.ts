@@ -122,6 +122,13 @@ test('an idle worker makes no call, and is woken by the job of another process',
   expect(runs).toMatchObject([{ data: 'hello', job: { attempt: 1 } }]);
 });
 
+test('of two processes that claim the same job, one gets it', async () => {
+  await openQueue(engine, 'mails').add('mail');
+  const workers = [0, 1].map(() => byHand(openQueue(prefixed(engine, ''), 'mails')));
+  await settle();
+  expect(workers.flatMap(({ runs }) => runs)).toHaveLength(1);
+});
+
 test('a job does not make all idle processes try for it', async () => {
   let done = 0;
   for (let index = 0; index < 20; index += 1)

@@ -5,7 +5,7 @@ import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 import { checkKnownOptions, CodedError } from '@htkv/store';
 
 import { Membership } from './membership.ts';
-import { MemberStore, type SharedStore } from './shared-store.ts';
+import { LinkedStore, type SharedStore } from './shared-store.ts';
 
 const TIMEOUT_MS = 30_000;
 /** Timers have 32 bits. */
@@ -68,7 +68,7 @@ export async function openShared(options: SharedOptions): Promise<SharedStore> {
   await membership.link();
   // A store that was removed meanwhile must not come back empty.
   createIfMissing = false;
-  return new MemberStore(membership, {
+  return new LinkedStore(membership, {
     isOrdered: config.ordered !== false,
     durability: config.durability ?? 'disk',
   });

@@ -1,15 +1,7 @@
 /** Answers the requests of one process from the engine. */
 import type { SingleNodeEngine } from '@htkv/engine';
-import { systemKeysOf } from '@htkv/engine/internal';
-import {
-  boundsOf,
-  CodedError,
-  type Change,
-  type Commit,
-  type Receipt,
-  type SyncStore,
-  type Watch,
-} from '@htkv/store';
+import { systemKeysOf, type KeySpace } from '@htkv/engine/internal';
+import { boundsOf, CodedError, type Change, type Commit, type Receipt, type Watch } from '@htkv/store';
 import { checkFilter, clockOf, incrementStep, snapshotHeads, type KeyHead } from '@htkv/store/internal';
 
 import {
@@ -85,7 +77,7 @@ export class Session {
     await this.#engine.commit([], { durability: 'os' });
   }
 
-  async #commit(store: SyncStore, write: Write & { readonly type: 'commit' }): Promise<Commit> {
+  async #commit(store: KeySpace, write: Write & { readonly type: 'commit' }): Promise<Commit> {
     const { commands, options } = write;
     const committing = store.commit(commands, options);
     const turnMs = this.#turns.afterCommit(write);
@@ -96,7 +88,7 @@ export class Session {
   }
 
   /** The result of a guest's write is stored in the same commit, where the next owner finds it. */
-  async #write(store: SyncStore, write: Write): Promise<Commit | number> {
+  async #write(store: KeySpace, write: Write): Promise<Commit | number> {
     const { once, options } = write;
     if (once?.isRepeated === true) {
       const kept = store.system(RECEIPTS).getString(once.id);
@@ -129,7 +121,7 @@ export class Session {
     }
   }
 
-  async #step(store: SyncStore, step: WatchStep): Promise<WatchReply> {
+  async #step(store: KeySpace, step: WatchStep): Promise<WatchReply> {
     const { filter, since, first, dueAt } = step;
     const persistent = step.persistent && !this.#isGuest;
     const open = this.#watches.get(step.watch) ?? {
@@ -165,7 +157,7 @@ export function writeUnknown(cause: unknown, what = 'has ended during'): CodedEr
 }
 
 /** A range is read up to its limit, or until it has about a mebibyte. `onRead` gets its last key if it may have more. */
-function read(store: SyncStore, request: Read, onRead: (reached?: Uint8Array) => void): unknown {
+function read(store: KeySpace, request: Read, onRead: (reached?: Uint8Array) => void): unknown {
   if (!('range' in request) || request.type === 'count') onRead();
   if ('key' in request) return store.getEntry(request.key);
   if (request.type === 'getEntries') return request.keys.map((key) => store.getEntry(key));
@@ -193,9 +185,9 @@ function resultOf(receipt: string): Commit | number {
   return { ...result, versions: result.versions.map((version) => version ?? undefined) };
 }
 
-async function headsOf(store: SyncStore, { filter }: WatchStep): Promise<KeyHead[]> {
+async function headsOf(store: KeySpace, { filter }: WatchStep): Promise<KeyHead[]> {
   const range = checkFilter(filter);
-  const snapshot = (store as SingleNodeEngine).snapshot();
+  const snapshot = store.snapshot();
   const heads: KeyHead[] = [];
   for await (const [key, { version, expiresAt }] of snapshotHeads(
     [{ snapshot, keys: undefined }],

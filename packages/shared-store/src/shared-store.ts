@@ -55,7 +55,7 @@ export interface MemberOptions {
   readonly durability: NonNullable<DurabilityOption['durability']>;
 }
 
-export class MemberStore extends BaseStore implements SharedStore {
+export class LinkedStore extends BaseStore implements SharedStore {
   readonly #supports: StoreSupport;
   readonly #membership: Membership;
   readonly #options: MemberOptions;
@@ -171,7 +171,7 @@ export class MemberStore extends BaseStore implements SharedStore {
 
   /** The same view as an engine returns, so that what is nested in it has the same keys in both. */
   override system(name: string): KvStore {
-    return new PartOfStore(new MemberStore(this.#membership, this.#options, true), prefixOfSystem(name));
+    return new PartOfStore(new LinkedStore(this.#membership, this.#options, true), prefixOfSystem(name));
   }
 
   /** Waits for the calls that were made. If this process is the owner, another one takes over. */

@@ -4,6 +4,7 @@
  * may go through a replicated log.
  */
 import type { ApplyOutcome, BatchOptions, KvEngine, KvStore, SingleInput } from '@htkv/engine';
+import { hasMembers, type ReplicatedStore } from '@htkv/store/internal';
 
 import { wrongType } from './failure.ts';
 
@@ -37,7 +38,7 @@ interface NodeAuthStore extends AuthStore {
 
 /** Throws a `TypeError` for a store whose reads return promises, which would be mistaken for records. */
 export function authStoreOf(store: AuthStore | ReplicatedAuthStore): AuthStore {
-  if ('replica' in store) {
+  if (isReplicated(store)) {
     const { replica } = store;
     const node: NodeAuthStore = {
       get: (key) => replica.get(key),
@@ -51,4 +52,8 @@ export function authStoreOf(store: AuthStore | ReplicatedAuthStore): AuthStore {
   const { supports } = store as { readonly supports?: { readonly synchronous?: boolean } };
   if (supports?.synchronous !== false) return store;
   throw wrongType('expected an engine or a ClusterStore, got a store whose reads are asynchronous');
+}
+
+function isReplicated(store: AuthStore | ReplicatedAuthStore): store is ReplicatedAuthStore {
+  return hasMembers<ReplicatedStore>(store, 'replica' satisfies keyof ReplicatedAuthStore);
 }

@@ -15,17 +15,17 @@
  * Metadata is bound to the key of the record that it belongs to. It has an entry of its own, so that a login and a check
  * of a token read and write little.
  */
-import { AUTH_KEYS } from '@htkv/store/internal';
+import { AUTH_FOLDERS, AUTH_KEYS } from '@htkv/store/internal';
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
 // The prefixes include the beginning of an id: a key such as `auth/user/42` is a program's own.
 export const USER_PREFIX: Uint8Array = encoder.encode(AUTH_KEYS.users);
-export const USER_NAME_PREFIX: Uint8Array = encoder.encode('auth/user_by_name/');
+export const USER_NAME_PREFIX: Uint8Array = encoder.encode(AUTH_FOLDERS.userByName);
 export const API_KEY_PREFIX: Uint8Array = encoder.encode(AUTH_KEYS.apiKeys);
-export const API_KEY_METADATA_PREFIX: Uint8Array = encoder.encode('auth/apikey_metadata/key-');
-export const OWNED_KEYS_PREFIX: Uint8Array = encoder.encode('auth/apikey_by_user/usr-');
+export const API_KEY_METADATA_PREFIX: Uint8Array = encoder.encode(`${AUTH_FOLDERS.apiKeyMetadata}key-`);
+export const OWNED_KEYS_PREFIX: Uint8Array = encoder.encode(`${AUTH_FOLDERS.apiKeyByUser}usr-`);
 /** The key of the secret's record. It is text, because an encrypted field is bound to it. */
 export const SECRET_RECORD: string = AUTH_KEYS.secret;
 
@@ -36,12 +36,12 @@ export function idIn(key: Uint8Array): string {
 
 /** The record of a user, as text: what its encrypted fields are bound to. */
 export function userRecordName(userId: string): string {
-  return `auth/user/${userId}`;
+  return `${AUTH_FOLDERS.user}${userId}`;
 }
 
 /** The record of an API key, as text: what its encrypted fields are bound to. */
 export function apiKeyRecordName(keyId: string): string {
-  return `auth/apikey/${keyId}`;
+  return `${AUTH_FOLDERS.apiKey}${keyId}`;
 }
 
 export function userKey(userId: string): Uint8Array {
@@ -49,12 +49,12 @@ export function userKey(userId: string): Uint8Array {
 }
 
 export function userMetadataKey(userId: string): Uint8Array {
-  return encoder.encode(`auth/user_metadata/${userId}`);
+  return encoder.encode(`${AUTH_FOLDERS.userMetadata}${userId}`);
 }
 
 /** `indexName` is normalised; see `username.ts`. */
 export function userNameKey(indexName: string): Uint8Array {
-  return encoder.encode(`auth/user_by_name/${indexName}`);
+  return encoder.encode(`${AUTH_FOLDERS.userByName}${indexName}`);
 }
 
 export function apiKeyKey(keyId: string): Uint8Array {
@@ -62,25 +62,25 @@ export function apiKeyKey(keyId: string): Uint8Array {
 }
 
 export function apiKeyMetadataKey(keyId: string): Uint8Array {
-  return encoder.encode(`auth/apikey_metadata/${keyId}`);
+  return encoder.encode(`${AUTH_FOLDERS.apiKeyMetadata}${keyId}`);
 }
 
 export function keyEpochKey(userId: string): Uint8Array {
-  return encoder.encode(`auth/apikey_by_user/${userId}`);
+  return encoder.encode(`${AUTH_FOLDERS.apiKeyByUser}${userId}`);
 }
 
 /** The prefix of the index entries for one user's API keys. */
 export function ownedPrefix(userId: string): Uint8Array {
-  return encoder.encode(`auth/apikey_by_user/${userId}/`);
+  return encoder.encode(`${AUTH_FOLDERS.apiKeyByUser}${userId}/`);
 }
 
 export function ownedKey(userId: string, keyId: string): Uint8Array {
-  return encoder.encode(`auth/apikey_by_user/${userId}/${keyId}`);
+  return encoder.encode(`${AUTH_FOLDERS.apiKeyByUser}${userId}/${keyId}`);
 }
 
 /** `tag` is that of a name, or of a name and a source. */
 export function attemptsKey(tag: string): Uint8Array {
-  return encoder.encode(`auth/attempts/${tag}`);
+  return encoder.encode(`${AUTH_FOLDERS.attempts}${tag}`);
 }
 
 export function secretKey(): Uint8Array {

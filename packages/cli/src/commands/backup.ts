@@ -49,11 +49,11 @@ export const addBackup: CommandDefinition = (program, context) => {
     .description(
       'Write all entries, with versions and times, to FILE, as they are at the moment the command opens ' +
         'the store; a service may keep writing. FILE appears when it is complete, on disk, and was read ' +
-        'back and verified. Of values in object storage it only has pointers, unless --with-values is ' +
+        'back and verified. Of offloaded values it only has pointers, unless --with-values is ' +
         'given. A folder of namespaces or shards is saved whole, at a moment when nothing writes to it.',
     )
     .argument('<file>', "a new file, or '-' for standard output, which is not read back")
-    .option('--with-values', 'also save the values in object storage, so that a restore needs no bucket')
+    .option('--with-values', 'also save the offloaded values, so that a restore needs no bucket')
     .option('--skip-damaged', 'leave out the keys that cannot be read, and print them')
     .addOption(jsonOption('{"entries":7,"bytes":640}'))
     .action(async (name: string, options: BackupCommandOptions, command: Command) => {
@@ -154,6 +154,6 @@ async function verifySnapshot(
   const { contents } = await readBackup(chunks);
   // An older server ignores `withValues`.
   if (withValues && contents.valuesOutside !== undefined)
-    throw new CodedError('SERVER_NOT_SUPPORTED', 'the server has not sent the values in object storage');
+    throw new CodedError('SERVER_NOT_SUPPORTED', 'the server has not sent the offloaded values');
   return contents;
 }

@@ -84,10 +84,7 @@ export const addExport: CommandDefinition = (program, context) => {
       'a new file, on disk when the command is done; compressed if it is named .gz',
     )
     .option('--resume', 'continue after the last whole entry of the file, if there is one')
-    .option(
-      '--places',
-      'of values in object storage, say in which object they are; makes no request, and needs JSON',
-    )
+    .option('--places', 'of offloaded values, say in which object they are; makes no request, and needs JSON')
     .option('--skip-damaged', 'succeed although keys cannot be read; they are still printed')
     .addOption(jsonOption('{"entries":7} when the file is on disk; lines of JSON are the usual format'))
     .action(async (options: ExportCommandOptions, command: Command) => {

@@ -8,7 +8,7 @@ import { markIndexes } from '@htkv/documents/internal';
 import { prefixed, type KvStore, type SingleNodeEngine, type SkippedKeys } from '@htkv/engine';
 import { markTotals, markTotalsInFolder } from '@htkv/namespaces/internal';
 import { noteLoss, RECORDS } from '@htkv/sharding/internal';
-import { NAMESPACE_KEYS } from '@htkv/store/internal';
+import { KeyPrefix, NAMESPACE_KEYS } from '@htkv/store/internal';
 
 /** An engine, or a prefixed view of it, with the name that the engine has for some of its system keys. */
 interface View {
@@ -69,7 +69,7 @@ async function viewsWith(engine: KvStore, name: string, hadSome = false): Promis
   if (hadSome || (await engine.system(name).count({ limit: 1 })) > 0)
     views.push({ store: engine, prefix: new Uint8Array(), system: name });
   for (let length = 0; length <= PREFIX_BYTES_MAX; length += 1) {
-    const system = `${name}:${length}`;
+    const system = new KeyPrefix(new Uint8Array(length)).systemName(name);
     let prefix: Uint8Array | undefined;
     for await (const key of engine.system(system).keys()) {
       if (prefix !== undefined && Buffer.compare(key.subarray(0, length), prefix) === 0) continue;

@@ -61,6 +61,7 @@ export { snapshotHeads } from '../views/snapshot-heads.ts';
 export type { EngineSnapshot } from '../views/snapshot-heads.ts';
 export { withOwnBytes } from '@htkv/state';
 export {
+  AUTH_FOLDERS,
   AUTH_KEY_RANGES,
   AUTH_KEYS,
   MEDIA_TYPE_KEYS,
@@ -73,7 +74,6 @@ export {
   clockOf,
   hasMembers,
   isOffloadedKeys,
-  isPrefixedView,
   isReplicatedKeys,
   isShardSet,
   storesBelow,
@@ -85,9 +85,10 @@ export type {
   OffloadedHeader,
   OffloadedKeys,
   OffloadingStore,
-  PrefixedView,
   ReplicatedKeys,
   ReplicatedStore,
   ShardSet,
   SizedEntry,
 } from '../layers/store-kinds.ts';
+export { isPrefixedView } from '../views/prefixed-store.ts';
+export type { PrefixedView } from '../views/prefixed-store.ts';

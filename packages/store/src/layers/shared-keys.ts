@@ -38,28 +38,44 @@ export const REPLICA_KEYS = {
 /** The system keys that hold the media type of each value, under its key. */
 export const MEDIA_TYPE_KEYS = { system: 'http/type' } as const;
 
+/** What the keys of each kind of record of users and API keys begin with, before an id or a name. */
+export const AUTH_FOLDERS = {
+  user: 'auth/user/',
+  userByName: 'auth/user_by_name/',
+  userMetadata: 'auth/user_metadata/',
+  apiKey: 'auth/apikey/',
+  apiKeyByUser: 'auth/apikey_by_user/',
+  apiKeyMetadata: 'auth/apikey_metadata/',
+  attempts: 'auth/attempts/',
+} as const;
+
 /** The keys of users and API keys, which are among the keys of the application. */
-export const AUTH_KEYS = {
+export const AUTH_KEYS: {
+  readonly prefix: 'auth/';
+  readonly users: string;
+  readonly apiKeys: string;
+  readonly secret: string;
+} = {
   /** What all of them begin with. */
   prefix: 'auth/',
-  users: 'auth/user/usr-',
-  apiKeys: 'auth/apikey/key-',
+  users: `${AUTH_FOLDERS.user}usr-`,
+  apiKeys: `${AUTH_FOLDERS.apiKey}key-`,
   /** The record that is created with the first user, and never deleted. */
   secret: 'auth/secret',
-} as const;
+};
 
 /** The ranges of all those keys, in key order. Other keys below `auth/` are the application's. */
 export const AUTH_KEY_RANGES: readonly { readonly gte: string; readonly lt: string }[] = Object.freeze(
   [
     startingWith(AUTH_KEYS.apiKeys),
-    startingWith('auth/apikey_by_user/usr-'),
-    startingWith('auth/apikey_metadata/key-'),
+    startingWith(`${AUTH_FOLDERS.apiKeyByUser}usr-`),
+    startingWith(`${AUTH_FOLDERS.apiKeyMetadata}key-`),
     // These keys continue with a hash in hex, which has no fixed prefix.
-    startingWith('auth/attempts/'),
+    startingWith(AUTH_FOLDERS.attempts),
     { gte: AUTH_KEYS.secret, lt: `${AUTH_KEYS.secret}\0` },
     startingWith(AUTH_KEYS.users),
-    startingWith('auth/user_by_name/'),
-    startingWith('auth/user_metadata/usr-'),
+    startingWith(AUTH_FOLDERS.userByName),
+    startingWith(`${AUTH_FOLDERS.userMetadata}usr-`),
   ].map((range) => Object.freeze(range)),
 );
 

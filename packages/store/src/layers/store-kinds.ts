@@ -8,15 +8,12 @@
 import { assert } from '@htkv/state';
 
 import type { KvStore, SyncStore } from '../store/kv-store.ts';
-import type { PrefixedStore } from '../views/prefixed-store.ts';
+import { isPrefixedView, type PrefixedView } from '../views/prefixed-store.ts';
 
 /** A store with a time of its own, by which its entries expire. */
 export interface Clocked {
   now(): number;
 }
-
-/** A prefixed view. The system keys of one name are one too, over all system keys of the store. */
-export type PrefixedView = KvStore & Pick<PrefixedStore, 'whole' | 'part'>;
 
 /** Several stores as one. */
 export interface ShardSet {
@@ -72,10 +69,6 @@ export interface EngineOwner {
 /** Whether `store` has these members of `Kind`, and so is taken for one. */
 export function hasMembers<Kind>(store: unknown, ...names: readonly (keyof Kind)[]): store is Kind {
   return typeof store === 'object' && store !== null && names.every((name) => name in store);
-}
-
-export function isPrefixedView(store: object): store is PrefixedView {
-  return hasMembers<PrefixedView>(store, 'whole');
 }
 
 export function isShardSet(store: object): store is ShardSet {

@@ -33,6 +33,13 @@ import type { ExpiryWatch, ExpiryWatchOptions, WatchOptions } from '../watch/cha
 import { MappedWatch } from '../watch/mapped-watch.ts';
 import type { KeyPrefix } from './key-prefix.ts';
 
+/** A prefixed view, also of another copy of this package. The system keys of one name are one too, over all system keys of the store. */
+export type PrefixedView = KvStore & Pick<PrefixedStore, 'whole' | 'part'>;
+
+export function isPrefixedView(store: object): store is PrefixedView {
+  return (['whole', 'part'] satisfies (keyof PrefixedView)[]).every((name) => name in store);
+}
+
 export class PrefixedStore implements KvStore {
   readonly #store: KvStore;
   readonly #keys: KeyPrefix;
@@ -59,7 +66,7 @@ export class PrefixedStore implements KvStore {
   /** A view has system keys of its own: under another name, and with its prefix too. */
   system(name: string): KvStore {
     const all = this.#store.system(this.#keys.systemName(name));
-    return all instanceof PrefixedStore ? all.part(this.#keys.bytes) : new PrefixedStore(all, this.#keys);
+    return isPrefixedView(all) ? all.part(this.#keys.bytes) : new PrefixedStore(all, this.#keys);
   }
 
   get(key: BytesLike): Awaitable<Uint8Array | undefined> {

@@ -10,7 +10,7 @@ import type { RangeOptions } from '../input/range.ts';
 import type { RangeReader } from '../read/ranges.ts';
 import type { SyncStore } from '../store/kv-store.ts';
 import { strippedKeys, strippedReader, type KeyPrefix } from './key-prefix.ts';
-import { PrefixedStore } from './prefixed-store.ts';
+import { isPrefixedView, PrefixedStore } from './prefixed-store.ts';
 
 /** Longest key that is joined in the buffer, with its prefix. */
 const BUFFER_BYTES = 256;
@@ -42,8 +42,8 @@ export class PrefixedSyncStore extends PrefixedStore implements SyncStore {
 
   override system(name: string): SyncStore {
     const all = this.#store.system(this.#keys.systemName(name));
-    return all instanceof PrefixedSyncStore
-      ? all.part(this.#keys.bytes)
+    return isPrefixedView(all)
+      ? (all.part(this.#keys.bytes) as SyncStore)
       : new PrefixedSyncStore(all, this.#keys);
   }
 

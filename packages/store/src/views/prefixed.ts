@@ -18,7 +18,7 @@ import type { KvEngine } from '../store/kv-engine.ts';
 import { checkStore, type KvStore, type SyncStore } from '../store/kv-store.ts';
 import { KeyPrefix } from './key-prefix.ts';
 import { PrefixedSnapshot } from './prefixed-snapshot.ts';
-import { PrefixedStore } from './prefixed-store.ts';
+import { isPrefixedView, PrefixedStore } from './prefixed-store.ts';
 import { PrefixedSyncStore } from './prefixed-sync-store.ts';
 
 /**
@@ -29,8 +29,8 @@ export function prefixed(store: EngineView, prefix: BytesLike): EngineView;
 export function prefixed(store: SyncStore, prefix: BytesLike): SyncStore;
 export function prefixed(store: KvStore, prefix: BytesLike): KvStore;
 export function prefixed(store: KvStore, prefix: BytesLike): KvStore {
-  if (store instanceof PrefixedStore) return store.part(prefix);
   checkStore(store);
+  if (isPrefixedView(store)) return store.part(prefix);
   const keys = new KeyPrefix(prefix);
   if (!isSync(store)) return new PrefixedStore(store, keys);
   return isEngine(store) ? new PrefixedEngine(store, keys) : new PrefixedSyncStore(store, keys);

@@ -133,7 +133,8 @@ export class TieredStore extends TieredView {
     if (engine !== this.#store)
       throw new ArgumentTypeError('expected a whole engine or a cluster below the tier');
     const snapshot: PortableSnapshot = await engine.takeSnapshot({
-      skipDamaged,
+      // An engine of 0.3.0 refuses this option.
+      ...(skipDamaged === true && { skipDamaged }),
       valueOf: async (key, entry) => {
         if (entry.outside !== true) return entry;
         // Only the version of an expired entry still counts, and its object may be gone.

@@ -57,6 +57,22 @@ test('a watch shows the changes of the namespace alone, until it is deleted', as
   expect((await never).done).toBe(true);
 });
 
+test('a watch with `expiry` reports an entry that has expired', async () => {
+  const storage = await storageOf();
+  const app = await storage.createNamespace('app');
+  const watch = app.watch({ expiry: true });
+  await app.store.put('session', '', { ttl: 20 });
+  const seen: unknown[] = [];
+  for await (const { type, key } of watch) {
+    seen.push([type, text(key)]);
+    if (type === 'expire') break;
+  }
+  expect(seen).toEqual([
+    ['set', 'session'],
+    ['expire', 'session'],
+  ]);
+});
+
 test('system keys are refused: the limits would not count them', async () => {
   const storage = await storageOf();
   const namespace = await storage.createNamespace('app', { maxKeys: 1 });

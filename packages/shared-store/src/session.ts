@@ -82,7 +82,7 @@ export class Session {
     const committing = store.commit(commands, options);
     const turnMs = this.#turns.afterCommit(write);
     const commit = await committing;
-    if (!commit.applied) this.#turns.afterConflict(write, turnMs);
+    if (!commit.applied) this.#turns.afterRefusal(write, commit, turnMs);
     if (options.durability !== 'os') await this.#handOver(commit.sequence as number);
     return commit;
   }

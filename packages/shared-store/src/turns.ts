@@ -3,6 +3,10 @@
  * guest would lose every time. A process that reads again after a conflict therefore gets a turn: until it commits, the writes of other
  * processes to what it reads wait. Turns are served in order. Versions keep the writes correct with or without them.
  */
+import { Buffer } from 'node:buffer';
+
+import type { Commit } from '@htkv/store';
+
 import { Footprint } from './footprint.ts';
 import type { Read, Write } from './requests.ts';
 
@@ -16,6 +20,7 @@ const CONFLICTS_MAX = 64;
 interface Turn {
   readonly footprint: Footprint;
   readonly ended: PromiseWithResolvers<void>;
+  readonly lengthMs: number;
   beganAt?: number;
   timer?: ReturnType<typeof setTimeout>;
 }
@@ -61,13 +66,15 @@ export class Turns {
   afterCommit(write: Write): number {
     const turn = this.#turn;
     if (turn === undefined || !turn.footprint.overlaps(footprintOf(write))) return TURN_MS_FIRST;
+    // The commit that it prepares needs the turn.
+    if (isDryRun(write)) return turn.lengthMs;
     this.end();
     const neededMs = performance.now() - (turn.beganAt ?? 0);
     return neededMs > TURN_MS_MAX ? TURN_MS_FIRST : Math.min(TURN_MS_MAX, TURN_MS_FIRST + 2 * neededMs);
   }
 
-  afterConflict(write: Write, turnMs: number): void {
-    if (!dependsOnReads(write)) return;
+  afterRefusal(write: Write, { outcomes }: Commit, turnMs: number): void {
+    if (!dependsOnReads(write) || (isDryRun(write) && !outcomes.slice(0, -1).includes('conflict'))) return;
     this.#conflicts.push({ footprint: footprintOf(write), at: performance.now(), turnMs });
     if (this.#conflicts.length > CONFLICTS_MAX) this.#conflicts.shift();
   }
@@ -93,7 +100,7 @@ export class Turns {
   }
 
   #takeTurn({ footprint, turnMs }: Conflict): Promise<void> | undefined {
-    const turn: Turn = { footprint, ended: Promise.withResolvers() };
+    const turn: Turn = { footprint, lengthMs: turnMs, ended: Promise.withResolvers() };
     this.#all.add((this.#turn = turn));
     const begin = (): void => {
       turn.beganAt = performance.now();
@@ -123,6 +130,15 @@ export class Turns {
 
 function footprintOf(write: Write): Footprint {
   return new Footprint().addWritten(write).addConditions(write);
+}
+
+/** A namespace learns the outcomes of commands by committing them with a last one that is always refused, in 0.3.0 too. */
+function isDryRun(write: Write): boolean {
+  if (write.type !== 'commit' || write.options.atomic !== 'allOrNothing') return false;
+  const last = write.commands.at(-1);
+  return (
+    last?.type === 'delete' && last.ifPresent === true && Buffer.from(last.key).toString().endsWith('never')
+  );
 }
 
 /** Whether the write is that of a transaction or an update, which runs again. One that only finds a key taken is not. */

@@ -3,10 +3,12 @@ import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { jitter, systemTime } from '@htkv/development/real-time';
 import { SingleNodeEngine, type StoreTransaction } from '@htkv/engine';
+import { StorageManager } from '@htkv/namespaces';
 import { openShared, type SharedOptions, type SharedStore } from '@htkv/shared-store';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
@@ -73,6 +75,45 @@ test.for(Object.keys(CONTESTS))('two guests get their turns at %s', async (name)
     ['fulfilled', 'fulfilled'],
     3,
   ]);
+});
+
+test('a guest gets its turn in a namespace, whose totals each write of the owner changes', async () => {
+  const dataDir = freshDirectory();
+  const [owner, guest] = [await open(dataDir), await open(dataDir)];
+  await using ofOwner = await StorageManager.open({ store: owner });
+  const busy = (await ofOwner.createNamespace('app', { maxKeys: 1e6 })).store;
+  await using ofGuest = await StorageManager.open({ store: guest });
+  const { store } = ofGuest.namespace('app');
+  // The owner writes before each commit of the guest, unless it has to wait for the guest's turn.
+  const { answer } = Session.prototype;
+  const writes: Promise<unknown>[] = [];
+  let commits = 0;
+  const spy = vi.spyOn(Session.prototype, 'answer').mockImplementation(async function (
+    this: Session,
+    request,
+  ) {
+    if (request.type === 'commit' && request.once !== undefined && (commits += 1) < 100) {
+      writes.push(
+        busy.putMany([
+          ['hot', String(commits)],
+          [keyAt(commits), ''],
+        ]),
+      );
+      await setImmediate();
+    }
+    return answer.call(this, request);
+  });
+  onTestFinished(() => spy.mockRestore());
+  const create = { type: 'set', key: 'mine', value: '', ifAbsent: true } as const;
+  const other = { type: 'set', key: 'other', value: '' } as const;
+  expect([
+    await store.commit([create], { conditions: [{ key: 'absent' }] }),
+    await store.commit([create, other], { atomic: 'allOrNothing' }),
+    await store.commit([create, other]),
+  ]).toMatchObject([{ applied: true }, { applied: false }, { outcomes: ['conflict', 'applied'] }]);
+  await store.transaction(async (tx) => tx.put('copy', (await tx.get('hot'))!));
+  await Promise.all(writes);
+  expect(commits).toBeLessThan(100);
 });
 
 test('writes that wait for the turn of another process keep their order', async () => {

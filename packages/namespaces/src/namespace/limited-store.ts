@@ -55,7 +55,7 @@ export function plannedCommitOf(store: KvStore): PlannedCommit | undefined {
   return hasMembers<LimitedStore>(store, 'commitPlanned') ? store.commitPlanned : undefined;
 }
 
-/** Always refused, so it makes an all-or-nothing commit a dry run. */
+/** Always refused, so it makes an all-or-nothing commit a dry run. The owner of a shared store knows one by this key. */
 const NEVER: SingleInput = { type: 'delete', key: 'never', ifPresent: true, system: TOTALS };
 
 export class LimitedStore extends BaseStore implements Pick<TierCalls, 'coldHead'> {

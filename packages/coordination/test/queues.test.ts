@@ -294,6 +294,113 @@ test('a queue in a full namespace drains, and takes jobs again', async () => {
   }
 });
 
+test.for([{ maxKeys: 12 }, { maxTotalSize: 80 }, { maxKeys: 12, maxValueSize: 8 }])(
+  'at the limit %o, jobs fail, die, and are retried and discarded',
+  async (limits) => {
+    await using storage = await StorageManager.open({ store: engine });
+    const { store } = await storage.createNamespace('app', limits);
+    const queue = openQueue<string>(store, 'mails', { attempts: 2, backoffMs: 200, encoding: 'text' });
+    for (const id of ['a', 'b', 'good']) await queue.add(id, { id });
+    // Folds the counts, so that no step can make space that way.
+    await openQueue(store, 'mails')
+      .work(() => undefined)
+      .close();
+    let fillers = 0;
+    const fill = async (): Promise<void> => {
+      while (await store.put(String((fillers += 1)), 'x').catch(() => false));
+    };
+    const seen: string[] = [];
+    const failures: unknown[] = [];
+    const worker = queue.work(
+      async (id) => {
+        seen.push(id);
+        await fill();
+        if (id !== 'good') throw new Error('no such address');
+      },
+      { onError: (error, job) => void (job ?? failures.push(error)) },
+    );
+    await pass(200);
+    await worker.close();
+    expect([seen, failures, await queue.counts()]).toEqual([
+      ['a', 'b', 'good', 'a', 'b'],
+      [],
+      { ...NONE, dead: 2 },
+    ]);
+    const reason =
+      'maxTotalSize' in limits || 'maxValueSize' in limits
+        ? { attempts: 0, code: 'NAMESPACES_FULL' }
+        : { attempts: 2 };
+    expect(await queue.deadJobs({ limit: 1 })).toMatchObject([{ data: 'a', ...reason }]);
+    await fill();
+    expect([await queue.retry('a'), await queue.discard('b'), await queue.counts()]).toEqual([
+      true,
+      true,
+      { ...NONE, waiting: 1 },
+    ]);
+  },
+);
+
+test('jobs whose worker outlives their leases take their last attempts one at a time', async () => {
+  const { store, cut } = otherProcess();
+  const queue = openQueue(store, 'mails', { attempts: 2, leaseMs: 300, backoffMs: 0 });
+  for (const job of [1, 2, 3]) await queue.add(job);
+  const { runs } = byHand(queue, { concurrency: 3 });
+  await settle();
+  cut(true);
+  await pass(300);
+  cut(false);
+  for (const run of runs.splice(0)) run.resolve();
+  await pass(100);
+  expect([runs.length, await queue.counts()]).toEqual([1, { ...NONE, waiting: 2, running: 1 }]);
+});
+
+test('closing an idle worker does not wait for a store that does not respond', async () => {
+  const { worker } = byHand(openQueue(engine, 'mails'));
+  await settle();
+  const entries = vi.spyOn(engine, 'entries');
+  entries.mockReturnValue({
+    toArray: () => new Promise(() => undefined),
+    [Symbol.asyncIterator]: () => ({ next: () => new Promise(() => undefined) }),
+  } as never);
+  const closed = vi.fn<() => void>();
+  void worker.close().then(closed);
+  await pass(200);
+  expect([entries.mock.calls.length, closed.mock.calls.length]).toEqual([1, 1]);
+});
+
+test('a dead letter keeps the reason, whatever was thrown', async () => {
+  const { proxy, revoke } = Proxy.revocable({}, {});
+  revoke();
+  const refused = Object.assign(new Error('refused'), { code: 'ECONNREFUSED' });
+  const cyclic = new Error('again');
+  cyclic.cause = cyclic;
+  const cases: [thrown: unknown, error: string, code?: string | number][] = [
+    [proxy, 'an error without a message'],
+    [Object.defineProperty(new Error('x'), 'code', { get: () => Reflect.ownKeys(proxy) }), 'x'],
+    [
+      new TypeError('fetch failed', { cause: new AggregateError([refused, 'late']) }),
+      'fetch failed: refused: late',
+      'ECONNREFUSED',
+    ],
+    [cyclic, 'again'],
+    [{ message: 'smtp', code: 550 }, 'smtp', 550],
+    [{ message: 'm'.repeat(3_000), code: 'c'.repeat(3_000) }, 'm'.repeat(2_000), 'c'.repeat(100)],
+    [undefined, 'undefined'],
+  ];
+  const queue = openQueue<number>(engine, 'mails', { attempts: 1 });
+  for (const index of cases.keys()) await queue.add(index, { id: String(index) });
+  queue.work(
+    (index) => {
+      throw cases[index]![0];
+    },
+    { onError: () => undefined },
+  );
+  await settle();
+  expect((await queue.deadJobs()).map(({ error, code }) => [error, code])).toEqual(
+    cases.map(([, error, code]) => [error, code]),
+  );
+});
+
 test('data that cannot be decoded kills its job, which can still be listed', async () => {
   await openQueue<string>(engine, 'mails', { encoding: { encode: (text) => text, decode: String } }).add('{');
   const queue = openQueue(engine, 'mails', { attempts: 1 });

@@ -39,8 +39,8 @@ export class TransactionAdds {
     this.#transaction.put(key, '');
     this.#ids.add(id);
     const before = this.#counts.get(difference.due);
-    const { live = 0, timed = 0 } = before?.sum ?? {};
-    const sum = { ...difference, live: live + difference.live, timed: timed + difference.timed };
+    const { total = 0, timed = 0 } = before?.sum ?? {};
+    const sum = { ...difference, total: total + difference.total, timed: timed + difference.timed };
     const count = countCommand(sum, before?.key);
     this.#transaction.put(count.key, count.value);
     this.#counts.set(difference.due, { key: count.key, sum });

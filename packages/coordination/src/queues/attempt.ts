@@ -1,5 +1,5 @@
 /** One run of a job: its lease, its handler, and the commit that says how it ended. */
-import { CodedError } from '@htkv/state';
+import { CodedError, errorCode } from '@htkv/state';
 
 import { Lease } from '../base/lease.ts';
 import { isClosed } from '../base/store-failure.ts';
@@ -64,7 +64,9 @@ export async function runAttempt(
     // A handler may return early because its signal has aborted.
     if (lease.reason !== undefined) throw lease.reason;
   } catch (error) {
-    store = () => jobs.fail(key, job, error);
+    // A job that blocks the event loop costs those beside it their leases, as one that kills the process does.
+    const isLost = errorCode(lease.reason) === 'COORDINATION_LEASE_LOST';
+    store = () => (isLost ? jobs.recover(key, undefined, job, error) : jobs.fail(key, job, error));
     hasFailed = true;
     task.onError(error, context);
   }

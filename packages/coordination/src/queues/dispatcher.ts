@@ -32,6 +32,8 @@ const FAILURE_MS_FIRST = 50;
 const FAILURE_MS_MAX = 5_000;
 /** The most claims at a time. */
 const CLAIMS_MAX = 256;
+/** The last worker tidies the counts, but does not wait for a store that is unreachable. */
+const LAST_FOLD_MS_MAX = 200;
 
 export class Dispatcher {
   readonly #jobs: StoredJobs;
@@ -81,7 +83,10 @@ export class Dispatcher {
       this.#free.delete(member);
       this.#sleep.wake();
       await Promise.all(member.running);
-      if (this.#members.size === 0) await this.#jobs.tally.fold();
+      if (this.#members.size > 0) return;
+      const sleep = new Sleep();
+      void this.#jobs.tally.fold().then(() => sleep.wake());
+      await sleep.for(LAST_FOLD_MS_MAX);
     };
   }
 

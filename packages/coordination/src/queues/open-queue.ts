@@ -17,6 +17,7 @@ import {
 import { TIMER_MS_MAX } from '../base/timers.ts';
 import { TransactionAdds } from './add-in-transaction.ts';
 import type { JobContext, Task } from './attempt.ts';
+import { decodeLetter, messageOf } from './dead-letter.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { DATA, DEAD, textOf } from './job-key.ts';
 import { PLAIN_JSON } from './plain-json.ts';
@@ -30,7 +31,7 @@ import type {
   QueueWorker,
   WorkOptions,
 } from './queue.ts';
-import { messageOf, newJob, StoredJobs, type DeadLetter, type NewJob } from './stored-jobs.ts';
+import { newJob, StoredJobs, type NewJob } from './stored-jobs.ts';
 import type { QueueCounts } from './tally.ts';
 
 /** What the objects of one queue with the same rules share. */
@@ -155,7 +156,7 @@ class StoredQueue<Data> implements Queue<Data> {
     const letters = await this.#parts.jobs.store.fullEntries(range).toArray();
     return Promise.all(
       letters.map(async ([key, { value, timestamp }]) => {
-        const { attempts, error, code } = JSON.parse(textOf(value)) as DeadLetter;
+        const { attempts, error, code } = decodeLetter(value);
         return this.#withData({
           id: textOf(key).slice(DEAD.length),
           attempts,

@@ -1,5 +1,5 @@
 /** The interface of a queue of jobs. */
-import type { Encoding } from '@htkv/store';
+import type { Encoding, Encodings } from '@htkv/store';
 import type { AnyTransaction } from '@htkv/store/internal';
 
 import type { JobContext } from './attempt.ts';
@@ -14,7 +14,7 @@ export interface QueueOptions<Data> {
   /** Milliseconds after which the job of a worker that has died goes to another; from 100. 30 seconds unless given. */
   readonly leaseMs?: number | undefined;
   /** How the data of jobs is stored; JSON unless given. */
-  readonly encoding?: Encoding<Data> | undefined;
+  readonly encoding?: Encoding<Data> | keyof Encodings | undefined;
 }
 
 export interface AddOptions {
@@ -51,11 +51,12 @@ export interface DeadJob<Data> {
   readonly id: string;
   /** Throws when it is read, if the data is damaged or cannot be decoded. */
   readonly data: Data;
+  /** 0 if a full namespace had no space for this and the error. */
   readonly attempts: number;
-  /** The message of the last attempt's error. */
+  /** The message of the last attempt's error and of its causes, cut to 2,000 characters. */
   readonly error: string;
-  /** Its `code`, if it had one. */
-  readonly code: string | undefined;
+  /** The first `code` among them, cut to 100 characters. */
+  readonly code: string | number | undefined;
   /** Milliseconds since the epoch. */
   readonly failedAt: number;
 }

@@ -1,7 +1,11 @@
-/** The steps in the life of a job. Each is one commit, which is applied only if the job is still where the caller has seen it. */
+/**
+ * The steps in the life of a job. Each is one commit, which is applied only if the job is still where the caller has seen it. Each but
+ * the first can be made without adding a key or a byte, so a queue in a full namespace drains.
+ */
 import { CodedError, errorCode } from '@htkv/state';
 import type { BytesLike, CommitOptions, KvStore, SingleInput } from '@htkv/store';
 
+import { encodeLetter } from './dead-letter.ts';
 import { DATA, DEAD, newStamp, pendingKey, type JobState } from './job-key.ts';
 import { countCommand, differenceOf, FINISHED, Tally, type Difference } from './tally.ts';
 
@@ -9,13 +13,6 @@ export interface RetryRules {
   readonly attempts: number;
   readonly backoffMs: number;
   readonly leaseMs: number;
-}
-
-/** The value of a dead letter, as JSON. */
-export interface DeadLetter {
-  readonly attempts: number;
-  readonly error: string;
-  readonly code?: string | undefined;
 }
 
 export interface NewJob {
@@ -27,7 +24,6 @@ export interface NewJob {
 }
 
 const BACKOFF_MS_MAX = 3_600_000;
-const ERROR_LENGTH_MAX = 2_000;
 /** One lost lease is an ordinary crash. After so many, the job may be the cause. */
 const LOSSES_OF_A_SUSPECT = 2;
 const STEP: CommitOptions = { atomic: 'allOrNothing', freesRoom: true };
@@ -88,16 +84,16 @@ export class StoredJobs {
       return this.#step([remove(running)], pendingKey('ready', { ...job, stamp: newStamp() }), undefined);
     const due =
       Date.now() + Math.min(backoffMs * 2 ** (job.attempts - 1), Math.max(backoffMs, BACKOFF_MS_MAX));
-    return this.#step(
-      [remove(running)],
-      pendingKey('timed', { ...job, stamp: newStamp(due) }),
-      differenceOf(0, due),
+    const key = pendingKey('timed', { ...job, stamp: newStamp(due) });
+    return orIfFull(this.#step([remove(running)], key, differenceOf(0, due)), () =>
+      this.#step([remove(running)], key, undefined),
     );
   }
 
-  /** Takes a job from a holder that has not renewed its lease since `version`. The job keeps its rank. */
-  recover(running: string, version: number, job: JobState, error: Error): Promise<boolean> {
-    const takeAway = { type: 'delete', key: running, ifVersion: version } as const;
+  /** Frees a job whose lease has run out, and was not renewed since `version`; its holder gives none. The job keeps its rank. */
+  recover(running: string, version: number | undefined, job: JobState, error: unknown): Promise<boolean> {
+    const takeAway: SingleInput =
+      version === undefined ? remove(running) : { type: 'delete', key: running, ifVersion: version };
     const attemptsLeft = this.rules.attempts - job.attempts;
     if (attemptsLeft <= 0) return this.#bury(takeAway, job, error);
     const lost = job.lost + 1;
@@ -107,25 +103,17 @@ export class StoredJobs {
 
   revive(id: string): Promise<boolean> {
     const key = pendingKey('ready', { stamp: newStamp(), attempts: 0, lost: 0, id });
-    return this.#step([remove(DEAD + id)], key, { live: 1, dead: -1, timed: 0 });
+    return this.#step([remove(DEAD + id)], key, undefined);
   }
 
   discard(id: string): Promise<boolean> {
-    return this.#step([remove(DEAD + id), { type: 'delete', key: DATA + id }], undefined, {
-      live: 0,
-      dead: -1,
-      timed: 0,
-    });
+    return this.#step([remove(DEAD + id), { type: 'delete', key: DATA + id }], undefined, FINISHED);
   }
 
   #bury(leave: SingleInput, { id, attempts }: JobState, error: unknown): Promise<boolean> {
-    const reason: DeadLetter = {
-      attempts,
-      error: messageOf(error).slice(0, ERROR_LENGTH_MAX),
-      code: errorCode(error),
-    };
-    const letter = { type: 'set', key: DEAD + id, value: JSON.stringify(reason) } as const;
-    return this.#step([leave, letter], undefined, { live: -1, dead: 1, timed: 0 });
+    const bury = (value: string): Promise<boolean> =>
+      this.#step([leave, { type: 'set', key: DEAD + id, value }], undefined, undefined);
+    return orIfFull(bury(encodeLetter(attempts, error)), () => bury(''));
   }
 
   async #step(
@@ -153,12 +141,10 @@ function remove(key: string): SingleInput {
   return { type: 'delete', key, ifPresent: true };
 }
 
-/** A handler may throw anything, even what cannot be made text. */
-export function messageOf(error: unknown): string {
-  try {
-    const { message } = Object(error) as { readonly message?: unknown };
-    return typeof message === 'string' ? message : String(error);
-  } catch {
-    return 'an error without a message';
-  }
+function orIfFull(step: Promise<boolean>, smaller: () => Promise<boolean>): Promise<boolean> {
+  return step.catch((error: unknown) => {
+    if (errorCode(error) !== 'NAMESPACES_FULL' && errorCode(error) !== 'NAMESPACES_VALUE_TOO_LARGE')
+      throw error;
+    return smaller();
+  });
 }

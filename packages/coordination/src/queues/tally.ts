@@ -1,11 +1,11 @@
 /**
  * The number of jobs in a queue, without a scan and without a counter that writers contend for. Each commit that changes a number adds a
  * key with the difference, and now and then a writer folds those keys into one. Jobs with a delay are also counted by the second at
- * which they are due, so that the passing of time costs no write.
+ * which they are due, so that the passing of time costs no write. Running and dead jobs are counted by their keys.
  */
 import type { KvStore, SingleInput } from '@htkv/store';
 
-import { newStamp, prefixOf, RUNNING, textOf, timeText } from './job-key.ts';
+import { DEAD, newStamp, prefixOf, RUNNING, textOf, timeText } from './job-key.ts';
 
 export interface QueueCounts {
   /** Jobs that the next free worker can take. */
@@ -19,9 +19,8 @@ export interface QueueCounts {
 }
 
 export interface Difference {
-  /** Jobs that are neither finished nor dead. */
-  readonly live: number;
-  readonly dead: number;
+  /** Jobs that are neither finished nor discarded. */
+  readonly total: number;
   /** Jobs that are counted by their due second. */
   readonly timed: number;
   /** That second, as a time, while they have no key below {@link DUE} yet. */
@@ -44,21 +43,20 @@ const WRITES_PER_FOLD = 128;
 const FOLD_KEYS_MAX = 1_000;
 const READINGS_MAX = 5;
 
-export const FINISHED: Difference = { live: -1, dead: 0, timed: 0 };
+export const FINISHED: Difference = { total: -1, timed: 0 };
 
-/** Of `live` more jobs, and one that is due at `time`. */
-export function differenceOf(live: number, time: number | undefined): Difference {
-  return time === undefined ? { live, dead: 0, timed: 0 } : { live, dead: 0, timed: 1, due: secondOf(time) };
+/** Of `total` more jobs, and one that is due at `time`. */
+export function differenceOf(total: number, time: number | undefined): Difference {
+  return time === undefined ? { total, timed: 0 } : { total, timed: 1, due: secondOf(time) };
 }
 
 export function countCommand(
   difference: Difference,
   key: string = COUNTS + newStamp(),
 ): { readonly type: 'set'; readonly key: string; readonly value: string } {
-  const { live, dead, timed, due } = difference;
+  const { total, timed, due } = difference;
   // Empty, so that finishing a job never exceeds a quota.
-  const value =
-    difference === FINISHED ? '' : [live, dead, timed, ...(due === undefined ? [] : [due])].join(' ');
+  const value = difference === FINISHED ? '' : [total, timed, ...(due === undefined ? [] : [due])].join(' ');
   return { type: 'set', key, value };
 }
 
@@ -82,13 +80,17 @@ export class Tally {
       if (reading.keys.length === 0 || readings === READINGS_MAX || (await store.has(reading.keys[0]!)))
         break;
     }
-    const [leased, dueSoon] = await Promise.all([store.count({ prefix: RUNNING }), store.count(thisSecond)]);
+    const [leased, dead, dueSoon] = await Promise.all([
+      store.count({ prefix: RUNNING }),
+      store.count({ prefix: DEAD }),
+      store.count(thisSecond),
+    ]);
     // Jobs that came due while nothing was written.
     for (let left = reading.keys.length; left > FOLD_KEYS_MAX; left -= FOLD_KEYS_MAX) await this.fold();
-    const live = Math.max(0, reading.live);
+    const live = Math.max(0, reading.total - dead);
     const running = Math.min(live, leased);
     const delayed = Math.min(live - running, Math.max(0, reading.timed + dueSoon));
-    return { waiting: live - running - delayed, delayed, running, dead: Math.max(0, reading.dead) };
+    return { waiting: live - running - delayed, delayed, running, dead };
   }
 
   /** To be called with each difference. By chance, so that processes which write only once also do their share. */
@@ -103,7 +105,7 @@ export class Tally {
 
   async #fold(): Promise<void> {
     const { keys, byDue, ...sum } = await this.#read(Date.now(), FOLD_KEYS_MAX);
-    const isZero = sum.live === 0 && sum.dead === 0 && sum.timed === 0;
+    const isZero = sum.total === 0 && sum.timed === 0;
     if (keys.length < (isZero ? 1 : 2)) return;
     const commands: SingleInput[] = keys.map((key) => ({ type: 'delete', key, ifPresent: true }));
     if (!isZero) commands.push(countCommand(sum, SUM + newStamp()));
@@ -117,13 +119,11 @@ export class Tally {
     const second = secondOf(now);
     const differences = await this.#store.entries({ prefix: COUNTS, limit }).toArray();
     const passed = await this.#store.entries({ gte: DUE, lt: DUE + timeText(second + 1), limit }).toArray();
-    const sum = { live: 0, dead: 0, timed: 0 };
+    const sum = { total: 0, timed: 0 };
     const byDue = new Map<number, number>();
     for (const [, value] of differences) {
-      const [live = 0, dead = 0, timed = 0, due] =
-        value.length === 0 ? [-1] : textOf(value).split(' ').map(Number);
-      sum.live += live;
-      sum.dead += dead;
+      const [total = 0, timed = 0, due] = value.length === 0 ? [-1] : textOf(value).split(' ').map(Number);
+      sum.total += total;
       if (due === undefined || due > second) sum.timed += timed;
       if (due !== undefined && due > second) byDue.set(due, (byDue.get(due) ?? 0) + timed);
     }

@@ -374,7 +374,7 @@ test('a dead letter keeps the reason, whatever was thrown', async () => {
   const refused = Object.assign(new Error('refused'), { code: 'ECONNREFUSED' });
   const cyclic = new Error('again');
   cyclic.cause = cyclic;
-  const cases: [thrown: unknown, error: string, code?: string | number][] = [
+  const cases: [thrown: unknown, error: string, code?: string][] = [
     [proxy, 'an error without a message'],
     [Object.defineProperty(new Error('x'), 'code', { get: () => Reflect.ownKeys(proxy) }), 'x'],
     [
@@ -383,7 +383,7 @@ test('a dead letter keeps the reason, whatever was thrown', async () => {
       'ECONNREFUSED',
     ],
     [cyclic, 'again'],
-    [{ message: 'smtp', code: 550 }, 'smtp', 550],
+    [{ message: 'smtp', code: 550 }, 'smtp', '550'],
     [{ message: 'm'.repeat(3_000), code: 'c'.repeat(3_000) }, 'm'.repeat(2_000), 'c'.repeat(100)],
     [undefined, 'undefined'],
   ];

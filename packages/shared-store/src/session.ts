@@ -83,7 +83,7 @@ export class Session {
     const turnMs = this.#turns.afterCommit(write);
     const commit = await committing;
     if (!commit.applied) this.#turns.afterRefusal(write, commit, turnMs);
-    if (options.durability !== 'os') await this.#handOver(commit.sequence as number);
+    if (options.durability !== 'os') await this.#handOver(commit.sequence);
     return commit;
   }
 
@@ -125,7 +125,7 @@ export class Session {
     const { filter, since, first, dueAt } = step;
     const persistent = step.persistent && !this.#isGuest;
     const open = this.#watches.get(step.watch) ?? {
-      watch: store.watch({ ...filter, since, persistent }) as Watch,
+      watch: store.watch({ ...filter, since, persistent }),
     };
     this.#watches.set(step.watch, open);
     const now = this.now;

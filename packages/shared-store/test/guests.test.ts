@@ -85,7 +85,7 @@ test('a guest gets its turn in a namespace, whose totals each write of the owner
   await using ofGuest = await StorageManager.open({ store: guest });
   const { store } = ofGuest.namespace('app');
   // The owner writes before each commit of the guest, unless it has to wait for the guest's turn.
-  const { answer } = Session.prototype;
+  const answer = Reflect.get(Session.prototype, 'answer');
   const writes: Promise<unknown>[] = [];
   let commits = 0;
   const spy = vi.spyOn(Session.prototype, 'answer').mockImplementation(async function (

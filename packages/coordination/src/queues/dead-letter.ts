@@ -4,7 +4,7 @@ import { textOf } from './job-key.ts';
 export interface DeadLetter {
   readonly attempts: number;
   readonly error: string;
-  readonly code?: string | number | undefined;
+  readonly code?: string | undefined;
 }
 
 const MESSAGE_LENGTH_MAX = 2_000;
@@ -33,11 +33,10 @@ export function messageOf(error: unknown): string {
   return message.slice(0, MESSAGE_LENGTH_MAX) || 'an error without a message';
 }
 
-function codeOf(error: unknown): DeadLetter['code'] {
+function codeOf(error: unknown): string | undefined {
   for (const each of chainOf(error)) {
     const code = memberOf(each, 'code');
-    if (Number.isFinite(code)) return code as number;
-    if (typeof code === 'string' || typeof code === 'bigint') return String(code).slice(0, CODE_LENGTH_MAX);
+    if (['string', 'number', 'bigint'].includes(typeof code)) return String(code).slice(0, CODE_LENGTH_MAX);
   }
   return undefined;
 }

@@ -55,8 +55,8 @@ export interface DeadJob<Data> {
   readonly attempts: number;
   /** The message of the last attempt's error and of its causes, cut to 2,000 characters. */
   readonly error: string;
-  /** The first `code` among them, cut to 100 characters. */
-  readonly code: string | number | undefined;
+  /** The first `code` among them, as text, cut to 100 characters. */
+  readonly code: string | undefined;
   /** Milliseconds since the epoch. */
   readonly failedAt: number;
 }

@@ -274,6 +274,7 @@ test('compression and encryption can be switched on later, and the stored bytes 
       .map((value) => Buffer.from(value));
   const plain = await collection(engine, 'a/b', {
     version: 258,
+    migrate: (old: string) => old,
     indexes: { length: { of: (text: string) => text.length, version: 3 } },
   });
   await plain.put('hi', { key: 'k' });
@@ -292,6 +293,8 @@ test('compression and encryption can be switched on later, and the stored bytes 
   const masterKey = new Uint8Array(32);
   const later = await collection(engine, 'a/b', {
     version: 258,
+    migrate: (old: string) => old,
+    indexes: { length: { of: (text: string) => text.length, version: 3 } },
     compression: true,
     encryption: { masterKey },
   });
@@ -317,6 +320,8 @@ test('bad input changes nothing', async () => {
     { indexes: { a: 'a' } },
     { indexes: [] },
     { compression: 1 },
+    { version: 1 },
+    { encryption: { masterKey: new Uint8Array(32), required: 1 } },
   ];
   for (const each of options)
     expect(await codeOf(collection(engine, 'a', each as never))).toBe('VALIDATION_TYPE');

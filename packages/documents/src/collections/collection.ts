@@ -60,7 +60,8 @@ interface DocumentCalls<Document, Key, IndexTerms, Input, WriteOptions> {
   add(document: Input, options?: WriteOptions & KeyOption<Key>): Promise<Key>;
   /**
    * Replaces a document by what `change` makes of it, atomically, and resolves with that. `change` may be called more than once,
-   * and must keep the key. The expiry time is kept unless another is given. An absent key is `ENGINE_KEY_ABSENT`.
+   * and must keep the key. It returns the schema's input: `DOCUMENTS_INVALID` if the schema would alter a member that it has left alone.
+   * The expiry time is kept unless another is given. An absent key is `ENGINE_KEY_ABSENT`.
    */
   update(key: Key, change: (document: Document) => Input, options?: WriteOptions): Promise<Document>;
 }
@@ -85,7 +86,7 @@ export interface Collection<Document, Key = string, IndexTerms = object, Input =
   putMany(documents: Iterable<Input>, options?: ExpiryOptions): Promise<Key[]>;
   /** False if there was no such document. */
   delete(key: Key, options?: DurabilityOption): Promise<boolean>;
-  /** Deletes the documents of a range, in commits of up to 1,024, and resolves with their number. */
+  /** Deletes the documents of a range, in commits of up to 1,024, and resolves with their number. Refuses a bound that is undefined, or of another type than the keys. */
   clear(range?: CollectionRange<Key>, options?: DurabilityOption): Promise<number>;
   /** A watch that also reports documents that expire. */
   watch(

@@ -1,6 +1,6 @@
 /** What a program says about a collection, and what `indexed` is given for that. */
 import { ArgumentTypeError } from '@htkv/state';
-import { checkKnownOptions, type Encoding, type KeyPart } from '@htkv/store';
+import { checkKnownOptions, type KeyPart } from '@htkv/store';
 import { checkFunction, checkInteger, isPromise, kindOf, shown } from '@htkv/store/internal';
 
 import type { EncryptionOptions } from '../encodings/encrypted.ts';
@@ -11,7 +11,7 @@ import {
   type IndexDefinition,
   type Terms,
 } from '../indexes/definitions.ts';
-import { documentFormat } from './document-format.ts';
+import { documentFormat, type DocumentFormat } from './document-format.ts';
 import { partsOf, type CollectionKey, type Term } from './keys.ts';
 import { validatorOf, type Schema, type Validate } from './schema.ts';
 
@@ -55,18 +55,21 @@ export interface CollectionOptions<Document, Key extends CollectionKey, Indexes,
   readonly indexes?: (Indexes & CollectionIndexes<Document>) | undefined;
   /** Milliseconds until a document expires, unless its `put` or `add` says otherwise. */
   readonly ttl?: number | undefined;
-  /** 0 unless given. Raise it when the documents change their shape; the indexes are then built again. */
+  /** 0 unless given, and needs `migrate`. Raise it when the documents change their shape; the indexes are then built again. */
   readonly version?: number | undefined;
   /** Makes a current document of one that was stored with a lower `version`, at each read. It must depend on nothing else. */
   migrate?(this: void, document: unknown, version: number): NoInfer<Input>;
   readonly compression?: boolean | undefined;
-  readonly encryption?: Pick<EncryptionOptions, 'masterKey'> | undefined;
+  /** With `required`, reads refuse a document that is not encrypted. Set it from the start, or after `reencode()`. */
+  readonly encryption?:
+    | (Pick<EncryptionOptions, 'masterKey'> & { readonly required?: boolean | undefined })
+    | undefined;
 }
 
 export interface Declaration {
   /** What the keys of its documents begin with. */
   readonly prefix: string;
-  readonly format: Encoding<unknown>;
+  readonly format: DocumentFormat;
   readonly definitions: Map<string, CheckedDefinition>;
   readonly validate: Validate;
   readonly keyOf: ((document: unknown) => unknown) | undefined;
@@ -90,10 +93,17 @@ export function checkDeclaration(
   if (key !== undefined) checkFunction(key, 'key');
   if (migrate !== undefined) checkFunction(migrate, 'migrate');
   checkInteger('version', version, migrate === undefined ? 0 : 1, VERSION_MAX);
+  if (version > 0 && migrate === undefined)
+    throw new ArgumentTypeError(
+      'expected migrate with a version above 0; (old) => old keeps earlier documents as they are',
+    );
   if (ttl !== undefined) checkInteger('ttl', ttl, 1, Number.MAX_SAFE_INTEGER);
   if (typeof compression !== 'boolean')
     throw new ArgumentTypeError(`expected compression to be a boolean, got ${shown(compression)}`);
-  if (encryption !== undefined) checkKnownOptions(encryption, ['masterKey'], 'encryption');
+  if (encryption !== undefined) checkKnownOptions(encryption, ['masterKey', 'required'], 'encryption');
+  const { required = false } = encryption ?? {};
+  if (typeof required !== 'boolean')
+    throw new ArgumentTypeError(`expected required of encryption to be a boolean, got ${shown(required)}`);
   if (!isPlainObject(indexes))
     throw new ArgumentTypeError(`expected the indexes to be an object, got ${kindOf(indexes)}`);
   const prefix = `collections/${escaped(name)}/d/`;
@@ -109,7 +119,8 @@ export function checkDeclaration(
       migrate,
       validate,
       compression,
-      encryption: encryption && { ...encryption, context: prefix },
+      encryption: encryption && { masterKey: encryption.masterKey, context: prefix },
+      requiresEncryption: required,
     }),
     definitions: checkDefinitions(Object.fromEntries(definitions)),
     validate,

@@ -10,19 +10,26 @@
 import { Buffer } from 'node:buffer';
 import { CodedError, joinBytes } from '@htkv/state';
 import type { Encoding } from '@htkv/store';
-import { isPromise } from '@htkv/store/internal';
 
 import { compressed, STORED } from '../encodings/compressed.ts';
 import { encrypted, type EncryptionOptions } from '../encodings/encrypted.ts';
 import { decodeAfter, structured } from '../encodings/structured.ts';
+import { migrated } from './revision.ts';
 import { invalid, type Validate } from './schema.ts';
 
 export interface FormatOptions {
   readonly version: number;
+  /** Set unless the version is 0. */
   readonly migrate: ((document: unknown, version: number) => unknown) | undefined;
   readonly validate: Validate;
   readonly compression: boolean;
   readonly encryption: EncryptionOptions | undefined;
+  readonly requiresEncryption: boolean;
+}
+
+export interface DocumentFormat extends Encoding<unknown> {
+  /** A read cannot wait for an asynchronous schema, and skips it after `migrate`. With `canWait` the result may be a promise. */
+  decode(bytes: Uint8Array, canWait?: boolean): unknown;
 }
 
 const PLAIN = 1;
@@ -35,7 +42,7 @@ const cbor = structured() as { encode(value: unknown): Uint8Array; decode(bytes:
 const deflating = compressed(cbor) as typeof cbor;
 
 /** Takes documents that are validated. Writing throws `DOCUMENTS_INVALID` for what would not come back as it is. */
-export function documentFormat(options: FormatOptions): Encoding<unknown> {
+export function documentFormat(options: FormatOptions): DocumentFormat {
   const cipher = options.encryption && (encrypted('bytes', options.encryption) as Encoding<Uint8Array>);
   return {
     encode(document) {
@@ -43,10 +50,15 @@ export function documentFormat(options: FormatOptions): Encoding<unknown> {
       if (cipher === undefined) return plain;
       return joinBytes(Uint8Array.of(ENCRYPTED), cipher.encode(plain.subarray(1)) as Uint8Array);
     },
-    decode(bytes) {
-      if (bytes[0] === PLAIN) return decodeBody(bytes, 1, options);
+    decode(bytes, canWait = false) {
+      if (bytes[0] === PLAIN && options.requiresEncryption)
+        throw new CodedError(
+          'CRYPTO_DECRYPT_FAILED',
+          'the document is not encrypted, and the collection requires that',
+        );
+      if (bytes[0] === PLAIN) return decodeBody(bytes, 1, options, canWait);
       if (bytes[0] !== ENCRYPTED) throw notDecodable();
-      if (cipher !== undefined) return decodeBody(cipher.decode(bytes.subarray(1)), 0, options);
+      if (cipher !== undefined) return decodeBody(cipher.decode(bytes.subarray(1)), 0, options, canWait);
       throw new CodedError(
         'CRYPTO_KEY_UNKNOWN',
         'the document is encrypted, and the collection was opened without encryption',
@@ -73,7 +85,7 @@ function encodePlain(document: unknown, { version, compression }: FormatOptions)
   return bytes;
 }
 
-function decodeBody(bytes: Uint8Array, start: number, options: FormatOptions): unknown {
+function decodeBody(bytes: Uint8Array, start: number, options: FormatOptions, canWait: boolean): unknown {
   const contentAt = start + VERSION_BYTES;
   if (bytes.length <= contentAt) throw notDecodable();
   let version = 0;
@@ -86,16 +98,8 @@ function decodeBody(bytes: Uint8Array, start: number, options: FormatOptions): u
     bytes[contentAt] === STORED
       ? decodeAfter(bytes, contentAt + 1)
       : deflating.decode(bytes.subarray(contentAt));
-  return version === options.version ? document : migrated(document, version, options);
-}
-
-function migrated(old: unknown, version: number, { migrate, validate }: FormatOptions): unknown {
-  const document = migrate === undefined ? old : migrate(old, version);
-  const valid = validate(document);
-  if (!isPromise(valid)) return valid;
-  // A read cannot wait for the schema.
-  valid.then(undefined, () => undefined);
-  return document;
+  if (version === options.version) return document;
+  return migrated(document, (old) => options.migrate!(old, version), options.validate, canWait);
 }
 
 function unstorablePath(document: unknown): (string | number)[] {

@@ -2,9 +2,17 @@
 import { randomUUID } from 'node:crypto';
 import { types } from 'node:util';
 import { ArgumentTypeError, errorCode, joinBytes } from '@htkv/state';
-import { encodings, type BytesLike, type Encoding, type KeyPart, type RangeOptions } from '@htkv/store';
+import {
+  encodings,
+  type BytesLike,
+  type Encoding,
+  type KeyPart,
+  type KvStore,
+  type RangeOptions,
+} from '@htkv/store';
 import { checkRangeNames, encodeTuple, EntryCodec, kindOf } from '@htkv/store/internal';
 
+import { copyOf } from '../encodings/structured.ts';
 import type { TermRange } from '../indexes/bound-types.ts';
 import { END_OF_TERMS, type RangeSyntax } from '../indexes/document-index.ts';
 
@@ -43,6 +51,7 @@ export interface TermsRange<Whole> extends CollectionRange<Whole> {
 }
 
 const BOUNDS = ['gt', 'gte', 'lt', 'lte', 'prefix', 'startsWith'];
+const SELECTORS = new Set(['eq', 'prefix', 'startsWith']);
 const KEY_NAMES = [...BOUNDS, 'reverse', 'limit', 'signal'];
 const TERM_NAMES = [...KEY_NAMES, 'eq', 'distinct'];
 /** Higher than the byte that begins any part, and than the one after the terms of an entry. */
@@ -92,9 +101,13 @@ export class CollectionCodec extends EntryCodec<unknown, unknown, unknown, unkno
     try {
       return this.#format.decode(value as Uint8Array);
     } catch (error) {
-      if (key === undefined || errorCode(error) === undefined) throw error;
-      throw withKey(error as Error, this.decodeKey(key));
+      throw this.about(error, key);
     }
+  }
+
+  about(error: unknown, key: BytesLike | undefined): unknown {
+    if (key === undefined || errorCode(error) === undefined) return error;
+    return withKey(error as Error, this.decodeKey(key));
   }
 }
 
@@ -102,9 +115,6 @@ export class CollectionCodec extends EntryCodec<unknown, unknown, unknown, unkno
 export const TERM_RANGES: RangeSyntax = {
   terms(range) {
     checkRangeNames(range, TERM_NAMES);
-    // As a missing bound it would select every document.
-    if ('eq' in range && range.eq === undefined)
-      throw new ArgumentTypeError('expected eq to be a term, got undefined');
     const terms = tupleBounds(range);
     // One term has each document once anyway, and its entries can be counted without being read.
     terms['distinct'] ??= !('eq' in range);
@@ -113,6 +123,40 @@ export const TERM_RANGES: RangeSyntax = {
   termsOf: partsOf,
   bounds: byteBounds,
 };
+
+/** As a missing bound it would select every document. */
+export function undefinedBound(name: string): Error {
+  return new ArgumentTypeError(`expected ${name} to have a value, got undefined; leave it out to select all`);
+}
+
+/**
+ * Keys are sorted by type first, so a bound of another type selects all of them or none. Rejects with a `TypeError` for such a
+ * bound, and for an undefined one. Reads two keys for each part of a bound.
+ */
+export async function checkBoundsToClear(store: KvStore, range: object): Promise<void> {
+  const bounds = Object.entries(range).filter(([name]) => BOUNDS.includes(name));
+  for (const [name, bound] of bounds) if (bound === undefined) throw undefinedBound(name);
+  for (const [name, bound] of copyOf(bounds) as [string, unknown][]) {
+    const parts = SELECTORS.has(name) ? [] : partsOf(bound);
+    for (const [at, part] of parts.entries()) {
+      const prefix = encodeTuple(parts.slice(0, at));
+      for (const reverse of [false, true]) {
+        const [key] = await store.keys({ prefix, reverse, limit: 1 }).toArray();
+        const stored = key && encodings.tuple.decode(key)[at];
+        if (stored === undefined || stored === null || typeOf(stored) === typeOf(part)) continue;
+        throw new ArgumentTypeError(
+          `expected ${name} to have the type of the keys, ${typeOf(stored)}, got ${typeOf(part)}`,
+        );
+      }
+    }
+  }
+}
+
+function typeOf(part: KeyPart): string {
+  if (typeof part !== 'object') return typeof part;
+  if (part === null) return 'null';
+  return types.isDate(part) ? 'Date' : 'bytes';
+}
 
 export function partsOf(given: unknown): KeyPart[] {
   return (Array.isArray(given) ? given : [given]) as KeyPart[];
@@ -137,6 +181,7 @@ export function sortableId(): string {
 function tupleBounds(range: object): Record<string, unknown> {
   const tupled: Record<string, unknown> = {};
   for (const [name, given] of Object.entries(range) as [string, unknown][]) {
+    if (given === undefined && SELECTORS.has(name)) throw undefinedBound(name);
     if (given === undefined) continue;
     if (
       name === 'prefix' &&

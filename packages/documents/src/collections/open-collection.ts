@@ -12,12 +12,13 @@ import {
 } from '@htkv/store';
 import { checkFunction, isPromise, kindOf, whenReady, type AnyTransaction } from '@htkv/store/internal';
 
-import { reencode } from '../encodings/encrypted.ts';
+import { rewrite } from '../encodings/encrypted.ts';
 import { pageOf, restOf, splitPage, type DocumentPage, type CursorOptions } from '../indexes/cursor.ts';
 import { expiryAfter, requirePresent, type Documents } from '../indexes/indexed-store.ts';
 import { checkExpiry, type Expiry } from '../indexes/transaction-writes.ts';
 import type { Declaration } from './declaration.ts';
-import { sortableId, withKey } from './keys.ts';
+import { checkBoundsToClear, sortableId, undefinedBound, withKey, type CollectionCodec } from './keys.ts';
+import { updated } from './revision.ts';
 
 type Updater = (document: unknown) => unknown;
 type Keyed = [key: unknown, document: unknown];
@@ -109,11 +110,11 @@ export class OpenCollection {
       throw new ArgumentTypeError(`expected the documents to be iterable, got ${kindOf(documents)}`);
     const own = { ...this.#expiryOf(options), durability: options.durability };
     const { validate } = this.#declaration;
-    const valid: unknown[] = [];
-    for (const document of documents) {
+    const valid = Array.from(documents, (document) => {
       const each = validate(document);
-      valid.push(isPromise(each) ? await each : each);
-    }
+      return isPromise(each) ? started(() => each) : each;
+    });
+    for (const [at, each] of valid.entries()) if (isPromise(each)) valid[at] = await each;
     const entries = valid.map((document): Keyed => [this.#keyOf(document, undefined), document]);
     await this.#documents.putMany(entries, own);
     return entries.map(([key]) => key);
@@ -140,12 +141,16 @@ export class OpenCollection {
     return (await this.#documents.commit([{ type: 'delete', key }], options)).existed[0]!;
   }
 
-  clear(range?: object, options?: DurabilityOption): Promise<number> {
-    return this.#documents.clear(range, options);
+  async clear(range: object = {}, options?: DurabilityOption): Promise<number> {
+    const { codec, indexing } = this.#documents;
+    const [bounds, own] = [codec.range(range), options && { ...options }];
+    await checkBoundsToClear(indexing, range);
+    return indexing.clear(bounds, own);
   }
 
   watch(options: object = {}): ReturnType<Documents['watch']> {
     checkKnownOptions(options, WATCH_NAMES, 'options');
+    if ('key' in options && options.key === undefined) throw undefinedBound('key');
     return this.#documents.watch(options);
   }
 
@@ -196,7 +201,14 @@ export class OpenCollection {
   }
 
   reencode(): Promise<number> {
-    return reencode(this.#documents);
+    const codec = this.#documents.codec as CollectionCodec;
+    return rewrite(this.#documents.indexing, async (value, key) => {
+      try {
+        return codec.valueToWrite(await this.#declaration.format.decode(value, true));
+      } catch (error) {
+        throw codec.about(error, key);
+      }
+    });
   }
 
   ready(): Promise<void> {
@@ -245,6 +257,7 @@ export class OpenCollection {
   }
 
   #expiryOf({ ttl, expiresAt }: Expiry): Expiry {
+    if (isPermanent({ ttl, expiresAt })) return {};
     return { ttl: ttl === undefined && expiresAt === undefined ? this.#declaration.ttl : ttl, expiresAt };
   }
 
@@ -260,12 +273,16 @@ export class OpenCollection {
     const [[bytes, own], expiry] = [this.#ownKey(key), checkExpiry(options)];
     return documents.inTurn(transaction, async (write) => {
       const entry = requirePresent(await documents.in(transaction).getEntry(own));
-      const document = await validate(change(entry.value));
+      const document = await updated(entry.value, change, validate);
       if (keyOf !== undefined && !equalBytes(this.#ownKey(keyOf(document))[0], bytes))
         throw new ArgumentTypeError(
           'expected the change to keep the key; to move a document, delete and put it in a transaction',
         );
-      await write(bytes, documents.codec.valueToWrite(document), expiryAfter(entry, expiry));
+      await write(
+        bytes,
+        documents.codec.valueToWrite(document),
+        isPermanent(expiry) ? {} : expiryAfter(entry, expiry),
+      );
       return document;
     });
   }
@@ -276,6 +293,10 @@ function started<Result>(work: () => Awaitable<Result>): Promise<Result> {
   const result = new Promise<Result>((resolve) => resolve(work()));
   result.catch(() => undefined);
   return result;
+}
+
+function isPermanent({ ttl, expiresAt }: Expiry): boolean {
+  return ttl === Number.POSITIVE_INFINITY && expiresAt === undefined;
 }
 
 function exists(key: unknown): Error {

@@ -3,6 +3,8 @@ import { ArgumentTypeError, CodedError } from '@htkv/state';
 import type { Awaitable } from '@htkv/store';
 import { isPromise } from '@htkv/store/internal';
 
+import { copyOf } from '../encodings/structured.ts';
+
 interface Issue {
   readonly message: string;
   readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
@@ -32,8 +34,16 @@ export function validatorOf(schema: Schema<unknown, unknown> | undefined): Valid
     throw new ArgumentTypeError(
       'expected schema to be a Standard Schema of version 1, such as one of zod or valibot',
     );
+  let isAsynchronous = false;
   return (document) => {
-    const result = standard.validate(present(document));
+    if (!isAsynchronous) {
+      const result = standard.validate(present(document));
+      if (!isPromise(result)) return outputOf(result);
+      isAsynchronous = true;
+      result.then(undefined, () => undefined);
+    }
+    // The caller may change its document before the schema has finished.
+    const result = standard.validate(copyOf(present(document)));
     return isPromise(result) ? Promise.resolve(result).then(outputOf) : outputOf(result);
   };
 }

@@ -1,7 +1,15 @@
 /** Encrypts the values of another encoding, each as an envelope of `@htkv/crypto`, and rewrites them for a new master key. */
 import { AesGcmEncryptor, type MasterKeys } from '@htkv/crypto';
 import { ArgumentTypeError, copyBytes } from '@htkv/state';
-import { checkKnownOptions, valueBytes, type Encoding, type KvStore, type SingleInput } from '@htkv/store';
+import {
+  checkKnownOptions,
+  valueBytes,
+  type Awaitable,
+  type BytesLike,
+  type Encoding,
+  type KvStore,
+  type SingleInput,
+} from '@htkv/store';
 import type { EncodedStore, EncodingOption, InputOf, OutputOf } from '@htkv/store/internal';
 
 import { checkEncoded } from './check-encoded.ts';
@@ -46,6 +54,14 @@ export function encrypted<const Inner extends EncodingOption>(
 export async function reencode(documents: { readonly store: KvStore }): Promise<number> {
   checkEncoded(documents);
   const { store, codec } = documents as EncodedStore<KvStore, unknown, unknown, unknown, unknown>;
+  return rewrite(store, (value, key) => codec.valueToWrite(codec.decodeExactly(value, key)));
+}
+
+/** Replaces each value by what `convert` makes of it. */
+export async function rewrite(
+  store: KvStore,
+  convert: (value: Uint8Array, key: Uint8Array) => Awaitable<BytesLike>,
+): Promise<number> {
   let count = 0;
   let commands: SingleInput[] = [];
   let bytes = 0;
@@ -55,7 +71,7 @@ export async function reencode(documents: { readonly store: KvStore }): Promise<
     [commands, bytes] = [[], 0];
   };
   for await (const [key, { value: old, version, expiresAt }] of store.fullEntries()) {
-    const value = copyBytes(valueBytes(codec.valueToWrite(codec.decodeExactly(old, key))));
+    const value = copyBytes(valueBytes(await convert(old, key)));
     commands.push({ type: 'set', key, value, expiresAt, ifVersion: version });
     bytes += value.length;
     if (commands.length === ENTRIES_PER_COMMIT || bytes >= BYTES_PER_COMMIT) await commit();

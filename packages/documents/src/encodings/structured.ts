@@ -1,4 +1,5 @@
 /** Values as CBOR, which has what JSON lacks: `Date`, `Map`, `Set`, `bigint` and bytes. */
+import { Buffer } from 'node:buffer';
 import { types } from 'node:util';
 import { ArgumentTypeError, CodedError } from '@htkv/state';
 import type { Encoding } from '@htkv/store';
@@ -114,6 +115,30 @@ function check(value: unknown, depth: number, found: Findings): void {
 export function isPlainObject(value: unknown): value is object {
   if (typeof value !== 'object' || value === null) return false;
   return Object.getPrototypeOf(value) === null || counterpartOf(value) === Object.prototype;
+}
+
+/** A deep copy of what can be stored, in this realm. It shares all other values, and what is too deep. */
+export function copyOf(value: unknown): unknown {
+  const above = new Set<unknown>();
+  const copy = (item: unknown): unknown => {
+    if (typeof item !== 'object' || item === null || above.has(item) || above.size === DEPTH_MAX) return item;
+    above.add(item);
+    const own = copyWith(item, copy);
+    above.delete(item);
+    return own;
+  };
+  return copy(value);
+}
+
+function copyWith(value: object, copy: (item: unknown) => unknown): unknown {
+  if (Object.getPrototypeOf(value) === null || counterpartOf(value) === Object.prototype)
+    return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, copy(item)]));
+  if (counterpartOf(value) === undefined) return value;
+  if (types.isDate(value)) return new Date(value.getTime());
+  if (types.isUint8Array(value)) return Buffer.isBuffer(value) ? Buffer.from(value) : new Uint8Array(value);
+  const items = Array.from(value as Iterable<unknown>, copy);
+  if (types.isMap(value)) return new Map(items as [unknown, unknown][]);
+  return types.isSet(value) ? new Set(items) : items;
 }
 
 /** This realm's prototype for a direct instance of a built-in class of any realm. */

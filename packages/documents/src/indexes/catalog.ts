@@ -17,6 +17,8 @@ export interface DroppedIndex {
   readonly version: number;
   /** Set if the program that dropped it had no use for it. Then it stops no writer, even if an older release adds it again. */
   readonly isRetired?: true | undefined;
+  /** Set if the last program to start had it on standby, which is how a deployment begins to add it again for good. */
+  readonly isExpected?: true | undefined;
 }
 
 export interface IndexCatalog {
@@ -88,6 +90,12 @@ export function without(catalog: IndexCatalog, names: readonly string[]): IndexC
 /** The record of a drop of this version of an index, or of a later one. */
 export function dropOf(catalog: IndexCatalog, { name, version }: DroppedIndex): DroppedIndex | undefined {
   return catalog.dropped?.find((each) => each.name === name && each.version >= version);
+}
+
+/** Whether a writer that lacks this version of an index drops it again. */
+export function isRetired(catalog: IndexCatalog, index: DroppedIndex): boolean {
+  const drop = dropOf(catalog, index);
+  return drop?.isRetired === true && drop.isExpected !== true;
 }
 
 /** The caller deletes the progress of earlier builds. */

@@ -1,5 +1,5 @@
 /** Decides which entries of indexes a change of documents writes and deletes. The caller makes all that it reads a condition. */
-import { equalBytes, KEY_BYTES_MAX, keyText } from '@htkv/state';
+import { equalBytes, errorCode, KEY_BYTES_MAX, keyText } from '@htkv/state';
 import type { Awaitable, TransactionEntry } from '@htkv/store';
 import { catchDamage, whenReady } from '@htkv/store/internal';
 
@@ -58,8 +58,9 @@ export function entryChanges(
   indexes: readonly Index[],
   documents: readonly DocumentChange[],
 ): Awaitable<EntryChange[]> {
+  if (indexes.length === 0 && !layout.isStrict) return [];
+  const known = documents.map((document) => storedEntryKeys(layout, indexes, document));
   if (indexes.length === 0) return [];
-  const known = documents.map(({ key, before }) => storedEntryKeys(layout, indexes, before, key));
   const oldKeys =
     layout.isStrict && known.includes(undefined) ? search(layout, indexes, documents, known) : known;
   return whenReady(oldKeys, (found) => {
@@ -138,6 +139,8 @@ function uniqueChanges(
     const contested: UniqueEntry[] = [];
     const taken = new Map<string, Uint8Array>();
     const released = new Set<string>();
+    /** New terms in an index that lacks the terms of some documents. */
+    const uncertain: UniqueEntry[] = [];
     entries.forEach(({ change, documentKey }, at) => {
       const owner = stored[at]?.value;
       if (change.type !== 'delete' || owner === undefined || !equalBytes(owner, documentKey)) return;
@@ -152,12 +155,47 @@ function uniqueChanges(
       const owner = released.has(name) ? undefined : stored[at]?.value;
       if (owner !== undefined && !equalBytes(owner, documentKey))
         contested.push({ index, change, documentKey: owner });
+      const gaps = index.isComplete ? undefined : layout.gaps.get(index.id);
+      if (gaps !== undefined && (owner === undefined || !equalBytes(owner, documentKey))) {
+        for (const key of gaps.duplicatesOf(change.key))
+          if (!equalBytes(key, documentKey)) contested.push({ index, change, documentKey: key });
+        if (gaps.unreadable.size > 0 && (layout.isStrict || index.isRepair === true))
+          uncertain.push({ index, change, documentKey });
+      }
       taken.set(name, documentKey);
       changes.push(change);
     });
-    if (contested.length === 0) return changes;
-    return whenReady(requireStale(layout, reader, contested, changed), () => changes);
+    if (contested.length + uncertain.length === 0) return changes;
+    return whenReady(requireStale(layout, reader, contested, changed), () =>
+      uncertain.length === 0 ? changes : requireKnownTerms(layout, uncertain).then(() => changes),
+    );
   });
+}
+
+/** Rejects with `DOCUMENTS_BUILD_FAILED` while the terms of any document are unknown, unless the entry corrects such a one. */
+async function requireKnownTerms(layout: IndexLayout, entries: readonly UniqueEntry[]): Promise<void> {
+  for (const { index, documentKey } of entries) {
+    const { unreadable } = layout.gaps.get(index.id)!;
+    if (unreadable.has(keyText(documentKey)) && (await unknownTerms(layout, index, documentKey))) continue;
+    for (const [text, key] of unreadable) {
+      const error = await unknownTerms(layout, index, key);
+      if (error !== undefined) throw error;
+      // Its writer has kept the index.
+      unreadable.delete(text);
+    }
+  }
+}
+
+/** Why the terms of a stored document are unknown. A damaged one has none. */
+async function unknownTerms(layout: IndexLayout, index: Index, key: Uint8Array): Promise<Error | undefined> {
+  const [stored] = await readPastDamage(layout.root, [layout.documentKey(key)], () => undefined);
+  try {
+    if (stored !== undefined)
+      layout.entryKeysToWrite(index, layout.codec.decodeValue(stored.value, key), key);
+    return undefined;
+  } catch (cause) {
+    return layout.buildFailed(index, key, cause);
+  }
 }
 
 /** Throws `DOCUMENTS_NOT_UNIQUE` unless the documents that own these entries lack their terms after the commit. */
@@ -199,19 +237,19 @@ export function claimOf(
 
 /**
  * The entries of a stored document in each index; undefined if it cannot be decoded. It can be replaced and deleted all the
- * same. A function that throws has never given it an entry.
+ * same, but a collection does not replace one of a later release. A function that throws has never given it an entry.
  */
 function storedEntryKeys(
   layout: IndexLayout,
   indexes: readonly Index[],
-  stored: StoredDocument | undefined,
-  key: Uint8Array,
+  { key, before, after }: DocumentChange,
 ): Uint8Array[][] | undefined {
-  if (stored === undefined) return [];
+  if (before === undefined) return [];
   let document: unknown;
   try {
-    document = layout.codec.decodeValue(stored.value, key);
-  } catch {
+    document = layout.codec.decodeValue(before.value, key);
+  } catch (error) {
+    if (after !== undefined && errorCode(error) === 'DOCUMENTS_VERSION_UNKNOWN') throw error;
     return undefined;
   }
   return indexes.map((index) => {

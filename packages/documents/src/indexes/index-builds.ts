@@ -7,7 +7,8 @@ import { errorCode } from '@htkv/state';
 import type { StoreTransaction } from '@htkv/store';
 
 import { catalogText } from './catalog.ts';
-import { deleteStaleEntries, inspectDocuments, runStep } from './inspection.ts';
+import { IndexGaps } from './gaps.ts';
+import { deleteStaleEntries, inspectDocuments, runStep, type RawIndexFault } from './inspection.ts';
 import type { Index, IndexLayout } from './layout.ts';
 
 /** Where a build is that has met a document which it cannot index. The stored progress stays before that document. */
@@ -15,6 +16,8 @@ interface FailedBuild {
   readonly id: number;
   readonly error: Error;
   readonly after: Uint8Array | undefined;
+  /** Those of the last step. */
+  readonly faults: readonly RawIndexFault[];
 }
 
 /** A crash loses only the last steps, which are made again. */
@@ -23,8 +26,8 @@ const STEP = { durability: 'memory' } as const;
 export class IndexBuilds {
   readonly #layout: IndexLayout;
   readonly #running = new Map<string, Promise<void>>();
-  /** Ids of the indexes whose build has failed, which was reported. */
-  readonly #failed = new Set<number>();
+  /** Ids of the indexes whose build has failed. */
+  readonly #reported = new Set<number>();
 
   constructor(layout: IndexLayout) {
     this.#layout = layout;
@@ -37,32 +40,38 @@ export class IndexBuilds {
     return running;
   }
 
-  /** Resolves when the build has ended. A failure is a process warning: the program needs the store to correct the document. */
-  async attempt(index: Index): Promise<void> {
-    if (!this.isDue(index)) return;
+  /**
+   * Resolves when the build has ended. A failure is a process warning: the program needs the store to correct the document. If
+   * no document is the reason, it resolves with the error.
+   */
+  async attempt(index: Index): Promise<Error | undefined> {
+    if (!this.isDue(index)) return undefined;
     try {
       await this.complete(index.name);
+      return undefined;
     } catch (error) {
-      if (this.#failed.has(index.id)) return;
-      this.#failed.add(index.id);
-      // Whoever has closed the store or dropped the index knows.
-      if (/_CLOSED$|^DOCUMENTS_INDEX_UNKNOWN$/.test(errorCode(error) ?? '')) return;
-      const risk = index.unique ? ', and it may let duplicates in,' : '';
-      warn(`queries of the index ${JSON.stringify(index.name)} fail${risk} until ready() succeeds`, error);
+      // Whoever has dropped the index or closed the store knows.
+      const code = errorCode(error) ?? '';
+      if (code === 'DOCUMENTS_INDEX_UNKNOWN') return undefined;
+      if (!this.#reported.has(index.id) && !code.endsWith('_CLOSED'))
+        warn(`queries of the index ${JSON.stringify(index.name)} fail until ready() succeeds`, error);
+      this.#reported.add(index.id);
+      return this.#layout.gaps.has(index.id) ? undefined : (error as Error);
     }
   }
 
-  /** Whether it is incomplete, and no attempt of this program has failed. */
+  /** Whether it is incomplete, and this program has found no document that stops its build. */
   isDue({ id, isComplete }: Index): boolean {
-    return !isComplete && !this.#failed.has(id) && this.#layout.root.supports.writes;
+    return !isComplete && !this.#layout.gaps.has(id) && this.#layout.root.supports.writes;
   }
 
   async #build(name: string): Promise<void> {
-    const { isStrict, latest } = this.#layout;
+    const { isStrict, latest, gaps } = this.#layout;
     const index = latest.indexes.find((each) => each.name === name);
     // Entries of lost documents would be counted.
     if (isStrict && index?.isRepair === true && this.isDue(index))
       await deleteStaleEntries(this.#layout, name);
+    const found = new IndexGaps();
     for (let failure: FailedBuild | undefined; ;) {
       const earlier = failure;
       const state = await runStep(
@@ -70,9 +79,20 @@ export class IndexBuilds {
         (transaction) => this.#step(name, earlier, transaction),
         STEP,
       );
-      if (state === 'complete') return;
-      // The first build of a unique index continues to the end, so that it protects the terms of all other documents.
-      if (state !== undefined && (state.after === undefined || this.#failed.has(state.id))) throw state.error;
+      if (state === 'complete') {
+        if (index !== undefined) gaps.delete(index.id);
+        return;
+      }
+      if (state !== undefined) {
+        if (gaps.has(state.id)) throw state.error;
+        for (const { key, error, entryKey } of state.faults)
+          if (error !== undefined) found.add(key!, entryKey);
+        // The first build of a unique index continues to the end, so that it protects the terms of all documents.
+        if (state.after === undefined) {
+          gaps.set(state.id, found);
+          throw state.error;
+        }
+      }
       failure = state;
       // A store that responds at once would keep the event loop from running.
       await setImmediate();
@@ -95,7 +115,7 @@ export class IndexBuilds {
     const after = failure?.after ?? (await transaction.get(progressKey));
     const { last, faults } = await inspectDocuments(layout, transaction, index, after, 'build');
     const error = failure?.error ?? faults.find((fault) => fault.error !== undefined)?.error;
-    if (error !== undefined) return { id, error, after: index.unique ? last : undefined };
+    if (error !== undefined) return { id, error, after: index.unique ? last : undefined, faults };
     if (last !== undefined) {
       transaction.put(progressKey, last);
       return undefined;

@@ -145,6 +145,8 @@ export class Documents
   implements IndexCare<unknown>
 {
   readonly by: PagedIndexes<string, unknown, unknown>;
+  /** The documents as bytes. Unlike those of `store`, its writes keep the indexes. */
+  readonly indexing: KvStore;
   readonly #layout: IndexLayout;
   readonly #registry: IndexRegistry;
   readonly #syntax: RangeSyntax;
@@ -158,7 +160,9 @@ export class Documents
 
   constructor(registry: IndexRegistry, syntax: RangeSyntax) {
     const { layout } = registry;
-    super(layout.documents, layout.codec, new IndexingStore(registry));
+    const indexing = new IndexingStore(registry);
+    super(layout.documents, layout.codec, indexing);
+    this.indexing = indexing;
     this.#layout = layout;
     this.#registry = registry;
     this.#syntax = syntax;
@@ -237,8 +241,8 @@ export class Documents
     for (const name of await this.#registry.activeNames()) {
       // What stops the build is among the faults.
       await this.#registry.builds.complete(name).catch(() => undefined);
-      for (const fault of await inspect(layout, name, mode))
-        faults.push({ ...fault, key: fault.key && layout.decodedKey(fault.key) });
+      for (const { kind, index, key, error } of await inspect(layout, name, mode))
+        faults.push({ kind, index, key: key && layout.decodedKey(key), ...(error && { error }) });
     }
     return faults;
   }

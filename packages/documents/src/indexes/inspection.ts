@@ -3,7 +3,7 @@
  * and `repair` are made of these steps.
  */
 import { setImmediate } from 'node:timers/promises';
-import { CodedError, equalBytes, errorCode, keyText } from '@htkv/state';
+import { equalBytes, errorCode, keyText } from '@htkv/state';
 import type { DurabilityOption, StoreTransaction, TransactionEntry } from '@htkv/store';
 
 import { claimOf, SAFE_KEY_BYTES } from './entry-changes.ts';
@@ -24,7 +24,10 @@ export interface IndexFault<Key> {
   readonly error?: Error;
 }
 
-export type RawIndexFault = IndexFault<Uint8Array>;
+export interface RawIndexFault extends IndexFault<Uint8Array> {
+  /** The entry that a duplicate lacks. */
+  readonly entryKey?: Uint8Array;
+}
 
 /** The keys that a step has read, and what it has found. */
 export interface InspectionStep {
@@ -122,7 +125,7 @@ export async function inspectDocuments(
       for (const entryKey of own) if (entryKey.length > SAFE_KEY_BYTES) await layout.root.has(entryKey);
       for (const entryKey of own) wanted.push({ entryKey, key, expiresAt: stored.expiresAt });
     } catch (cause) {
-      report('unreadable', key, buildFailed(layout, index, key, cause));
+      report('unreadable', key, layout.buildFailed(index, key, cause));
     }
   }
   const entryKeys = mode === 'build' && !index.unique ? [] : wanted.map(({ entryKey }) => entryKey);
@@ -140,7 +143,8 @@ export async function inspectDocuments(
           ? { cause: other.error }
           : claimOf(layout, index, entryKey, owner, other);
       if (claim !== undefined) {
-        report('duplicate', key, layout.notUnique(index, owner, claim.cause));
+        const error = layout.notUnique(index, owner, claim.cause);
+        faults.push({ kind: 'duplicate', index: index.name, key, error, entryKey });
         continue;
       }
     }
@@ -199,10 +203,4 @@ async function readDocuments(
 /** Fewer keys conflict less with their writers. */
 function limitOf({ attempt }: StoreTransaction): number {
   return Math.ceil(KEYS_PER_STEP / 2 ** (attempt - 1));
-}
-
-function buildFailed(layout: IndexLayout, index: Index, key: Uint8Array, cause: unknown): Error {
-  const message = `the index ${JSON.stringify(index.name)} cannot be built: a document cannot be decoded, or has no valid terms`;
-  const options = { cause, details: { index: index.name } };
-  return layout.about(new CodedError('DOCUMENTS_BUILD_FAILED', message, options), index, key);
 }

@@ -24,6 +24,7 @@ import { isPrefixedView, type EntryCodec, type PrefixedView } from '@htkv/store/
 
 import { catalogOf, NO_CATALOG, type IndexCatalog, type StoredIndex } from './catalog.ts';
 import type { CheckedDefinition } from './definitions.ts';
+import type { IndexGaps } from './gaps.ts';
 import { withoutNeighbour } from './neighbour.ts';
 
 export interface Index extends StoredIndex, CheckedDefinition {
@@ -60,6 +61,8 @@ export class IndexLayout {
   readonly isStrict: boolean;
   readonly catalogKey: Uint8Array;
   readonly indexPrefix: Uint8Array;
+  /** By the ids of the indexes whose build has found a document that it cannot index. */
+  readonly gaps: Map<number, IndexGaps> = new Map();
   /** The catalog that was read last. */
   latest: KnownCatalog = NONE_KNOWN;
   /** The highest id in any catalog that was read. */
@@ -160,6 +163,12 @@ export class IndexLayout {
     return this.about(new CodedError('DOCUMENTS_NOT_UNIQUE', message, options), index, key);
   }
 
+  buildFailed(index: Index, key: Uint8Array, cause: unknown): Error {
+    const message = `the index ${JSON.stringify(index.name)} cannot be built: a document cannot be decoded, or has no valid terms`;
+    const options = { cause, details: { index: index.name } };
+    return this.about(new CodedError('DOCUMENTS_BUILD_FAILED', message, options), index, key);
+  }
+
   /** Names an index and a document. `key` is not enumerable, so that a logged error does not show it. */
   about(error: Error, { name }: Index, key: Uint8Array): Error {
     return Object.defineProperties(error, {
@@ -195,9 +204,10 @@ export function documentPrefixOf(indexPrefix: Uint8Array): Uint8Array | undefine
   return equalBytes(indexPrefixOf(prefix), indexPrefix) ? prefix : undefined;
 }
 
-export function cannotKeep({ name, version }: StoredIndex): Error {
+export function cannotKeep({ name, isComplete }: StoredIndex): Error {
+  const state = isComplete ? '' : ', and whose build is running or has failed';
   return new CodedError(
     'DOCUMENTS_INDEX_UNKNOWN',
-    `the store has an index ${JSON.stringify(name)} in version ${version}, which this program cannot keep: define it, or drop it`,
+    `the store has an index ${JSON.stringify(name)} that this program lacks or has in another version${state}: define it, or drop it`,
   );
 }

@@ -9,6 +9,7 @@ import {
   catalogText,
   dropOf,
   inRepair,
+  isRetired,
   without,
   type IndexCatalog,
   type StoredIndex,
@@ -27,6 +28,8 @@ export class IndexRegistry {
   /** The last catalog that was found to need nothing before a write. */
   #accepted: KnownCatalog | undefined;
   readonly #warned = new Set<string>();
+  /** The indexes that this program needs, and that were retired when it started. */
+  readonly #revived = new Set<string>();
 
   constructor(layout: IndexLayout) {
     this.layout = layout;
@@ -58,19 +61,23 @@ export class IndexRegistry {
       (damage) => warn('the catalog of indexes is replaced, and they are built again', damage),
     );
     const known = layout.read(await root.get(catalogKey));
+    if (occasion === 'start') await this.#noteRetired(known);
     const attempts = known.indexes.map((index) => builds.attempt(index));
     // Entries that stay are deleted at the next start.
     if (known.catalog.obsolete.length > 0)
       Promise.all(attempts)
         .then(() => this.#clearObsolete())
         .catch(() => undefined);
-    await Promise.all(attempts.filter((_, at) => this.#isAwaited(known.indexes[at]!, occasion)));
+    const errors = await Promise.all(
+      attempts.filter((_, at) => this.#isAwaited(known.indexes[at]!, occasion)),
+    );
+    for (const error of errors) if (error !== undefined && occasion === 'write') throw error;
     return known;
   }
 
   /**
    * The indexes that a write has to keep; undefined if it has to {@link register} first. Throws `DOCUMENTS_INDEX_UNKNOWN` if this
-   * program does not define one of them.
+   * program does not define one of them, or relies on a unique one that was dropped.
    */
   indexesToKeep(known: KnownCatalog): readonly Index[] | undefined {
     const { catalog, indexes } = known;
@@ -84,8 +91,12 @@ export class IndexRegistry {
     if (retired.length + missing.length > 0) return undefined;
     if (indexes.some((index) => this.#isAwaited(index, 'write'))) return undefined;
     for (const { name, unique, standby } of this.layout.definitions.values()) {
-      if (!unique || standby || this.#warned.has(name) || indexes.some((each) => each.name === name))
-        continue;
+      if (!unique || standby || indexes.some((each) => each.name === name)) continue;
+      if (this.layout.isStrict || this.#revived.has(name)) {
+        const message = `the unique index ${JSON.stringify(name)} was dropped: open the documents again, with or without it`;
+        throw new CodedError('DOCUMENTS_INDEX_UNKNOWN', message);
+      }
+      if (this.#warned.has(name)) continue;
       this.#warned.add(name);
       const cause = new CodedError('DOCUMENTS_INDEX_UNKNOWN', 'it was dropped');
       warn(`the unique index ${JSON.stringify(name)} lets duplicates in`, cause);
@@ -112,18 +123,44 @@ export class IndexRegistry {
   /** False if there is no such index. */
   async drop(name: string): Promise<boolean> {
     // A program that defines the index adds it again at its next start, as one of its own.
-    const isRetired = this.layout.definitions.get(name)?.standby !== false || undefined;
+    const isUnused = this.layout.definitions.get(name)?.standby !== false || undefined;
     const isDropped = await this.#change((catalog) => {
       const index = catalog.indexes.find((each) => each.name === name);
       if (index === undefined) return undefined;
       const others = (catalog.dropped ?? []).filter((each) => each.name !== name);
       return {
         ...without(catalog, [name]),
-        dropped: [...others, { name, version: index.version, isRetired }],
+        dropped: [...others, { name, version: index.version, isRetired: isUnused }],
       };
     });
     await this.#clearObsolete();
     return isDropped;
+  }
+
+  /** Warns of the retired indexes that this program needs, and records which of the others it has on standby. */
+  async #noteRetired({ catalog, indexes }: KnownCatalog): Promise<void> {
+    for (const index of indexes) {
+      if (index.standby || !isRetired(catalog, index)) continue;
+      this.#revived.add(index.name);
+      const remedy = 'a writer that lacks it drops it again. To bring it back for good, raise its version';
+      warn(
+        `the index ${JSON.stringify(index.name)} was dropped`,
+        new CodedError('DOCUMENTS_INDEX_UNKNOWN', remedy),
+      );
+    }
+    // A program that may only read deploys nothing.
+    if (this.#withExpected(catalog) !== undefined)
+      await this.#change((stored) => this.#withExpected(stored)).catch(() => undefined);
+  }
+
+  /** Undefined if nothing changes. */
+  #withExpected(catalog: IndexCatalog): IndexCatalog | undefined {
+    const dropped = catalog.dropped?.map((drop) => {
+      if (drop.isRetired !== true || catalog.indexes.some(({ name }) => name === drop.name)) return drop;
+      const isExpected = this.layout.definitions.get(drop.name)?.standby === true || undefined;
+      return isExpected === drop.isExpected ? drop : { ...drop, isExpected };
+    });
+    return dropped?.some((drop, at) => drop !== catalog.dropped![at]) ? { ...catalog, dropped } : undefined;
   }
 
   /** Deletes the entries of indexes that were dropped or replaced. */
@@ -147,14 +184,14 @@ export class IndexRegistry {
 
   #isAwaited(index: Index, occasion: Occasion): boolean {
     const isReliedOn =
-      index.isRepair === true || (this.layout.isStrict && occasion === 'start' && !index.standby);
+      index.isRepair === true || (this.layout.isStrict && (occasion === 'write' || !index.standby));
     return index.unique && isReliedOn && this.builds.isDue(index);
   }
 
   /** Indexes that an older release has added again, and this one does not define. */
   #retired(catalog: IndexCatalog): string[] {
     return catalog.indexes
-      .filter((each) => !this.layout.definitions.has(each.name) && dropOf(catalog, each)?.isRetired === true)
+      .filter((each) => !this.layout.definitions.has(each.name) && isRetired(catalog, each))
       .map(({ name }) => name);
   }
 
@@ -199,8 +236,8 @@ export class IndexRegistry {
       lastId: lastId + added.length,
       indexes: [...indexes, ...fresh],
       obsolete: [...obsolete, ...forgotten],
-      dropped: catalog.dropped?.filter(({ name, version, isRetired }) =>
-        added.every((each) => each.name !== name || (isRetired === true && each.version <= version)),
+      dropped: catalog.dropped?.filter(({ name }) =>
+        added.every((each) => each.name !== name || isRetired(catalog, each)),
       ),
     };
   }

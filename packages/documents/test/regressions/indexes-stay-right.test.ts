@@ -168,11 +168,11 @@ test('a dropped index that an old release adds again stops no writer, unless its
   await old.put([1], { email: 'ada' });
   expect(await old.by.email.count()).toBe(1);
   await later.put([2], { email: 'ada' });
-  await old.put([3], { email: 'ada' });
-  expect([await codeOf(old.by.email.count()), warnings]).toEqual([
-    'DOCUMENTS_INDEX_UNKNOWN',
-    ['DOCUMENTS_INDEX_UNKNOWN'],
-  ]);
+  expect([
+    await codeOf(old.put([3], { email: 'ada' })),
+    await codeOf(old.by.email.count()),
+    warnings,
+  ]).toEqual(['DOCUMENTS_INDEX_UNKNOWN', 'DOCUMENTS_INDEX_UNKNOWN', ['DOCUMENTS_INDEX_UNKNOWN']]);
   await later.clear();
   await indexed(plain, { email: { ...email, version: 1 }, city });
   expect(await codeOf(later.put([2], { email: 'ada' }))).toBe('DOCUMENTS_INDEX_UNKNOWN');

@@ -13,6 +13,7 @@ const COPIES = 12;
 const RECORD_BYTES_MIN = 64;
 /** The last group of a killed store, with its one record at any alignment. */
 const UNPROVEN_BYTES = 512;
+const STORE_FILE = /^(manifest|segment|checkpoint|value)/;
 
 export function imageOf(disk: MemoryFileSystem): DirectoryImage {
   return new Map(disk.list(DIRECTORY).map((name) => [name, disk.bytesOf(`${DIRECTORY}/${name}`)]));
@@ -46,6 +47,9 @@ export async function damageCopies(life: Life, earlier: DirectoryImage): Promise
     // That cannot be told from a torn write: `docs/durability.md` names it as the remaining risk.
     const takesProof = isOpenEnded && end > image.get(name)!.length - UNPROVEN_BYTES;
     if (takesProof && !['flipped bit', 'unreadable block', 'missing file'].includes(kind)) continue;
+    // An empty store may be one manifest, without which the directory has no store.
+    const hasOtherFiles = [...image.keys()].some((other) => other !== name && STORE_FILE.test(other));
+    if (kind === 'missing file' && !hasOtherFiles) continue;
     const isInLog = entry !== undefined && (isOpenEnded || start < entry.bytes);
     const copy: DamagedCopy = {
       model,

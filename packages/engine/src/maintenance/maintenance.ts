@@ -56,9 +56,6 @@ export class Maintenance {
   readonly #sealing: BackgroundTask;
   /** Keeps the ordered index close to the end of the log, so that ranges need not. */
   readonly #ordering: BackgroundTask;
-  /** Whether the ordered index was complete before, and the last write when it was last advanced. */
-  #wasOrdered = false;
-  #orderedAt = 0;
   readonly #isOrdered: boolean;
   /** Catches up with what other threads have written. */
   readonly #following: BackgroundTask;
@@ -174,23 +171,19 @@ export class Maintenance {
     this.checkpointer.close();
   }
 
-  /** A step of a few milliseconds. Once the index was complete, a busy store has little time for it. */
+  /** A step of a few milliseconds. What the steps leave, the next range has to do at once. */
   #advanceOrder(): Rest {
-    const { lastSequence } = this.#store.progress;
-    const isBusy = this.#wasOrdered && lastSequence !== this.#orderedAt;
-    this.#orderedAt = lastSequence;
     try {
       const isComplete = this.#store.advanceOrder(true);
       // A checkpoint saves an index that has caught up, and makes space in one that outgrows its memory.
       this.checkpointer.takeIfDue();
-      if (!isComplete) return isBusy ? ORDERING_MS : REST_MS;
+      if (!isComplete) return REST_MS;
     } catch (error) {
       // Range queries report the error.
       if (errorCode(error) !== 'STORAGE_ORDER_FULL') throw error;
       this.checkpointer.takeIfDue();
       return 'retry';
     }
-    this.#wasOrdered = true;
     return undefined;
   }
 

@@ -14,7 +14,7 @@ export async function useThreads(dataDir) {
   const engine = await SingleNodeEngine.open({ dataDir });
   let state = 'idle';
   for (let puts = 0; puts < 5 || state === 'idle' || state === 'starting'; puts += 1) {
-    await engine.put('key ' + puts, 'value');
+    await Promise.all(['a ', 'b '].map((key) => engine.put(key + puts, 'value')));
     ({ state } = engine.stats().commitThread);
   }
   await engine.close();

@@ -110,8 +110,10 @@ export class SimulatedMachine {
   }
 
   open(config: StoreConfig = {}): SingleNodeEngine {
+    // Syncs take no time here, so no lone write would reach the thread that the test has asked for.
+    const inlineSync = this.environment.startCommitThread === undefined;
     return SingleNodeEngine.openSync(
-      { dataDir: DIRECTORY, memoryBudget: MEMORY_BUDGET, ...config },
+      { dataDir: DIRECTORY, memoryBudget: MEMORY_BUDGET, inlineSync, ...config },
       this.environment,
     );
   }

@@ -11,12 +11,12 @@ const TIMEOUT_MS = 30_000;
 /** Timers have 32 bits. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
 /** Options that cannot hold for an engine that changes hands. */
-const REFUSED = new Set(['readOnly', 'follower', 'errorIfExists', 'clock']);
+const REFUSED = new Set(['readOnly', 'follower', 'errorIfExists', 'clock', 'inlineSync']);
 
 /** The engine's options apply while this process is the owner, so give all processes the same. `durability` always applies to its own writes. */
 export interface SharedOptions extends Omit<
   StoreConfig,
-  'readOnly' | 'follower' | 'errorIfExists' | 'clock' | 'dataDir'
+  'readOnly' | 'follower' | 'errorIfExists' | 'clock' | 'inlineSync' | 'dataDir'
 > {
   readonly dataDir: string;
   /** How long to wait for a process that has the directory locked and does not share it yet; 30 seconds unless given. */
@@ -63,7 +63,7 @@ export async function openShared(options: SharedOptions): Promise<SharedStore> {
   const path = resolve(dataDir);
   let { createIfMissing } = config;
   const open = (): Promise<SingleNodeEngine> =>
-    SingleNodeEngine.open({ ...config, dataDir: path, createIfMissing });
+    SingleNodeEngine.open({ ...config, dataDir: path, createIfMissing, inlineSync: false });
   const membership = new Membership({ dataDir: path, open, timeoutMs, callTimeoutMs });
   await membership.link();
   // A store that was removed meanwhile must not come back empty.

@@ -120,6 +120,8 @@ function ofStores(all: readonly EngineStats[]): Reading {
   const tornBytes = sum((stats) => stats.recovery.tornBytes);
   const latestVersion = Math.max(...all.map((stats) => stats.latestVersion));
   const clockAheadMs = Math.max(...all.map((stats) => stats.clockAheadMs ?? 0));
+  // The store is opened with the default budget.
+  const memoryBudgetWanted = Math.max(...all.map((stats) => stats.memoryBudgetWanted ?? 0)) || undefined;
   const isClean = all.every((stats) => stats.recovery.clean);
   const segments = all.flatMap((stats) => stats.segments);
   const records = segments.reduce((total, segment) => total + segment.records, 0);
@@ -135,6 +137,7 @@ function ofStores(all: readonly EngineStats[]): Reading {
     isClean,
     tornBytes,
     clockAheadMs,
+    ...(memoryBudgetWanted !== undefined && { memoryBudgetWanted }),
   };
   const facts: Fact[] = [
     ['keys', grouped(size)],
@@ -148,6 +151,8 @@ function ofStores(all: readonly EngineStats[]): Reading {
     ['state', isClean ? 'closed in good order' : 'open, or not closed in good order'],
     ['dropped at the end', readableBytes(tornBytes)],
   ];
+  if (memoryBudgetWanted !== undefined)
+    facts.push(['faster with a memoryBudget of', readableBytes(memoryBudgetWanted)]);
   if (clockAheadMs > 0)
     facts.push(['time ahead of the clock', `${grouped(clockAheadMs)} ms; see reset-clock`]);
   return { takenAtMs: Date.now(), logBytes, lastSequence, members, facts };

@@ -80,7 +80,7 @@ export class Replica {
   /** Throws what opening an engine throws. */
   constructor(config: StoreConfig, environment: Environment) {
     // The log has each entry on disk already, and a replica replays what it loses.
-    const own = { ...FIXED, durability: 'memory', clock: () => this.time } as const;
+    const own = { ...FIXED, durability: 'memory', inlineSync: false, clock: () => this.time } as const;
     const fsyncIntervalMs = config.fsyncIntervalMs ?? SYNC_INTERVAL_MS;
     this.engine = SingleNodeEngine.openSync({ ...config, fsyncIntervalMs, ...own }, environment);
     try {

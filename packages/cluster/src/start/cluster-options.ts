@@ -27,6 +27,7 @@ const FIXED_CONFIG = [
   'tolerateDamage',
   'createIfMissing',
   'errorIfExists',
+  'inlineSync',
 ] as const;
 
 type FixedOption = (typeof FIXED_CONFIG)[number];

@@ -8,16 +8,18 @@
  * durable as a side effect is resolved at once, and a failure concerns only younger writes.
  *
  * If the store has a commit thread, a commit runs in the background while the next group collects. A caller that
- * cannot wait for the event loop commits on its own thread.
+ * cannot wait for the event loop commits on its own thread, and so does a lone awaited write while the disk is quick.
  */
 import type { Durability } from '@htkv/replication';
 import { errorCode } from '@htkv/state';
 import type { LogStore } from '@htkv/storage';
-import { beginCommit, type CommitStart } from '@htkv/storage/internal';
+import { beginCommit, commitSmall, type CommitCaller, type CommitStart } from '@htkv/storage/internal';
 
 import type { Environment } from '../base/environment.ts';
 import { commitFailure, commitUnknown, writesRolledBack } from '../base/failure.ts';
+import type { CheckedConfig } from '../config/store-config.ts';
 import { CommitTimers } from './commit-timers.ts';
+import { InlineSyncs } from './inline-syncs.ts';
 import { LostWrites } from './lost-writes.ts';
 
 /** Appended bytes above which a group is written to the operating system, even if no caller waits for it. */
@@ -38,6 +40,7 @@ export class Committer {
   #running: RunningCommit | undefined;
   #isScheduled = false;
   readonly timers: CommitTimers;
+  readonly inline: InlineSyncs;
   /** Up to this sequence it is known whether a caller waits for a write. */
   #accountedSequence: number;
   /** The last write that no caller waits for. Invariant: at most `#accountedSequence`. */
@@ -53,7 +56,13 @@ export class Committer {
   /** Whether the program is ending: no timer fires any more, so each write is committed before it returns. */
   #isEnding = false;
 
-  constructor(store: LogStore, environment: Environment, fsyncIntervalMs: number) {
+  constructor(
+    store: LogStore,
+    environment: Environment,
+    config: Pick<CheckedConfig, 'fsyncIntervalMs' | 'inlineSync'>,
+  ) {
+    const { fsyncIntervalMs, inlineSync } = config;
+    this.inline = new InlineSyncs(environment, inlineSync);
     this.#store = store;
     this.#environment = environment;
     this.#fsyncIntervalMs = fsyncIntervalMs;
@@ -225,21 +234,26 @@ export class Committer {
   /**
    * Commits in the background if possible, else on the calling thread. Throws what {@link commitNow} throws.
    *
-   * While a commit is running, no other begins. But if only the event loop reports its end, a caller that never
-   * `returnsToLoop` would wait for ever, and so commits on its own thread.
+   * While a commit is running, no other begins. But if only the event loop reports its end, a caller that may not
+   * return to it would wait for ever, and so commits on its own thread.
    */
-  #commitAsync(level: 'os' | 'disk', returnsToLoop = false): void {
+  #commitAsync(level: 'os' | 'disk', caller: CommitCaller = 'mayNotReturn'): void {
     if (this.#running !== undefined) {
-      if (this.#running.needsLoop && !returnsToLoop) this.commitNow(level);
+      if (this.#running.needsLoop && caller === 'mayNotReturn') this.commitNow(level);
       return;
     }
     const [forDisk, forOs] = [this.#forDisk, this.#forOs];
     const isDurable = level === 'disk' || forDisk !== undefined;
     const beganAt = this.#environment.systemTime();
     this.#running = { forDisk, forOs, beganAt, needsLoop: false };
+    const syncBeganAt = caller === 'awaitsOneWrite' ? this.#environment.monotonicTime() : undefined;
+    const onCommitted = (error: Error | undefined): void => {
+      if (syncBeganAt !== undefined) this.inline.noteSync(syncBeganAt);
+      this.#applyResult(error);
+    };
     let start: CommitStart;
     try {
-      start = beginCommit(this.#store, isDurable, (error) => this.#applyResult(error), returnsToLoop);
+      start = beginCommit(this.#store, isDurable, onCommitted, caller);
     } catch (error) {
       this.#running = undefined;
       throw this.#failed(error);
@@ -372,6 +386,7 @@ export class Committer {
     this.#isScheduled = true;
     this.#environment.soon(() => {
       this.#isScheduled = false;
+      if (this.#isLoneWrite) return this.#commitLoneWrite();
       if (this.#forOs !== undefined || this.#forDisk !== undefined) this.#commitForWaiters('os');
       this.timers.scheduleThreadStart();
     });
@@ -381,9 +396,34 @@ export class Committer {
     const isAlone = this.#forDisk === undefined && this.#running === undefined;
     try {
       if (level === 'os' && isAlone && this.#store.progress.isQuicklyWritten) this.commitNow('os');
-      else this.#commitAsync(level, true);
+      else this.#commitAsync(level, 'returnsToLoop');
     } catch {
       // The waiting callers were rejected.
+    }
+  }
+
+  /** Whether one small write waits for the disk, and may be synced inline. Writes that wait together share a sync instead. */
+  get #isLoneWrite(): boolean {
+    const waiters = this.#forDisk;
+    if (waiters === undefined || !this.inline.isAllowed || waiters.from !== waiters.upTo) return false;
+    const isAlone =
+      this.#forOs === undefined && this.#running === undefined && !this.timers.isIntervalRunning;
+    return isAlone && this.#store.progress.isQuicklyWritten;
+  }
+
+  #commitLoneWrite(): void {
+    const commit = (): void => {
+      try {
+        commitSmall(this.#store);
+      } catch (error) {
+        throw this.#failed(error);
+      }
+    };
+    try {
+      if (this.inline.tryCommit(commit)) this.#resolveWaiters();
+      else this.#commitAsync('disk', 'awaitsOneWrite');
+    } catch {
+      // The waiting caller was rejected.
     }
   }
 

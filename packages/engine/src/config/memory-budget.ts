@@ -37,6 +37,17 @@ export interface MemoryBudgets {
   readonly orderMemoryBudget: number;
 }
 
+/** The most of `memoryBudget` that is used. */
+const USED_MAX = 2047 * MEBIBYTE;
+/** The rest of `memoryBudget` is the read cache. */
+const PAGES_SHARE = 7 / 8;
+
+/** The `memoryBudget` that holds as much of a log as any can; undefined if `budget` does so already. */
+export function budgetForLog(logBytes: number, budget: number): number | undefined {
+  const wanted = Math.min(USED_MAX, Math.ceil(logBytes / PAGES_SHARE / MEBIBYTE) * MEBIBYTE);
+  return wanted > budget ? wanted : undefined;
+}
+
 /** The budgets for a process that may use `memory` bytes, and `addressSpace` more bytes of address space. */
 export function budgetsFor(memory: number, addressSpace: number): MemoryBudgets {
   const left = memory * (1 - PROGRAM_SHARE - INDEX_SHARE) - RUNTIME_BYTES;

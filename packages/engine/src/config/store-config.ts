@@ -37,6 +37,11 @@ export interface StoreConfig {
    * does everything on the calling thread. 1 unless given.
    */
   readonly workerThreads?: number | undefined;
+  /**
+   * Whether a lone awaited write may be synced on the calling thread, which nearly doubles its speed, while syncs take well under a
+   * millisecond. The event loop waits for each such sync, and so once in full when a fast disk stalls. True unless given.
+   */
+  readonly inlineSync?: boolean | undefined;
   /** Load factor at which the index is rebuilt, larger if necessary, 0.1 to 0.9. 0.8 unless given. */
   readonly indexLoadFactor?: number | undefined;
   /**
@@ -183,6 +188,7 @@ export const DEFAULT_CONFIG: CheckedConfig = Object.freeze({
   durability: 'disk',
   fsyncIntervalMs: 25,
   workerThreads: 1,
+  inlineSync: true,
   indexLoadFactor: 0.8,
   compactionIntervalMs: 60_000,
   compactionGarbageRatio: 0.5,
@@ -215,6 +221,7 @@ export const DEFAULT_CONFIG: CheckedConfig = Object.freeze({
 const OPTIONS = Object.keys(DEFAULT_CONFIG);
 const BOOLEANS = [
   'emitSnapshotAfterCompaction',
+  'inlineSync',
   'ordered',
   'follower',
   'wrapVersions',

@@ -21,6 +21,8 @@ export type {
 
 export interface EngineStats extends StoreStats {
   readonly latestVersion: number;
+  /** Set while the log does not fit `memoryBudget`: the budget with which reads would go to files least often. */
+  readonly memoryBudgetWanted?: number | undefined;
   /** The background checks of this engine object; attached threads run no scrubber. */
   readonly scrub: ScrubStats;
   /** The damage that any thread has found, and that still holds. An engine always sets it. */

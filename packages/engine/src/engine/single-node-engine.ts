@@ -33,6 +33,7 @@ import { ReadMarks } from '../base/read-marks.ts';
 import { Committer } from '../commit/committer.ts';
 import type { WritingEngine } from '../compat/engine-types.ts';
 import { checkHandle, HANDLE_KIND, type EngineHandle } from '../config/engine-handle.ts';
+import { budgetForLog } from '../config/memory-budget.ts';
 import { checkConfig, type CheckedConfig, type StoreConfig } from '../config/store-config.ts';
 import type { Checkpoint } from '../maintenance/checkpointer.ts';
 import { commandTime, decidedGraceMs } from '../maintenance/command-time.ts';
@@ -83,7 +84,7 @@ export class SingleNodeEngine
     const marks = handle && new ReadMarks(handle.marks);
     const clock = new Clock(environment.systemTime, store, config.clock);
     const lifetime = new Lifetime(store);
-    const committer = new Committer(store, environment, config.fsyncIntervalMs);
+    const committer = new Committer(store, environment, config);
     const counter = new VersionCounter(store.progress.highestVersion);
     const writes = new Writes({
       store,
@@ -274,14 +275,19 @@ export class SingleNodeEngine
     return this.#lifetime.track(runBackup(path, options, (taken) => this.takeSnapshot(taken)));
   }
 
-  /** @internal What the steps of `replica-steps.ts` and `backup-steps.ts` work on. */
-  get parts(): SalvageTarget & { readonly writes: Writes; readonly portable: PortableSnapshots } {
+  /** @internal What the functions of the entry point `/internal` work on. */
+  get parts(): SalvageTarget & {
+    readonly committer: Committer;
+    readonly writes: Writes;
+    readonly portable: PortableSnapshots;
+  } {
     this.#lifetime.requireOpen();
     return {
       store: this.#store,
       counter: this.#counter,
       environment: this.#environment,
       memoryBudget: this.#config.memoryBudget,
+      committer: this.#committer,
       writes: this.#writes,
       portable: this.#portable,
     };
@@ -311,6 +317,7 @@ export class SingleNodeEngine
     return {
       ...stats,
       latestVersion: stats.highestVersion,
+      memoryBudgetWanted: budgetForLog(stats.logBytes, this.#config.memoryBudget),
       scrub: this.#maintenance.scrubber.stats,
       damage: this.#maintenance.damage.stats,
       sweep: this.#maintenance.sweeper.stats,

@@ -11,7 +11,7 @@ export type { SalvageLoss } from '../salvage/name-losses.ts';
 export type { SalvageReport } from '../salvage/salvage-store.ts';
 export { checkFilesIn } from '../engine/offline-inspection.ts';
 export type { KeySpace } from '../engine/key-space.ts';
-export { enginesBelow, isEngine, isKeySpace, systemKeysOf } from '../layers/engine-kinds.ts';
+export { endInlineSyncs, enginesBelow, isEngine, isKeySpace, systemKeysOf } from '../layers/engine-kinds.ts';
 export { TIER_PORT, tierPortOf } from '../layers/tier-port.ts';
 export type { OffloadedReader, TierPort } from '../layers/tier-port.ts';
 export { SubmittedTransactions } from '../transaction/submitted-transactions.ts';

@@ -25,3 +25,11 @@ export function systemKeysOf(engine: KeySpace): KeySpace {
 export function enginesBelow(layer: object): SingleNodeEngine[] {
   return isEngine(layer) ? [layer] : [...new Set(storesBelow(layer).flatMap(enginesBelow))];
 }
+
+/** Turns `inlineSync` off in the engines below `layer`, for a thread that serves others, who must not wait for one write's sync. */
+export function endInlineSyncs(layer: object): void {
+  for (const engine of enginesBelow(layer)) {
+    // An engine of an earlier release has neither.
+    if (hasMembers<SingleNodeEngine>(engine, 'parts')) engine.parts.committer.inline.isAllowed = false;
+  }
+}

@@ -5,7 +5,8 @@
 import { DEFAULT_CONFIG } from '@htkv/engine';
 import { expect, test, vi } from 'vitest';
 
-import { budgetsFor } from '../../src/config/memory-budget.ts';
+import { budgetForLog, budgetsFor } from '../../src/config/memory-budget.ts';
+import { SimulatedMachine } from '../simulated-machine.ts';
 
 const MEBIBYTE = 1024 * 1024;
 
@@ -44,4 +45,20 @@ test('the limit of the container is the one that counts', () => {
   const { memoryBudget, orderMemoryBudget } = DEFAULT_CONFIG;
   limit.mockRestore();
   expect([memoryBudget, orderMemoryBudget]).toEqual([66 * MEBIBYTE, 31 * MEBIBYTE]);
+});
+
+test('the statistics name a budget that holds the log, until the engine has it', () => {
+  const machine = new SimulatedMachine();
+  const small = machine.open({ memoryBudget: MEBIBYTE });
+  expect(small.stats().memoryBudgetWanted).toBeUndefined();
+  for (let key = 0; key < 300; key += 1) small.putSync(`${key}`, new Uint8Array(10_000));
+  small.commitSync([], { durability: 'disk' });
+  const { memoryBudgetWanted } = small.stats();
+  small.closeSync();
+  const large = machine.open({ memoryBudget: memoryBudgetWanted });
+  expect([memoryBudgetWanted, large.stats().memoryBudgetWanted]).toEqual([4 * MEBIBYTE, undefined]);
+  expect([budgetForLog(2 ** 40, MEBIBYTE), budgetForLog(2 ** 40, 2 ** 31)]).toEqual([
+    2047 * MEBIBYTE,
+    undefined,
+  ]);
 });

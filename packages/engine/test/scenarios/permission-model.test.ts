@@ -17,7 +17,7 @@ const program = `
   const { SingleNodeEngine } = await import(engine);
   const outcome = await SingleNodeEngine.open({ dataDir }).then(
     async (opened) => {
-      for (let index = 0; index < 9; index += 1) await opened.put('key ' + index, 'value');
+      for (let index = 0; index < 9; index += 1) await Promise.all(['a', 'b'].map((key) => opened.put(key + index, 'value')));
       const { state } = opened.stats().commitThread;
       await opened.close();
       return state;

@@ -30,6 +30,7 @@ export function profileOf(random: SeededRandom, kind: KindOfLife): Profile {
     memoryBudget: 1024 * KIB,
     maxSegmentSize: (fillsSegments ? 4 : random.pick([4, 4, 4, 16, 16, 64, 256])) * KIB,
     workerThreads: random.chance(0.9) ? 1 : 0,
+    inlineSync: random.chance(0.6),
     fsyncIntervalMs: random.pick([25, 25, 25, 0, 2000]),
     tombstoneGraceMs: random.pick([undefined, undefined, 1000, 0]),
     historyMs: random.pick([undefined, undefined, 2000, 0]),

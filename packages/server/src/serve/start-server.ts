@@ -4,6 +4,7 @@ import type { AddressInfo, Socket } from 'node:net';
 
 import cors from '@fastify/cors';
 import { CodedError } from '@htkv/engine';
+import { endInlineSyncs } from '@htkv/engine/internal';
 
 import { AccessControl } from '../access/access-control.ts';
 import { closeAtFirstKey } from '../access/first-key.ts';
@@ -58,6 +59,7 @@ export async function startServer(
   const access = new AccessControl({ store, cluster, auth, isOpen, origins, counts: thread.counts });
   const since = cluster?.position ?? 0;
   const isLockedOut = await requireSafe(access, options, host, thread);
+  for (const layer of [store, namespaces ?? {}]) endInlineSyncs(layer);
 
   const server = createHttpServer(options, limits, thread);
   const keyMaker = cluster === undefined ? 'htkvctl apikey create' : 'htkv-server init --another-key';

@@ -27,6 +27,7 @@ import {
 import { readWhole } from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { findTrailers, scanGroups, type CommittedGroup, type ScanEnd } from '../segment/group-scanner.ts';
+import { rereadEnd } from '../segment/zeros-ahead.ts';
 
 /** A record in its segment. Key and value are borrowed from the bytes of the segment. */
 export interface PlacedRecord {
@@ -57,6 +58,7 @@ export function readSegment(fileSystem: FileSystem, directory: string, segmentId
   let bytes: Uint8Array;
   try {
     bytes = readWhole(fileSystem, path);
+    rereadEnd(fileSystem, path, bytes);
   } catch (error) {
     throw wrapFailure(path, 'read', error);
   }

@@ -26,6 +26,15 @@ export type CommitStart =
   /** There is no commit thread yet. The group is written, and the system syncs it; only the event loop reports the end. */
   | 'syncing';
 
+/** What the caller of a commit in the background does next. */
+export type CommitCaller =
+  /** It may keep computing, so only the commit thread can do the commit. */
+  | 'mayNotReturn'
+  /** It returns to its event loop, which can report the end of a sync. */
+  | 'returnsToLoop'
+  /** It does so for a single awaited write. A program that has only those never needs the commit thread. */
+  | 'awaitsOneWrite';
+
 /** Starting a thread takes longer than a few commits. */
 const COMMITS_BEFORE_RUNNER = 2;
 
@@ -109,15 +118,17 @@ export class BackgroundCommit {
 
   /**
    * Begins to write the open group, and to sync it if `durable`. `onCommitted` gets the error if that fails, after the result
-   * was applied. Only a caller that `returnsToLoop` can learn of a sync without the commit thread.
+   * was applied.
    */
-  begin(durable: boolean, onCommitted: OnCommitted, returnsToLoop: boolean): CommitStart {
+  begin(durable: boolean, onCommitted: OnCommitted, caller: CommitCaller): CommitStart {
     if (this.#start === undefined) return 'declined';
+    const needsNoThread = caller === 'awaitsOneWrite' && this.#runner === undefined;
+    if (needsNoThread && durable && this.#async.begin(onCommitted)) return 'syncing';
     const segment = this.#segments.active;
     const runner = this.#available();
     if (segment === undefined || this.#waiting !== undefined) return 'declined';
     if (runner === undefined) {
-      const isSyncing = returnsToLoop && durable && this.#async.begin(onCommitted);
+      const isSyncing = caller !== 'mayNotReturn' && durable && this.#async.begin(onCommitted);
       return isSyncing ? 'syncing' : 'declined';
     }
     // Called before the job is posted or looked at, since it may end at once.

@@ -23,6 +23,7 @@ import {
 } from '../format/segment-header.ts';
 import { pathOf, type StoreDirectory } from '../fs/checked-io.ts';
 import { readWholeAround, type ReadAround } from '../fs/read-around.ts';
+import { rereadEnd } from '../segment/zeros-ahead.ts';
 import { LookupKey } from '../index/hash/lookup-key.ts';
 import { findItems, type FoundItems, type FoundTrailer, type Gap } from './find-items.ts';
 import { recoverSeed } from './recover-seed.ts';
@@ -149,7 +150,9 @@ export const UNBOUNDED: LostStretch = { end: Infinity, records: Infinity, highes
 
 function readSegmentFile({ fileSystem }: StoreDirectory, path: string, bytesMin: number): SegmentFile {
   try {
-    return readWholeAround(fileSystem, path, bytesMin);
+    const file = readWholeAround(fileSystem, path, bytesMin);
+    rereadEnd(fileSystem, path, file.bytes.subarray(0, file.filled));
+    return file;
   } catch (error) {
     if (errorCode(error) !== 'ENOENT' && !isBadSector(error)) throw wrapFailure(path, 'read', error);
     return { bytes: new Uint8Array(), filled: undefined, bad: undefined };

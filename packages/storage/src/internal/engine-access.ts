@@ -5,7 +5,7 @@
 import type { StoreChecks } from '../check/store-checks.ts';
 import type { CheckpointRun } from '../checkpoint/checkpoint-run.ts';
 import type { OnCommitted } from '../commit/async-commit.ts';
-import type { CommitStart } from '../commit/background-commit.ts';
+import type { CommitCaller, CommitStart } from '../commit/background-commit.ts';
 import type { CompactionPass } from '../compaction/compaction-pass.ts';
 import type { StoredHead } from '../format/stored-record.ts';
 import type { RecordWriter } from '../log/record-writer.ts';
@@ -31,9 +31,13 @@ export function beginCommit(
   store: LogStore,
   durable: boolean,
   onCommitted: OnCommitted,
-  returnsToLoop: boolean,
+  caller: CommitCaller,
 ): CommitStart {
-  return store.beginCommit(durable, onCommitted, returnsToLoop);
+  return store.beginCommit(durable, onCommitted, caller);
+}
+
+export function commitSmall(store: LogStore): void {
+  store.commitSmall();
 }
 
 /** Begins a checkpoint while writes continue. */

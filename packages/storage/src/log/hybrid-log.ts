@@ -24,6 +24,7 @@ import type { PageRing } from '../segment/page-ring.ts';
 import type { SegmentContext } from '../segment/segment-context.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
 import type { Segment } from '../segment/segment.ts';
+import { writeZeros, ZEROS_BYTES_MAX, ZEROS_BYTES_MIN } from '../segment/zeros-ahead.ts';
 import type { StoreSpace } from '../space/store-space.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
@@ -48,6 +49,8 @@ export class HybridLog {
   readonly groups: CommitGroups;
   /** Set by background commits. `finish` waits until no other thread is writing the closed group, and throws what writing it threw. */
   background: { finish(): void } | undefined;
+  /** How far this thread has extended a segment with zeros. If they are gone, syncs are only slower for a while. */
+  #zeros = { segmentId: 0, end: 0 };
 
   constructor(context: SegmentContext, space: StoreSpace) {
     this.groups = new CommitGroups(context);
@@ -176,6 +179,29 @@ export class HybridLog {
     }
   }
 
+  /** @internal As a durable {@link commit}, for one of a series of small ones: it keeps zeros ahead of the log. */
+  commitSmall(): void {
+    this.commit(false);
+    const segment = this.#segments.active;
+    if (segment === undefined) return;
+    const { segmentId, bytes } = segment;
+    const isUsedUp = segmentId !== this.#zeros.segmentId || bytes > this.#zeros.end;
+    if (isUsedUp && bytes >= ZEROS_BYTES_MIN) {
+      const end = Math.min(bytes + Math.min(bytes, ZEROS_BYTES_MAX), this.#segmentBytesMax);
+      this.#zeros = { segmentId, end };
+      if (end > bytes && this.#space.hasRoomFor(end - bytes)) writeZeros(segment.writableFile, end);
+    }
+    this.commit(true);
+  }
+
+  /** @internal Removes the zeros ahead of a log that is all written, and returns whether it had any. The caller syncs the file. */
+  trim(): boolean {
+    const segment = this.#segments.active;
+    if (segment === undefined || segment.writableFile.size() <= segment.bytes) return false;
+    segment.writableFile.truncate(segment.bytes);
+    return true;
+  }
+
   /** Writes a closed group and the values that its records point to, and returns the chain value after it. */
   write(segment: Segment, group: ClosedGroup): number {
     try {
@@ -197,6 +223,8 @@ export class HybridLog {
     const segment = this.#segments.active;
     if (segment === undefined) return;
     this.commit(true);
+    // A footer is the end of its file.
+    this.trim();
     const isSealed = needsFooter && this.#writeFooter(segment);
     segment.end(isSealed ? SegmentState.sealed : SegmentState.cut);
     this.#control.set(Field.active, 0);

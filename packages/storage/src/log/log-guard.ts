@@ -99,11 +99,20 @@ export class LogGuard {
 
   /** Writes the open group to the file, and syncs it if `durable`; see `LogStore.commit`. */
   commit(durable: boolean): void {
+    this.#commit(() => this.#log.commit(durable));
+  }
+
+  /** @internal See `HybridLog.commitSmall`. */
+  commitSmall(): void {
+    this.#commit(() => this.#log.commitSmall());
+  }
+
+  #commit(commit: () => void): void {
     this.#context.session.run(() => {
       this.requireWritable();
       if (!this.#log.isDirty) return;
       this.#context.index.followLog();
-      this.attempt(() => this.#log.commit(durable));
+      this.attempt(commit);
     });
   }
 

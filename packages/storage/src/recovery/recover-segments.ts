@@ -34,6 +34,7 @@ import {
 } from '../segment/group-scanner.ts';
 import type { SegmentContext } from '../segment/segment-context.ts';
 import type { Segment } from '../segment/segment.ts';
+import { rereadEnd } from '../segment/zeros-ahead.ts';
 import type { IndexBuilder } from './index-builder.ts';
 import type { RecoveredGroup, ScannedSegment, ToleratedDamage } from './tolerated-damage.ts';
 
@@ -421,6 +422,8 @@ function readPart(
     const header = file.read(bytes.subarray(0, SEGMENT_HEADER_BYTES), 0);
     const start = Math.min(from ?? Infinity, bytes.length);
     const read = from === undefined ? 0 : file.read(bytes.subarray(start), start);
+    if (entry.state === SegmentState.active)
+      rereadEnd(fileSystem, path, bytes.subarray(0, start + read), start);
     return { bytes: bytes.subarray(0, start + read), fileBytes, bytesRead: header + read };
   } finally {
     file.close();

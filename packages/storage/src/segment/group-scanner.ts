@@ -10,6 +10,7 @@ import { PageWalk } from '../format/page-walk.ts';
 import { isRecordHeader, itemBytes, RecordFlag, RecordType } from '../format/record.ts';
 import { decodeSegmentFooter, SEGMENT_FOOTER_BYTES } from '../format/segment-footer.ts';
 import type { Segment } from './segment.ts';
+import { lengthBeforeZeros } from './zeros-ahead.ts';
 
 /** A valid group, as offsets into its segment. */
 export interface CommittedGroup {
@@ -194,5 +195,5 @@ export function validateTail(
   // A valid footer is not a torn write. But it does not seal the segment either: the page cache may contain a
   // footer that is not on disk.
   const isFooterWhole = footer !== undefined && footer.bodyBytes === end.end;
-  return { provenBytes, tornBytes: isFooterWhole ? 0 : bytes.length - end.end };
+  return { provenBytes, tornBytes: isFooterWhole ? 0 : lengthBeforeZeros(bytes, end.end) - end.end };
 }

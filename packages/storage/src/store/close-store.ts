@@ -2,6 +2,7 @@
 import type { CheckpointKeeper } from '../checkpoint/checkpoint-keeper.ts';
 import type { BackgroundCommit } from '../commit/background-commit.ts';
 import type { CommitJobCell } from '../commit/commit-job.ts';
+import { syncFile } from '../fs/checked-io.ts';
 import type { SegmentSealing } from '../index/cold/segment-sealing.ts';
 import { readCacheOf, tablesOf } from '../index/store-memory.ts';
 import { NO_ARRAY } from '../threads/allocate.ts';
@@ -26,6 +27,9 @@ export function finishStore(
     if (context.isReadOnly || context.poison.failure !== undefined || guard.hasEnded) return;
     guard.commit(true);
     if (isAttached) return;
+    // The last manifest says that the file ends with its last group.
+    if (!guard.isClean)
+      guard.attempt(() => context.log.trim() && syncFile(context.segments.active!.writableFile));
     context.space.shrink();
     const isTimeNoted = context.clock.highWater !== clockHighWaterKept;
     // The manifest may still mark a sealed segment as closed without footer.

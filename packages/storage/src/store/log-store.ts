@@ -18,7 +18,12 @@ import { StoreCheck } from '../check/online-check.ts';
 import { StoreChecks } from '../check/store-checks.ts';
 import { CheckpointKeeper } from '../checkpoint/checkpoint-keeper.ts';
 import type { CheckpointRun } from '../checkpoint/checkpoint-run.ts';
-import { BackgroundCommit, type CommitStart, type StartRunner } from '../commit/background-commit.ts';
+import {
+  BackgroundCommit,
+  type CommitCaller,
+  type CommitStart,
+  type StartRunner,
+} from '../commit/background-commit.ts';
 import type { OnCommitted } from '../commit/async-commit.ts';
 import { Compactor } from '../compaction/compactor.ts';
 import { BEGUN_COMMITS, type BegunCommit } from '../compat/begun-commit.ts';
@@ -296,13 +301,18 @@ export class LogStore extends EarlierNames implements KeyReads {
     this.#guard.commit(durable);
   }
 
+  /** @internal As a durable {@link commit}, for one of a series of small ones. */
+  commitSmall(): void {
+    this.#guard.commitSmall();
+  }
+
   /** @internal See {@link BackgroundCommit.begin}. */
-  beginCommit(durable: boolean, onCommitted: OnCommitted, returnsToLoop: boolean): CommitStart {
+  beginCommit(durable: boolean, onCommitted: OnCommitted, caller: CommitCaller): CommitStart {
     return this.withLock(() => {
       this.requireWritable();
       if (!this.#context.log.isDirty) return 'declined';
       this.#context.index.followLog();
-      return this.#guard.attempt(() => this.#background.begin(durable, onCommitted, returnsToLoop));
+      return this.#guard.attempt(() => this.#background.begin(durable, onCommitted, caller));
     });
   }
 
@@ -315,7 +325,7 @@ export class LogStore extends EarlierNames implements KeyReads {
   commitInBackground(durable: boolean, onCommitted: OnCommitted): boolean | 'busy';
   commitInBackground(durable: boolean, onCommitted: OnCommitted, returns: boolean): BegunCommit;
   commitInBackground(durable: boolean, onCommitted: OnCommitted, returns = false): BegunCommit {
-    return BEGUN_COMMITS[this.beginCommit(durable, onCommitted, returns)];
+    return BEGUN_COMMITS[this.beginCommit(durable, onCommitted, returns ? 'returnsToLoop' : 'mayNotReturn')];
   }
 
   /**

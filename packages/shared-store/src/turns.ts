@@ -6,6 +6,7 @@
 import { Buffer } from 'node:buffer';
 
 import type { Commit } from '@htkv/store';
+import { NAMESPACE_KEYS } from '@htkv/store/internal';
 
 import { Footprint } from './footprint.ts';
 import type { Read, Write } from './requests.ts';
@@ -137,7 +138,9 @@ function isDryRun(write: Write): boolean {
   if (write.type !== 'commit' || write.options.atomic !== 'allOrNothing') return false;
   const last = write.commands.at(-1);
   return (
-    last?.type === 'delete' && last.ifPresent === true && Buffer.from(last.key).toString().endsWith('never')
+    last?.type === 'delete' &&
+    last.ifPresent === true &&
+    Buffer.from(last.key).toString().endsWith(NAMESPACE_KEYS.dryRun)
   );
 }
 

@@ -25,7 +25,13 @@ import {
   type CodedError,
   type SingleCommand,
 } from '@htkv/state';
-import { hasMembers, mayBeRefused, type OffloadedHeader, type SizedEntry } from '@htkv/store/internal';
+import {
+  hasMembers,
+  mayBeRefused,
+  NAMESPACE_KEYS,
+  type OffloadedHeader,
+  type SizedEntry,
+} from '@htkv/store/internal';
 
 import type { CommitVia, Space, TierCalls } from '../backing/backing.ts';
 import { MEDIA_TYPES, TOTALS } from '../backing/key-layout.ts';
@@ -56,7 +62,7 @@ export function plannedCommitOf(store: KvStore): PlannedCommit | undefined {
 }
 
 /** Always refused, so it makes an all-or-nothing commit a dry run. The owner of a shared store knows one by this key. */
-const NEVER: SingleInput = { type: 'delete', key: 'never', ifPresent: true, system: TOTALS };
+const NEVER: SingleInput = { type: 'delete', key: NAMESPACE_KEYS.dryRun, ifPresent: true, system: TOTALS };
 
 export class LimitedStore extends BaseStore implements Pick<TierCalls, 'coldHead'> {
   /** Over a cold tier: what is known of an offloaded value without a request. */

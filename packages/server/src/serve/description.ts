@@ -99,7 +99,7 @@ function responsesOf(
   };
   const replayed: ResponseHeader[] = heeds.includes('Idempotency-Key') ? ['Idempotency-Replayed'] : [];
   return Object.fromEntries(
-    Object.entries(all).map(([status, response]) => {
+    Object.entries(all).map(([status, schema]) => {
       const own: ResponseHeader[] =
         status < '4' ? [...sends, ...replayed] : status === '503' ? ['Retry-After'] : [];
       const headers = [...own, 'X-Request-Id' as const].map((name) => [
@@ -107,10 +107,10 @@ function responsesOf(
         { type: 'string', description: RESPONSE_HEADERS[name] },
       ]);
       const described =
-        'description' in response || 'x-response-description' in response
+        'description' in schema || 'x-response-description' in schema
           ? {}
           : { 'x-response-description': summary };
-      return [status, { ...described, ...response, headers: Object.fromEntries(headers) }];
+      return [status, { ...described, ...schema, headers: Object.fromEntries(headers) }];
     }),
   );
 }

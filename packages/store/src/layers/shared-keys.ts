@@ -17,6 +17,8 @@ export const NAMESPACE_KEYS = {
   names: 'names/',
   /** The prefix of the keys of all namespaces. */
   data: 'data/',
+  /** A key that never exists. A commit that ends by deleting it if present is a dry run. */
+  dryRun: 'never',
 } as const;
 
 /** The system keys of a shard. */

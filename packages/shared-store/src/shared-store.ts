@@ -49,7 +49,7 @@ export interface SharedStore extends KvStore {
   runCompactionNow: SingleNodeEngine['runCompactionNow'];
 }
 
-/** The options of this process that hold whoever the owner is. */
+/** The options of this process that apply whichever process is the owner. */
 export interface MemberOptions {
   readonly isOrdered: boolean;
   readonly durability: NonNullable<DurabilityOption['durability']>;

@@ -46,7 +46,7 @@ class Line {
     const giveUp = (): void => this.#reject(waiter, signal!.reason);
     signal?.addEventListener('abort', giveUp);
     this.#waiters.add(waiter);
-    // A caller who finds the lock free and nobody waiting needs no number.
+    // A caller who finds the lock free and without waiters needs no number.
     if (this.#isServing) for (const each of [this.#first!, waiter]) each.number ??= this.#draw();
     else void this.#serveAll();
     return waiter.promise.finally(() => signal?.removeEventListener('abort', giveUp));

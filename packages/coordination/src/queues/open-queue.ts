@@ -114,7 +114,7 @@ class StoredQueue<Data> implements Queue<Data> {
     const all = addsOfTransactions.get(joined.whole) ?? new Map<KvStore, TransactionAdds>();
     const adds = all.get(store) ?? new TransactionAdds(joined, joined.whole, tally);
     addsOfTransactions.set(joined.whole, all.set(store, adds));
-    // Throws rather than rejects, so that a wrong job fails the transaction also if nobody awaits it.
+    // Throws rather than rejects, so that a wrong job fails the transaction also if the call is not awaited.
     return { add: (data, options = {}) => adds.add(this.#newJob(data, options), options.id !== undefined) };
   }
 

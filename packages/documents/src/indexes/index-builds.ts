@@ -50,7 +50,7 @@ export class IndexBuilds {
       await this.complete(index.name);
       return undefined;
     } catch (error) {
-      // Whoever has dropped the index or closed the store knows.
+      // The caller that dropped the index or closed the store needs no warning.
       const code = errorCode(error) ?? '';
       if (code === 'DOCUMENTS_INDEX_UNKNOWN') return undefined;
       if (!this.#reported.has(index.id) && !code.endsWith('_CLOSED'))

@@ -6,10 +6,11 @@
 import { join } from 'node:path';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { pretendPlatform } from '@htkv/development/platform';
 import { expect, test } from 'vitest';
 
 import { completeLine } from '../src/shell/complete-line.ts';
-import { quoteWord, splitWords } from '../src/shell/split-words.ts';
+import { escapeWord, quoteWord, splitWords } from '../src/shell/split-words.ts';
 import { runCommand } from './captured-io.ts';
 import { storeOf } from './store-of.ts';
 
@@ -23,6 +24,16 @@ test.for<[line: string, words: string[]]>([
   ['get a#b # the rest', ['get', 'a#b']],
   [String.raw`get $'tab\t and \u001b[31m \'red\''`, ['get', "tab\t and \u001b[31m 'red'"]],
 ])('%j is split into %j', ([line, words]) => {
+  pretendPlatform('linux');
+  expect(splitWords(line)).toEqual(words);
+});
+
+test.for<[line: string, words: string[]]>([
+  [String.raw`restore .\all.backup .\kv\ --yes`, ['restore', '.\\all.backup', '.\\kv\\', '--yes']],
+  [String.raw`\\host\$share "\\host\my files\#1"`, ['\\\\host\\$share', '\\\\host\\my files\\#1']],
+  [String.raw`"{\"a\":1}" [\"b\"] $'\t'`, ['{"a":1}', '["b"]', '\t']],
+])('on Windows, %j is split into %j', ([line, words]) => {
+  pretendPlatform('win32');
   expect(splitWords(line)).toEqual(words);
 });
 
@@ -30,12 +41,23 @@ test.for([`'open`, `"open`, `a "b' c`])('%s is refused', (line) => {
   expect(() => splitWords(line)).toThrow('expected the quote to be closed');
 });
 
-test.for(['plain', 'two words', `it's`, '', '#', 'a\\b', '"', 'zürich|1', '$x', '\u001b]0;x\u0007'])(
-  '%j quoted is one word again',
-  (word) => {
-    expect(splitWords(`get ${quoteWord(word)}`)).toEqual(['get', word]);
-  },
-);
+test.for(['linux', 'win32'] as const)('on %s, a quoted word is one word again', (platform) => {
+  pretendPlatform(platform);
+  const words = [
+    'plain',
+    'two words',
+    `it's`,
+    '#',
+    'a\\b',
+    '\\"',
+    `\\'`,
+    'zürich|1',
+    '$x',
+    '\u001b]0;x\u0007',
+  ];
+  expect(splitWords([...words, ''].map(quoteWord).join(' '))).toEqual([...words, '']);
+  expect(splitWords(words.map(escapeWord).join(' '))).toEqual(words);
+});
 
 const TREE = {
   name: 'htkvctl',
@@ -74,6 +96,7 @@ test.for<[line: string, offered: string[], word: string]>([
 });
 
 test('a word that was begun with a quote, or completed in part, is completed further', async () => {
+  pretendPlatform('linux');
   const complete = (line: string, ...keys: string[]): ReturnType<typeof completeLine> =>
     completeLine(line, TREE, (prefix) => Promise.resolve(keys.filter((key) => key.startsWith(prefix))));
   expect(await complete('get z', 'zürich/1', 'zürich/2')).toEqual([['zürich/1', 'zürich/2'], 'z']);

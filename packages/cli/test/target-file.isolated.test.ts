@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test, vi } from 'vitest';
 
+import { TargetFile } from '../src/transfer/target-file.ts';
 import { runCommand } from './captured-io.ts';
 import { storeOf } from './store-of.ts';
 
@@ -23,4 +24,17 @@ test('an export syncs its file, then the directory of it', async () => {
   });
   expect(await runCommand(['export', '-d', dataDir, '-o', file])).toMatchObject({ code: 0 });
   expect(synced).toEqual([file, directory]);
+});
+
+test('a file is continued without the mode for appending, in which Windows does not truncate', () => {
+  const path = join(freshDirectory(), 'entries.jsonl');
+  fs.writeFileSync(path, 'whole\ncut');
+  const file = TargetFile.resume(path, 6);
+  expect(fs.openSync).toHaveBeenLastCalledWith(path, fs.constants.O_WRONLY | fs.constants.O_CREAT, 0o600);
+  for (const line of ['second\n', 'third\n']) {
+    file.write(line);
+    file.sync();
+  }
+  file.close();
+  expect(fs.readFileSync(path, 'utf8')).toBe('whole\nsecond\nthird\n');
 });

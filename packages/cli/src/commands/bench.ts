@@ -1,5 +1,5 @@
 /** `bench`: a benchmark of a few seconds on this machine and directory, with the limit of the disk for comparison. */
-import { mkdtempSync, rmSync, statSync } from 'node:fs';
+import { mkdtempSync, statSync } from 'node:fs';
 import { arch, cpus, platform } from 'node:os';
 import { join } from 'node:path';
 
@@ -19,6 +19,7 @@ import {
 import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { grouped, tableOf } from '../print/plain-table.ts';
+import { remove } from '../terminal/directories.ts';
 import { inputFailure, interrupted } from '../terminal/failure.ts';
 import { interruptible } from '../terminal/interruption.ts';
 
@@ -104,7 +105,7 @@ async function runBench(
     }
   } finally {
     await progress.end();
-    rmSync(directory, { recursive: true, force: true });
+    remove(directory);
   }
   return results;
 }

@@ -46,7 +46,7 @@ export function readConfigFile(env: Io['env']): ConfigFile {
 function usualPath(env: Io['env']): string | undefined {
   const base = env['XDG_CONFIG_HOME'];
   if (base !== undefined && base !== '') return join(base, 'htkvctl', 'config.json');
-  const home = env['HOME'];
+  const home = env['HOME'] ?? env['USERPROFILE'];
   return home === undefined || home === '' ? undefined : join(home, '.config', 'htkvctl', 'config.json');
 }
 

@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 
 import { CodedError } from '@htkv/engine';
+import { parseStoreFileName } from '@htkv/engine/internal';
 
 import { hasStore } from '../terminal/output-path.ts';
 
@@ -31,7 +32,7 @@ export function folderAt(path: string): StoreFolder | undefined {
     path,
     stores: all.filter((name) => numbers.includes(name)).map((name) => join(path, name)),
     missing: all.filter((name) => !numbers.includes(name)).map((name) => join(path, name)),
-    others: names.filter((name) => !numbers.includes(name) && !name.startsWith('.')),
+    others: names.filter((name) => !numbers.includes(name) && parseStoreFileName(name).kind !== 'ignored'),
   };
 }
 

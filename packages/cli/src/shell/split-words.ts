@@ -1,6 +1,7 @@
 /**
  * Splits a line into words as bash does: blanks, single and double quotes, backslashes, and `$'...'` with escapes, in
- * which a key with control characters can be typed and shown.
+ * which a key with control characters can be typed and shown. On Windows, where paths have backslashes, one outside
+ * `$'...'` only escapes a double quote.
  */
 import { usage } from '../terminal/failure.ts';
 
@@ -52,7 +53,7 @@ function scan(line: string): { words: string[]; word?: string; start: number; qu
           from,
         );
         index += code === undefined ? 1 : 5;
-      } else if (character === '\\' && quote === '"' && '\\"'.includes(next ?? ' ')) {
+      } else if (character === '\\' && quote === '"' && (next === '"' || (next === '\\' && !isWindows()))) {
         add(next!, from);
         index += 1;
       } else add(character, from);
@@ -63,7 +64,7 @@ function scan(line: string): { words: string[]; word?: string; start: number; qu
       quote = "$'";
       add('', from);
       index += 1;
-    } else if (character === '\\' && next !== undefined) {
+    } else if (character === '\\' && next !== undefined && (next === '"' || !isWindows())) {
       add(next, from);
       index += 1;
     } else if (/\s/.test(character)) {
@@ -84,14 +85,24 @@ function scan(line: string): { words: string[]; word?: string; start: number; qu
 /** Quotes `word` so that {@link splitWords} returns it unchanged, and so that a terminal shows it safely. */
 export function quoteWord(word: string): string {
   if (UNSAFE.test(word)) return `$'${Array.from(word, escaped).join('')}'`;
-  return /^[^\s'"\\#$][^\s'"\\$]*$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
+  return /^[^\s'"\\#$][^\s'"\\$]*$/.test(word) ? word : `'${word.replaceAll("'", `'${literal("'")}'`)}'`;
 }
 
 /**
- * Quotes `word` with backslashes where possible, so that any prefix of the result can be completed further.
+ * Quotes the characters of `word` one by one where possible, so that any prefix of the result can be completed further.
  */
 export function escapeWord(word: string): string {
-  return UNSAFE.test(word) ? quoteWord(word) : word.replaceAll(/[\s'"\\#$]/g, String.raw`\$&`);
+  return UNSAFE.test(word) ? quoteWord(word) : word.replaceAll(/[\s'"\\#$]/g, literal);
+}
+
+/** One special character, outside of quotes. */
+function literal(character: string): string {
+  if (!isWindows()) return `\\${character}`;
+  return character === "'" ? `"'"` : `'${character}'`;
+}
+
+function isWindows(): boolean {
+  return process.platform === 'win32';
 }
 
 function escaped(character: string): string {

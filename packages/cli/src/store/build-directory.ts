@@ -6,23 +6,13 @@
  * several stores there. They come first and go last, so what a kill leaves neither opens nor passes for a new, empty
  * store. The next run recognises it, and starts over.
  */
-import {
-  chownSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  renameSync,
-  rmdirSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { chownSync, existsSync, mkdirSync, readdirSync, rmdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
 import { CodedError, errorCode, nodeEnvironment } from '@htkv/engine';
 import { parseStoreFileName, UNFINISHED_FILE_NAME } from '@htkv/engine/internal';
 
-import { makeDirectory, syncDirectory } from '../terminal/directories.ts';
+import { makeDirectory, move, remove, syncDirectory } from '../terminal/directories.ts';
 import { inputFailure, outputFailure, targetTaken } from '../terminal/failure.ts';
 import { requireOutsideStores } from '../terminal/output-path.ts';
 
@@ -142,7 +132,7 @@ function clear(target: string): void {
 
 function moveUp(source: string, target: string): void {
   for (const name of readdirSync(source)) {
-    (name === FIRST_STORE ? moveUp : renameSync)(join(source, name), join(target, name));
+    (name === FIRST_STORE ? moveUp : move)(join(source, name), join(target, name));
   }
   syncDirectory(target);
 }
@@ -163,10 +153,6 @@ function inheritOwner(directory: string, target: string): void {
 
 function namesIn(directory: string): string[] {
   return existsSync(directory) ? readdirSync(directory) : [];
-}
-
-function remove(path: string): void {
-  rmSync(path, { recursive: true, force: true });
 }
 
 function removeIfEmpty(directory: string): void {

@@ -1,22 +1,29 @@
-/** Creates and syncs directories so that their entries survive a power failure. */
-import { closeSync, fsyncSync, mkdirSync, openSync } from 'node:fs';
-import { dirname } from 'node:path';
+/** Changes the entries of directories, and syncs them so that they survive a power failure. */
+import { mkdirSync, renameSync, rmSync } from 'node:fs';
+import { dirname, resolve, toNamespacedPath } from 'node:path';
+
+import { nodeEnvironment } from '@htkv/engine';
 
 /** Returns when the names in `directory` are on disk. */
 export function syncDirectory(directory: string): void {
-  // Windows cannot sync a directory; its file systems journal names by themselves.
-  if (process.platform === 'win32') return;
-  const descriptor = openSync(directory, 'r');
-  try {
-    fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
-  }
+  nodeEnvironment().fileSystem.syncDirectory(directory);
 }
 
 /** Makes `directory` and its missing parents. */
 export function makeDirectory(directory: string): void {
-  const first = mkdirSync(directory, { recursive: true });
+  // On Windows, Node names the first new directory in the long form of paths.
+  const last = toNamespacedPath(resolve(directory));
+  const first = mkdirSync(last, { recursive: true });
   if (first === undefined) return;
-  for (let made = directory; made.length >= first.length; made = dirname(made)) syncDirectory(dirname(made));
+  for (let made = last; made.length >= first.length; made = dirname(made)) syncDirectory(dirname(made));
+}
+
+/** Renames a file or a directory; replaces a file. */
+export function move(source: string, target: string): void {
+  renameSync(source, target);
+}
+
+/** Removes a file, or a directory with its contents, if it exists. */
+export function remove(path: string): void {
+  rmSync(path, { recursive: true, force: true });
 }

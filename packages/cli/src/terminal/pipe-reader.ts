@@ -33,7 +33,8 @@ export async function whileRead(io: Io, task: (signal: AbortSignal) => Promise<v
 
 /** Calls `onGone` when the pipe at the descriptor `fd` has no reader, until the result is called. */
 function watchReader(fd: number | undefined, onGone: () => void): () => Promise<void> {
-  if (fd === undefined || !fstatSync(fd).isFIFO()) return () => Promise.resolve();
+  if (fd === undefined || process.platform === 'win32' || !fstatSync(fd).isFIFO())
+    return () => Promise.resolve();
   // `--pid` ends `tail` with this process, however that ends, so it never keeps the pipe open.
   const tail = spawn('tail', ['-f', `--pid=${pid}`, '/dev/null'], { stdio: ['ignore', fd, 'ignore'] });
   const ended = new Promise<void>((resolve) => {

@@ -2,11 +2,12 @@
  * Entries of a LevelDB directory, with the package `classic-level`, which is used if it is installed. LevelDB changes a
  * directory when it opens it, so it gets a copy: links to the files that never change, and copies of the others.
  */
-import { copyFileSync, linkSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { copyFileSync, linkSync, mkdtempSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
 import { checkedEntry, type TransferEntry } from '@htkv/transfer/internal';
 
+import { remove } from '../terminal/directories.ts';
 import { inputFailure } from '../terminal/failure.ts';
 import { loadOptional } from './optional-package.ts';
 
@@ -51,7 +52,7 @@ export async function* levelEntries(path: string): AsyncGenerator<readonly Trans
     throw inputFailure(`cannot read the LevelDB directory ${path}`, error);
   } finally {
     await level?.close();
-    if (copy !== undefined) rmSync(copy, { recursive: true, force: true });
+    if (copy !== undefined) remove(copy);
   }
 }
 
@@ -62,8 +63,17 @@ function copyOf(path: string): string {
   for (const name of readdirSync(source)) {
     if (name === 'LOCK' || name.startsWith('LOG')) continue;
     const [from, to] = [join(source, name), join(copy, name)];
-    if (UNCHANGING.test(name)) linkSync(from, to);
-    else copyFileSync(from, to);
+    if (!UNCHANGING.test(name) || !tryLink(from, to)) copyFileSync(from, to);
   }
   return copy;
+}
+
+/** `false` where the file system has no hard links. */
+function tryLink(from: string, to: string): boolean {
+  try {
+    linkSync(from, to);
+    return true;
+  } catch {
+    return false;
+  }
 }

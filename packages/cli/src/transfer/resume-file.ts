@@ -3,11 +3,12 @@
  * It names the entries and the store, so that it is not taken for another file or store. It is replaced by a rename, so it
  * is never incomplete. It may lag behind the store, which is harmless: importing an entry twice gives the same entry.
  */
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { pid } from 'node:process';
 
 import { errorCode } from '@htkv/engine';
 
+import { move, remove } from '../terminal/directories.ts';
 import { inputFailure, usage } from '../terminal/failure.ts';
 
 export interface ImportState {
@@ -43,12 +44,12 @@ export function writeResumeFile(path: string, { entries, digest, storeId }: Requ
       beside,
       `htkvctl import: ${entries} entries are on disk\ndigest ${digest}\nstore ${storeId}\n`,
     );
-    renameSync(beside, path);
+    move(beside, path);
   } catch (error) {
     throw inputFailure(`cannot write ${path}`, error);
   }
 }
 
 export function removeResumeFile(path: string): void {
-  rmSync(path, { force: true });
+  remove(path);
 }

@@ -1,5 +1,5 @@
 /** The output file of an export or a backup: a new one, or an existing one that is continued. */
-import { closeSync, fsyncSync, ftruncateSync, openSync, writeSync } from 'node:fs';
+import { closeSync, constants, fsyncSync, ftruncateSync, openSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
@@ -17,17 +17,19 @@ export class TargetFile {
   readonly #isCompressed: boolean;
   #pieces: Uint8Array[] = [];
   #bytes = 0;
+  #offset: number;
 
-  private constructor(path: string, descriptor: number, isCompressed: boolean) {
+  private constructor(path: string, descriptor: number, offset: number, isCompressed: boolean) {
     this.#path = path;
     this.#descriptor = descriptor;
+    this.#offset = offset;
     this.#isCompressed = isCompressed;
   }
 
   /** Creates a new file, compressed if it is named `.gz`. Throws `CLI_TARGET_TAKEN` or `CLI_OUTPUT`. */
   static create(path: string): TargetFile {
     try {
-      return new TargetFile(path, openSync(path, 'wx', 0o600), path.endsWith('.gz'));
+      return new TargetFile(path, openSync(path, 'wx', 0o600), 0, path.endsWith('.gz'));
     } catch (error) {
       if (errorCode(error) === 'EEXIST') throw targetTaken(path, 'the name of a new file');
       throw outputFailure(error);
@@ -37,9 +39,10 @@ export class TargetFile {
   /** Opens an existing file, or a new one, and truncates it to `bytes`. */
   static resume(path: string, bytes: number): TargetFile {
     try {
-      const descriptor = openSync(path, 'a', 0o600);
+      // Not for appending: Windows does not truncate such a file.
+      const descriptor = openSync(path, constants.O_WRONLY | constants.O_CREAT, 0o600);
       ftruncateSync(descriptor, bytes);
-      return new TargetFile(path, descriptor, false);
+      return new TargetFile(path, descriptor, bytes, false);
     } catch (error) {
       throw outputFailure(error);
     }
@@ -77,9 +80,10 @@ export class TargetFile {
     // Compressed pieces, one after the other, are one file to every program that reads them.
     const bytes = this.#isCompressed ? gzipSync(chunk) : chunk;
     try {
-      for (let offset = 0; offset < bytes.length;) {
-        offset += writeSync(this.#descriptor, bytes, offset);
+      for (let done = 0; done < bytes.length;) {
+        done += writeSync(this.#descriptor, bytes, done, bytes.length - done, this.#offset + done);
       }
+      this.#offset += bytes.length;
     } catch (error) {
       throw outputFailure(error);
     }

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 
+import { pretendPlatform } from '@htkv/development/platform';
 import { runServer } from '@htkv/server';
 import { expect, test } from 'vitest';
 
@@ -67,6 +68,12 @@ test.for([
   expect(stderr).toMatch(new RegExp(`^error: .*\\b${name}\\b.* \\(SERVER_CONFIG\\)\\n$`));
   if (name === 'HTKV_MASTER_KEY') expect(stderr).not.toContain(value);
   expect(existsSync(dataDir)).toBe(false);
+});
+
+test.for(['win32', 'darwin'] as const)('on %s, several threads are refused by name', (platform) => {
+  pretendPlatform(platform);
+  expect(() => settingsOf({ HTTP_THREADS: '2' }, false)).toThrow(/HTTP_THREADS.*Linux/);
+  expect(settingsOf({ HTTP_THREADS: '1' }, false).threads).toBe(1);
 });
 
 test('a certificate that is none, and a bucket without an address, are named', async () => {

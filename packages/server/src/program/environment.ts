@@ -62,6 +62,9 @@ export function settingsOf(environment: Environment, isInit = false): Settings {
   const cluster = clusterOf(env, isInit);
   if (cluster !== undefined && threads > 1)
     throw configFailure('expected HTTP_THREADS to be 1 with CLUSTER_SERVERS; start more nodes instead');
+  // Elsewhere, threads cannot listen on one port, or one of them gets all connections.
+  if (threads > 1 && !isInit && process.platform !== 'linux')
+    throw configFailure('expected HTTP_THREADS to be 1: several threads share a port only on Linux');
   const tolerateDamage = choiceOf(env, 'TOLERATE_DAMAGE', ['true', 'false']) === 'true';
   if (cluster !== undefined && tolerateDamage)
     throw configFailure(

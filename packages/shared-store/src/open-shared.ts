@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
-import { checkKnownOptions, CodedError } from '@htkv/store';
+import { checkKnownOptions } from '@htkv/store';
 
 import { Membership } from './membership.ts';
 import { LinkedStore, type SharedStore } from './shared-store.ts';
@@ -30,8 +30,8 @@ export interface SharedOptions extends Omit<
 
 /**
  * The store in `dataDir`, for each process of this user that calls it. The first one opens the engine, and the others reach it by a
- * local socket. When it ends, another takes over. Rejects as `SingleNodeEngine.open` does; with `STORAGE_LOCKED` only after
- * `timeoutMs`, and on Windows with `ENGINE_UNSUPPORTED`.
+ * local socket or a named pipe. When it ends, another takes over. Rejects as `SingleNodeEngine.open` does; with `STORAGE_LOCKED` only after
+ * `timeoutMs`.
  */
 export async function openShared(options: SharedOptions): Promise<SharedStore> {
   // The engine refuses the names that it does not know.
@@ -52,12 +52,6 @@ export async function openShared(options: SharedOptions): Promise<SharedStore> {
   if (callTimeoutMs !== undefined && !isTimer) {
     const message = `expected callTimeoutMs to be from 1 to ${TIMER_MS_MAX}`;
     throw Object.assign(new RangeError(message), { code: 'VALIDATION_RANGE' });
-  }
-  if (process.platform === 'win32') {
-    throw new CodedError(
-      'ENGINE_UNSUPPORTED',
-      'a shared store needs Unix sockets: on Windows, use htkv-server',
-    );
   }
   // The working directory may be another one when this process takes over.
   const path = resolve(dataDir);

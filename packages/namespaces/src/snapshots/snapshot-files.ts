@@ -1,7 +1,10 @@
 /**
  * The files of snapshots: in one folder, which no name can escape. A file is written under a temporary name,
  * synced, and renamed when it is complete, so the one that had the name before is there until then.
+ *
+ * Names that differ only in case are different files, also on Windows and macOS: there, the later one is stored with a suffix.
  */
+import { createHash } from 'node:crypto';
 import { createReadStream, existsSync } from 'node:fs';
 import { link, mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -13,6 +16,8 @@ import { noSnapshotDir, saveFailed, snapshotNotFound } from '../base/failure.ts'
 export const NAME_CHARACTERS_MAX = 200;
 const UNFINISHED = '.unfinished';
 const UNFINISHED_NAME = /\.[\da-f-]{36}\.unfinished$/;
+/** No name that a caller gives has a tilde. */
+const CASE_SUFFIX = /~[\da-f]{8}$/;
 const ABANDONED_MS = 3_600_000;
 
 /** Windows opens a device by these names, in every folder. */
@@ -20,6 +25,8 @@ const DEVICE = /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i;
 
 export class SnapshotFiles {
   readonly #directory: string | undefined;
+  /** The last rename. They take turns, because each decides by the names that are taken. */
+  #renamed: Promise<unknown> = Promise.resolve();
 
   constructor(directory: string | undefined) {
     this.#directory = directory;
@@ -47,7 +54,9 @@ export class SnapshotFiles {
       } finally {
         await file.close();
       }
-      await rename(unfinished, path);
+      const renamed = this.#renamed.then(async () => rename(unfinished, await this.#storedPathOf(name)));
+      this.#renamed = renamed.catch(() => undefined);
+      await renamed;
       await syncDirectory(this.#required);
     } catch (error) {
       await rm(unfinished, { force: true }).catch(() => undefined);
@@ -57,7 +66,7 @@ export class SnapshotFiles {
 
   /** Keeps the file `name`, if there is one, under the name `target` too, unless that exists. */
   async copyOnce(name: string, target: string): Promise<void> {
-    const [from, to] = [this.pathOf(name), this.pathOf(target)];
+    const [from, to] = [await this.#storedPathOf(name), await this.#storedPathOf(target)];
     // Files are replaced and never changed, so a link is a copy.
     if (existsSync(from) && !existsSync(to))
       await link(from, to).catch(() => this.write(target, this.read(name)));
@@ -67,7 +76,7 @@ export class SnapshotFiles {
   async *read(name: string): AsyncGenerator<Uint8Array, void, undefined> {
     const path = this.pathOf(name);
     try {
-      for await (const chunk of createReadStream(path)) yield chunk as Uint8Array;
+      for await (const chunk of createReadStream(await this.#storedPathOf(name))) yield chunk as Uint8Array;
     } catch (error) {
       throw ['ENOENT', 'EISDIR', 'ENOTDIR'].includes(errorCode(error) ?? '')
         ? snapshotNotFound(path, error)
@@ -94,9 +103,21 @@ export class SnapshotFiles {
   /** Removes the oldest files whose names match, by their names, until `count` are left; 0 keeps all. */
   async keepNewest(matches: (name: string) => boolean, count: number): Promise<void> {
     if (count === 0) return;
-    const names = (await readdir(this.#required)).filter((name) => matches(name));
+    const names = (await readdir(this.#required)).filter((name) => matches(name.replace(CASE_SUFFIX, '')));
     for (const name of names.toSorted().slice(0, -count))
       await rm(join(this.#required, name), { force: true });
+  }
+
+  /** With the suffix if such a file exists, or if the plain path leads to the file of another name. */
+  async #storedPathOf(name: string): Promise<string> {
+    const path = this.pathOf(name);
+    const suffixed = `${path}~${createHash('sha256').update(name).digest('hex').slice(0, 8)}`;
+    if (existsSync(suffixed)) return suffixed;
+    if (!existsSync(path)) return path;
+    // A folder that may not be listed still serves its files.
+    const names = await readdir(this.#required).catch((): string[] => []);
+    const isTaken = !names.includes(name) && names.some((each) => each.toLowerCase() === name.toLowerCase());
+    return isTaken ? suffixed : path;
   }
 
   get #required(): string {

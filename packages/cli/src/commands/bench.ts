@@ -5,6 +5,7 @@ import { join } from 'node:path';
 
 import type { Command } from 'commander';
 import { SingleNodeEngine } from '@htkv/engine';
+import { remove } from '@htkv/engine/internal';
 
 import { positiveNumber } from '../arguments/range-options.ts';
 import type { LatencySummary } from '../bench/latencies.ts';
@@ -19,7 +20,6 @@ import {
 import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { grouped, tableOf } from '../print/plain-table.ts';
-import { remove } from '../terminal/directories.ts';
 import { inputFailure, interrupted } from '../terminal/failure.ts';
 import { interruptible } from '../terminal/interruption.ts';
 

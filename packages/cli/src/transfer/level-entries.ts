@@ -6,8 +6,8 @@ import { copyFileSync, linkSync, mkdtempSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
 import { checkedEntry, type TransferEntry } from '@htkv/transfer/internal';
+import { remove } from '@htkv/engine/internal';
 
-import { remove } from '../terminal/directories.ts';
 import { inputFailure } from '../terminal/failure.ts';
 import { loadOptional } from './optional-package.ts';
 

@@ -7,8 +7,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { pid } from 'node:process';
 
 import { errorCode } from '@htkv/engine';
+import { move, remove } from '@htkv/engine/internal';
 
-import { move, remove } from '../terminal/directories.ts';
 import { inputFailure, usage } from '../terminal/failure.ts';
 
 export interface ImportState {

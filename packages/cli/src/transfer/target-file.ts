@@ -4,8 +4,8 @@ import { dirname } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
 import { errorCode } from '@htkv/engine';
+import { syncDirectory } from '@htkv/engine/internal';
 
-import { syncDirectory } from '../terminal/directories.ts';
 import { outputFailure, targetTaken } from '../terminal/failure.ts';
 
 /** Bytes that are collected before they are written: a call for each entry would take longer than the entry. */

@@ -51,6 +51,7 @@ import {
   type ApplyCommitsOptions,
   type ExtraWrites,
 } from '../write/log-entry.ts';
+import { holdUnshipped } from '../write/shipping-record.ts';
 import { Writes } from '../write/writes.ts';
 import type { EngineStats } from './engine-stats.ts';
 import { KeySpace } from './key-space.ts';
@@ -135,6 +136,7 @@ export class SingleNodeEngine
     const store = openEngineStore(given, environment);
     const checked = store.report.uncertainUpToVersion === undefined ? given : { ...given, readOnly: true };
     const engine = new SingleNodeEngine(checked, store, environment);
+    if (!checked.readOnly) holdUnshipped(store);
     engine.#maintenance.start();
     if (!checked.readOnly) engine.#removeExitHandler = environment.atExit?.(() => engine.#endWithProgram());
     return engine;
@@ -277,6 +279,7 @@ export class SingleNodeEngine
 
   /** @internal What the functions of the entry point `/internal` work on. */
   get parts(): SalvageTarget & {
+    readonly config: CheckedConfig;
     readonly committer: Committer;
     readonly writes: Writes;
     readonly portable: PortableSnapshots;
@@ -287,6 +290,7 @@ export class SingleNodeEngine
       counter: this.#counter,
       environment: this.#environment,
       memoryBudget: this.#config.memoryBudget,
+      config: this.#config,
       committer: this.#committer,
       writes: this.#writes,
       portable: this.#portable,

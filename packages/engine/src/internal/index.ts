@@ -15,3 +15,7 @@ export { endInlineSyncs, enginesBelow, isEngine, isKeySpace, systemKeysOf } from
 export { TIER_PORT, tierPortOf } from '../layers/tier-port.ts';
 export type { OffloadedReader, TierPort } from '../layers/tier-port.ts';
 export { SubmittedTransactions } from '../transaction/submitted-transactions.ts';
+export { applyShipped, ShippingPort } from '../engine/shipping-port.ts';
+export type { ShippedFeed } from '../engine/shipping-port.ts';
+export type { BorrowedWrite, WriteSink } from '@htkv/storage/internal';
+export { fillDirectory, makeDirectory, move, remove, syncDirectory } from '@htkv/storage/internal';

@@ -64,7 +64,7 @@ export class LogSource<Item extends Change> implements ChangeSource<Item> {
 }
 
 /** Translates a failure of the log for the reader of a stream. */
-function feedFailure(error: unknown): unknown {
+export function feedFailure(error: unknown): unknown {
   if (!(error instanceof HistoryCompacted)) return error;
   const { since, oldest } = error;
   return new CodedError(

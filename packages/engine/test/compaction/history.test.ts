@@ -1,5 +1,6 @@
 /** Proves how long, and how much of, the log stays for watchers that resume, and what ends that sooner. */
 import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
+import { ShippingPort } from '@htkv/engine/internal';
 import { expect, test } from 'vitest';
 
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
@@ -102,4 +103,47 @@ test('replaced values that have files of their own stay as long', async () => {
   expect([files(), engine.commitLog.oldestSequence]).toEqual([15, 1]);
   await comeToRest(machine);
   expect(files()).toBe(2);
+});
+
+/** The sequences that a backup would ship after `since`, up to the batch that begins with `stop`. */
+function shipped(engine: SingleNodeEngine, since: number, stop = Infinity): number[] {
+  const sequences: number[] = [];
+  const feed = new ShippingPort(engine).feed(since);
+  while (
+    feed.read({ takes: (sequence) => sequence < stop, add: ({ sequence }) => sequences.push(sequence) })
+  );
+  return sequences;
+}
+
+test.for([VALUE, new Uint8Array(100_000)])(
+  'what a backup has not shipped outlasts a kill, its age and a forced pass: values %#',
+  async (value) => {
+    let machine = new SimulatedMachine({ isManual: true });
+    const config = { ...CONFIG, historyMs: 0, historyBytes: 2 ** 23 };
+    const killed = machine.open(config);
+    churn(killed, 2);
+    await machine.runUntil(new ShippingPort(killed).save(30, 'note'));
+    for (let write = 0; write < 50; write += 1) killed.putSync('key', value, { durability: 'disk' });
+    machine = machine.afterKill();
+    const engine = machine.open(config);
+    await machine.runFor(600_000);
+    await machine.runUntil(engine.runCompactionNow());
+    expect(new ShippingPort(engine).record()).toEqual({ isOwn: true, heldAfter: 31, note: 'note' });
+    expect(engine.commitLog.oldestSequence).toBeGreaterThan(1);
+    expect(shipped(engine, 31)).toEqual(Array.from({ length: 50 }, (_, index) => 32 + index));
+    expect(shipped(engine, 31, 34)).toEqual([32, 33]);
+    await machine.runUntil(engine.runCompactionNow({ whole: true }));
+    expect(() => shipped(engine, 31)).toThrow(expect.objectContaining({ code: 'ENGINE_SEQUENCE_COMPACTED' }));
+  },
+);
+
+test('a backup that does not run holds nothing once historyBytes is exceeded', async () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open({ ...CONFIG, historyMs: 0, historyBytes: 5 * SEGMENT_BYTES });
+  await machine.runUntil(new ShippingPort(engine).save(0, undefined));
+  churn(engine, 4);
+  expect(engine.commitLog.oldestSequence).toBe(1);
+  churn(engine, 6);
+  await comeToRest(machine);
+  expect(engine.stats().logBytes).toBeLessThan(2 * SEGMENT_BYTES);
 });

@@ -155,6 +155,7 @@ export class CompactionPlanner {
   #openTo(pass: PassState): (account: SegmentAccount) => boolean {
     const { space, segments, control } = this.#context;
     const history = pass.isForced ? undefined : this.#ledger.history;
+    const held = pass.extent.isWhole ? undefined : this.#ledger.held;
     // The copies have to fit before the segment is removed.
     const onDevice = space.isOut ? space.available : Infinity;
     const inActive = segments.active === undefined ? 0 : SLOT_BYTES - control.get(Field.tail);
@@ -164,6 +165,7 @@ export class CompactionPlanner {
       !pass.visited.has(segment.segmentId) &&
       !this.damaged.has(segment.segmentId) &&
       (history === undefined || !holdsHistory(segment, history)) &&
+      (held === undefined || !holdsHistory(segment, held)) &&
       (onDevice === Infinity || space.toEmpty(copiedBytes) <= onDevice) &&
       liveBytes + tombstoneBytes <= inSlots;
   }

@@ -13,7 +13,15 @@ import { SlotReserve } from '../segment/segment-table.ts';
 import type { Segment } from '../segment/segment.ts';
 import { Field } from '../threads/store-fields.ts';
 import { bytesOverBound, footerBytesOf, type Pressure } from './compaction-policy.ts';
-import { historyOf, horizonAt, type Forgetting, type History, type Horizon } from './retention.ts';
+import {
+  heldHistoryOf,
+  historyOf,
+  horizonAt,
+  type Forgetting,
+  type HeldHistory,
+  type History,
+  type Horizon,
+} from './retention.ts';
 import {
   countedGarbage,
   estimatedGarbage,
@@ -120,18 +128,29 @@ export class LogLedger {
 
   /** The history that is kept for readers of the log. O(segments). */
   get history(): History {
+    const { historyMs = 0 } = this.#context.identity.compaction;
     return historyOf(this.#context.segments.inLog, {
       now: this.time,
-      historyMs: this.#context.identity.compaction.historyMs ?? 0,
-      bytesMax: this.#historyBytesMax,
+      historyMs,
+      bytesMax: historyMs === 0 ? 0 : this.#historyBytesMax,
       compactedSequence: this.#context.control.get(Field.compactedSequence),
     });
   }
 
+  /** @internal The history that is held for a backup; undefined if there is none. O(segments). */
+  get held(): HeldHistory | undefined {
+    const { control, segments, space } = this.#context;
+    const fromSequence = control.get(Field.heldSequence);
+    if (fromSequence <= control.get(Field.compactedSequence) || space.isOut) return undefined;
+    return heldHistoryOf(segments.inLog, fromSequence, this.#historyBytesMax);
+  }
+
   /** What history adds to the limit of the log at present. O(segments). */
   get historyBytes(): number {
-    const { bytes, bytesLeft } = this.history;
-    return bytes + Math.min(bytesLeft, this.#context.control.get(Field.valueGarbageBytes));
+    const valueBytes = this.#context.control.get(Field.valueGarbageBytes);
+    const bytesOf = ({ bytes, bytesLeft }: HeldHistory): number => bytes + Math.min(bytesLeft, valueBytes);
+    const { history, held } = this;
+    return Math.max(bytesOf(history), held === undefined ? 0 : bytesOf(held));
   }
 
   /**
@@ -236,8 +255,8 @@ export class LogLedger {
 
   /** The bytes that history may take: it yields as the device, the slots or the index fill up. */
   get #historyBytesMax(): number {
-    const { historyMs = 0, historyBytes = 0 } = this.#context.identity.compaction;
-    if (historyMs === 0 || historyBytes === 0 || this.isShortOfCells) return 0;
+    const { historyBytes = 0 } = this.#context.identity.compaction;
+    if (historyBytes === 0 || this.isShortOfCells) return 0;
     const { space, segments, identity } = this.#context;
     const onDevice = space.spareBytes - SEGMENTS_SPARED * identity.maxSegmentSize;
     const inSlots = (segments.freeSlots - SlotReserve.background) * identity.maxSegmentSize;

@@ -116,6 +116,23 @@ export function historyOf(
   return { now, since, fromSequence, bytes: bytesMax - bytesLeft, bytesLeft };
 }
 
+/** The writes that a backup has yet to ship. They are kept at any age, also by a forced pass. */
+export type HeldHistory = Omit<History, 'now' | 'since'>;
+
+/**
+ * The writes from `fromSequence` on; undefined if their segments exceed `bytesMax`. A backup that lacks one of them needs a
+ * new snapshot, so a part is of no use, and a backup that never runs again holds nothing for ever. O(segments).
+ */
+export function heldHistoryOf(
+  log: readonly Segment[],
+  fromSequence: number,
+  bytesMax: number,
+): HeldHistory | undefined {
+  let bytes = 0;
+  for (const segment of log) if (holdsHistory(segment, { fromSequence })) bytes += segment.bytes;
+  return bytes < bytesMax ? { fromSequence, bytes, bytesLeft: bytesMax - bytes } : undefined;
+}
+
 export interface HistoryTerms {
   readonly now: number;
   readonly historyMs: number;
@@ -124,6 +141,9 @@ export interface HistoryTerms {
 }
 
 /** Whether removing the segment would remove history. One that holds nothing but copies has none. */
-export function holdsHistory({ writeCount, lastSequence }: Segment, { fromSequence }: History): boolean {
+export function holdsHistory(
+  { writeCount, lastSequence }: Segment,
+  { fromSequence }: Pick<History, 'fromSequence'>,
+): boolean {
   return writeCount > 0 && lastSequence >= fromSequence;
 }

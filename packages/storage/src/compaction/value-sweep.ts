@@ -18,7 +18,7 @@ import { parseStoreFileName } from '../format/file-names.ts';
 import type { ValueHeader, ValueWrite } from '../format/value-header.ts';
 import type { LogContext } from '../log/log-context.ts';
 import { Field } from '../threads/store-fields.ts';
-import type { History } from './retention.ts';
+import type { LogLedger } from './log-ledger.ts';
 
 /** Files whose headers are read per step; about a millisecond of work. */
 const HEADERS_PER_STEP = 32;
@@ -40,16 +40,16 @@ interface Unneeded {
 export class ValueSweep {
   readonly #context: LogContext;
 
-  readonly #history: () => History;
+  readonly #ledger: LogLedger;
   /** The values that the last sweep of this thread has kept for readers, oldest first. */
   #kept: readonly Unneeded[] = [];
   /** The writes of values whose files do not record them, from the log. */
   #writes: ReadonlyMap<number, ValueWrite> | undefined;
 
-  constructor(context: LogContext, history: () => History) {
+  constructor(context: LogContext, ledger: LogLedger) {
     this.#context = context;
 
-    this.#history = history;
+    this.#ledger = ledger;
   }
 
   /**
@@ -82,11 +82,12 @@ export class ValueSweep {
   }
 
   /**
-   * Removes unneeded values, with `isForced` also those kept for readers of the log. Each step needs the
+   * Removes unneeded values, with `isForced` also those kept for readers of the log, with `isWhole` also
+   * those held for a backup. Each step needs the
    * writer lock. `publish` publishes a manifest, which is durable before the next step. Returns the number of bytes
    * freed. Throws what committing and publishing throw.
    */
-  *run(isForced: boolean, publish: () => void): Steps<number> {
+  *run(isForced: boolean, isWhole: boolean, publish: () => void): Steps<number> {
     const { control } = this.#context;
     if (!this.#hasValues || !(isForced || this.isDue)) return 0;
     const rollbacks = control.get(Field.rollbacks);
@@ -94,7 +95,7 @@ export class ValueSweep {
     const garbageBefore = control.get(Field.valueGarbageBytes);
     const known = new Map(this.#kept.map((value) => [value.valueId, value]));
     const unneeded: Unneeded[] = [];
-    const { now } = this.#history();
+    const now = this.#ledger.time;
     let bytes = 0;
     for (const [index, valueId] of this.#valueIds().entries()) {
       if (index % HEADERS_PER_STEP === HEADERS_PER_STEP - 1) yield;
@@ -106,7 +107,7 @@ export class ValueSweep {
       const { since = control.get(Field.lastSequence), foundAt = now } = known.get(valueId) ?? {};
       unneeded.push({ valueId, valueBytes: header.valueBytes, sequence: write.sequence, since, foundAt });
     }
-    const removable = this.#removable(unneeded, isForced);
+    const removable = this.#removable(unneeded, isForced, isWhole);
     if (removable.length > 0) {
       this.#context.log.commit(true);
       // After a rollback, an overwritten value may be the current one again.
@@ -167,15 +168,17 @@ export class ValueSweep {
   }
 
   /** The values that no snapshot shows; without `isForced`, the newest ones are kept. */
-  #removable(unneeded: readonly Unneeded[], isForced: boolean): readonly Unneeded[] {
+  #removable(unneeded: readonly Unneeded[], isForced: boolean, isWhole = false): readonly Unneeded[] {
     if (unneeded.length === 0) return unneeded;
     const keptFrom = this.#context.pins.lowest();
-    const history = this.#history();
+    const { history } = this.#ledger;
+    const held = isWhole ? undefined : this.#ledger.held;
     let keptBytes = 0;
     return unneeded
       .toReversed()
       .filter(({ valueBytes, sequence, since, foundAt }) => {
         keptBytes += valueBytes;
+        if (held !== undefined && sequence >= held.fromSequence && keptBytes <= held.bytesLeft) return false;
         const isHistory =
           sequence >= history.fromSequence && foundAt > history.since && keptBytes <= history.bytesLeft;
         return (

@@ -26,7 +26,14 @@ import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import { Field, InstallState } from '../threads/store-fields.ts';
 import { LogCursor, type CursorPlace, type FeedContext, type LogSlice } from './log-cursor.ts';
-import { changeAt, isKeyInside, keyAt, type StoredChange } from './stored-change.ts';
+import {
+  BorrowedWrite,
+  changeAt,
+  isKeyInside,
+  keyAt,
+  type StoredChange,
+  type WriteSink,
+} from './stored-change.ts';
 
 /** Approximate size of the separate values loaded per call. A batch is always loaded whole. */
 const SEPARATED_BYTES = 1024 * 1024;
@@ -86,6 +93,7 @@ export class ChangeReader {
   /** Records since the last trailer of a group. */
   #groupRecords = 0;
   #isAtEnd = false;
+  readonly #borrowed = new BorrowedWrite();
 
   /** The caller holds the writer lock. */
   constructor(context: FeedContext, query: ChangeQuery) {
@@ -137,6 +145,18 @@ export class ChangeReader {
    * be used after that.
    */
   read(): StoredChange[] {
+    return this.#read(undefined);
+  }
+
+  /**
+   * @internal Reads as {@link read} does, but passes the writes of both key spaces to `sink`, without a copy. A batch may
+   * continue in the next call. {@link isAtEnd} is also true if the sink has stopped the reader.
+   */
+  readInto(sink: WriteSink): void {
+    this.#read(sink);
+  }
+
+  #read(sink: WriteSink | undefined): StoredChange[] {
     const slice = this.#cursor.take(
       this.#since,
       () => this.#requireHistory(),
@@ -146,7 +166,7 @@ export class ChangeReader {
     );
     this.#isAtEnd = slice === undefined;
     assert(!this.#isAtEnd || !this.#isInBatch, 'what is durable does not end inside a batch');
-    const changes = slice === undefined ? [] : this.#changesOf(slice);
+    const changes = slice === undefined ? [] : this.#changesOf(slice, sink);
     if (!this.#isInBatch) this.#lastPosition = this.#currentPosition();
     return changes;
   }
@@ -164,7 +184,7 @@ export class ChangeReader {
     if (isFilled || compacted > seen) throw new HistoryCompacted(seen, compacted);
   }
 
-  #changesOf(slice: LogSlice): StoredChange[] {
+  #changesOf(slice: LogSlice, sink: WriteSink | undefined): StoredChange[] {
     const { view, words } = this.#context.image;
     const changes = this.#changes;
     let separatedBytes = 0;
@@ -178,7 +198,11 @@ export class ChangeReader {
         const { at, type, flags } = walk;
         if (walk.isRecord) {
           if (slice.isCold) this.#requireValid(slice, at, walk.bytes);
-          if ((flags & RecordFlag.relocated) === 0) this.#takeRecord(slice, at, flags);
+          if ((flags & RecordFlag.relocated) === 0) {
+            if (sink === undefined) this.#takeRecord(slice, at, flags);
+            else this.#isAtEnd = !this.#passRecord(sink, slice, at, flags);
+            if (this.#isAtEnd) break;
+          }
           this.#groupRecords += 1;
           if ((flags & RecordFlag.separated) !== 0) separatedBytes += valueLengthAt(words, at >>> 2);
         } else if (type === RecordType.commit) {
@@ -193,7 +217,7 @@ export class ChangeReader {
       // Changes before the failed record are returned first; the next call gets the failure again.
       if (walk.at === 0) throw error;
     }
-    if (walk.at === 0 && !walk.isComplete) throw damaged(slice, 0, 'an impossible length');
+    if (walk.at === 0 && !walk.isComplete && !this.#isAtEnd) throw damaged(slice, 0, 'an impossible length');
     this.#cursor.pass(slice, walk.at);
     this.#changes = changes.splice(this.#batchStart);
     this.#batchStart = 0;
@@ -218,6 +242,21 @@ export class ChangeReader {
     if (marksBatches && changes.length > this.#batchStart) changes.at(-1)!.endsBatch = true;
     this.#batchStart = changes.length;
     this.#position = Math.max(this.#position, sequence);
+  }
+
+  /** False if the sink stops before the record. */
+  #passRecord(sink: WriteSink, slice: LogSlice, at: number, flags: number): boolean {
+    const { image } = this.#context;
+    const sequence = sequenceAt(image.words, at >>> 2);
+    if (sequence > this.#since) {
+      if (!this.#isInBatch && !sink.takes(sequence)) return false;
+      const isSeparated = (flags & RecordFlag.separated) !== 0;
+      this.#borrowed.load(image, at >>> 2, isSeparated ? this.#separatedValue(slice, at) : undefined);
+      sink.add(this.#borrowed);
+    }
+    this.#isInBatch = (flags & RecordFlag.continued) !== 0;
+    if (!this.#isInBatch) this.#position = Math.max(this.#position, sequence);
+    return true;
   }
 
   #separatedValue(slice: LogSlice, at: number): Uint8Array {

@@ -2,9 +2,11 @@
 import type { LogImage } from '../format/page-walk.ts';
 import {
   expiryAt,
+  flagsAt,
   isDeleteAt,
   keyLengthAt,
   keyWordAt,
+  RecordFlag,
   sequenceAt,
   timestampAt,
   valueLengthAt,
@@ -56,6 +58,52 @@ export function changeAt(
   const expiresAt = expiryAt(words, at);
   if (expiresAt === undefined) return { type: 'set', sequence, key, value, version, timestamp };
   return { type: 'set', sequence, key, value, version, timestamp, expiresAt };
+}
+
+/** Takes the writes of the log one by one. */
+export interface WriteSink {
+  /** Whether to read on, into the batch that begins with this sequence. */
+  takes(sequence: number): boolean;
+  add(write: BorrowedWrite): void;
+}
+
+/** A write whose fields and bytes are valid only during one call of a {@link WriteSink}. */
+export class BorrowedWrite {
+  sequence = 0;
+  version = 0;
+  timestamp = 0;
+  /** Only valid if it `expires`. */
+  expiresAt = 0;
+  expires = false;
+  isDelete = false;
+  isSystem = false;
+  endsBatch = false;
+  /** The key is `keyBytes` of `page` from `keyStart` on, and the value `valueBytes` of `values` from `valueStart` on. */
+  page: Uint8Array = new Uint8Array();
+  keyStart = 0;
+  keyBytes = 0;
+  values: Uint8Array = this.page;
+  valueStart = 0;
+  valueBytes = 0;
+
+  /** Shows the record at word `at`. `separated` is its value if that has a file of its own. */
+  load({ bytes, words }: LogImage, at: number, separated: Uint8Array | undefined): void {
+    const flags = flagsAt(words, at);
+    this.sequence = sequenceAt(words, at);
+    this.version = versionAt(words, at);
+    this.timestamp = timestampAt(words, at);
+    this.expires = (flags & RecordFlag.expires) !== 0;
+    if (this.expires) this.expiresAt = expiryAt(words, at)!;
+    this.isDelete = isDeleteAt(words, at);
+    this.isSystem = (flags & RecordFlag.system) !== 0;
+    this.endsBatch = (flags & RecordFlag.continued) === 0;
+    this.page = bytes;
+    this.keyStart = keyWordAt(words, at) * 4;
+    this.keyBytes = keyLengthAt(words, at);
+    this.values = separated ?? bytes;
+    this.valueStart = separated === undefined ? valueStartAt(words, at) : 0;
+    this.valueBytes = valueLengthAt(words, at);
+  }
 }
 
 /** The key of the record at word `at`; borrowed. */

@@ -11,12 +11,16 @@ export {
   beginForcedPass,
   beginProvisionalCheckpoint,
   checksOf,
+  holdHistory,
+  readInto,
   resetCommandTime,
   skippedOf,
   skipTo,
+  storeIdOf,
   writerOf,
 } from './engine-access.ts';
 export type { CountingParts, MendingWriter } from './engine-access.ts';
+export type { BorrowedWrite, WriteSink } from '../feed/stored-change.ts';
 export { isDamage, withToleranceAdvice } from '../base/failure.ts';
 export { LogSalvage } from '../check/salvage-records.ts';
 export { nameOf, type LogLoss, type SpacedKey } from '../damage/loss-ledger.ts';
@@ -28,3 +32,5 @@ export { StoreCensus } from '../store/store-census.ts';
 export type { KeyCount } from '../store/store-census.ts';
 export { isWholeValueFile } from '../segment/value-files.ts';
 export { shortageOf } from '../space/store-space.ts';
+export { makeDirectory, move, remove, syncDirectory } from '../fs/lock/node-directories.ts';
+export { fillDirectory } from '../fs/lock/node-fill-directory.ts';

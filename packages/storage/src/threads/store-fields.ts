@@ -161,6 +161,8 @@ export const Field = {
   hasOrderOmitted: 71,
   /** Grows whenever a write is about to replace a damaged record. */
   damageReplaced: 72,
+  /** The first write that a backup has yet to ship, which compaction leaves in the log; 0 without a backup. */
+  heldSequence: 73,
 } as const;
 
 /**
@@ -172,4 +174,4 @@ export const InstallState = { none: 0, underWay: 1, ending: 2 } as const;
 export const RECORD_FIELDS = 16;
 
 /** Number of fields in the block. */
-export const STORE_FIELDS = 73;
+export const STORE_FIELDS = 74;

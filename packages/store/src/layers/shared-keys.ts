@@ -37,6 +37,9 @@ export const REPLICA_KEYS = {
   lossy: 'lossy',
 } as const;
 
+/** The system key in which a continuous backup notes how far it has shipped. */
+export const BACKUP_KEYS = { system: 'backup', record: 'shipped' } as const;
+
 /** The system keys that hold the media type of each value, under its key. */
 export const MEDIA_TYPE_KEYS = { system: 'http/type' } as const;
 

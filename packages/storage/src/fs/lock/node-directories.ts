@@ -2,11 +2,11 @@
 import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, resolve, toNamespacedPath } from 'node:path';
 
-import { nodeEnvironment } from '@htkv/engine';
+import { NodeFileSystem } from './node-file-system.ts';
 
 /** Returns when the names in `directory` are on disk. */
 export function syncDirectory(directory: string): void {
-  nodeEnvironment().fileSystem.syncDirectory(directory);
+  new NodeFileSystem().syncDirectory(directory);
 }
 
 /** Makes `directory` and its missing parents. */

@@ -1,0 +1,91 @@
+/** What a continuous backup and its restore need of an engine beyond the public calls. */
+import type { Mutation } from '@htkv/state';
+import { holdHistory, readInto, type WriteSink } from '@htkv/storage/internal';
+
+import type { Environment } from '../base/environment.ts';
+import { feedFailure } from '../watch/log-source.ts';
+import { entryOfShippingRecord, readShippingRecord, type ShippingRecord } from '../write/shipping-record.ts';
+import type { SingleNodeEngine } from './single-node-engine.ts';
+
+/** The durable writes of both key spaces, in commit order. A move to or from a cold tier is no write. */
+export interface ShippedFeed {
+  /** The sequence up to which every batch was passed on. */
+  readonly position: number;
+  /**
+   * Passes up to 256 KiB of the log to `sink`; false if the sink has stopped, or nothing more is durable, which is never
+   * inside a batch. Throws `ENGINE_SEQUENCE_COMPACTED` and what reading throws; the feed must not be used after that.
+   */
+  read(sink: WriteSink): boolean;
+}
+
+/** All calls throw `ENGINE_CLOSED` once the engine is closed. */
+export class ShippingPort {
+  readonly environment: Environment;
+  /** Why the engine cannot be shipped; undefined if it can. */
+  readonly obstacle: string | undefined;
+  readonly isReplica: boolean;
+  readonly #engine: SingleNodeEngine;
+
+  constructor(engine: SingleNodeEngine) {
+    const { environment, config, store } = engine.parts;
+    this.#engine = engine;
+    this.environment = environment;
+    this.isReplica = config.follower;
+    if (config.readOnly) this.obstacle = 'an engine that is read-only';
+    else if (store.isJoined) this.obstacle = 'an engine that a worker thread has attached to';
+  }
+
+  record(): ShippingRecord | undefined {
+    return readShippingRecord(this.#engine.parts.store);
+  }
+
+  /** Replaces the record, also on a full device, and resolves when it is durable. It takes a sequence, which no replica may. */
+  async save(heldAfter: number, note: unknown): Promise<void> {
+    const { store, writes, committer } = this.#engine.parts;
+    const [held] = writes.entry(entryOfShippingRecord(store, { heldAfter, note }, this.#engine.now()));
+    holdHistory(store, held);
+    await committer.whenDone('disk');
+  }
+
+  /** Holds the history after a sequence until the engine is closed, without a record; undefined holds none. */
+  hold(after: number | undefined): void {
+    holdHistory(this.#engine.parts.store, after);
+  }
+
+  /** Makes all writes durable, and resolves with the last one. Unlike `flush`, it leaves a loss for the program to hear of. */
+  async sync(): Promise<number> {
+    const { store, committer } = this.#engine.parts;
+    store.refresh();
+    if (store.feed.durable < store.progress.lastSequence) await committer.whenDone('disk');
+    return store.feed.durable;
+  }
+
+  feed(since: number): ShippedFeed {
+    const engine = this.#engine;
+    const reader = engine.parts.store.feed.open({ since, keys: undefined, marksBatches: false });
+    return {
+      get position() {
+        return reader.position;
+      },
+      read(sink) {
+        void engine.parts;
+        try {
+          readInto(reader, sink);
+        } catch (error) {
+          throw feedFailure(error);
+        }
+        return !reader.isAtEnd;
+      },
+    };
+  }
+}
+
+/**
+ * Appends writes as another store has made them, with their versions, timestamps and expiry times. Nothing is decided again:
+ * a write may have won there with a lower version, over a tombstone that was forgotten.
+ */
+export function applyShipped(engine: SingleNodeEngine, mutations: readonly Mutation[]): void {
+  const { writes } = engine.parts;
+  writes.entry({ commands: [], timed: [], plan: () => ({ mutations, result: undefined }) });
+  writes.finishSync('memory');
+}

@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
 import { readArguments, TABLES, type Arguments } from './command-line.ts';
+import { measureIdle } from './idle.ts';
 import { describeMachine, peerVersions } from './machine.ts';
 import { sizeOf, tableOf } from './report/markdown.ts';
 import type { Results, Table } from './report/results.ts';
@@ -57,9 +58,12 @@ async function run(given: Arguments): Promise<void> {
 
 async function measure(name: string, directory: string, given: Arguments): Promise<Table> {
   if (name === 'server') return measureServer(directory, given.keys, given.rounds);
+  if (name === 'idle') return measureIdle(directory, given.keys, given.rounds);
   if (name === 'threads') return measureThreads(directory, given.keys, given.rounds);
   const keys = given.keys ?? SUITES[name]!.keys;
   const rounds = given.rounds ?? SUITES[name]!.rounds;
-  const rows = await compareStores({ suite: name, keys, only: given.only, directory }, given.stores, rounds);
+  const stores = SUITES[name]!.stores.filter((store) => given.stores.includes(store));
+  if (stores.length === 0) throw new RangeError(`expected --stores from ${SUITES[name]!.stores.join(', ')} for ${name}`);
+  const rows = await compareStores({ suite: name, keys, only: given.only, directory }, stores, rounds);
   return { keys, rounds, rows };
 }

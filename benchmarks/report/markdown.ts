@@ -1,11 +1,13 @@
 /** Results as Markdown, for the terminal and the pages. */
-import { compare, geometricMean, type Row, type Table, type Unit } from './results.ts';
+import { compare, geometricMean, oursOf, peersOf, ratioOf, type Row, type Table, type Unit } from './results.ts';
 
 /** The best figure of each row is bold. */
 export function tableOf(table: Table): string {
   const names = Object.keys(table.rows[0]!.figures);
   const rivals = table.comparesEach === true ? names.slice(1) : [];
-  const ratios = rivals.length > 0 ? rivals.map((name) => `to ${name}`) : ['to the best other'];
+  const variants = oursOf(table.rows[0]!).slice(1);
+  const ratios =
+    rivals.length > 0 ? rivals.map((name) => `to ${name}`) : ['to the best peer', ...variants.map((name) => `${name} to it`)];
   const hasCpu = table.rows.some((row) => row.cpuMicroseconds !== undefined);
   const header = ['', ...names, ...ratios, ...(hasCpu ? ['CPU, us'] : [])];
   const lines = [
@@ -51,13 +53,16 @@ export function times(ratio: number): string {
 }
 
 function cellsOf(row: Row, rivals: readonly string[]): string[] {
-  const figures = Object.values(row.figures);
-  const best = row.unit === '/s' ? Math.max(...figures) : Math.min(...figures);
-  const cells = figures.map((figure) =>
+  const ours = oursOf(row);
+  const ranked = [...ours, ...peersOf(row)].map((name) => row.figures[name]!);
+  const best = row.unit === '/s' ? Math.max(...ranked) : Math.min(...ranked);
+  const cells = Object.values(row.figures).map((figure) =>
     figure === best ? `**${amount(figure, row.unit)}**` : amount(figure, row.unit),
   );
   const ratios =
-    rivals.length > 0 ? rivals.map((name) => figures[0]! / row.figures[name]!) : [compare(row)?.ratio];
+    rivals.length > 0
+      ? rivals.map((name) => ratioOf(row, ours[0]!, name))
+      : ours.map((name) => compare(row, name)?.ratio);
   return [row.title, ...cells, ...ratios.map((ratio) => (ratio === undefined ? '' : times(ratio)))];
 }
 

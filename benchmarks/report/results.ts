@@ -42,13 +42,29 @@ export interface Comparison {
   readonly ratio: number;
 }
 
-/** Undefined if the row has one contestant. */
-export function compare({ figures, unit }: Row): Comparison | undefined {
-  const [first, ...others] = Object.entries(figures);
-  const ours = first![1];
-  return others
-    .map(([peer, theirs]) => ({ peer, ratio: unit === '/s' ? ours / theirs : theirs / ours }))
+const YARDSTICK = 'Map';
+
+/** The first contestant, and its variants such as `htkv+2GiB`. */
+export function oursOf({ figures }: Row): string[] {
+  const names = Object.keys(figures);
+  return names.filter((name) => name === names[0] || name.startsWith(`${names[0]}+`));
+}
+
+/** A `Map` is a yardstick, not a store. */
+export function peersOf(row: Row): string[] {
+  return Object.keys(row.figures).filter((name) => name !== YARDSTICK && !oursOf(row).includes(name));
+}
+
+/** Undefined if the row has no peer. */
+export function compare(row: Row, name: string = oursOf(row)[0]!): Comparison | undefined {
+  return peersOf(row)
+    .map((peer) => ({ peer, ratio: ratioOf(row, name, peer) }))
     .toSorted((one, other) => one.ratio - other.ratio)[0];
+}
+
+/** Above 1 where `name` is better than `other`. */
+export function ratioOf({ figures, unit }: Row, name: string, other: string): number {
+  return unit === '/s' ? figures[name]! / figures[other]! : figures[other]! / figures[name]!;
 }
 
 /** The geometric mean of the ratios to the best peer; undefined if no row counts in it. */

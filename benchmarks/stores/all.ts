@@ -4,7 +4,12 @@ import type { OpenStore } from './store.ts';
 /** A process loads only the store that it measures. */
 export const STORES: Readonly<Record<string, () => Promise<{ readonly open: OpenStore }>>> = {
   htkv: () => import('./htkv.ts'),
+  'htkv+2GiB': async () => {
+    const { open } = await import('./htkv.ts');
+    return { open: (directory, encoding) => open(directory, encoding, { memoryBudget: 2 * 2 ** 30 }) };
+  },
   lmdb: () => import('./lmdb.ts'),
   'classic-level': () => import('./classic-level.ts'),
   SQLite: () => import('./sqlite.ts'),
+  Map: () => import('./map.ts'),
 };

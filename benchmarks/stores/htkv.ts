@@ -1,10 +1,10 @@
-/** This store, through its public API and with its defaults. */
+/** This store, through its public API and with its defaults, unless a table says otherwise. */
 import { encoded, SingleNodeEngine } from '@htkv/engine';
 
-import type { Encoding, Store } from './store.ts';
+import type { Encoding, EngineOptions, Store } from './store.ts';
 
-export async function open(dataDir: string, encoding: Encoding): Promise<Store> {
-  const engine = await SingleNodeEngine.open({ dataDir });
+export async function open(dataDir: string, encoding: Encoding, options?: EngineOptions): Promise<Store> {
+  const engine = await SingleNodeEngine.open({ dataDir, ...options });
   const texts = encoded(engine, { key: 'text', value: 'text' });
   const borrowed = new Uint8Array(1024);
   return {

@@ -45,7 +45,13 @@ export interface Store {
   close(): Promise<void>;
 }
 
-export type OpenStore = (directory: string, encoding: Encoding) => Promise<Store>;
+/** What a table sets for this store; the others ignore it. */
+export interface EngineOptions {
+  readonly historyMs?: number;
+  readonly memoryBudget?: number;
+}
+
+export type OpenStore = (directory: string, encoding: Encoding, options?: EngineOptions) => Promise<Store>;
 
 /** The default `memoryBudget` of this store. Peers that have a cache of their own get as much. */
 export const CACHE_BYTES: number = 256 * 2 ** 20;

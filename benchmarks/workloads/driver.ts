@@ -1,5 +1,7 @@
 /** Sends the operations of a workload to a store, and keeps a digest of everything that the store returns. */
-import { setImmediate as nextTurn } from 'node:timers/promises';
+import { monitorEventLoopDelay } from 'node:perf_hooks';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { crc32 } from 'node:zlib';
 
 import type { Data, Entry, Store } from '../stores/store.ts';
 import { BYTE_VALUE_BYTES, VALUE_COUNT } from './data.ts';
@@ -15,19 +17,48 @@ export class Driver {
   digest = 0;
   readonly #store: Store;
   readonly #values: readonly Data[];
-  /** Counts across workloads, so that an overwrite changes the value. */
-  #writes: number;
+  /** Chooses the value of the next write. */
+  #writes = 0;
+  /** After a workload with a rate: the longest stall of the event loop, and the time from due to answered of all but one request in 1,000. */
+  delays: { readonly stallMs: number; readonly requestMs: number } | undefined;
 
-  constructor(store: Store, values: readonly Data[], writes: number) {
+  constructor(store: Store, values: readonly Data[]) {
     this.#store = store;
     this.#values = values;
-    this.#writes = writes;
   }
 
-  /** Resolves when all writes are on disk. */
-  async run({ group }: Workload, operations: Operations): Promise<void> {
-    await (group === undefined ? this.#runInIntervals(operations) : this.#runDurably(operations, group));
+  /**
+   * One pass of a workload; resolves when all writes are on disk. Each pass writes the same values, so stores end with
+   * the same data however many passes they make. Other workloads write other values.
+   */
+  async run({ name, group, rate }: Workload, operations: Operations): Promise<void> {
+    this.#writes = crc32(name) % VALUE_COUNT;
+    if (group !== undefined) await this.#runDurably(operations, group);
+    else if (rate !== undefined) await this.#runAtRate(operations, rate);
+    else await this.#runInIntervals(operations);
     await this.#store.sync();
+  }
+
+  async #runAtRate({ kinds, keys }: Operations, rate: number): Promise<void> {
+    const latencies = new Float64Array(keys.length);
+    const stalls = monitorEventLoopDelay({ resolution: 1 });
+    stalls.enable();
+    const start = performance.now();
+    const dueAt = (request: number): number => start + (1000 * request) / rate;
+    let index = 0;
+    const runDue = async (now: number): Promise<void> => {
+      for (; index < keys.length && dueAt(index) <= now; index += 1) {
+        const pending = this.#send(kinds[index]!, keys[index]!, index);
+        if (pending !== undefined) await pending;
+        latencies[index] = performance.now() - dueAt(index);
+      }
+    };
+    while (index < keys.length) {
+      await this.#store.commit(() => runDue(performance.now()));
+      await sleep(1);
+    }
+    stalls.disable();
+    this.delays = { stallMs: stalls.max / 1e6, requestMs: latencies.sort()[Math.floor(0.999 * keys.length)]! };
   }
 
   async #runInIntervals({ kinds, keys }: Operations): Promise<void> {
@@ -71,12 +102,15 @@ export class Driver {
         break;
       case 'update':
         this.#note(store.get(key));
-        store.put(key, this.#values[this.digest & (VALUE_COUNT - 1)]!);
+        store.put(key, this.#nextValue());
         break;
       case 'scan':
         return store.scan(key, 1 + (index % SCAN_LENGTH_MAX), this.#visit);
       case 'scan50':
         return store.scan(key, 50, this.#visit);
+      case 'page':
+        // Not in the digest: in some stores it would have to wait for a commit to see the latest writes.
+        return store.scan(key, 20, () => undefined);
       case 'job':
         store.put(key, this.#nextValue());
         return store.takeFirst('job:', 'job;', this.#visit);

@@ -1,6 +1,7 @@
 /** The process that takes one store through one suite. Its argument is a {@link Task}; it prints a {@link StoreRun}. */
-import { readdirSync, statSync } from 'node:fs';
+import { readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 import type { Unit } from '../report/results.ts';
 import { STORES } from '../stores/all.ts';
@@ -30,57 +31,83 @@ export interface Measurement {
 export type StoreRun = readonly Measurement[];
 
 const MIB = 2 ** 20;
+/** Passes are repeated until they have taken this long, in a table of its full size. */
+const ROW_MS_MIN = 2000;
+/** Files that have not changed for this long are at rest. */
+const REST_MS = 300;
 
 const { suite, store: storeName, keys, only, directory } = JSON.parse(process.argv[2]!) as Task;
-const { encoding, workloads } = SUITES[suite]!;
+const { encoding, workloads, options, hasSizes, keys: fullKeys } = SUITES[suite]!;
 const [load, ...others] = workloads;
 const { open } = await STORES[storeName]!();
 const values = makeValues(encoding);
+let store = await open(directory, encoding, options);
 
-let store = await open(directory, encoding);
-const loading = await measure(load!, new Driver(store, values, 0), () => store.close());
-const diskBytes = bytesIn(directory);
+const run: Measurement[] = await measure(load!);
 const openingStart = performance.now();
-store = await open(directory, encoding);
+store = await open(directory, encoding, options);
 const openingMs = performance.now() - openingStart;
+const diskBytes = await bytesAtRest();
 
-const driver = new Driver(store, values, keys);
-const run: Measurement[] = [loading];
 for (const workload of others) {
   const isChosen = workload.isRequired === true || only.length === 0 || only.includes(workload.name);
-  if (isChosen) run.push(await measure(workload, driver));
+  if (isChosen) run.push(...(await measure(workload)));
 }
 await store.close();
-run.push(
-  { title: 'opening after the load', unit: 'ms', figure: openingMs },
-  { title: 'files after the load', unit: 'MiB', figure: diskBytes / MIB },
-  { title: 'peak resident memory', unit: 'MiB', figure: (process.resourceUsage().maxRSS * 1024) / MIB },
-);
+if (hasSizes === true) {
+  run.push(
+    { title: 'opening after the load', unit: 'ms', figure: openingMs },
+    { title: 'files after the load', unit: 'MiB', figure: diskBytes / MIB },
+    { title: 'peak resident memory', unit: 'MiB', figure: (process.resourceUsage().maxRSS * 1024) / MIB },
+  );
+}
 console.log(JSON.stringify(run));
 
-async function measure(workload: Workload, by: Driver, finish?: () => Promise<void>): Promise<Measurement> {
+/** A load ends with closing the store. */
+async function measure(workload: Workload): Promise<Measurement[]> {
   const operations = workload.operations(keys, encoding);
-  await store.prepare?.(workload.access);
-  // Collect the garbage of generating the operations, so that it is not charged to the store.
-  globalThis.gc?.();
-  const cpuStart = process.cpuUsage();
-  const start = performance.now();
-  await by.run(workload, operations);
-  await finish?.();
-  const seconds = (performance.now() - start) / 1000;
-  const { user, system } = process.cpuUsage(cpuStart);
-  const count = operations.keys.length;
-  return {
-    title: workload.title,
-    unit: '/s',
-    figure: count / seconds,
-    isInMean: workload.isInMean === true,
-    cpuMicroseconds: (user + system) / count,
-    digest: by.digest,
-  };
+  const { title, begins, isOnce } = workload;
+  let [ms, cpu, count] = [0, 0, 0];
+  let first: Driver | undefined;
+  do {
+    if (begins !== undefined) {
+      if (begins === 'reopened' || first === undefined) await store.close();
+      if (begins === 'empty') rmSync(directory, { recursive: true });
+      store = await open(directory, encoding, options);
+    }
+    await store.prepare?.(workload.access);
+    const driver = new Driver(store, values);
+    first ??= driver;
+    // Collect the garbage of generating the operations, so that it is not charged to the store.
+    if (count === 0) globalThis.gc?.();
+    const cpuStart = process.cpuUsage();
+    const start = performance.now();
+    await driver.run(workload, operations);
+    if (workload === load) await store.close();
+    ms += performance.now() - start;
+    const { user, system } = process.cpuUsage(cpuStart);
+    cpu += user + system;
+    count += operations.keys.length;
+  } while (isOnce !== true && ms < ROW_MS_MIN * Math.min(1, keys / fullKeys));
+
+  const { digest, delays } = first;
+  if (delays === undefined) {
+    const isInMean = workload.isInMean === true;
+    return [{ title, unit: '/s', figure: (1000 * count) / ms, isInMean, cpuMicroseconds: cpu / count, digest }];
+  }
+  return [
+    { title: `${title}: longest stall`, unit: 'ms', figure: delays.stallMs, digest },
+    { title: `${title}: p99.9`, unit: 'ms', figure: delays.requestMs },
+  ];
 }
 
-function bytesIn(path: string): number {
-  const files = readdirSync(path, { recursive: true, encoding: 'utf8' });
-  return files.reduce((sum, file) => sum + statSync(join(path, file)).blocks * 512, 0);
+/** The size of the store's files once they no longer change: this store reserves space in the background. */
+async function bytesAtRest(): Promise<number> {
+  for (let before = -1; ; await sleep(REST_MS)) {
+    const files = readdirSync(directory, { recursive: true, encoding: 'utf8' });
+    const blocks = files.map((file) => statSync(join(directory, file), { throwIfNoEntry: false })?.blocks ?? 0);
+    const bytes = 512 * blocks.reduce((sum, each) => sum + each, 0);
+    if (bytes === before) return bytes;
+    before = bytes;
+  }
 }

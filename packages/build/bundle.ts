@@ -17,6 +17,7 @@ import { readManifest } from './manifest.ts';
 import { writeCommonJs } from './common-js.ts';
 import { filesInside } from './files-inside.ts';
 import { lateNames, nodeCheck } from './node-check.ts';
+import { withSlashes } from './slashes.ts';
 
 const directory = cwd();
 const dist = join(directory, 'dist');
@@ -84,7 +85,7 @@ function removeTypesWithoutSource(): void {
 function leaveOutUnreachedTypes(): void {
   const unreached = globSync('**/*.d.ts', { cwd: dist })
     .filter((name) => !existsSync(join(dist, name.replace(/\.ts$/, '.cts'))))
-    .map((name) => `/${name.replaceAll('\\', '/')}`);
+    .map((name) => `/${withSlashes(name)}`);
   writeFileSync(join(dist, '.npmignore'), unreached.map((path) => `${path}\n`).join(''));
 }
 

@@ -14,6 +14,7 @@ import { rolldown } from 'rolldown';
 
 import { licenceComment } from './licences.ts';
 import { filesInside } from './files-inside.ts';
+import { withSlashes } from './slashes.ts';
 
 /** `entries` are sources by the name of what is made of them in `dist`; `head` is run before anything else. */
 export async function writeCommonJs(
@@ -51,7 +52,7 @@ export async function writeCommonJs(
 /** Whether `id` stays external: a direct dependency of our packages that `require` resolves to CommonJS. */
 function isRequired(id: string, importer: string): boolean {
   if (id.startsWith('@htkv/') || id.startsWith('#')) return true;
-  if (id.startsWith('.') || isAbsolute(id) || importer.includes('/node_modules/')) return false;
+  if (id.startsWith('.') || isAbsolute(id) || withSlashes(importer).includes('/node_modules/')) return false;
   const path = createRequire(importer).resolve(id);
   if (!path.endsWith('.js')) return path.endsWith('.cjs');
   const manifest = JSON.parse(readFileSync(findPackageJSON(pathToFileURL(path))!, 'utf8')) as {

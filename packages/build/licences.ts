@@ -2,9 +2,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { withSlashes } from './slashes.ts';
+
 /** The texts, one after the other, for the modules of a bundle. Throws where a package has none. */
 export function licencesOf(moduleIds: readonly string[]): string {
-  const packages = moduleIds.map((id) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id)?.[0]);
+  const packages = moduleIds.map((id) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(withSlashes(id))?.[0]);
   return [...new Set(packages)]
     .filter((directory) => directory !== undefined)
     .map((directory) => `${directory.replace(/^.*\/node_modules\//, '')}\n\n${readLicence(directory)}\n`)

@@ -9,7 +9,7 @@
  * packages are resolved here, and rolldown makes the types as well.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join, posix, relative } from 'node:path';
 import { cwd, env } from 'node:process';
 
 import { build, type ModuleFormat, type OutputBundle, type PluginContext } from 'rolldown';
@@ -19,6 +19,7 @@ import { packageFolders, readManifest } from './manifest.ts';
 import { filesInside } from './files-inside.ts';
 import { licencesOf } from './licences.ts';
 import { lateNames, nodeCheck } from './node-check.ts';
+import { withSlashes } from './slashes.ts';
 
 const packages = join(cwd(), 'packages');
 const manifest = readManifest(cwd());
@@ -30,7 +31,7 @@ const sources: Readonly<Record<string, string>> = Object.fromEntries(
   packageFolders(packages).flatMap((folder) => {
     const { name, exports = {} } = readManifest(join(packages, folder));
     return Object.entries(exports).map(([key, source]) => [
-      join(name, key),
+      posix.join(name, key),
       join(packages, folder, source.default),
     ]);
   }),
@@ -103,7 +104,7 @@ async function make(input: Record<string, string>, format: ModuleFormat, ending:
 
 /** `packages/storage/src/testing/index.ts` is `storage/testing/index` in `dist`. */
 function publishedName(path: string): string {
-  return relative(packages, path).replace('/src/', '/').replace(/\.ts$/, '');
+  return withSlashes(relative(packages, path)).replace('/src/', '/').replace(/\.ts$/, '');
 }
 
 function addTypesAndLicences(context: PluginContext, bundle: OutputBundle, ending: string): void {
@@ -126,7 +127,7 @@ function typesOf(path: string, found: Set<string>, ending: string): string {
     if (peers.includes(name)) return name;
     const target = sources[name] ?? join(dirname(path), name);
     found.add(target);
-    const place = relative(dirname(publishedName(path)), publishedName(target));
+    const place = posix.relative(posix.dirname(publishedName(path)), publishedName(target));
     return `${place.startsWith('.') ? place : `./${place}`}.${ending}`;
   });
 }

@@ -27,7 +27,7 @@ export interface CommandOptions {
 
 /** Returns what the program wrote to standard output. Throws when it does not end with 0. */
 export function runCommand(program: string, options: readonly string[], how: CommandOptions = {}): string {
-  const { status, signal, stdout, stderr, error } = spawnSync(program, options, {
+  const { status, signal, stdout, stderr, error } = spawnSync(...startable(program, options), {
     cwd: how.directory ?? root,
     env: how.environment ?? process.env,
     encoding: 'utf8',
@@ -39,6 +39,13 @@ export function runCommand(program: string, options: readonly string[], how: Com
   const command = [program, ...options].join(' ');
   const said = [stdout, stderr].filter((text) => text !== null && text !== '').join('\n');
   throw new Error(`${command}\nended with ${status ?? signal}\n${said}`);
+}
+
+/** On Windows `pnpm` is a batch file, which only a shell starts. The pnpm that runs this script names its own program. */
+function startable(program: string, options: readonly string[]): [string, readonly string[]] {
+  const own = process.env['npm_execpath'];
+  if (program !== 'pnpm' || process.platform !== 'win32' || own === undefined) return [program, options];
+  return /\.[cm]?js$/.test(own) ? [process.execPath, [own, ...options]] : [own, options];
 }
 
 /** Runs a tool of the workspace by its script, with the Node that runs this. */

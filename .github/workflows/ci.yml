@@ -30,20 +30,31 @@ jobs:
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
 
-  macos:
-    name: Tests on macOS
-    runs-on: macos-latest
-    timeout-minutes: 25
+  systems:
+    name: Install, tour and tests on ${{ matrix.system }}
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 45
     permissions:
       contents: read
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          fetch-depth: 0
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 24
           package-manager-cache: false
+      # As the README says, in PowerShell on Windows.
+      - run: |
+          npm install --prefix ../my-app --allow-git=root "git+file://$PWD"
+          cd ../my-app
+          npx --no-install htkvctl put --data-dir kv greeting hello
+      - run: npx -y pnpm@12 start
       - run: npx -y pnpm@12 test
 
   changeset:

@@ -10,6 +10,7 @@ import { jitter, systemTime } from '@htkv/development/real-time';
 import { SingleNodeEngine, type StoreTransaction } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 import { openShared, type SharedOptions, type SharedStore } from '@htkv/shared-store';
+import { has } from '@htkv/development/platform';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { Session } from '../src/session.ts';
@@ -191,20 +192,25 @@ test("a ttl counts from the engine's time, which is ahead after the clock was se
   }
 });
 
-test('a signal and callTimeoutMs end the wait for a stopped owner, and closing does not wait for it', async () => {
-  const dataDir = freshDirectory();
-  const owner = fork(join(import.meta.dirname, 'waiting-worker.ts'), [dataDir], { execArgv: [] });
-  onTestFinished(() => void owner.kill('SIGKILL'));
-  await once(owner, 'message');
-  const [patient, impatient] = [await open(dataDir), await open(dataDir, { callTimeoutMs: 20 })];
-  owner.kill('SIGSTOP');
-  const controller = new AbortController();
-  const { signal } = controller;
-  const ranges = [patient.entries({ signal }).toArray(), patient.count({ signal })];
-  controller.abort({ code: 'enough' });
-  const results = await Promise.allSettled([...ranges, impatient.get('a'), impatient.put('a', '')]);
-  expect(results).toMatchObject(
-    ['enough', 'enough', 'CLIENT_UNREACHABLE', 'CLIENT_COMMIT_UNKNOWN'].map((code) => ({ reason: { code } })),
-  );
-  await Promise.all([patient.close(), impatient.close()]);
-});
+test.runIf(has('signals'))(
+  'a signal and callTimeoutMs end the wait for a stopped owner, and closing does not wait for it',
+  async () => {
+    const dataDir = freshDirectory();
+    const owner = fork(join(import.meta.dirname, 'waiting-worker.ts'), [dataDir], { execArgv: [] });
+    onTestFinished(() => void owner.kill('SIGKILL'));
+    await once(owner, 'message');
+    const [patient, impatient] = [await open(dataDir), await open(dataDir, { callTimeoutMs: 20 })];
+    owner.kill('SIGSTOP');
+    const controller = new AbortController();
+    const { signal } = controller;
+    const ranges = [patient.entries({ signal }).toArray(), patient.count({ signal })];
+    controller.abort({ code: 'enough' });
+    const results = await Promise.allSettled([...ranges, impatient.get('a'), impatient.put('a', '')]);
+    expect(results).toMatchObject(
+      ['enough', 'enough', 'CLIENT_UNREACHABLE', 'CLIENT_COMMIT_UNKNOWN'].map((code) => ({
+        reason: { code },
+      })),
+    );
+    await Promise.all([patient.close(), impatient.close()]);
+  },
+);

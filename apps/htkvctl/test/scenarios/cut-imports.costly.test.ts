@@ -12,6 +12,7 @@ import { promisify } from 'node:util';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { until } from '@htkv/development/real-time';
+import { has } from '@htkv/development/platform';
 import { expect, test } from 'vitest';
 
 import { nodeArguments, plainEnvironment, runBinary, startBinary } from '../binary.ts';
@@ -30,35 +31,38 @@ async function count(dataDir: string): Promise<number> {
   return Number(stdout);
 }
 
-test('kill -INT in the middle: whole batches are in, their number is printed, the lock is free', async () => {
-  const directory = freshDirectory();
-  const dataDir = join(directory, 'kv-data');
-  const state = join(directory, 'state');
-  const child = startBinary(['import', '-d', dataDir, '--resume', state]);
-  const closed = once(child, 'close');
-  const said = text(child.stderr);
-  // More than one batch, and an input that does not end.
-  child.stdin.write(lines(0, 5000));
-  await until(() => existsSync(state) || child.exitCode !== null);
-  process.kill(child.pid!, 'SIGINT');
-  expect(await closed).toEqual([130, null]);
-  const done = Number(
-    /^(\d+) entries of the file are on disk: continue with --skip \1$/m.exec(await said)?.[1],
-  );
-  expect(await said).toMatch(/^error: interrupted; nothing is half done \(CLI_INTERRUPTED\)$/m);
-  expect(done).toBeGreaterThanOrEqual(2048);
-  expect(await count(dataDir)).toBe(done);
+test.runIf(has('signals'))(
+  'kill -INT in the middle: whole batches are in, their number is printed, the lock is free',
+  async () => {
+    const directory = freshDirectory();
+    const dataDir = join(directory, 'kv-data');
+    const state = join(directory, 'state');
+    const child = startBinary(['import', '-d', dataDir, '--resume', state]);
+    const closed = once(child, 'close');
+    const said = text(child.stderr);
+    // More than one batch, and an input that does not end.
+    child.stdin.write(lines(0, 5000));
+    await until(() => existsSync(state) || child.exitCode !== null);
+    process.kill(child.pid!, 'SIGINT');
+    expect(await closed).toEqual([130, null]);
+    const done = Number(
+      /^(\d+) entries of the file are on disk: continue with --skip \1$/m.exec(await said)?.[1],
+    );
+    expect(await said).toMatch(/^error: interrupted; nothing is half done \(CLI_INTERRUPTED\)$/m);
+    expect(done).toBeGreaterThanOrEqual(2048);
+    expect(await count(dataDir)).toBe(done);
 
-  const file = join(directory, 'entries.jsonl');
-  writeFileSync(file, lines(0, 6000));
-  const resumed = await runBinary(['import', '-d', dataDir, '--resume', state, '--json', file]);
-  expect(resumed).toMatchObject({ code: 0, stderr: '' });
-  expect(JSON.parse(resumed.stdout)).toEqual({ entries: 6000 - done, skipped: done, stale: 0 });
-  expect(existsSync(state)).toBe(false);
-  expect(await count(dataDir)).toBe(6000);
-});
+    const file = join(directory, 'entries.jsonl');
+    writeFileSync(file, lines(0, 6000));
+    const resumed = await runBinary(['import', '-d', dataDir, '--resume', state, '--json', file]);
+    expect(resumed).toMatchObject({ code: 0, stderr: '' });
+    expect(JSON.parse(resumed.stdout)).toEqual({ entries: 6000 - done, skipped: done, stale: 0 });
+    expect(existsSync(state)).toBe(false);
+    expect(await count(dataDir)).toBe(6000);
+  },
+);
 
-test.runIf(IS_FULL_SCALE)(
+test.runIf(has('unix tools') && IS_FULL_SCALE)(
   'a full device: what is said to be on disk is there, and nothing else',
   async () => {
     const directory = freshDirectory();

@@ -9,6 +9,7 @@ import { basename, join } from 'node:path';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { IS_FULL_SCALE } from '@htkv/development/trials';
+import { has } from '@htkv/development/platform';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { runBinary } from '../binary.ts';
@@ -54,14 +55,14 @@ async function expectWhole(dataDir: string): Promise<void> {
   expect(await runBinary(['count', '-d', dataDir])).toMatchObject({ stdout: `${ENTRIES}\n` });
 }
 
-test.runIf(IS_FULL_SCALE)('backup: neither the file nor a part of it', async () => {
+test.runIf(has('signals') && IS_FULL_SCALE)('backup: neither the file nor a part of it', async () => {
   const directory = freshDirectory();
   const words = ['backup', '-d', store, join(directory, 'copy')];
   await interrupt(words, directory, /^copy/);
   expect(readdirSync(directory)).toEqual([]);
 });
 
-test.runIf(IS_FULL_SCALE).for([
+test.runIf(has('signals') && IS_FULL_SCALE).for([
   ['salvage', store],
   ['restore', backup],
 ] as const)('%s: neither the new store nor a part of it', async ([command, source]) => {
@@ -70,7 +71,7 @@ test.runIf(IS_FULL_SCALE).for([
   expect(readdirSync(directory)).toEqual([]);
 });
 
-test.runIf(IS_FULL_SCALE)(
+test.runIf(has('signals') && IS_FULL_SCALE)(
   'compact: the store is sound and has every entry, and the next one does what is left',
   async () => {
     // Live records are copied to the end of the log, or into a segment of their own.

@@ -41,7 +41,7 @@ test('all awaited puts are there after kill -9, and the lock is free', async () 
   expect(refused.stderr).toMatch(/^error: .* \(STORAGE_LOCKED\)\n$/);
   expect(refused.stderr).toContain(`process ${writer.pid} `);
 
-  process.kill(writer.pid!, 'SIGKILL');
+  writer.kill('SIGKILL');
   expect(await exited).toEqual([null, 'SIGKILL']);
 
   const expected = Array.from({ length: KEYS }, (_, index) => [`key:${index}`, `value:${index}`] as const);

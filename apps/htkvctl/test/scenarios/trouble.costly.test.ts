@@ -12,6 +12,7 @@ import { promisify } from 'node:util';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { until } from '@htkv/development/real-time';
+import { has } from '@htkv/development/platform';
 import { expect, onTestFinished, test } from 'vitest';
 
 import { nodeArguments, plainEnvironment, runBinary, startBinary } from '../binary.ts';
@@ -28,30 +29,33 @@ async function both(words: readonly string[], code: number): Promise<{ piped: st
   return { piped: stdout + stderr, shown: terminal.screen };
 }
 
-test('a store that another process writes: exit code 4 with the holder, and reads still work', async () => {
-  const directory = freshDirectory();
-  const dataDir = join(directory, 'kv-data');
-  const state = join(directory, 'state');
-  // An import whose input does not end holds the store.
-  const holder = startBinary(['import', '-d', dataDir, '--resume', state]);
-  const closed = once(holder, 'close');
-  onTestFinished(() => void holder.kill('SIGKILL'));
-  holder.stdin.write('{"key":"a","value":"1"}\n'.repeat(3000));
-  await until(() => existsSync(state));
+test.runIf(has('unix tools'))(
+  'a store that another process writes: exit code 4 with the holder, and reads still work',
+  async () => {
+    const directory = freshDirectory();
+    const dataDir = join(directory, 'kv-data');
+    const state = join(directory, 'state');
+    // An import whose input does not end holds the store.
+    const holder = startBinary(['import', '-d', dataDir, '--resume', state]);
+    const closed = once(holder, 'close');
+    onTestFinished(() => void holder.kill('SIGKILL'));
+    holder.stdin.write('{"key":"a","value":"1"}\n'.repeat(3000));
+    await until(() => existsSync(state));
 
-  const { piped, shown } = await both(['put', 'a', '2', '-d', dataDir], 4);
-  expect(piped).toMatch(new RegExp(`^error: [^\\n]*\\b${holder.pid}\\b[^\\n]* \\(STORAGE_LOCKED\\)\\n$`));
-  expect(shown.trim()).toBe(piped.trim());
-  const read = await both(['get', '-d', dataDir, 'a'], 0);
-  expect([read.piped, read.shown]).toEqual(['1', '1\n']);
-  expect(await runBinary(['check', '-q', dataDir])).toMatchObject({ code: 0, stdout: '', stderr: '' });
+    const { piped, shown } = await both(['put', 'a', '2', '-d', dataDir], 4);
+    expect(piped).toMatch(new RegExp(`^error: [^\\n]*\\b${holder.pid}\\b[^\\n]* \\(STORAGE_LOCKED\\)\\n$`));
+    expect(shown.trim()).toBe(piped.trim());
+    const read = await both(['get', '-d', dataDir, 'a'], 0);
+    expect([read.piped, read.shown]).toEqual(['1', '1\n']);
+    expect(await runBinary(['check', '-q', dataDir])).toMatchObject({ code: 0, stdout: '', stderr: '' });
 
-  holder.stdin.end();
-  expect(await closed).toEqual([0, null]);
-  expect(await runBinary(['put', 'a', '2', '-d', dataDir])).toMatchObject({ code: 0 });
-});
+    holder.stdin.end();
+    expect(await closed).toEqual([0, null]);
+    expect(await runBinary(['put', 'a', '2', '-d', dataDir])).toMatchObject({ code: 0 });
+  },
+);
 
-test.runIf(IS_FULL_SCALE)(
+test.runIf(has('unix tools') && IS_FULL_SCALE)(
   'a damaged store: file and byte, the way out, and nothing that is changed',
   async () => {
     const directory = freshDirectory();
@@ -89,7 +93,7 @@ test.runIf(IS_FULL_SCALE)(
   },
 );
 
-test.runIf(IS_FULL_SCALE)(
+test.runIf(has('unix tools') && IS_FULL_SCALE)(
   'no room for a copy: what was to be made is not there, what was there stays',
   async () => {
     const directory = freshDirectory();

@@ -15,6 +15,7 @@ const prefixes = [
   'SERVER',
   'SHARDING',
   'TIERING',
+  'BACKUP',
   'CLUSTER',
   'NAMESPACES',
   'CRYPTO',
@@ -24,10 +25,10 @@ const prefixes = [
 ];
 /** Variables of the server that begin like a code. */
 const variables =
-  'CLUSTER_(?:SERVERS|NAME|NODE|CREATE|COPIES|USER|PASSWORD|LOG_REPLICAS|READ_LEASES|\\w+_(?:MB|MINUTES|FILE))';
+  'CLUSTER_(?:SERVERS|NAME|NODE|CREATE|COPIES|USER|PASSWORD|LOG_REPLICAS|READ_LEASES|\\w+_(?:MB|MINUTES|FILE))|BACKUP_(?:URL|RESTORE|INTERVAL|KEEP)';
 /** Released codes that only earlier versions give. The page keeps them, since a client may meet an older server. */
 const RETIRED = ['NAMESPACES_NO_EXPIRY'];
-const literal = new RegExp(`'(?!${variables}')((?:${prefixes.join('|')})_[A-Z0-9_]+)'`, 'g');
+const literal = new RegExp(`'(?!(?:${variables})')((?:${prefixes.join('|')})_[A-Z0-9_]+)'`, 'g');
 const heading = new RegExp(`^#{2,6} +\`?((?:${prefixes.join('|')})_[A-Z0-9_]+)\`? *$`, 'gm');
 
 const codesIn = (text: string, pattern: RegExp): string[] =>

@@ -1,5 +1,6 @@
 /** What a continuous backup and its restore need of an engine beyond the public calls. */
 import type { Mutation } from '@htkv/state';
+import type { LogFeed } from '@htkv/storage';
 import { holdHistory, readInto, type WriteSink } from '@htkv/storage/internal';
 
 import type { Environment } from '../base/environment.ts';
@@ -18,33 +19,48 @@ export interface ShippedFeed {
   read(sink: WriteSink): boolean;
 }
 
-/** All calls throw `ENGINE_CLOSED` once the engine is closed. */
+/** Its calls throw `ENGINE_CLOSED` once the engine is closed. */
 export class ShippingPort {
   readonly environment: Environment;
   /** Why the engine cannot be shipped; undefined if it can. */
   readonly obstacle: string | undefined;
   readonly isReplica: boolean;
   readonly #engine: SingleNodeEngine;
+  readonly #feed: LogFeed;
 
   constructor(engine: SingleNodeEngine) {
     const { environment, config, store } = engine.parts;
     this.#engine = engine;
+    this.#feed = store.feed;
     this.environment = environment;
     this.isReplica = config.follower;
     if (config.readOnly) this.obstacle = 'an engine that is read-only';
     else if (store.isJoined) this.obstacle = 'an engine that a worker thread has attached to';
   }
 
+  /** Also after the engine is closed. */
+  get lastSequence(): number {
+    return this.#feed.bounds().last;
+  }
+
+  /** The engine's time. */
+  now(): number {
+    return this.#engine.now();
+  }
+
   record(): ShippingRecord | undefined {
     return readShippingRecord(this.#engine.parts.store);
   }
 
-  /** Replaces the record, also on a full device, and resolves when it is durable. It takes a sequence, which no replica may. */
-  async save(heldAfter: number, note: unknown): Promise<void> {
+  /** Replaces the record, also on a full device, and resolves with its sequence when it is durable. No replica may take one. */
+  async save(heldAfter: number, note: unknown): Promise<number> {
     const { store, writes, committer } = this.#engine.parts;
-    const [held] = writes.entry(entryOfShippingRecord(store, { heldAfter, note }, this.#engine.now()));
+    const [held, sequence] = writes.entry(
+      entryOfShippingRecord(store, { heldAfter, note }, this.#engine.now()),
+    );
     holdHistory(store, held);
     await committer.whenDone('disk');
+    return sequence;
   }
 
   /** Holds the history after a sequence until the engine is closed, without a record; undefined holds none. */

@@ -1,4 +1,10 @@
-/** What the command line and the server share, so that both treat a tier alike. Internal: it may change in each version. */
+/** What the command line, the server and continuous backup use of a tier. Internal: it may change in each version. */
 export { isDamage } from '../base/lost-keys.ts';
 export { bucketFrom, flagName, NO_BUCKET, parseBytes, TIER_VARIABLES } from './variables.ts';
 export type { TierVariable, VariableSource } from './variables.ts';
+export { Requests } from '../objects/requests.ts';
+export { openS3 } from '../objects/s3-objects.ts';
+export { S3_OPTION_NAMES } from '../objects/s3-options.ts';
+export { KEEP_GARBAGE_MS } from '../settings/options.ts';
+export { tierRecordOf, tierRecordPrefixes } from './tier-records.ts';
+export type { TierRecord } from './tier-records.ts';

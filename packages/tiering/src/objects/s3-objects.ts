@@ -32,7 +32,7 @@ export async function openS3(options: S3Options, timeouts: Timeouts): Promise<Ob
     return new S3Objects(await import('@aws-sdk/client-s3'), options, timeouts);
   } catch (error) {
     if (errorCode(error) !== 'ERR_MODULE_NOT_FOUND' && errorCode(error) !== 'MODULE_NOT_FOUND') throw error;
-    throw tieringFailure('TIERING_CLIENT_MISSING', 'the tier needs the package @aws-sdk/client-s3', error);
+    throw tieringFailure('TIERING_CLIENT_MISSING', 'a bucket needs the package @aws-sdk/client-s3', error);
   }
 }
 

@@ -78,6 +78,7 @@ export type StoredSettings = Partial<Pick<CheckedSettings, 'keep' | (typeof STOR
 const STORED_NUMBERS = ['valueBytesMin', 'keepGarbageMs', 'eraseWithinMs'] as const;
 
 const DAY_MS = 86_400_000;
+export const KEEP_GARBAGE_MS: number = 35 * DAY_MS;
 
 const DEFAULTS: CheckedSettings = {
   migrationAgeMs: DAY_MS,
@@ -86,7 +87,7 @@ const DEFAULTS: CheckedSettings = {
   keep: [AUTH_KEYS.prefix],
   valueBytesMin: 256,
   objectBytes: 32 * 1024 * 1024,
-  keepGarbageMs: 35 * DAY_MS,
+  keepGarbageMs: KEEP_GARBAGE_MS,
   eraseWithinMs: 90 * DAY_MS,
   returnAtRead: 2,
   cacheBytes: 64 * 1024 * 1024,

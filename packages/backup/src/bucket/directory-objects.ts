@@ -1,0 +1,124 @@
+/** A directory as an object store. An object appears by a rename, after it was synced, so it is whole or absent. */
+import { mkdir, open, readdir, rename, rm, stat, type FileHandle } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { syncDirectory } from '@htkv/engine/internal';
+import { CodedError, errorCode } from '@htkv/state';
+import type { ObjectStore } from '@htkv/tiering';
+
+import { newToken } from '../format/names.ts';
+
+const UNFINISHED = /\.[0-9a-f]{12}\.partial$/;
+/** An unfinished file of this age was left by a crash. */
+const ABANDONED_MS = 86_400_000;
+const FOLDER = /^(?:restoring$|\d{13,16}-)/;
+
+export class DirectoryObjects implements ObjectStore {
+  readonly location: string;
+
+  /** Nothing here creates `directory`: a volume that is no longer mounted must not look like an empty one. */
+  constructor(directory: string) {
+    this.location = directory;
+  }
+
+  put(name: string, bytes: Uint8Array): Promise<void> {
+    const path = join(this.location, name);
+    const partial = `${path}.${newToken()}.partial`;
+    return this.#coded('write', name, async () => {
+      try {
+        await mkdir(dirname(path), { mode: 0o700 });
+        syncDirectory(this.location);
+      } catch (error) {
+        if (errorCode(error) !== 'EEXIST') throw error;
+      }
+      try {
+        await withFile(open(partial, 'wx', 0o600), async (file) => {
+          await file.writeFile(bytes);
+          await file.sync();
+        });
+        await rename(partial, path);
+      } catch (error) {
+        await rm(partial, { force: true });
+        throw error;
+      }
+      // Windows cannot open a directory in this way.
+      if (process.platform === 'win32') syncDirectory(dirname(path));
+      else await withFile(open(dirname(path), 'r'), (folder) => folder.sync());
+    });
+  }
+
+  read(name: string, offset: number, length: number): Promise<Uint8Array> {
+    return this.#coded('read', name, () =>
+      withFile(open(join(this.location, name), 'r'), async (file) => {
+        const bytes = new Uint8Array(length);
+        for (let done = 0; ;) {
+          const { bytesRead } = await file.read(bytes, done, length - done, offset + done);
+          done += bytesRead;
+          if (bytesRead === 0 || done === length) return bytes.subarray(0, done);
+        }
+      }),
+    );
+  }
+
+  remove(name: string): Promise<void> {
+    return this.#coded('remove', name, () => rm(join(this.location, name), { force: true }));
+  }
+
+  /** One folder at a time. */
+  list(after: string): Promise<(readonly [name: string, bytes: number])[]> {
+    return this.#coded('list', 'the objects', async () => {
+      const folders = (await readdir(this.location)).filter((name) => FOLDER.test(name));
+      for (const folder of folders.sort().filter((name) => name >= after.split('/')[0]!)) {
+        const names = (await readdir(join(this.location, folder))).map((name) => `${folder}/${name}`);
+        const found = await Promise.all(
+          names
+            .sort()
+            .filter((name) => name > after)
+            .map((name) => this.#sized(name)),
+        );
+        const page = found.filter((each) => each !== undefined);
+        if (page.length > 0) return page;
+      }
+      return [];
+    });
+  }
+
+  close(): void {}
+
+  /** Undefined if the file is unfinished, or was removed meanwhile. */
+  async #sized(name: string): Promise<readonly [name: string, bytes: number] | undefined> {
+    const path = join(this.location, name);
+    try {
+      const { size, mtimeMs } = await stat(path);
+      if (!UNFINISHED.test(name)) return [name, size];
+      // A reader may not have the right to remove it.
+      if (Date.now() - mtimeMs > ABANDONED_MS) await rm(path).catch(() => undefined);
+    } catch (error) {
+      if (errorCode(error) !== 'ENOENT') throw error;
+    }
+    return undefined;
+  }
+
+  async #coded<Result>(action: string, what: string, call: () => Promise<Result>): Promise<Result> {
+    try {
+      return await call();
+    } catch (cause) {
+      const reason = errorCode(cause) ?? 'unknown reason';
+      let code = ['EACCES', 'EPERM', 'EROFS'].includes(reason) ? 'TIERING_DENIED' : 'TIERING_UNAVAILABLE';
+      if (reason === 'ENOENT' || reason === 'ENOTDIR')
+        code = action === 'read' ? 'TIERING_OBJECT_MISSING' : 'TIERING_BUCKET_MISSING';
+      throw new CodedError(code, `cannot ${action} ${what} in ${this.location}: ${reason}`, { cause });
+    }
+  }
+}
+
+async function withFile<Result>(
+  opening: Promise<FileHandle>,
+  use: (file: FileHandle) => Promise<Result>,
+): Promise<Result> {
+  const file = await opening;
+  try {
+    return await use(file);
+  } finally {
+    await file.close();
+  }
+}

@@ -1,0 +1,117 @@
+/**
+ * The blocks of changes: whole commits, each its writes and then its time. Numbers are little-endian.
+ *
+ * ```
+ * write    flags u8 | key length u16 | value length u32 | version f64 | timestamp f64 | expiry time f64, if flagged | key | value
+ * commit   writes, the last one flagged | time f64
+ * ```
+ */
+import type { BorrowedWrite } from '@htkv/engine/internal';
+import type { Mutation } from '@htkv/state';
+
+const DELETE = 1;
+const EXPIRES = 2;
+const SYSTEM = 4;
+const LAST = 8;
+const WRITE_BYTES = 23;
+const TIME_BYTES = 8;
+const CAPACITY_MIN = 4096;
+/** Up to this length, a loop copies faster than a view can be made. */
+const LOOP_BYTES_MAX = 32;
+
+export interface Commit {
+  readonly time: number;
+  /** They borrow the bytes of the block. */
+  readonly writes: readonly Mutation[];
+}
+
+export class CommitWriter {
+  #bytes = new Uint8Array();
+  #view = new DataView(this.#bytes.buffer);
+  /** What the next block starts with: as much as the last one needed. */
+  #capacity = CAPACITY_MIN;
+  length = 0;
+
+  add(write: BorrowedWrite): void {
+    const { keyBytes, valueBytes } = write;
+    const endMax = this.length + WRITE_BYTES + 2 * TIME_BYTES + keyBytes + valueBytes;
+    if (endMax > this.#bytes.length) this.#grow(endMax);
+    const view = this.#view;
+    let at = this.length;
+    const kind =
+      (write.isDelete ? DELETE : 0) | (write.expires ? EXPIRES : 0) | (write.isSystem ? SYSTEM : 0);
+    view.setUint8(at, kind | (write.endsBatch ? LAST : 0));
+    view.setUint16(at + 1, keyBytes, true);
+    view.setUint32(at + 3, valueBytes, true);
+    view.setFloat64(at + 7, write.version, true);
+    view.setFloat64(at + 15, write.timestamp, true);
+    at += WRITE_BYTES;
+    if (write.expires) {
+      view.setFloat64(at, write.expiresAt, true);
+      at += TIME_BYTES;
+    }
+    copy(write.page, write.keyStart, keyBytes, this.#bytes, at);
+    copy(write.values, write.valueStart, valueBytes, this.#bytes, at + keyBytes);
+    this.length = at + keyBytes + valueBytes;
+  }
+
+  /** Follows the last write of a commit. Returns the offset of the time, for {@link lowerTime}. */
+  endCommit(time: number): number {
+    const at = this.length;
+    this.#view.setFloat64(at, time, true);
+    this.length += TIME_BYTES;
+    return at;
+  }
+
+  lowerTime(offset: number, time: number): void {
+    this.#view.setFloat64(offset, Math.min(time, this.#view.getFloat64(offset, true)), true);
+  }
+
+  /** The block so far, owned by the caller. */
+  take(): Uint8Array {
+    const block = this.#bytes.subarray(0, this.length);
+    this.#capacity = Math.max(CAPACITY_MIN, Math.min(2 ** 21, Math.ceil(1.125 * this.length)));
+    this.#bytes = new Uint8Array();
+    this.length = 0;
+    return block;
+  }
+
+  #grow(bytes: number): void {
+    const { buffer } = Buffer.allocUnsafeSlow(Math.max(bytes, this.#capacity, 2 * this.length));
+    const grown = new Uint8Array(buffer);
+    grown.set(this.#bytes.subarray(0, this.length));
+    this.#bytes = grown;
+    this.#view = new DataView(buffer);
+  }
+}
+
+/** The commits of a block whose checksum is verified. */
+export function* commitsOf(block: Uint8Array): Generator<Commit, void, undefined> {
+  const view = new DataView(block.buffer, block.byteOffset, block.length);
+  let writes: Mutation[] = [];
+  for (let at = 0; at < block.length;) {
+    const flags = view.getUint8(at);
+    const keyBytes = view.getUint16(at + 1, true);
+    const valueBytes = view.getUint32(at + 3, true);
+    const version = view.getFloat64(at + 7, true);
+    const timestamp = view.getFloat64(at + 15, true);
+    at += WRITE_BYTES;
+    const expiresAt = (flags & EXPIRES) === 0 ? undefined : view.getFloat64(at, true);
+    if (expiresAt !== undefined) at += TIME_BYTES;
+    const key = block.subarray(at, (at += keyBytes));
+    const value = block.subarray(at, (at += valueBytes));
+    const system = (flags & SYSTEM) === 0 ? undefined : true;
+    if ((flags & DELETE) === 0)
+      writes.push({ type: 'set', key, value, version, timestamp, expiresAt, system });
+    else writes.push({ type: 'delete', key, version, timestamp, system });
+    if ((flags & LAST) === 0) continue;
+    yield { time: view.getFloat64(at, true), writes };
+    at += TIME_BYTES;
+    writes = [];
+  }
+}
+
+function copy(source: Uint8Array, start: number, length: number, target: Uint8Array, at: number): void {
+  if (length > LOOP_BYTES_MAX) target.set(source.subarray(start, start + length), at);
+  else for (let index = 0; index < length; index += 1) target[at + index] = source[start + index]!;
+}

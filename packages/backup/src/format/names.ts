@@ -1,0 +1,108 @@
+/**
+ * The names of a backup's objects. One listing tells the whole history, since each name says from which state of the store
+ * to which the object leads:
+ *
+ * ```
+ * <line>/<from>_<to>.changes          the commits between two states
+ * <line>/<from>_<to>.<n>.part         a part of a snapshot of the state `to`
+ * <line>/<from>_<to>.<n>.snapshot     written after its n parts; if `from` is not `to`, the commits between them are lost
+ * ```
+ *
+ * Every state has a random token, so two copies of a store never write different histories under one name.
+ */
+import { randomBytes } from 'node:crypto';
+
+/** The store after one commit. */
+export interface State {
+  /** Counts the states of a line. */
+  readonly index: number;
+  /** No commit up to this state is later, and the time never goes back along a line. */
+  readonly time: number;
+  /** Its name, which has both numbers and the token. */
+  readonly id: string;
+}
+
+export interface Span {
+  readonly line: string;
+  readonly from: State;
+  readonly to: State;
+}
+
+export interface ObjectName extends Span {
+  readonly name: string;
+  readonly kind: 'changes' | 'part' | 'snapshot';
+  /** The number of a part, or how many parts a snapshot has. */
+  readonly part: number;
+}
+
+export interface Line {
+  /** When it began; later than all that the bucket had by then. */
+  readonly begin: number;
+  /** The same for all stores that descend from one, by copies and restores. */
+  readonly family: string;
+  /** Random; for a cluster, `log` and a hash of the id of its log. */
+  readonly writer: string;
+}
+
+const STATE = String.raw`\d{12}-\d{1,16}-[0-9a-f]{12}`;
+const LINE = String.raw`\d{13,16}-[0-9a-f]{12}-(?:log)?[0-9a-f]{12}`;
+const NAME = new RegExp(String.raw`^(${LINE})/(${STATE})_(${STATE})\.(?:changes|(\d{6})\.(part|snapshot))$`);
+const LEASE = /^restoring\/(\d+)-[0-9a-f]{12}$/;
+
+/** Before the first snapshot of each line. */
+export const ORIGIN: State = parseState('000000000000-0-000000000000');
+
+export function newToken(): string {
+  return randomBytes(6).toString('hex');
+}
+
+export function nextState(before: State, time: number): State {
+  const index = String(before.index + 1).padStart(12, '0');
+  return parseState(`${index}-${Math.max(before.time, Math.floor(time))}-${newToken()}`);
+}
+
+export function parseState(id: string): State {
+  const [index, time] = id.split('-');
+  return { index: Number(index), time: Number(time), id };
+}
+
+export function lineName({ begin, family, writer }: Line): string {
+  return `${String(Math.floor(begin)).padStart(13, '0')}-${family}-${writer}`;
+}
+
+export function parseLine(name: string): Line {
+  const [begin, family = '', writer = ''] = name.split('-');
+  return { begin: Number(begin), family, writer };
+}
+
+/** The nodes of a cluster all have one history, so their line cannot fork. */
+export function isOfCluster(line: string): boolean {
+  return parseLine(line).writer.startsWith('log');
+}
+
+export function changesName({ line, from, to }: Span): string {
+  return `${line}/${from.id}_${to.id}.changes`;
+}
+
+export function snapshotName({ line, from, to }: Span, part: number, kind: 'part' | 'snapshot'): string {
+  return `${line}/${from.id}_${to.id}.${String(part).padStart(6, '0')}.${kind}`;
+}
+
+/** Undefined for an object that is no part of a line. */
+export function parseName(name: string): ObjectName | undefined {
+  const [, line, from, to, part = '0', kind = 'changes'] = NAME.exec(name) ?? [];
+  if (line === undefined) return undefined;
+  const states = { from: parseState(from!), to: parseState(to!) };
+  return { name, line, ...states, kind: kind as ObjectName['kind'], part: Number(part) };
+}
+
+/** The object by which a running restore keeps the writer from pruning. */
+export function leaseName(time: number): string {
+  return `restoring/${time}-${newToken()}`;
+}
+
+/** When a lease was taken; undefined for any other object. */
+export function leaseTime(name: string): number | undefined {
+  const [, time] = LEASE.exec(name) ?? [];
+  return time === undefined ? undefined : Number(time);
+}

@@ -1,0 +1,255 @@
+/**
+ * The contents of objects. A piece is a header and blocks, each compressed, encrypted and checksummed by itself. An object is
+ * one piece; merged changes are their pieces one after the other, unchanged, so merging needs no key and keeps every time.
+ *
+ * ```
+ * piece   "HTKVBKUP" | form u8 | length u32 | header, JSON | CRC-32 of all before | blocks
+ * block   length u32 | 1 if deflated, u8 | payload, then its tag if encrypted | CRC-32 of all before in the block
+ * ```
+ */
+import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
+import { setImmediate } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import { crc32, deflateRaw, inflateRaw } from 'node:zlib';
+import { ArgumentTypeError, CodedError } from '@htkv/state';
+
+import { backupFailure, objectDamaged } from '../base/failure.ts';
+
+/** A key of 32 bytes; or for a rotation, the key for new objects and those that older ones need. */
+export type BackupKeys =
+  | Uint8Array
+  | { readonly writing: Uint8Array; readonly reading?: readonly Uint8Array[] | undefined };
+
+/** A snapshot is needed of the state with this index or a later one, by this time. */
+export interface SnapshotNeed {
+  readonly index: number;
+  readonly by: number;
+}
+
+export interface PieceHeader {
+  /** The name under which the piece was written. */
+  readonly name: string;
+  /** The store's last sequence in the state to which it leads, and no less than its highest version. */
+  readonly sequence: number;
+  readonly version: number;
+  readonly need?: SnapshotNeed | undefined;
+  /** In the parts of a snapshot. */
+  readonly maxLogSize?: number | undefined;
+}
+
+interface StoredHeader extends PieceHeader {
+  readonly blocks: number;
+  /** If it is encrypted, in hex: the salt of the piece's key, and what tells that key from another. */
+  readonly salt?: string;
+  readonly check?: string;
+}
+
+interface Block {
+  readonly payload: Uint8Array;
+  readonly isDeflated: boolean;
+}
+
+/** A piece whose checksums are verified. It borrows the bytes of its object. */
+export interface Piece {
+  readonly header: StoredHeader;
+  readonly headerBytes: Uint8Array;
+  readonly blocks: readonly Block[];
+}
+
+/** What a block and an object hold before compression, unless one commit or value is larger. */
+export const BLOCK_BYTES: number = 1024 * 1024;
+export const OBJECT_BYTES: number = 8 * BLOCK_BYTES;
+
+const MAGIC = Buffer.from('HTKVBKUP');
+const FORM = 1;
+const HEADER_START = MAGIC.length + 5;
+const KEY_BYTES = 32;
+const TAG_BYTES = 16;
+/** After a block that compression shrinks by less than a tenth, so many are not tried. */
+const BLOCKS_UNTRIED = 15;
+/** Smaller blocks say little about the next ones, and cost little to try. */
+const TELLING_BYTES = 64 * 1024;
+
+const deflate = promisify(deflateRaw);
+const inflate = promisify(inflateRaw);
+
+/** Copies of the keys, the one for writing first. Throws a `TypeError`. */
+export function checkKeys(given: BackupKeys | undefined): Uint8Array[] {
+  if (given === undefined) return [];
+  const isSet = typeof given === 'object' && given !== null && 'writing' in given;
+  return (isSet ? [given.writing, ...(given.reading ?? [])] : [given]).map((key) => {
+    if (key instanceof Uint8Array && key.length === KEY_BYTES) return Uint8Array.from(key);
+    throw new ArgumentTypeError(`expected masterKey to have ${KEY_BYTES} bytes, or to be a set of such keys`);
+  });
+}
+
+/** Makes one piece after the other. Blocks are compressed on other threads, while the caller fills the next. */
+export class PieceWriter {
+  readonly #key: Uint8Array | undefined;
+  #blocks: Promise<Block>[] = [];
+  #untried = 0;
+  /** Of the blocks since the last piece, before compression. */
+  bytes = 0;
+
+  constructor(key: Uint8Array | undefined) {
+    this.#key = key;
+  }
+
+  /** Takes ownership of `raw`. */
+  add(raw: Uint8Array): void {
+    this.bytes += raw.length;
+    this.#blocks.push(this.#compress(raw));
+  }
+
+  /** Drops the blocks since the last piece. */
+  clear(): void {
+    this.#blocks = [];
+    this.bytes = 0;
+  }
+
+  async finish(header: PieceHeader): Promise<Uint8Array> {
+    // Only a block has a tag, which covers the header.
+    if (this.#blocks.length === 0) this.add(new Uint8Array());
+    const pending = this.#blocks;
+    this.clear();
+    const blocks = await Promise.all(pending);
+    const salt = randomBytes(16).toString('hex');
+    const secret = this.#key && deriveKey(this.#key, salt);
+    const stored = { ...header, blocks: blocks.length, ...(secret && { salt, check: secret.check }) };
+    const json = Buffer.from(JSON.stringify(stored));
+    const tagBytes = secret === undefined ? 0 : TAG_BYTES;
+    const blockBytes = blocks.reduce((sum, { payload }) => sum + payload.length + tagBytes + 9, 0);
+    const piece = Buffer.allocUnsafeSlow(HEADER_START + json.length + 4 + blockBytes);
+    let at = piece.writeUInt32LE(json.length, piece.writeUInt8(FORM, MAGIC.copy(piece)));
+    at += json.copy(piece, at);
+    at = piece.writeUInt32LE(crc32(piece.subarray(0, at)), at);
+    for (const [index, { payload, isDeflated }] of blocks.entries()) {
+      const start = at;
+      at = piece.writeUInt8(Number(isDeflated), piece.writeUInt32LE(payload.length + tagBytes, at));
+      const cipher =
+        secret && createCipheriv('aes-256-gcm', secret.key, nonceOf(index, isDeflated)).setAAD(json);
+      for await (const slice of slicesOf(payload)) {
+        piece.set(cipher?.update(slice) ?? slice, at);
+        at += slice.length;
+      }
+      cipher?.final();
+      at += cipher?.getAuthTag().copy(piece, at) ?? 0;
+      at = piece.writeUInt32LE(await checksumOf(piece.subarray(start, at)), at);
+    }
+    // An object store may count on `slice` to copy, which that of a `Buffer` does not.
+    return new Uint8Array(piece.buffer, 0, at);
+  }
+
+  async #compress(raw: Uint8Array): Promise<Block> {
+    const plain = { payload: raw, isDeflated: false };
+    const isTelling = raw.length >= TELLING_BYTES;
+    if (isTelling && this.#untried > 0) {
+      this.#untried -= 1;
+      return plain;
+    }
+    // With space for the whole result, zlib does not wait for the event loop in between.
+    const payload = await deflate(raw, { level: 1, chunkSize: raw.length + 1024 }).catch(() => raw);
+    if (isTelling && payload.length > 0.9 * raw.length) this.#untried = BLOCKS_UNTRIED;
+    return payload.length < raw.length ? { payload, isDeflated: true } : plain;
+  }
+}
+
+/** The pieces of an object, at least one. Throws `BACKUP_DAMAGED` at the first that is not whole. */
+export async function* piecesOf(object: string, bytes: Uint8Array): AsyncGenerator<Piece, void, undefined> {
+  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  let at = 0;
+  /** The payload of the next frame, whose length stands at `lengthAt` of the `headBytes` before it. */
+  const take = async (headBytes: number, lengthAt: number): Promise<Buffer> => {
+    const start = at;
+    const length = start + headBytes <= buffer.length ? buffer.readUInt32LE(start + lengthAt) : 0;
+    const end = start + headBytes + length;
+    if (end + 4 > buffer.length) throw objectDamaged(object, 'it ends too early');
+    if (buffer.readUInt32LE(end) !== (await checksumOf(buffer.subarray(start, end))))
+      throw objectDamaged(object, `the checksum at byte ${end} does not match`);
+    at = end + 4;
+    return buffer.subarray(start + headBytes, end);
+  };
+  do {
+    const start = at;
+    const headerBytes = await take(HEADER_START, MAGIC.length + 1);
+    if (!MAGIC.equals(buffer.subarray(start, start + MAGIC.length)))
+      throw objectDamaged(object, 'it is no backup');
+    const form = buffer[start + MAGIC.length]!;
+    if (form !== FORM) {
+      const message = `expected the object ${object} in form ${FORM}, found form ${form}, which a newer version has written`;
+      throw new CodedError('STATE_RECORD_UNSUPPORTED', message, { details: { record: object, form } });
+    }
+    const header = JSON.parse(headerBytes.toString()) as StoredHeader;
+    const blocks: Block[] = [];
+    while (blocks.length < header.blocks) {
+      const isDeflated = buffer[at + 4] === 1;
+      blocks.push({ payload: await take(5, 0), isDeflated });
+    }
+    yield { header, headerBytes, blocks };
+  } while (at < buffer.length);
+}
+
+/** The key of a piece; undefined if it is not encrypted. Throws `BACKUP_WRONG_KEY`. */
+export function keyOf({ header }: Piece, keys: readonly Uint8Array[]): Uint8Array | undefined {
+  const { salt, check, name } = header;
+  if (salt === undefined) return undefined;
+  const found = keys.map((key) => deriveKey(key, salt)).find((secret) => secret.check === check);
+  if (found !== undefined) return found.key;
+  const reason = keys.length === 0 ? 'and no master key was given' : 'with another master key';
+  throw backupFailure('BACKUP_WRONG_KEY', `the object ${name} is encrypted, ${reason}`, { object: name });
+}
+
+/** The blocks of a piece as they were added. Throws `BACKUP_WRONG_KEY` and `BACKUP_DAMAGED`. */
+export async function* blocksOf(
+  object: string,
+  piece: Piece,
+  keys: readonly Uint8Array[],
+): AsyncGenerator<Uint8Array, void, undefined> {
+  const key = keyOf(piece, keys);
+  for (const [index, { payload, isDeflated }] of piece.blocks.entries()) {
+    let raw = payload;
+    try {
+      if (key !== undefined) {
+        const decipher = createDecipheriv('aes-256-gcm', key, nonceOf(index, isDeflated), {
+          authTagLength: TAG_BYTES,
+        });
+        decipher.setAAD(piece.headerBytes).setAuthTag(payload.subarray(-TAG_BYTES));
+        const parts: Uint8Array[] = [];
+        for await (const slice of slicesOf(payload.subarray(0, -TAG_BYTES)))
+          parts.push(decipher.update(slice));
+        raw = Buffer.concat([...parts, decipher.final()]);
+      }
+      if (isDeflated) raw = await inflate(raw, { chunkSize: Math.min(BLOCK_BYTES / 4, 8 * raw.length + 64) });
+    } catch {
+      throw objectDamaged(object, `block ${index} was changed after it was written`);
+    }
+    yield new Uint8Array(raw.buffer, raw.byteOffset, raw.length);
+  }
+}
+
+/** Each piece has a key of its own, so the number of a block is a safe nonce. */
+function deriveKey(master: Uint8Array, salt: string): { readonly key: Uint8Array; readonly check: string } {
+  const derived = Buffer.from(hkdfSync('sha256', master, salt, 'htkv backup 1', KEY_BYTES + 8));
+  return { key: derived.subarray(0, KEY_BYTES), check: derived.toString('hex', KEY_BYTES) };
+}
+
+function nonceOf(block: number, isDeflated: boolean): Uint8Array {
+  const nonce = Buffer.alloc(12);
+  nonce.writeUInt8(Number(isDeflated), nonce.writeUInt32LE(block));
+  return nonce;
+}
+
+async function checksumOf(bytes: Uint8Array): Promise<number> {
+  let checksum = 0;
+  for await (const slice of slicesOf(bytes)) checksum = crc32(slice, checksum);
+  return checksum;
+}
+
+/** About a millisecond of work at a time, with the event loop running after each large slice. */
+async function* slicesOf(bytes: Uint8Array): AsyncGenerator<Uint8Array, void, undefined> {
+  for (let start = 0; start < bytes.length; start += 2 * BLOCK_BYTES) {
+    const slice = bytes.subarray(start, start + 2 * BLOCK_BYTES);
+    yield slice;
+    if (slice.length >= TELLING_BYTES) await setImmediate();
+  }
+}

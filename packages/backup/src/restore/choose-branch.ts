@@ -1,0 +1,48 @@
+/** Which history a restore follows. Pure. */
+import { backupFailure, objectMissing, shownTime } from '../base/failure.ts';
+import { missingSnapshot, type Branch, type Catalog } from '../bucket/catalog.ts';
+import { parseLine } from '../format/names.ts';
+
+/**
+ * The history that was the store's at `at`: of the lines that had begun by then, the last. Throws `BACKUP_NOT_FOUND`, and
+ * `BACKUP_AMBIGUOUS` if another history went on after that one had begun.
+ */
+export function chooseBranch(
+  catalog: Catalog,
+  at: number,
+  line: string | undefined,
+  location: string,
+): Branch {
+  const all = catalog.branches.toSorted((one, other) => beginOf(one) - beginOf(other));
+  const named = all.filter((branch) => line === undefined || line === branch.id || line === branch.line);
+  if (named.length === 0) {
+    const [part] = catalog.objects;
+    // The first snapshot was never finished, or its last object is lost.
+    if (line === undefined && part !== undefined)
+      throw objectMissing(missingSnapshot(catalog, part.line, part.to));
+    throw backupFailure(
+      'BACKUP_NOT_FOUND',
+      `${location} has no backup${line === undefined ? '' : ` with the line ${line}`}`,
+    );
+  }
+  const begun = named.filter((branch) => Math.min(beginOf(branch), branch.root.time) <= at);
+  const last = begun.at(-1) ?? named[0]!;
+  const rivals = begun.filter((other) => other !== last && ranBeside(other, last, at));
+  if (rivals.length === 0) return last;
+  const shown = [...rivals, last].map(({ id, tip }) => `${id} (last change ${shownTime(tip.time)})`);
+  const message = `several stores have written to ${location} side by side; choose the line to restore: ${shown.join(', ')}`;
+  throw backupFailure('BACKUP_AMBIGUOUS', message, {
+    lines: [...rivals, last].map(({ id }) => id).join(' '),
+  });
+}
+
+function ranBeside(earlier: Branch, later: Branch, at: number): boolean {
+  if (earlier.line !== later.line)
+    return earlier.tip.time > beginOf(later) || beginOf(earlier) === beginOf(later);
+  const shared = new Set(earlier.steps.map(({ name }) => name));
+  return at >= (later.steps.find(({ name }) => !shared.has(name))?.from.time ?? 0);
+}
+
+function beginOf({ line }: Branch): number {
+  return parseLine(line).begin;
+}

@@ -1,0 +1,149 @@
+/** Applies the changes of a branch to an engine that has one of its snapshots. */
+import { setImmediate } from 'node:timers/promises';
+import type { SingleNodeEngine } from '@htkv/engine';
+import { applyShipped } from '@htkv/engine/internal';
+import type { Mutation } from '@htkv/state';
+
+import { backupFailure, isLoss, objectDamaged, objectMissing, shownTime } from '../base/failure.ts';
+import type { Branch, Step } from '../bucket/catalog.ts';
+import type { Bucket } from '../bucket/open-bucket.ts';
+import { commitsOf } from '../format/commits.ts';
+import { parseName, type State } from '../format/names.ts';
+import { blocksOf, OBJECT_BYTES, piecesOf, type Piece } from '../format/piece.ts';
+
+/** Writes that are applied at a time, unless one commit has more. */
+const WRITES_PER_STEP = 1024;
+const READS_AHEAD_MAX = 16;
+
+export class Replay {
+  /** The last state that is applied as a whole. */
+  state: State;
+  /** The time of the last commit that is applied, or of the snapshot. */
+  time: number;
+  readonly #bucket: Bucket;
+  readonly #at: number;
+  readonly #signal: AbortSignal | undefined;
+  #isDone = false;
+
+  constructor(bucket: Bucket, snapshot: State, at: number, signal: AbortSignal | undefined) {
+    this.#bucket = bucket;
+    this.state = snapshot;
+    this.time = snapshot.time;
+    this.#at = at;
+    this.#signal = signal;
+  }
+
+  /** Applies all commits before the first that is later than `at`. Rejects with `BACKUP_DAMAGED` and `BACKUP_OUT_OF_RANGE`. */
+  async run(engine: SingleNodeEngine, branch: Branch): Promise<void> {
+    const { tip, line } = branch;
+    let lost: unknown;
+    for (let { steps } = branch; ;) {
+      try {
+        const ahead = steps.filter(({ from, to }) => to.index > this.state.index && from.index < tip.index);
+        await this.#follow(
+          engine,
+          ahead.filter(({ from }) => from.time <= this.#at),
+          tip,
+        );
+        if (lost !== undefined && !this.#isDone && this.state.index < tip.index && this.state.time < this.#at)
+          throw objectMissing(lost as string);
+        return;
+      } catch (error) {
+        if (!isLoss(error)) throw error;
+        if (error.details['object'] === lost) {
+          // All before this time is applied, and so is a commit of this very millisecond.
+          if (this.state.time >= this.#at) return;
+          throw error;
+        }
+        lost = error.details['object'];
+      }
+      // The writer may have merged the object since the listing.
+      const branches = (await this.#bucket.catalog()).branches.filter((each) => each.line === line);
+      const same =
+        branches.length === 1
+          ? branches[0]
+          : branches.find((each) => each.steps.some(({ to }) => to.id === tip.id));
+      steps = same?.steps ?? steps;
+    }
+  }
+
+  async #follow(engine: SingleNodeEngine, steps: readonly Step[], tip: State): Promise<void> {
+    for await (const [step, bytes] of this.#read(steps)) {
+      for await (const piece of piecesOf(step.name, bytes)) {
+        const span = parseName(piece.header.name);
+        if (span !== undefined && span.to.index <= this.state.index) continue;
+        if (span?.line !== step.line || span.from.id !== this.state.id) {
+          throw step.from.index > this.state.index
+            ? objectMissing(`${step.line}/${this.state.id}_*`)
+            : mismatch(step);
+        }
+        await this.#apply(engine, step, piece);
+        if (!this.#isDone) this.state = span.to;
+        this.#isDone ||= this.state.index >= tip.index || this.state.time > this.#at;
+        if (this.#isDone) return;
+      }
+      if (this.state.id !== step.to.id) throw mismatch(step);
+    }
+  }
+
+  /** The objects of the steps in order; the next ones are read meanwhile. */
+  async *#read(steps: readonly Step[]): AsyncGenerator<readonly [Step, Uint8Array], void, undefined> {
+    const reads: Promise<Uint8Array>[] = [];
+    let bytesAhead = 0;
+    for (const [index, step] of steps.entries()) {
+      if (step.kind === 'missing') throw objectMissing(step.name);
+      if (step.kind === 'gap') {
+        this.#refuseGap(step);
+        return;
+      }
+      while (reads.length < READS_AHEAD_MAX && (reads.length < 2 || bytesAhead < OBJECT_BYTES)) {
+        const next = steps[index + reads.length];
+        if (next?.kind !== 'changes') break;
+        const read = this.#bucket.read(next);
+        // A failure counts only if the replay gets that far.
+        read.catch(() => undefined);
+        reads.push(read);
+        bytesAhead += next.bytes;
+      }
+      bytesAhead -= step.bytes;
+      yield [step, await reads.shift()!];
+    }
+  }
+
+  #refuseGap({ from, to, name }: Step): void {
+    if (this.#at === from.time && to.time > from.time) return;
+    // The restore would have begun with the snapshot at the end of the gap, if that were whole.
+    if (to.time <= this.#at) throw objectDamaged(name, 'its snapshot cannot be read');
+    const message = `the backup has a gap between ${shownTime(from.time)} and ${shownTime(to.time)}: restore one of these times`;
+    throw backupFailure('BACKUP_OUT_OF_RANGE', message, { restorableAt: from.time });
+  }
+
+  async #apply(engine: SingleNodeEngine, step: Step, piece: Piece): Promise<void> {
+    // Nothing of a piece is applied unless all of it can be read.
+    const blocks: Uint8Array[] = [];
+    for await (const block of blocksOf(step.name, piece, this.#bucket.keys)) blocks.push(block);
+    let writes: Mutation[] = [];
+    const applyAll = (): void => {
+      this.#signal?.throwIfAborted();
+      for (let first = 0; first < writes.length; first += WRITES_PER_STEP)
+        applyShipped(engine, writes.slice(first, first + WRITES_PER_STEP));
+      writes = [];
+    };
+    for (const block of blocks) {
+      for (const commit of this.#isDone ? [] : commitsOf(block)) {
+        this.#isDone = commit.time > this.#at;
+        if (this.#isDone) break;
+        for (const write of commit.writes) writes.push(write);
+        this.time = Math.max(this.time, commit.time);
+        if (writes.length < WRITES_PER_STEP) continue;
+        applyAll();
+        await setImmediate();
+      }
+    }
+    applyAll();
+  }
+}
+
+function mismatch({ name }: Step): Error {
+  return objectDamaged(name, 'it has other changes than its name says');
+}

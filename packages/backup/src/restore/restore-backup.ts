@@ -1,0 +1,189 @@
+/** The three uses of a restore: a new directory, a trial, and one range for a running store. */
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { checkFiles, SingleNodeEngine, type KvStore, type SingleInput } from '@htkv/engine';
+import { fillDirectory, remove } from '@htkv/engine/internal';
+import { ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
+import { checkKnownOptions, keyBytes, type BytesLike } from '@htkv/store';
+import { clockOf, hasMembers, shown } from '@htkv/store/internal';
+import { TieredStore, type TieringOptions } from '@htkv/tiering';
+
+import { backupFailure } from '../base/failure.ts';
+import { POINT_OPTION_NAMES, runRestore, type RestorePoint, type RestoreReport } from './restore-run.ts';
+
+export interface RestoreOptions extends RestorePoint {
+  /** A directory that is empty, or not there yet. */
+  readonly dataDir: string;
+  /** That of the original unless given. */
+  readonly maxLogSize?: number | undefined;
+}
+
+export interface PrefixOptions extends RestorePoint {
+  readonly prefix: BytesLike;
+  /** Also deletes the keys of the range that the restored state does not have. False unless given. */
+  readonly deleteOthers?: boolean | undefined;
+  /** The bucket of the store's cold tier, if values of the range were offloaded. */
+  readonly tier?: TieringOptions | undefined;
+}
+
+export interface PrefixReport extends RestoreReport {
+  readonly written: number;
+  readonly deleted: number;
+}
+
+const COMMANDS_PER_COMMIT = 500;
+const BYTES_PER_COMMIT = 1024 * 1024;
+/** A store that is only filled, or read once, gains nothing from a larger cache. */
+const MEMORY_BUDGET = 32 * 1024 * 1024;
+
+/**
+ * Makes a store in `dataDir` as the original was after one commit: the last at or before `at`. The directory opens only once it
+ * is whole and checked; a failure leaves it empty. Rejects with `BACKUP_NOT_FOUND`, `BACKUP_OUT_OF_RANGE`, `BACKUP_AMBIGUOUS`,
+ * `BACKUP_DAMAGED`, `BACKUP_WRONG_KEY`, `BACKUP_TARGET_TAKEN`, and with a code of `TIERING_*` if the bucket cannot be read.
+ */
+export async function restoreBackup(options: RestoreOptions): Promise<RestoreReport> {
+  checkKnownOptions(options, [...POINT_OPTION_NAMES, 'dataDir', 'maxLogSize'], 'options');
+  const { dataDir, maxLogSize } = options;
+  if (typeof dataDir !== 'string' || dataDir === '' || dataDir.includes('\0'))
+    throw new ArgumentTypeError(`expected dataDir to be the path of a directory, got ${shown(dataDir)}`);
+  const unusable = (cause: unknown): Error => {
+    const code = errorCode(cause) === 'ENOSPC' ? 'STORAGE_NO_SPACE' : 'STORAGE_IO';
+    return new CodedError(code, `cannot fill ${dataDir}: ${errorCode(cause)}`, {
+      details: { path: dataDir },
+      cause,
+    });
+  };
+  const taken = (): Error =>
+    backupFailure(
+      'BACKUP_TARGET_TAKEN',
+      `expected ${dataDir} to be an empty directory or a new name; nothing was done`,
+      { path: dataDir },
+    );
+  const unreadable = (_: string, cause: unknown): Error =>
+    errorCode(cause) === 'ENOTDIR' ? taken() : unusable(cause);
+  return fillDirectory(dataDir, { taken, unreadable, unwritable: unusable }, (directory) =>
+    build(options, directory, maxLogSize),
+  );
+}
+
+/** Restores into the temporary directory, checks the store, and removes it. Rejects as {@link restoreBackup} does. */
+export async function verifyBackup(point: RestorePoint): Promise<RestoreReport> {
+  checkKnownOptions(point, POINT_OPTION_NAMES, 'options');
+  return withRestored(point, async (_, report) => report);
+}
+
+/**
+ * Writes the entries under `prefix` to `store` as they were at `at`, with their expiry times, and with new versions. It takes
+ * many commits, so after a failure call it again. The whole state is first restored into the temporary directory.
+ */
+export async function restorePrefix(store: KvStore, options: PrefixOptions): Promise<PrefixReport> {
+  if (!hasMembers<KvStore>(store, 'commit'))
+    throw new ArgumentTypeError(`expected a store, got ${shown(store)}`);
+  checkKnownOptions(options, [...POINT_OPTION_NAMES, 'prefix', 'deleteOthers', 'tier'], 'options');
+  const { tier, deleteOthers = false } = options;
+  if (typeof deleteOthers !== 'boolean')
+    throw new ArgumentTypeError(`expected deleteOthers to be a boolean, got ${shown(deleteOthers)}`);
+  const range = { ...options, prefix: keyBytes(options.prefix) };
+  return withRestored(options, async (engine, report) => {
+    if (tier === undefined) {
+      for await (const [, { outside }] of report.hasValuesOutside
+        ? engine.heads({ prefix: range.prefix })
+        : []) {
+        if (outside === true)
+          throw new CodedError(
+            'STORAGE_VALUE_OUTSIDE',
+            'values of the range are in a cold tier: give its bucket',
+          );
+      }
+      return { ...report, ...(await copyRange(engine, store, range)) };
+    }
+    const tiered = await TieredStore.open(engine, { ...tier, intervalMs: 0, returnAtRead: 0 });
+    try {
+      return { ...report, ...(await copyRange(tiered, store, range)) };
+    } finally {
+      await tiered.close();
+    }
+  });
+}
+
+/** Calls `use` with the restored store, read-only and at its own time, and removes that afterwards. */
+export async function withRestored<Result>(
+  point: RestorePoint,
+  use: (engine: SingleNodeEngine, report: RestoreReport) => Promise<Result>,
+): Promise<Result> {
+  const scratch = await mkdtemp(join(tmpdir(), 'htkv-restore-'));
+  try {
+    const dataDir = join(scratch, 'store');
+    const report = await build(point, dataDir, undefined);
+    const engine = await SingleNodeEngine.open({
+      dataDir,
+      readOnly: true,
+      memoryBudget: MEMORY_BUDGET,
+      clock: () => +report.at,
+    });
+    try {
+      return await use(engine, report);
+    } finally {
+      await engine.close();
+    }
+  } finally {
+    await rm(scratch, { recursive: true, force: true });
+  }
+}
+
+/** Writes the entries of a range of `source` that have not expired by the time of `target`. */
+export async function copyRange(
+  source: KvStore,
+  target: KvStore,
+  { prefix, deleteOthers, signal }: Pick<PrefixOptions, 'prefix' | 'deleteOthers' | 'signal'>,
+): Promise<Pick<PrefixReport, 'written' | 'deleted'>> {
+  const now = clockOf(target);
+  const counts = { written: 0, deleted: 0 };
+  let [commands, bytes]: [SingleInput[], number] = [[], 0];
+  const commit = async (): Promise<void> => {
+    signal?.throwIfAborted();
+    if (commands.length > 0) await target.commit(commands, { durability: 'disk' });
+    [commands, bytes] = [[], 0];
+  };
+  const add = async (command: SingleInput, length: number): Promise<void> => {
+    if (commands.length === COMMANDS_PER_COMMIT || bytes + length > BYTES_PER_COMMIT) await commit();
+    commands.push(command);
+    bytes += length;
+    counts[command.type === 'set' ? 'written' : 'deleted'] += 1;
+  };
+  const isLive = (entry: { readonly expiresAt?: number | undefined } | undefined): boolean =>
+    entry !== undefined && (entry.expiresAt ?? Infinity) > now();
+  for await (const [key, entry] of source.fullEntries({ prefix })) {
+    const { value, expiresAt } = entry;
+    if (isLive(entry)) await add({ type: 'set', key, value, expiresAt }, key.length + value.length);
+  }
+  await commit();
+  for await (const key of deleteOthers === true ? target.keys({ prefix }) : []) {
+    if (!isLive(await source.getEntry(key))) await add({ type: 'delete', key }, key.length);
+  }
+  await commit();
+  return counts;
+}
+
+async function build(
+  point: RestorePoint,
+  dataDir: string,
+  maxLogSize: number | undefined,
+): Promise<RestoreReport> {
+  const fresh = (): { dataDir: string; memoryBudget: number } => {
+    remove(dataDir);
+    return { dataDir, memoryBudget: MEMORY_BUDGET, ...(maxLogSize !== undefined && { maxLogSize }) };
+  };
+  const report = await runRestore(point, { fresh });
+  for (const { findings } of checkFiles(dataDir)) {
+    await setImmediate();
+    point.signal?.throwIfAborted();
+    if (findings.some(({ severity }) => severity === 'damage'))
+      throw new CodedError('STORAGE_CORRUPT', 'the restored store does not read back as it was written', {
+        details: { path: dataDir },
+      });
+  }
+  return report;
+}

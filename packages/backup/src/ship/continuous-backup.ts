@@ -1,0 +1,331 @@
+/** A running backup: when its rounds run, what it reports, and how it ends. */
+import type { KvStore, SingleNodeEngine } from '@htkv/engine';
+import { isEngine, ShippingPort } from '@htkv/engine/internal';
+import { ArgumentTypeError, errorCode } from '@htkv/state';
+import { checkKnownOptions } from '@htkv/store';
+import {
+  checkFunction,
+  checkNumber,
+  hasMembers,
+  isShardSet,
+  SHARD_KEYS,
+  type OffloadingStore,
+} from '@htkv/store/internal';
+
+import { backupFailure } from '../base/failure.ts';
+import {
+  BUCKET_OPTION_NAMES,
+  openBucket,
+  type BackupLocation,
+  type Bucket,
+  type BucketOptions,
+} from '../bucket/open-bucket.ts';
+import { Shipper, type ClusterSeat, type Job } from './shipper.ts';
+
+export interface ContinuousBackupOptions extends BucketOptions {
+  readonly to: BackupLocation;
+  /** How often changes are shipped. A second unless given. */
+  readonly intervalMs?: number | undefined;
+  /** How far back times stay restorable. Seven days unless given. */
+  readonly keepMs?: number | undefined;
+  /** Gets each failure, and each gap or lost object. Unless given, a process warning is emitted, at most one a minute for each code. */
+  readonly onFailure?: ((error: Error) => void) | undefined;
+}
+
+/** Times are milliseconds since the epoch, by the store's clock. Counts are since the start of this backup. */
+export interface BackupStats {
+  /** The line that it writes. */
+  readonly line: string | undefined;
+  /** For how long the oldest write that cannot be restored yet has waited, to within an interval; 0 if there is none. */
+  readonly lagMs: number;
+  /** When it last found all writes to be in the bucket. */
+  readonly lastSuccessAt: number | undefined;
+  readonly failures: number;
+  /** Why shipping, a snapshot or pruning fails at present. */
+  readonly failure:
+    | { readonly code: string | undefined; readonly message: string; readonly at: number }
+    | undefined;
+  /** The objects of changes that were uploaded, and their size. */
+  readonly objects: number;
+  readonly bytes: number;
+  readonly snapshots: number;
+  /** How many of the snapshots followed changes that the log no longer had. */
+  readonly gaps: number;
+}
+
+export interface ContinuousBackup extends AsyncDisposable {
+  /** Resolves when all writes so far can be restored. Rejects with the reason if one attempt fails; shipping goes on. */
+  flush(): Promise<void>;
+  stats(): BackupStats;
+  /**
+   * Ships the rest and stops, within `timeoutMs`, by default ten seconds. Rejects with `BACKUP_INCOMPLETE` if writes are left,
+   * which the next backup of the store ships. Call it before the engine is closed.
+   */
+  close(options?: { readonly timeoutMs?: number | undefined }): Promise<void>;
+}
+
+const TIMER_MS_MAX = 2 ** 31 - 1;
+const RETRY_MS_MAX = 30_000;
+const WARNING_PAUSE_MS = 60_000;
+const CLOSE_TIMEOUT_MS = 10_000;
+const CLOSE_RETRY_MS = 250;
+
+const running = new WeakSet<SingleNodeEngine>();
+
+/**
+ * Starts to ship the commits of an engine, or of a cold tier over one. Resolves once the bucket is checked; the first snapshot,
+ * of that moment, is uploaded in the background. Rejects with `BACKUP_UNRELATED`, `BACKUP_WRONG_KEY`, `BACKUP_UNSUPPORTED`, `BACKUP_RUNNING`, and with
+ * the errors of requests; but a store that was backed up before starts also while its bucket is unavailable.
+ */
+export async function continuousBackup(
+  store: KvStore,
+  options: ContinuousBackupOptions,
+): Promise<ContinuousBackup> {
+  return startBackup(engineOf(store), options);
+}
+
+/** With a `seat`, `engine` is the replica of that node. */
+export async function startBackup(
+  engine: SingleNodeEngine,
+  options: ContinuousBackupOptions,
+  seat?: ClusterSeat,
+): Promise<ContinuousBackup> {
+  checkKnownOptions(options, ['to', 'intervalMs', 'keepMs', 'onFailure', ...BUCKET_OPTION_NAMES], 'options');
+  const { intervalMs = 1000, keepMs = 7 * 86_400_000, onFailure } = options;
+  checkNumber('intervalMs', intervalMs, 1, TIMER_MS_MAX);
+  checkNumber('keepMs', keepMs, 0, Infinity);
+  if (onFailure !== undefined) checkFunction(onFailure, 'onFailure');
+  const port = new ShippingPort(engine);
+  if (port.obstacle !== undefined) throw unsupported(port.obstacle);
+  if (port.isReplica !== (seat !== undefined)) throw unsupported('a replica by itself');
+  if (engine.system(SHARD_KEYS.system).has(SHARD_KEYS.identity)) throw unsupported('shards');
+  if (running.has(engine))
+    throw backupFailure('BACKUP_RUNNING', 'a continuous backup of this store is running already');
+  running.add(engine);
+  let bucket: Bucket | undefined;
+  try {
+    bucket = await openBucket(options.to, options, true);
+    const backup = new RunningBackup({ engine, port, bucket, seat, keepMs, intervalMs, onFailure });
+    await backup.start();
+    return backup;
+  } catch (error) {
+    bucket?.close();
+    running.delete(engine);
+    throw error;
+  }
+}
+
+interface Setup {
+  readonly engine: SingleNodeEngine;
+  readonly port: ShippingPort;
+  readonly bucket: Bucket;
+  readonly seat: ClusterSeat | undefined;
+  readonly keepMs: number;
+  readonly intervalMs: number;
+  readonly onFailure: ((error: Error) => void) | undefined;
+}
+
+class RunningBackup implements ContinuousBackup {
+  readonly #setup: Setup;
+  readonly #shipper: Shipper;
+  readonly #failing = new Map<Job, NonNullable<BackupStats['failure']>>();
+  readonly #warnedAt = new Map<string | undefined, number>();
+  #failures = 0;
+  #lastSuccessAt: number | undefined;
+  /** When the oldest write that is not in the bucket may have been made, by the monotonic clock. */
+  #waitingSince: number;
+  /** The round that runs, which never rejects, and the one that waits for it. */
+  #round: Promise<unknown> | undefined;
+  #nextRound: Promise<void> | undefined;
+  #retryMs = 0;
+  #retryAt = 0;
+  #stopTimer: (() => void) | undefined;
+  #closing: Promise<void> | undefined;
+  #isStopped = false;
+
+  constructor(setup: Setup) {
+    this.#setup = setup;
+    this.#waitingSince = this.#monotonic;
+    this.#shipper = new Shipper({
+      ...setup,
+      onResult: (job, error) => this.#noteResult(job, error),
+      onNotice: (error) => this.#report(error),
+    });
+  }
+
+  async start(): Promise<void> {
+    try {
+      await this.#shipper.start();
+    } catch (error) {
+      const mayPass = ['TIERING_UNAVAILABLE', 'BACKUP_INCOMPLETE'].includes(errorCode(error) ?? '');
+      if (!mayPass || !this.#shipper.hasRun) throw error;
+      this.#noteResult('changes', error as Error);
+    }
+    this.#tick();
+  }
+
+  async flush(): Promise<void> {
+    if (this.#closing !== undefined) throw backupFailure('BACKUP_CLOSED', 'the backup is closed');
+    await this.#flush();
+  }
+
+  stats(): BackupStats {
+    const { line, counts } = this.#shipper;
+    const [failure] = this.#failing.values();
+    const lagMs = this.#isCaughtUp ? 0 : Math.round(this.#monotonic - this.#waitingSince);
+    return { line, lagMs, lastSuccessAt: this.#lastSuccessAt, failures: this.#failures, failure, ...counts };
+  }
+
+  async close(options: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
+    checkKnownOptions(options, ['timeoutMs'], 'options');
+    const { timeoutMs = CLOSE_TIMEOUT_MS } = options;
+    checkNumber('timeoutMs', timeoutMs, 0, Infinity);
+    // Only the first call reports what was left.
+    if (this.#closing === undefined) await (this.#closing = this.#close(timeoutMs));
+    else await this.#closing.catch(() => undefined);
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  get #monotonic(): number {
+    return this.#setup.port.environment.monotonicTime();
+  }
+
+  get #isCaughtUp(): boolean {
+    const shipper = this.#shipper;
+    return !shipper.isUnsafe && shipper.hasShipped();
+  }
+
+  #tick(): void {
+    const { port, intervalMs } = this.#setup;
+    try {
+      this.#shipper.sight();
+    } catch (error) {
+      if (errorCode(error) === 'ENGINE_CLOSED') return this.#endWithEngine(error as Error);
+    }
+    this.#stopTimer = port.environment.whenever(intervalMs, () => this.#tick());
+    if (this.#round === undefined && this.#monotonic >= this.#retryAt)
+      this.#run(false).catch(() => undefined);
+  }
+
+  #endWithEngine(cause: Error): void {
+    if (!this.#isCaughtUp) this.#noteResult('changes', incomplete(cause));
+    this.#stop();
+  }
+
+  async #flush(): Promise<void> {
+    for (;;) {
+      await this.#runNext();
+      if (!this.#shipper.isUnsafe) return;
+      await this.#shipper.snapshotDone();
+    }
+  }
+
+  /** A round that begins after this call. Callers that wait at the same time share it. */
+  #runNext(): Promise<void> {
+    this.#nextRound ??= (async () => {
+      do await this.#round;
+      while (this.#round !== undefined);
+      this.#nextRound = undefined;
+      await this.#run(true);
+    })();
+    return this.#nextRound;
+  }
+
+  #run(isAwaited: boolean): Promise<void> {
+    const round = this.#ship(isAwaited).finally(() => (this.#round = undefined));
+    this.#round = round.catch(() => undefined);
+    return round;
+  }
+
+  async #ship(isAwaited: boolean): Promise<void> {
+    const { port, intervalMs } = this.#setup;
+    const begun = this.#monotonic;
+    try {
+      await this.#shipper.round(isAwaited);
+    } catch (error) {
+      this.#retryMs = Math.min(RETRY_MS_MAX, 2 * this.#retryMs || intervalMs / 2);
+      this.#retryAt = this.#monotonic + this.#retryMs;
+      this.#noteResult('changes', error as Error);
+      throw error;
+    }
+    [this.#retryMs, this.#retryAt] = [0, 0];
+    this.#noteResult('changes', undefined);
+    if (this.#shipper.isUnsafe) return;
+    this.#waitingSince = begun;
+    this.#lastSuccessAt = port.now();
+  }
+
+  async #close(timeoutMs: number): Promise<void> {
+    this.#stopTimer?.();
+    const { later, whenever } = this.#setup.port.environment;
+    const timeIsUp = Promise.withResolvers<void>();
+    const stopTimer = later(Math.min(timeoutMs, TIMER_MS_MAX), timeIsUp.resolve);
+    let failure: unknown = new Error(`the time of ${timeoutMs} ms is up`);
+    const finish = async (): Promise<void> => {
+      while (failure !== undefined && !this.#isStopped) {
+        try {
+          await this.#flush();
+          failure = undefined;
+        } catch (error) {
+          failure = error;
+          if (errorCode(error) !== 'TIERING_UNAVAILABLE') return;
+          await new Promise<void>((resolve) => void whenever(CLOSE_RETRY_MS, resolve));
+        }
+      }
+      await this.#shipper.settle();
+      await this.#shipper.rest();
+    };
+    // What fails after the flush loses nothing.
+    await Promise.race([finish().catch(() => undefined), timeIsUp.promise]);
+    stopTimer();
+    const isLeft = failure !== undefined && !this.#isCaughtUp;
+    this.#stop();
+    if (isLeft) throw incomplete(failure as Error);
+  }
+
+  #stop(): void {
+    if (this.#isStopped) return;
+    this.#isStopped = true;
+    this.#shipper.stop();
+    this.#setup.bucket.close();
+    running.delete(this.#setup.engine);
+  }
+
+  #noteResult(job: Job, error: Error | undefined): void {
+    if (this.#isStopped) return;
+    if (error === undefined) return void this.#failing.delete(job);
+    this.#failures += 1;
+    this.#failing.set(job, { code: errorCode(error), message: error.message, at: this.#shipper.sightedAt });
+    this.#report(error);
+  }
+
+  #report(error: Error): void {
+    const { onFailure, port } = this.#setup;
+    const code = errorCode(error);
+    if (onFailure !== undefined) return queueMicrotask(() => onFailure(error));
+    if (this.#monotonic - (this.#warnedAt.get(code) ?? -Infinity) < WARNING_PAUSE_MS) return;
+    this.#warnedAt.set(code, this.#monotonic);
+    port.environment.warn?.(`continuous backup: ${error.message}`, code ?? 'BACKUP_INCOMPLETE');
+  }
+}
+
+function engineOf(store: KvStore): SingleNodeEngine {
+  if (!hasMembers<KvStore>(store, 'commit'))
+    throw new ArgumentTypeError('expected an engine, or a cold tier over one');
+  if (isEngine(store)) return store;
+  if (hasMembers<OffloadingStore>(store, 'below')) return engineOf(store.below);
+  if (isShardSet(store)) throw unsupported('shards');
+  throw unsupported('a view, a namespace, or a store in another process: give it the engine below');
+}
+
+function unsupported(what: string): Error {
+  return backupFailure('BACKUP_UNSUPPORTED', `continuous backup does not cover ${what}`);
+}
+
+function incomplete(cause: Error): Error {
+  const message = `the backup has ended before all writes were shipped, which the next one does: ${cause.message}`;
+  return backupFailure('BACKUP_INCOMPLETE', message, {}, cause);
+}

@@ -1,0 +1,79 @@
+/**
+ * Where a store stands in a bucket: at the tip of its line, or at the start of a new one.
+ *
+ * A store notes each state durably before it uploads the object that leads there. So it knows the tip of its line, and a copy
+ * of its directory that knows the tip too has the same history up to it. Every other store starts a line of its own.
+ */
+import { createHash } from 'node:crypto';
+
+import { backupFailure } from '../base/failure.ts';
+import type { Branch, Catalog } from '../bucket/catalog.ts';
+import { lineName, newToken, ORIGIN, parseLine, type State } from '../format/names.ts';
+
+/** What a store keeps about its backup, in its shipping record. */
+export interface Note {
+  readonly family: string;
+  readonly line?: string | undefined;
+  /** The id of the last state that is known to be in the bucket. */
+  readonly state?: string | undefined;
+  /** The state after it, whose upload may have begun. */
+  readonly pending?:
+    | { readonly state: string; readonly sequence: number; readonly isSnapshot: boolean }
+    | undefined;
+  /** The tip at the last upkeep, and when that was. */
+  readonly mark?: { readonly index: number; readonly time: number } | undefined;
+}
+
+export interface Place {
+  readonly family: string;
+  readonly line: string;
+  readonly state: State;
+  /** Undefined while the line has no snapshot. */
+  readonly branch: Branch | undefined;
+}
+
+export interface Claimant {
+  readonly note: Note | undefined;
+  /** The id of the log, for a node of a cluster: any node may continue its line. */
+  readonly logId: string | undefined;
+  readonly now: number;
+}
+
+/** A line whose tip is further ahead was written before the store's clock was reset. */
+const CLOCK_STEP_MS = 60_000;
+
+/** Throws `BACKUP_UNRELATED`. */
+export function findPlace(catalog: Catalog, claimant: Claimant, location: string): Place {
+  const { note, logId, now } = claimant;
+  const lines = [...new Set(catalog.objects.map(({ line }) => line))].sort();
+  const ofCluster =
+    logId === undefined ? undefined : lines.findLast((line) => line.endsWith(writerOf(logId)));
+  const family = ofCluster === undefined ? (note?.family ?? newToken()) : parseLine(ofCluster).family;
+  if (lines.length > 0 && !lines.some((line) => parseLine(line).family === family)) {
+    const advice = 'restore that backup first, or give this store a place of its own';
+    throw backupFailure('BACKUP_UNRELATED', `${location} has the backup of another store: ${advice}`);
+  }
+  const line = logId === undefined ? note?.line : ofCluster;
+  const [branch, fork] = catalog.branches.filter((each) => each.line === line);
+  if (line !== undefined && branch === undefined && note?.state === undefined)
+    return { family, line, state: ORIGIN, branch };
+  if (branch !== undefined && fork === undefined && branch.tip.time <= now + CLOCK_STEP_MS) {
+    const isKnown = logId !== undefined || [note?.state, note?.pending?.state].includes(branch.tip.id);
+    if (isKnown) return { family, line: branch.line, state: branch.tip, branch };
+  }
+  return newPlace(catalog, family, claimant);
+}
+
+/** The new line begins after all that the bucket has, whatever the clocks of other machines have said. */
+export function newPlace({ objects }: Catalog, family: string, { logId, now }: Claimant): Place {
+  const begin = objects.reduce(
+    (time, { line, to }) => Math.max(time, to.time, parseLine(line).begin + 1),
+    now,
+  );
+  const writer = logId === undefined ? newToken() : writerOf(logId);
+  return { family, line: lineName({ begin, family, writer }), state: ORIGIN, branch: undefined };
+}
+
+function writerOf(logId: string): string {
+  return `log${createHash('sha256').update(logId).digest('hex').slice(0, 12)}`;
+}

@@ -1,0 +1,503 @@
+/**
+ * Ships the log of an engine, a round at a time. A round makes the writes durable, and then for each object:
+ *
+ * ```
+ * pack commits -> note the next state in the store -> upload -> that state is the tip
+ * ```
+ *
+ * After any failure the next round finds its place again from a listing and the note, as after a crash: there is one way to
+ * recover. Snapshots within a line, and upkeep, run beside the rounds.
+ */
+import type { KvStore, PortableSnapshot, SingleNodeEngine } from '@htkv/engine';
+import type { BorrowedWrite, ShippedFeed, ShippingPort } from '@htkv/engine/internal';
+import { errorCode } from '@htkv/state';
+import { BACKUP_KEYS } from '@htkv/store/internal';
+
+import { backupFailure, isLoss, objectMissing } from '../base/failure.ts';
+import type { Branch, Catalog } from '../bucket/catalog.ts';
+import type { Bucket } from '../bucket/open-bucket.ts';
+import { CommitWriter } from '../format/commits.ts';
+import { changesName, nextState, ORIGIN, parseState, type State } from '../format/names.ts';
+import { keyOf, PieceWriter, type PieceHeader, type SnapshotNeed } from '../format/piece.ts';
+import { ChangePacker, type PackerContext } from './change-packer.ts';
+import { CommitTimes } from './commit-times.ts';
+import { findPlace, newPlace, type Note, type Place } from './find-place.ts';
+import { TierWatch } from './tier-watch.ts';
+import { keepUp } from './upkeep.ts';
+import { uploadSnapshot } from './upload-snapshot.ts';
+
+/** A node of a cluster that has the turn to ship. Its engine has all values, and the sequences of every other node. */
+export interface ClusterSeat {
+  readonly logId: string;
+  /** Writes through the cluster's log. */
+  readonly store: KvStore;
+}
+
+export type Job = 'changes' | 'snapshot' | 'upkeep' | 'tier';
+
+export interface ShipperContext {
+  readonly engine: SingleNodeEngine;
+  readonly port: ShippingPort;
+  readonly bucket: Bucket;
+  readonly keepMs: number;
+  readonly seat: ClusterSeat | undefined;
+  /** Gets the result of each run of a job beside the rounds: its error, or undefined. */
+  readonly onResult: (job: Job, error: Error | undefined) => void;
+  /** Gets what an operator should know, although shipping goes on. */
+  readonly onNotice: (error: Error) => void;
+}
+
+const MINUTE_MS = 60_000;
+/** A snapshot is also due when the changes since the last one are as large as it, and at least so large and so old. */
+const CHANGE_BYTES_MIN = 16 * 1024 * 1024;
+const SNAPSHOT_PAUSE_MS = 10 * MINUTE_MS;
+const SNAPSHOT_AGE_MAX_MS = 7 * 24 * 60 * MINUTE_MS;
+const SLICE_MS = 2;
+const LOST_HISTORY = new Set(['ENGINE_SEQUENCE_COMPACTED', 'BACKUP_GAP', 'STORAGE_CORRUPT']);
+
+export class Shipper {
+  /** Every write up to this sequence is in the bucket, or is the note itself. */
+  position = 0;
+  /** The store's time at the last {@link sight}. */
+  sightedAt = 0;
+  readonly counts = { objects: 0, bytes: 0, snapshots: 0, gaps: 0 };
+  readonly #context: ShipperContext;
+  readonly #times = new CommitTimes();
+  readonly #tier = new TierWatch();
+  readonly #packing: PackerContext;
+  /** How long a listing is trusted, and so how long a state stays as it is after it was the tip. */
+  readonly #settleMs: number;
+  readonly #snapshotAgeMs: number;
+  #note: Note | undefined;
+  /** The sequences of the last writes of the note. */
+  #notesAhead: number[] = [];
+  #isStopped = false;
+  /** Whether the note in the store still names an upload that has ended. */
+  #isNoteStale = false;
+  /** Undefined until a listing has shown it, and after a failure. */
+  #place: Place | undefined;
+  #feed: ShippedFeed | undefined;
+  #listed = { at: 0, monotonic: 0 };
+  /** Whether the commits after the tip are not all in the log, so that a snapshot has to come first. */
+  #isCutOff = true;
+  /** The state of the line's newest whole snapshot. */
+  #snapshotted: State = ORIGIN;
+  /** The first snapshot, between the start and the first round. */
+  #base: PortableSnapshot | undefined;
+  #need: SnapshotNeed | undefined;
+  #snapshotPausedUntil = 0;
+  #snapshotting: { readonly state: State; readonly done: Promise<void> } | undefined;
+  #upkeep: Promise<void> | undefined;
+
+  constructor(context: ShipperContext) {
+    const { port, bucket, keepMs } = context;
+    this.#context = context;
+    this.#settleMs = Math.max(1000, Math.min(2 * MINUTE_MS, keepMs / 4));
+    this.#snapshotAgeMs = Math.max(this.#settleMs, Math.min(keepMs / 4, SNAPSHOT_AGE_MAX_MS));
+    this.#packing = {
+      times: this.#times,
+      commits: new CommitWriter(),
+      pieces: new PieceWriter(bucket.keys[0]),
+      onSystemWrite: (write) => this.#watchTier(write),
+    };
+    const record = port.record();
+    const note = record?.note as Note | undefined;
+    this.#note = record?.isOwn === true && !port.isReplica ? note : note && { family: note.family };
+    if (this.#note?.line !== undefined) this.position = record!.heldAfter;
+  }
+
+  get line(): string | undefined {
+    return this.#note?.line;
+  }
+
+  /** Whether a backup of this store, or of one that it descends from, has run before. */
+  get hasRun(): boolean {
+    return this.#note !== undefined;
+  }
+
+  /** Whether the last state cannot be restored until a snapshot is done. */
+  get isUnsafe(): boolean {
+    return this.#isCutOff || this.#need?.by === 0;
+  }
+
+  /** Rejects with `BACKUP_UNSUPPORTED`, `BACKUP_UNRELATED`, `BACKUP_WRONG_KEY`, and with the errors of requests. */
+  async start(): Promise<void> {
+    await this.#tier.scan(this.#context.engine);
+    const objection = this.#tierObjection();
+    if (objection !== undefined) throw objection;
+    await this.#look();
+    if (this.#isCutOff) this.#base = await this.#takeBase();
+  }
+
+  /** Notes the time and the last sequence. */
+  sight(): void {
+    const { engine, port } = this.#context;
+    const [before, sequence] = [port.now(), engine.latestSequence()];
+    this.sightedAt = port.now();
+    this.#times.note(before, sequence, this.sightedAt);
+  }
+
+  /** Whether the store has no write that is not in the bucket; also once the engine is closed. */
+  hasShipped(): boolean {
+    return (
+      this.#context.port.lastSequence <=
+      this.position + this.#notesAhead.filter((each) => each > this.position).length
+    );
+  }
+
+  /** From now on nothing is written to the store, so another backup of it may begin. */
+  stop(): void {
+    const { port } = this.#context;
+    this.#isStopped = true;
+    try {
+      // Another node takes over.
+      if (port.isReplica) port.hold(undefined);
+    } catch (error) {
+      if (errorCode(error) !== 'ENGINE_CLOSED') throw error;
+    }
+  }
+
+  /** Ships all writes so far. With `isAwaited`, a snapshot that has failed is tried again at once. One round runs at a time. */
+  async round(isAwaited: boolean): Promise<void> {
+    const { port } = this.#context;
+    try {
+      const target = await port.sync();
+      this.sight();
+      if (this.#place === undefined) await this.#look();
+      await this.#shipUpTo(target);
+      const isDue =
+        this.#need !== undefined && this.#need.by <= port.now() && this.#snapshotting === undefined;
+      if (isDue && (isAwaited || port.environment.monotonicTime() >= this.#snapshotPausedUntil))
+        await this.#beginSnapshot();
+    } catch (error) {
+      this.#place = undefined;
+      this.#feed = undefined;
+      this.#base?.[Symbol.dispose]();
+      this.#base = undefined;
+      throw error;
+    }
+  }
+
+  /** Rejects if the running snapshot fails. */
+  async snapshotDone(): Promise<void> {
+    await this.#snapshotting?.done;
+  }
+
+  /** Resolves when nothing runs beside the rounds. */
+  async rest(): Promise<void> {
+    await Promise.allSettled([this.#snapshotting?.done, this.#upkeep]);
+  }
+
+  /** Lets go of the history that is shipped. It costs a write, which the next upload would have made anyway. */
+  async settle(): Promise<void> {
+    if (this.#isNoteStale && this.#place !== undefined) await this.#save(this.position, this.#note!);
+  }
+
+  async #shipUpTo(target: number): Promise<void> {
+    for (let hasMore = true; hasMore || this.#isCutOff;) {
+      if (this.#isCutOff) await this.#shipBase();
+      else hasMore = await this.#shipChanges(target);
+    }
+  }
+
+  /** Ships one object of changes; false once all up to `target` are there. With `time`, it ends in a new state of that time. */
+  async #shipChanges(target: number, time?: number): Promise<boolean> {
+    const { engine, bucket } = this.#context;
+    const { pending } = this.#note!;
+    if (pending === undefined && this.position >= (time === undefined ? target : target + 1)) return false;
+    const place = this.#place!;
+    // An upload that has failed may still arrive, so it is repeated under the same name.
+    const repeated = pending && parseState(pending.state);
+    const extent = {
+      upTo: pending?.sequence ?? target,
+      earliest: place.state.time,
+      latest: repeated?.time ?? Infinity,
+    };
+    const packer = new ChangePacker(this.#packing, { ...extent, isWhole: repeated !== undefined });
+    if (!(await this.#pack(packer))) return true;
+    const [latest, sequence] = [packer.endBlock(), packer.isFull ? this.#feed!.position : extent.upTo];
+    const hasMore = packer.isFull || repeated !== undefined;
+    if (this.#packing.pieces.bytes === 0 && repeated === undefined && time === undefined) {
+      this.position = Math.max(this.position, sequence);
+      await this.settle();
+      return false;
+    }
+    if (this.#isListingOlder(this.#settleMs / 2) && !(await this.#look())) return true;
+    const to = repeated ?? nextState(place.state, hasMore ? latest : Math.max(latest, time ?? 0));
+    const name = changesName({ line: place.line, from: place.state, to });
+    const [bytes] = await Promise.all([
+      this.#packing.pieces.finish({ name, sequence, version: engine.latestVersion(), need: this.#need }),
+      this.#save(this.position, { ...this.#note!, pending: { state: to.id, sequence, isSnapshot: false } }),
+    ]);
+    await bucket.put(name, bytes);
+    this.counts.objects += 1;
+    this.counts.bytes += bytes.length;
+    this.#advance(to, sequence);
+    // Only a change calls for it: an idle store needs no snapshot, however old the last one is.
+    const isOld = to.time - this.#snapshotted.time >= this.#snapshotAgeMs;
+    if (isOld && time === undefined && this.#snapshotting === undefined)
+      this.#requireSnapshot(to.index, to.time);
+    // A process that was paused for long may have uploaded after a state that is no longer there.
+    if (this.#isListingOlder(this.#settleMs)) await this.#look();
+    return hasMore;
+  }
+
+  /** False if the log no longer has the commits. */
+  async #pack(packer: ChangePacker): Promise<boolean> {
+    const { port, onNotice } = this.#context;
+    const { monotonicTime, soon } = port.environment;
+    this.#times.rewind(this.position);
+    try {
+      const feed = (this.#feed ??= port.feed(this.position));
+      for (let begun = monotonicTime(); feed.read(packer);) {
+        if (monotonicTime() - begun < SLICE_MS) continue;
+        await new Promise<void>((resolve) => soon(resolve));
+        begun = monotonicTime();
+      }
+      return true;
+    } catch (error) {
+      if (!LOST_HISTORY.has(errorCode(error) ?? '')) throw error;
+      this.#isCutOff = true;
+      const message = `the log no longer has all changes after sequence ${this.position}, so a snapshot follows, and the times before it cannot be restored`;
+      onNotice(backupFailure('BACKUP_GAP', message, {}, error));
+      return false;
+    }
+  }
+
+  async #takeBase(): Promise<PortableSnapshot> {
+    const { engine, port, seat } = this.#context;
+    const { family } = this.#place!;
+    // By this a restore of the cluster is known as its descendant.
+    if (seat !== undefined && (port.record()?.note as Note | undefined)?.family !== family)
+      await seat.store
+        .system(BACKUP_KEYS.system)
+        .put(BACKUP_KEYS.record, JSON.stringify({ note: { family } }));
+    this.#requireRunning();
+    port.hold(engine.latestSequence());
+    return engine.takeSnapshot();
+  }
+
+  /** Ships the snapshot that begins a line, or ends a gap. */
+  async #shipBase(): Promise<void> {
+    const { bucket } = this.#context;
+    const { line, state: from } = this.#place!;
+    const snapshot = this.#base ?? (await this.#takeBase());
+    this.#base = undefined;
+    try {
+      const { lastSequence: sequence, takenAt } = snapshot.position;
+      const to = nextState(from, takenAt);
+      await this.#save(sequence, { ...this.#note!, pending: { state: to.id, sequence, isSnapshot: true } });
+      await uploadSnapshot(bucket, snapshot, { line, from, to });
+      this.#advance(to, sequence);
+      this.#afterSnapshot(to);
+    } finally {
+      snapshot[Symbol.dispose]();
+    }
+    if (from.id !== ORIGIN.id) this.counts.gaps += 1;
+    this.#isCutOff = false;
+    this.#feed = undefined;
+    if (this.#isListingOlder(this.#settleMs)) await this.#look();
+  }
+
+  /** Takes a snapshot, ships the changes up to it, and lets its upload run. */
+  async #beginSnapshot(): Promise<void> {
+    const { engine, port, onResult } = this.#context;
+    const snapshot = await engine.takeSnapshot();
+    let isUploading = false;
+    try {
+      const { lastSequence, takenAt } = snapshot.position;
+      this.sight();
+      while (!this.#isCutOff && (await this.#shipChanges(lastSequence, takenAt)));
+      // A listing may have moved the store to another place meanwhile.
+      if (this.#isCutOff || this.position !== lastSequence) return;
+      const done = this.#uploadBeside(snapshot, this.#place!);
+      this.#snapshotting = { state: this.#place!.state, done };
+      isUploading = true;
+      done.catch((error: Error) => {
+        this.#snapshotPausedUntil = port.environment.monotonicTime() + MINUTE_MS;
+        onResult('snapshot', error);
+      });
+    } finally {
+      if (!isUploading) snapshot[Symbol.dispose]();
+    }
+  }
+
+  async #uploadBeside(snapshot: PortableSnapshot, { line, state }: Place): Promise<void> {
+    try {
+      await uploadSnapshot(this.#context.bucket, snapshot, { line, from: state, to: state });
+      if (line === this.line) this.#afterSnapshot(state);
+    } finally {
+      snapshot[Symbol.dispose]();
+      this.#snapshotting = undefined;
+    }
+  }
+
+  #afterSnapshot(state: State): void {
+    this.counts.snapshots += 1;
+    this.#noteSnapshot(state);
+    this.#context.onResult('snapshot', undefined);
+  }
+
+  #noteSnapshot(state: State): void {
+    if (state.index > this.#snapshotted.index) this.#snapshotted = state;
+    if (this.#need !== undefined && this.#need.index <= state.index) this.#need = undefined;
+  }
+
+  #requireSnapshot(index: number, by: number): void {
+    if (index <= this.#snapshotted.index) return;
+    this.#need = {
+      index: Math.max(index, this.#need?.index ?? 0),
+      by: Math.min(by, this.#need?.by ?? Infinity),
+    };
+  }
+
+  #advance(state: State, sequence: number): void {
+    this.#place = { ...this.#place!, state };
+    this.#note = { ...this.#note!, state: state.id, pending: undefined };
+    this.#isNoteStale = true;
+    this.position = sequence;
+  }
+
+  async #save(heldAfter: number, note: Note): Promise<void> {
+    const { port } = this.#context;
+    this.#requireRunning();
+    this.#note = note;
+    if (port.isReplica) port.hold(heldAfter);
+    else this.#notesAhead = [...this.#notesAhead.slice(-7), await port.save(heldAfter, note)];
+    this.#isNoteStale = false;
+  }
+
+  #requireRunning(): void {
+    if (this.#isStopped) throw backupFailure('BACKUP_CLOSED', 'the backup is closed');
+  }
+
+  #isListingOlder(ageMs: number): boolean {
+    const { port } = this.#context;
+    const { at, monotonic } = this.#listed;
+    return Math.max(Math.abs(port.now() - at), port.environment.monotonicTime() - monotonic) >= ageMs;
+  }
+
+  /** Lists the bucket, and starts what is due. False if the store is not where it was thought to be. */
+  async #look(): Promise<boolean> {
+    const { port, bucket, seat } = this.#context;
+    const listed = { at: port.now(), monotonic: port.environment.monotonicTime() };
+    const busy = { hasUpkeep: this.#upkeep !== undefined, uploading: this.#snapshotting?.state.id };
+    const catalog = await bucket.catalog();
+    const claimant = { note: this.#note, logId: seat?.logId, now: port.now() };
+    let place = findPlace(catalog, claimant, bucket.location);
+    const isSame = place.line === this.#place?.line && place.state.id === this.#place.state.id;
+    if (!isSame) {
+      const tip = await this.#readTip(catalog, place);
+      if (tip === undefined && place.branch !== undefined) place = newPlace(catalog, place.family, claimant);
+      this.#moveTo(place, tip);
+    }
+    this.#listed = listed;
+    this.#context.onResult('tier', this.#tierObjection());
+    if (place.branch === undefined) return isSame;
+    this.#checkSnapshots(place.branch, !busy.hasUpkeep && busy.uploading === undefined);
+    if (!busy.hasUpkeep) this.#beginUpkeep(catalog, place.branch, busy.uploading);
+    return isSame;
+  }
+
+  /** The header that leads to the tip; undefined if there is none, or it is lost. Rejects with `BACKUP_WRONG_KEY`. */
+  async #readTip({ objects }: Catalog, { branch }: Place): Promise<PieceHeader | undefined> {
+    if (branch === undefined) return undefined;
+    const { bucket, onNotice } = this.#context;
+    const last = objects.find(({ kind, to }) => kind !== 'part' && to.id === branch.tip.id);
+    try {
+      const piece = await bucket.lastPiece(last!);
+      keyOf(piece, bucket.keys);
+      return piece.header;
+    } catch (error) {
+      if (!isLoss(error)) throw error;
+      onNotice(error);
+      return undefined;
+    }
+  }
+
+  #moveTo(place: Place, tip: PieceHeader | undefined): void {
+    const { engine, port } = this.#context;
+    const { family, line, state } = place;
+    const old = this.#note?.line === line ? this.#note : undefined;
+    if (port.isReplica && tip !== undefined && tip.sequence > engine.commitLog.durableSequence)
+      throw backupFailure(
+        'BACKUP_INCOMPLETE',
+        'this node has not yet applied all that another one has shipped',
+      );
+    this.#requireRunning();
+    const isUnmoved = old !== undefined && old.state === state.id;
+    const pending = isUnmoved ? old.pending : undefined;
+    this.#isCutOff = tip === undefined || pending?.isSnapshot === true;
+    this.#note = { family, line, state: tip && state.id, pending, mark: old?.mark };
+    this.#isNoteStale = !this.#isCutOff && pending === undefined && old?.pending !== undefined;
+    // The store knows that only its notes lie between the tip and the position.
+    if (!isUnmoved) this.position = tip?.sequence ?? 0;
+    if (port.isReplica && tip !== undefined) port.hold(this.position);
+    if (old === undefined) [this.#snapshotted, this.#need] = [ORIGIN, undefined];
+    if (tip?.need !== undefined) this.#requireSnapshot(tip.need.index, tip.need.by);
+    this.#place = place;
+    this.#feed = undefined;
+  }
+
+  /** Asks for a snapshot if the changes outweigh the last one, or do not lead to the tip. Beside other jobs, a listing may show holes that are none. */
+  #checkSnapshots({ snapshots, steps, tip }: Branch, isSettled: boolean): void {
+    const { port, onNotice } = this.#context;
+    const last = snapshots.findLast(({ missing }) => missing === undefined);
+    const since = steps.filter(({ from }) => from.index >= (last?.state.index ?? 0));
+    const hole = since.find(({ kind }) => kind !== 'changes');
+    if (last !== undefined) this.#noteSnapshot(last.state);
+    if (!isSettled || this.#need?.by === 0) return;
+    if (last === undefined || hole !== undefined) {
+      onNotice(
+        objectMissing(
+          hole?.kind === 'missing' ? hole.name : (snapshots.at(-1)?.missing ?? `${this.line}/*.snapshot`),
+        ),
+      );
+      this.#snapshotted = last?.state ?? ORIGIN;
+      return this.#requireSnapshot(tip.index + 1, 0);
+    }
+    const ageMs = port.now() - this.#snapshotted.time;
+    const isLarge =
+      bytesOf(since) >= Math.max(CHANGE_BYTES_MIN, bytesOf(last.parts)) && ageMs >= SNAPSHOT_PAUSE_MS;
+    if (isLarge) this.#requireSnapshot(tip.index + 1, port.now());
+  }
+
+  #beginUpkeep(catalog: Catalog, branch: Branch, uploading: string | undefined): void {
+    const { port, bucket, keepMs, onResult } = this.#context;
+    const { mark } = this.#note!;
+    if (mark !== undefined && Math.abs(this.#listed.at - mark.time) < this.#settleMs) return;
+    this.#note = { ...this.#note!, mark: { index: branch.tip.index, time: port.now() } };
+    if (mark === undefined) return;
+    const times = { keptFrom: port.now() - keepMs, systemTime: port.environment.systemTime() };
+    const end = (error?: Error): void => {
+      this.#upkeep = undefined;
+      onResult('upkeep', error);
+      // The object may lie between the last snapshot and the tip.
+      const lost = isLoss(error)
+        ? branch.steps.find(({ name }) => name === error.details['object'])
+        : undefined;
+      if (lost !== undefined && branch.line === this.line) this.#requireSnapshot(lost.to.index, 0);
+    };
+    this.#upkeep = keepUp(bucket, catalog, branch, { horizon: mark.index, uploading, ...times }).then(
+      () => end(),
+      end,
+    );
+  }
+
+  #watchTier(write: BorrowedWrite): void {
+    const when = this.#tier.see(write, this.#snapshotted.time);
+    if (when === undefined) return;
+    this.#requireSnapshot(
+      this.#place!.state.index + 1,
+      when === 'at once' ? 0 : write.timestamp + this.#snapshotAgeMs,
+    );
+  }
+
+  #tierObjection(): Error | undefined {
+    return this.#tier.objection(this.#context.keepMs + this.#snapshotAgeMs);
+  }
+}
+
+function bytesOf(objects: readonly { readonly bytes: number }[]): number {
+  return objects.reduce((sum, { bytes }) => sum + bytes, 0);
+}

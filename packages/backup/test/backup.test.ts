@@ -1,0 +1,222 @@
+/** Proves the public calls on real directories: what a restore has, what is refused, and what a failure leaves. */
+import { cpSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { continuousBackup, listBackups, restoreBackup, restorePrefix, verifyBackup } from '@htkv/backup';
+import { freshDirectory } from '@htkv/development/fresh-directory';
+import { prefixed, SingleNodeEngine } from '@htkv/engine';
+import { ShardedStore } from '@htkv/sharding';
+import { MemoryObjects } from '@htkv/tiering/testing';
+import { expect, test } from 'vitest';
+
+import { CONFIG, DAY_MS, MANUAL, stateOf, Trial } from './trial.ts';
+
+const KEY = new Uint8Array(32).fill(1);
+const OTHER_KEY = new Uint8Array(32).fill(2);
+
+test('a mistaken clear is undone, in a new store and in the running one, after compaction has removed the values', async () => {
+  await using trial = new Trial();
+  const to = join(freshDirectory(), 'new');
+  const engine = trial.open({ maxSegmentSize: 2 ** 16 });
+  await using backup = await continuousBackup(engine, { to, ...MANUAL });
+  await engine.putMany(Array.from({ length: 2000 }, (_, index) => [`order/${index}`, 'x'.repeat(200)]));
+  await engine.put('order/soon', 'gone', { ttl: DAY_MS + 500 });
+  await engine.put('order/later', 'there', { ttl: 2 * DAY_MS });
+  const [state, at] = [await stateOf(engine), trial.now];
+  trial.now += DAY_MS;
+  await engine.clear({ prefix: 'order/' });
+  await engine.put('order/new', 'since');
+  await backup.flush();
+  await engine.runCompactionNow();
+  trial.now += 1000;
+
+  const report = await restorePrefix(engine, { from: to, prefix: 'order/', at: at + 5000 });
+  expect(report).toMatchObject({ at: new Date(at), entries: 2002, written: 2001, deleted: 0 });
+  expect(report.warnings[0]).toMatch(/revoked after 2025-.* work again/);
+  expect(engine.getEntry('order/later')?.expiresAt).toBe(at + 2 * DAY_MS);
+  expect(engine.size).toBe(2002);
+  await restorePrefix(engine, { from: to, prefix: 'order/n', at, deleteOthers: true });
+  expect([engine.size, engine.has('order/new')]).toEqual([2001, false]);
+  expect(await stateOf(await trial.restore({ from: to, at }))).toEqual(state);
+});
+
+test('no version or position of the original means another write after a restore', async () => {
+  await using trial = new Trial();
+  const engine = trial.open();
+  await using backup = await trial.start(engine);
+  const at = trial.now++;
+  await engine.commit([{ type: 'set', key: 'lock', value: 'a', version: 2 ** 50 }]);
+  await backup.flush();
+  await engine.put('lock', 'not shipped');
+  const restored = await trial.restore({ at });
+  await restored.put('lock', 'b');
+  expect(restored.getEntry('lock')!.version).toBeGreaterThan(engine.getEntry('lock')!.version);
+  await expect(restored.watch({ since: engine.latestSequence() }).next()).rejects.toMatchObject({
+    code: 'ENGINE_SEQUENCE_COMPACTED',
+  });
+});
+
+test('a write counts at the time of its commit, whatever timestamp its caller gives', async () => {
+  await using trial = new Trial();
+  const engine = trial.open();
+  await using backup = await trial.start(engine);
+  trial.now += 1000;
+  await backup.flush();
+  const at = trial.now++;
+  await engine.commit([{ type: 'set', key: 'past', value: '', timestamp: at - 500 }]);
+  await engine.commit([{ type: 'set', key: 'future', value: '', timestamp: at + DAY_MS }]);
+  await engine.put('present', '');
+  trial.now += 1000;
+  await backup.flush();
+  expect(await verifyBackup({ from: trial.objects, at })).toMatchObject({ entries: 0 });
+  expect(await verifyBackup({ from: trial.objects, at: at + 1 })).toMatchObject({ entries: 3 });
+});
+
+test('objects are compressed and encrypted, and another key is refused until it is given beside the first', async () => {
+  await using trial = new Trial();
+  const engine = trial.open();
+  await engine.put('secret name', 'secret value'.repeat(1000));
+  const backup = await trial.start(engine, { masterKey: KEY });
+  await engine.put('secret too', 'secret value'.repeat(1000));
+  await backup.close();
+  const bytes = Buffer.concat([...trial.objects.objects.values()]);
+  expect([bytes.includes('secret'), bytes.length < 4000]).toEqual([false, true]);
+  for (const masterKey of [undefined, OTHER_KEY]) {
+    await expect(trial.restore({ masterKey })).rejects.toMatchObject({ code: 'BACKUP_WRONG_KEY' });
+    await expect(trial.start(engine, { masterKey })).rejects.toMatchObject({ code: 'BACKUP_WRONG_KEY' });
+  }
+  const masterKey = { writing: OTHER_KEY, reading: [KEY] };
+  await engine.put('rotated', '');
+  await (await trial.start(engine, { masterKey })).close();
+  await expect(trial.restore({ masterKey: KEY })).rejects.toMatchObject({ code: 'BACKUP_WRONG_KEY' });
+  expect(await stateOf(await trial.restore({ masterKey }))).toEqual(await stateOf(engine));
+});
+
+test('each object that is lost or changed is named, with the last time that can be restored', async () => {
+  await using trial = new Trial();
+  const engine = trial.open();
+  const backup = await trial.start(engine);
+  for (const key of ['a', 'b', 'c']) {
+    trial.now += 1000;
+    await engine.put(key, '');
+    await backup.flush();
+  }
+  await backup.close();
+  const { objects } = trial.objects;
+  const [part, snapshot, ...changes] = [...objects.keys()].sort();
+  for (const [name, entries] of [[part!], [snapshot!], [changes[0]!, 0], [changes[1]!, 1]] as const) {
+    const bytes = objects.get(name)!;
+    const harms = [
+      bytes.with(bytes.length - 7, bytes.at(-7)! ^ 1),
+      bytes.slice(0, -1),
+      objects.get(changes[2]!),
+    ];
+    for (const harmed of [undefined, ...(name === snapshot ? [] : harms)]) {
+      if (harmed === undefined) objects.delete(name);
+      else objects.set(name, harmed);
+      const dataDir = join(freshDirectory(), 'new');
+      const restorableAt = entries === undefined ? undefined : trial.now - 3000 + 1000 * entries;
+      const error: unknown = await restoreBackup({ from: trial.objects, dataDir }).catch(
+        (each: unknown) => each,
+      );
+      expect(error).toMatchObject({ code: 'BACKUP_DAMAGED', message: expect.stringContaining(name) });
+      expect(error).toHaveProperty('details', { object: name, restorableAt });
+      expect(existsSync(dataDir)).toBe(false);
+      if (restorableAt === undefined) continue;
+      expect(await verifyBackup({ from: trial.objects, at: restorableAt })).toMatchObject({ entries });
+    }
+    objects.set(name, bytes);
+  }
+});
+
+test('a wrong time, a taken target, and a place that is empty or cannot be read are told apart', async () => {
+  await using trial = new Trial();
+  const from = trial.objects;
+  await expect(trial.restore()).rejects.toMatchObject({ code: 'BACKUP_NOT_FOUND' });
+  expect(await listBackups({ from: freshDirectory() })).toEqual([]);
+  const absent = join(freshDirectory(), 'absent');
+  await expect(trial.restore({ from: absent })).rejects.toMatchObject({ code: 'TIERING_BUCKET_MISSING' });
+  await (await trial.start(trial.open())).close();
+  for (const at of [trial.now - 1, Number.MAX_SAFE_INTEGER / 2])
+    await expect(trial.restore({ at })).rejects.toMatchObject({ code: 'BACKUP_OUT_OF_RANGE' });
+  for (const at of ['2025-06-01T12:00:00', '2025-06-01', '2025-06-31T00:00Z', new Date(Number.NaN)])
+    await expect(trial.restore({ at })).rejects.toThrow(RangeError);
+  expect(await verifyBackup({ from, at: '2025-06-01T02:00+02:00' })).toMatchObject({
+    at: new Date(trial.now),
+  });
+  const dataDir = freshDirectory();
+  writeFileSync(join(dataDir, 'notes'), '');
+  await expect(restoreBackup({ from, dataDir })).rejects.toMatchObject({ code: 'BACKUP_TARGET_TAKEN' });
+  expect(readdirSync(dataDir)).toEqual(['notes']);
+  from.fault = 'busy';
+  await expect(trial.restore()).rejects.toMatchObject({ code: 'TIERING_UNAVAILABLE' });
+  await expect(listBackups({ from })).rejects.toMatchObject({ code: 'TIERING_UNAVAILABLE' });
+  await expect(trial.start(trial.open())).rejects.toMatchObject({ code: 'TIERING_UNAVAILABLE' });
+});
+
+test('an unrelated store, shards, views and a second backup are refused', async () => {
+  await using trial = new Trial();
+  const engine = trial.open();
+  await using backup = await trial.start(engine);
+  await backup.flush();
+  await expect(trial.start(trial.open())).rejects.toMatchObject({ code: 'BACKUP_UNRELATED' });
+  await expect(trial.start(engine, { to: new MemoryObjects() })).rejects.toMatchObject({
+    code: 'BACKUP_RUNNING',
+  });
+  const shard = trial.open();
+  await using sharded = await ShardedStore.open([shard, trial.open()]);
+  for (const store of [sharded, shard])
+    await expect(trial.start(store)).rejects.toThrow('does not cover shards');
+  for (const store of [prefixed(engine, 'a/'), trial.open({ follower: true })])
+    await expect(trial.start(store)).rejects.toMatchObject({ code: 'BACKUP_UNSUPPORTED' });
+  for (const to of ['', 'https://example.com/shop', 's3://me:secret@bucket/shop'])
+    await expect(trial.start(trial.open(), { to })).rejects.toThrow(/^expected s3:/);
+});
+
+test('two copies that continue one line are both kept, and a restore asks which', async () => {
+  await using trial = new Trial();
+  const [dataDir, copyDir] = [freshDirectory(), freshDirectory()];
+  {
+    await using original = await SingleNodeEngine.open({ ...CONFIG, dataDir, clock: () => trial.now });
+    await (await trial.start(original)).close();
+  }
+  mkdirSync(copyDir, { recursive: true });
+  cpSync(dataDir, copyDir, { recursive: true });
+  const engines = [trial.open({ dataDir }), trial.open({ dataDir: copyDir })];
+  const backups = await Promise.all(engines.map((engine) => trial.start(engine)));
+  for (const [index, engine] of engines.entries()) {
+    trial.now += 10;
+    await engine.put(`only ${index}`, '');
+    await backups[index]!.close();
+  }
+  await expect(trial.restore()).rejects.toMatchObject({ code: 'BACKUP_AMBIGUOUS' });
+  const lines = await listBackups({ from: trial.objects });
+  const states = await Promise.all(lines.map(async ({ line }) => stateOf(await trial.restore({ line }))));
+  expect(new Set(states)).toEqual(new Set(await Promise.all(engines.map(stateOf))));
+});
+
+test('while the bucket is away, writes go on, the failure shows, and closing is bounded', async () => {
+  await using trial = new Trial();
+  const engine = trial.open();
+  const backup = await trial.start(engine);
+  await backup.flush();
+  trial.objects.fault = 'busy';
+  await engine.put('key', 'value');
+  await expect(backup.flush()).rejects.toMatchObject({ code: 'TIERING_UNAVAILABLE' });
+  expect(backup.stats()).toMatchObject({ failures: 1, failure: { code: 'TIERING_UNAVAILABLE' } });
+  expect(trial.failures).toHaveLength(1);
+  trial.objects.fault = 'hanging';
+  await expect(backup.close({ timeoutMs: 1 })).rejects.toMatchObject({ code: 'BACKUP_INCOMPLETE' });
+  await expect(backup.flush()).rejects.toMatchObject({ code: 'BACKUP_CLOSED' });
+  trial.objects.fault = 'busy';
+  await using next = await trial.start(engine);
+  trial.objects.fault = undefined;
+  await next.flush();
+  expect(next.stats()).toMatchObject({
+    lagMs: 0,
+    failure: undefined,
+    snapshots: 0,
+    lastSuccessAt: trial.now,
+  });
+  expect(await stateOf(await trial.restore())).toEqual(await stateOf(engine));
+});

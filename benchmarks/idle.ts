@@ -43,7 +43,11 @@ export async function measureIdle(directory: string, keys = 1000, rounds = 3): P
     rounds,
     rows: [
       { title: 'resident memory at rest', unit: 'MiB', figures: mediansOf(runs, ([memory]) => memory) },
-      { title: 'start of Node to the first write', unit: 'ms', figures: mediansOf(runs, ([, ready]) => ready) },
+      {
+        title: 'start of Node to the first write',
+        unit: 'ms',
+        figures: mediansOf(runs, ([, ready]) => ready),
+      },
     ],
   };
 }

@@ -63,7 +63,8 @@ async function measure(name: string, directory: string, given: Arguments): Promi
   const keys = given.keys ?? SUITES[name]!.keys;
   const rounds = given.rounds ?? SUITES[name]!.rounds;
   const stores = SUITES[name]!.stores.filter((store) => given.stores.includes(store));
-  if (stores.length === 0) throw new RangeError(`expected --stores from ${SUITES[name]!.stores.join(', ')} for ${name}`);
+  if (stores.length === 0)
+    throw new RangeError(`expected --stores from ${SUITES[name]!.stores.join(', ')} for ${name}`);
   const rows = await compareStores({ suite: name, keys, only: given.only, directory }, stores, rounds);
   return { keys, rounds, rows };
 }

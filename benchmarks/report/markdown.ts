@@ -1,5 +1,14 @@
 /** Results as Markdown, for the terminal and the pages. */
-import { compare, geometricMean, oursOf, peersOf, ratioOf, type Row, type Table, type Unit } from './results.ts';
+import {
+  compare,
+  geometricMean,
+  oursOf,
+  peersOf,
+  ratioOf,
+  type Row,
+  type Table,
+  type Unit,
+} from './results.ts';
 
 /** The best figure of each row is bold. */
 export function tableOf(table: Table): string {
@@ -7,7 +16,9 @@ export function tableOf(table: Table): string {
   const rivals = table.comparesEach === true ? names.slice(1) : [];
   const variants = oursOf(table.rows[0]!).slice(1);
   const ratios =
-    rivals.length > 0 ? rivals.map((name) => `to ${name}`) : ['to the best peer', ...variants.map((name) => `${name} to it`)];
+    rivals.length > 0
+      ? rivals.map((name) => `to ${name}`)
+      : ['to the best peer', ...variants.map((name) => `${name} to it`)];
   const hasCpu = table.rows.some((row) => row.cpuMicroseconds !== undefined);
   const header = ['', ...names, ...ratios, ...(hasCpu ? ['CPU, us'] : [])];
   const lines = [

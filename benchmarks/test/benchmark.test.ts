@@ -81,7 +81,10 @@ test.for([
   ['--rounds 0', 'expected --rounds from 1 to 100, got 0'],
   ['gets', 'expected tables from applications, large, bytes, sustained, idle, threads, server, got gets'],
   ['large --only a', 'expected --only from load, hot, uniform, scans, overwrites, got a'],
-  ['--stores htkv,redis', 'expected --stores from htkv, htkv+2GiB, lmdb, classic-level, SQLite, Map, got redis'],
+  [
+    '--stores htkv,redis',
+    'expected --stores from htkv, htkv+2GiB, lmdb, classic-level, SQLite, Map, got redis',
+  ],
 ] as const)('the arguments %s are refused', ([given, message]) => {
   expect(() => readArguments(given.split(' '))).toThrow(message);
 });

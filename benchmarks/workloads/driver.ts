@@ -58,7 +58,10 @@ export class Driver {
       await sleep(1);
     }
     stalls.disable();
-    this.delays = { stallMs: stalls.max / 1e6, requestMs: latencies.sort()[Math.floor(0.999 * keys.length)]! };
+    this.delays = {
+      stallMs: stalls.max / 1e6,
+      requestMs: latencies.sort()[Math.floor(0.999 * keys.length)]!,
+    };
   }
 
   async #runInIntervals({ kinds, keys }: Operations): Promise<void> {

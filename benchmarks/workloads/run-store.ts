@@ -93,7 +93,9 @@ async function measure(workload: Workload): Promise<Measurement[]> {
   const { digest, delays } = first;
   if (delays === undefined) {
     const isInMean = workload.isInMean === true;
-    return [{ title, unit: '/s', figure: (1000 * count) / ms, isInMean, cpuMicroseconds: cpu / count, digest }];
+    return [
+      { title, unit: '/s', figure: (1000 * count) / ms, isInMean, cpuMicroseconds: cpu / count, digest },
+    ];
   }
   return [
     { title: `${title}: longest stall`, unit: 'ms', figure: delays.stallMs, digest },
@@ -105,7 +107,9 @@ async function measure(workload: Workload): Promise<Measurement[]> {
 async function bytesAtRest(): Promise<number> {
   for (let before = -1; ; await sleep(REST_MS)) {
     const files = readdirSync(directory, { recursive: true, encoding: 'utf8' });
-    const blocks = files.map((file) => statSync(join(directory, file), { throwIfNoEntry: false })?.blocks ?? 0);
+    const blocks = files.map(
+      (file) => statSync(join(directory, file), { throwIfNoEntry: false })?.blocks ?? 0,
+    );
     const bytes = 512 * blocks.reduce((sum, each) => sum + each, 0);
     if (bytes === before) return bytes;
     before = bytes;

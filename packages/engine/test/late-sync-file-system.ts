@@ -24,6 +24,8 @@ export class LateSyncFileSystem implements FileSystem {
   nextStallMs = 0;
   /** Syncs that ended before one that had begun earlier. */
   overtaken = 0;
+  /** Whether a sync is taking effect. */
+  isStepping = false;
 
   constructor(inner: FileSystem, random: SeededRandom, now: () => number) {
     this.#inner = inner;
@@ -41,7 +43,7 @@ export class LateSyncFileSystem implements FileSystem {
     const ready = this.#running.filter(({ notBefore }) => notBefore <= this.#now());
     if (ready.length === 0) return;
     const sync = this.#random.pick(ready);
-    if (sync.call !== undefined) return makeCall(sync);
+    if (sync.call !== undefined) return this.#makeCall(sync);
     if (sync !== this.#running[0]) this.overtaken += 1;
     this.#running.splice(this.#running.indexOf(sync), 1);
     if (sync.failure === undefined) sync.result.resolve();
@@ -98,8 +100,20 @@ export class LateSyncFileSystem implements FileSystem {
     const sync: LateSync = { call, notBefore, result: Promise.withResolvers<void>() };
     this.#running.push(sync);
     // A sync that takes effect at once covers none of the writes before its result.
-    if (this.#random.chance(0.3)) makeCall(sync);
+    if (this.#random.chance(0.3)) this.#makeCall(sync);
     return sync.result.promise;
+  }
+
+  #makeCall(sync: LateSync): void {
+    const { call } = sync;
+    sync.call = undefined;
+    this.isStepping = true;
+    try {
+      call?.();
+    } catch (error) {
+      sync.failure = error;
+    }
+    this.isStepping = false;
   }
 
   /** As a real file, it stays open until its last sync is made. */
@@ -126,15 +140,5 @@ export class LateSyncFileSystem implements FileSystem {
       });
     };
     return file;
-  }
-}
-
-function makeCall(sync: LateSync): void {
-  const { call } = sync;
-  sync.call = undefined;
-  try {
-    call?.();
-  } catch (error) {
-    sync.failure = error;
   }
 }

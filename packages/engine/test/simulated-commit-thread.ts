@@ -30,6 +30,7 @@ export class SimulatedCommitThread implements CommitRunner {
   #stalledUntil = 0;
   #hasMessage = false;
   #isStepping = false;
+  #isAwaited = false;
   #isClosed = false;
   /** How long it stalls in its next job, and whether the message of that job is lost. */
   nextStallMs = 0;
@@ -50,6 +51,9 @@ export class SimulatedCommitThread implements CommitRunner {
     const files = queuedFiles(fileSystem, (call) => this.#calls.push(call));
     this.#work = new CommitWork(memory, files, clock, () => undefined);
     this.#work.cell.wait = (timeoutMs) => this.#runWhileBlocked(timeoutMs);
+    // Like the calls to the disk, it happens when the job has come that far.
+    const beginSync = this.#work.cell.beginSync.bind(this.#work.cell);
+    this.#work.cell.beginSync = (chain) => void this.#calls.push(() => beginSync(chain));
     this.#random = random;
     this.#time = time;
     this.#onDone = onDone;
@@ -57,6 +61,11 @@ export class SimulatedCommitThread implements CommitRunner {
 
   get isUp(): boolean {
     return this.#work.cell.hasRunner;
+  }
+
+  /** Whether it is in a step for which the engine's thread does not wait. */
+  get isRunningBeside(): boolean {
+    return this.#isStepping && !this.#isAwaited;
   }
 
   /** When it can next make progress; `Infinity` if it has nothing to do. */
@@ -76,6 +85,10 @@ export class SimulatedCommitThread implements CommitRunner {
 
   wait(): void {
     this.#work.cell.waitOrLose();
+  }
+
+  waitForWriting(): void {
+    this.#runWhileBlocked(1000, () => this.#work.cell.syncingChain !== undefined);
   }
 
   poll(): void {
@@ -156,16 +169,18 @@ export class SimulatedCommitThread implements CommitRunner {
   }
 
   /** In place of `Atomics.wait`: this thread runs while the caller's is blocked. */
-  #runWhileBlocked(timeoutMs: number): boolean {
+  #runWhileBlocked(timeoutMs: number, isEnough = (): boolean => false): boolean {
     const deadline = this.#time.now() + timeoutMs;
-    while (this.#work.cell.isPosted) {
+    while (this.#work.cell.isPosted && !isEnough()) {
       const resumesAt = this.#isClosed ? Infinity : this.#stalledUntil;
       this.#time.block(Math.max(0, Math.min(resumesAt, deadline) - this.#time.now()));
       if (resumesAt > deadline) {
         this.timeOuts += 1;
         return false;
       }
+      this.#isAwaited = true;
       this.step();
+      this.#isAwaited = false;
     }
     return true;
   }

@@ -152,6 +152,11 @@ export class SimulatedMachine {
     this.advance(Math.max(0, end - this.#elapsed));
   }
 
+  /** For `onCall`: whether the engine's own thread makes the call, or waits for it. */
+  get isBlocked(): boolean {
+    return this.thread?.isRunningBeside !== true && this.syncs?.isStepping !== true;
+  }
+
   /** Timers that wait. A process could not end before they have fired. */
   get timers(): number {
     return [...this.#timers].filter(({ keepsAlive }) => keepsAlive).length;

@@ -13,7 +13,13 @@
 import type { Durability } from '@htkv/replication';
 import { errorCode } from '@htkv/state';
 import type { LogStore } from '@htkv/storage';
-import { beginCommit, commitSmall, type CommitCaller, type CommitStart } from '@htkv/storage/internal';
+import {
+  beginCommit,
+  commitSmall,
+  isListed,
+  type CommitCaller,
+  type CommitStart,
+} from '@htkv/storage/internal';
 
 import type { Environment } from '../base/environment.ts';
 import { commitFailure, commitUnknown, writesRolledBack } from '../base/failure.ts';
@@ -21,6 +27,7 @@ import type { CheckedConfig } from '../config/store-config.ts';
 import { CommitTimers } from './commit-timers.ts';
 import { InlineSyncs } from './inline-syncs.ts';
 import { LostWrites } from './lost-writes.ts';
+import { joined, newWaiters, waitersAfter, type Waiters } from './waiters.ts';
 
 /** Appended bytes above which a group is written to the operating system, even if no caller waits for it. */
 const OPEN_BYTES_MAX = 4 * 1024 * 1024;
@@ -93,6 +100,7 @@ export class Committer {
     if (this.#isEnding && progress.isDirty) this.commitNow('disk');
     if (level === 'disk' && this.#forDisk !== undefined && this.#isScheduled && poison === undefined) {
       // The scheduled commit covers this write too.
+      this.#forDisk.from = Math.min(this.#forDisk.from, lastSequence);
       this.#forDisk.upTo = lastSequence;
       return this.#forDisk.promise;
     }
@@ -182,16 +190,19 @@ export class Committer {
 
   /**
    * Must be called after each write, before a caller waits for it, because a write can commit the earlier ones as a side
-   * effect. If it fills a segment, they become durable. If it fills the pages in memory, they are written but not synced;
-   * callers that wait for the disk then get their sync here. Throws what a commit throws.
+   * effect, if it fills a segment or the pages in memory. Throws what a commit throws.
    */
   afterApply(): void {
     this.#detectLosses();
     const { writtenSequence, durableSequence } = this.#store.progress;
     if (writtenSequence === this.#writtenSeen) return;
-    const isDurable = durableSequence === writtenSequence;
-    if (isDurable || this.#forDisk === undefined) this.#resolveWaiters();
-    else this.commitNow('disk');
+    const waiters = this.#forDisk;
+    if (waiters !== undefined && durableSequence < writtenSequence) {
+      // Callers share a promise only while a full device would roll back the writes of all of them.
+      if (waiters.upTo > writtenSequence) return this.commitNow('disk');
+      this.#forDisk = waitersAfter(waiters);
+    }
+    this.#resolveWaiters();
   }
 
   /** Must be called when applying a write failed with `error`: the open group may have been lost with it. */
@@ -205,8 +216,12 @@ export class Committer {
 
   /** Commits on this thread, to the disk if any caller waits for that, so all get the same error, which this throws. */
   commitNow(level: 'os' | 'disk'): void {
+    this.#commit((store) => store.commit(level === 'disk' || this.#forDisk !== undefined));
+  }
+
+  #commit(commit: (store: LogStore) => void): void {
     try {
-      this.#store.commit(level === 'disk' || this.#forDisk !== undefined);
+      commit(this.#store);
     } catch (error) {
       throw this.#failed(error);
     }
@@ -333,10 +348,11 @@ export class Committer {
   #settle(waiters: Waiters | undefined, level: 'os' | 'disk', failure?: Error): Waiters | undefined {
     if (waiters === undefined) return undefined;
     const { from, upTo } = waiters;
+    waiters.earlier = this.#settle(waiters.earlier, level, failure);
     const lost = this.lost.failureOfAny(from, upTo);
     if (lost !== undefined) {
       waiters.reject(lost);
-      return undefined;
+      return waiters.earlier && waitersAfter(waiters.earlier);
     }
     const { poison, progress } = this.#store;
     const isForDisk = level === 'disk' || poison !== undefined;
@@ -395,7 +411,8 @@ export class Committer {
   #commitForWaiters(level: 'os' | 'disk'): void {
     const isAlone = this.#forDisk === undefined && this.#running === undefined;
     try {
-      if (level === 'os' && isAlone && this.#store.progress.isQuicklyWritten) this.commitNow('os');
+      const isQuick = this.#store.progress.isQuicklyWritten && isListed(this.#store);
+      if (level === 'os' && isAlone && isQuick) this.commitNow('os');
       else this.#commitAsync(level, 'returnsToLoop');
     } catch {
       // The waiting callers were rejected.
@@ -405,23 +422,17 @@ export class Committer {
   /** Whether one small write waits for the disk, and may be synced inline. Writes that wait together share a sync instead. */
   get #isLoneWrite(): boolean {
     const waiters = this.#forDisk;
-    if (waiters === undefined || !this.inline.isAllowed || waiters.from !== waiters.upTo) return false;
+    if (waiters === undefined || !this.inline.isAllowed) return false;
+    if (waiters.from !== waiters.upTo || waiters.earlier !== undefined) return false;
     const isAlone =
       this.#forOs === undefined && this.#running === undefined && !this.timers.isIntervalRunning;
     return isAlone && this.#store.progress.isQuicklyWritten;
   }
 
   #commitLoneWrite(): void {
-    const commit = (): void => {
-      try {
-        commitSmall(this.#store);
-      } catch (error) {
-        throw this.#failed(error);
-      }
-    };
     try {
-      if (this.inline.tryCommit(commit)) this.#resolveWaiters();
-      else this.#commitAsync('disk', 'awaitsOneWrite');
+      if (this.inline.tryCommit(() => this.#commit(commitSmall))) return;
+      this.#commitAsync('disk', 'awaitsOneWrite');
     } catch {
       // The waiting caller was rejected.
     }
@@ -430,20 +441,11 @@ export class Committer {
   /** The result of the running commit cannot be applied now, so its callers are not kept waiting for it. */
   #rejectRunning(error: unknown): void {
     const failure = commitUnknown(error);
-    this.#running?.forOs?.reject(failure);
-    this.#running?.forDisk?.reject(failure);
+    this.#settle(this.#running?.forOs, 'os', failure);
+    this.#settle(this.#running?.forDisk, 'disk', failure);
     this.#forOs = this.#settle(this.#forOs, 'os', failure);
     this.#forDisk = this.#settle(this.#forDisk, 'disk', failure);
   }
-}
-
-interface Waiters {
-  readonly promise: Promise<void>;
-  readonly resolve: () => void;
-  readonly reject: (error: unknown) => void;
-  /** Sequences of the first and the last write that is waited for. */
-  from: number;
-  upTo: number;
 }
 
 /** A commit in the background and the callers that wait for it. */
@@ -454,17 +456,4 @@ interface RunningCommit {
   readonly beganAt: number;
   /** Whether only the event loop reports its end. */
   readonly needsLoop: boolean;
-}
-
-/** New waiters, without any write yet. */
-function newWaiters(): Waiters {
-  return { ...Promise.withResolvers<void>(), from: Infinity, upTo: 0 };
-}
-
-/** Makes the waiters of an earlier group wait with those of the next one. */
-function joined(waiting: Waiters | undefined, before: Waiters | undefined): Waiters | undefined {
-  if (before === undefined || waiting === undefined) return waiting ?? before;
-  waiting.promise.then(before.resolve, before.reject);
-  waiting.from = Math.min(waiting.from, before.from);
-  return waiting;
 }

@@ -1,8 +1,12 @@
 /** Takes the steps of what runs in the store beside writes: a checkpoint, or a pass of compaction. */
 import type { LogStore } from '@htkv/storage';
+import { isSynced } from '@htkv/storage/internal';
 
 import { applyFailure, engineClosed } from '../base/failure.ts';
 import type { Committer } from '../commit/committer.ts';
+
+/** After so many commits in the background, a step commits by itself. */
+const COMMITS_MAX = 4;
 
 /** Work in steps. */
 export interface SteppedWork {
@@ -28,9 +32,10 @@ export class StoreSteps {
   async take(work: SteppedWork, isWanted: () => boolean): Promise<boolean> {
     if (work.commitsNext) {
       try {
-        // The commit thread does most of it. The step follows at once: a moment later, callers whose writes were
-        // committed too have made more, and the step would have to commit them.
-        await this.#committer.whenDone('disk');
+        // The commit runs in the background. The step needs another if more was written meanwhile, as at the end of a segment.
+        let commits = 0;
+        do await this.#committer.whenDone('disk');
+        while ((commits += 1) < COMMITS_MAX && isWanted() && !isSynced(this.#store));
       } catch {
         // The step fails too.
       }

@@ -122,7 +122,8 @@ test('overwrites that are rolled back leave the value before', async () => {
   machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC' });
   const pass = resultOf(engine.runCompactionNow());
   await machine.settle();
-  expect(await pass).toBe('STORAGE_NO_SPACE');
+  expect(await pass).toMatchObject({ bytesReclaimed: 0 });
+  expect(await resultOf(engine.flush())).toBe('STORAGE_NO_SPACE');
   machine.faults.heal();
   expect(engine.get('document')).toEqual(valueOf(1));
   expect(machine.afterPowerLoss().open(CONFIG).get('document')).toEqual(valueOf(1));

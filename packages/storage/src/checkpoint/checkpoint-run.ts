@@ -128,6 +128,7 @@ export class CheckpointRun {
     assert(this.isDurable, 'what a manifest lists is durable');
     const { session, guard, catalog } = this.#context;
     session.run(() => {
+      guard.commit(true);
       this.#list();
       guard.attempt(() => catalog.publish(clean));
       this.#finish();
@@ -237,7 +238,7 @@ export class CheckpointRun {
       const end = session.run(() => {
         // The commit itself can roll records back if the device is full, but then it throws.
         if (!this.#isValid) return undefined;
-        guard.commit(true);
+        guard.writeAll();
         return this.#describe(beginning, file.cellCount, seed);
       });
       if (end === undefined) return undefined;
@@ -271,7 +272,7 @@ export class CheckpointRun {
     return true;
   }
 
-  /** Header and segments for the current state, in which everything is durable. */
+  /** Header and segments for the current state, in which everything is written. It is durable before a manifest lists the file. */
   #describe(
     { begin, nextValueId }: Beginning,
     cellCount: number,
@@ -279,7 +280,7 @@ export class CheckpointRun {
   ): { header: CheckpointHeader; segments: Uint8Array } {
     const { segments: table, shared, control, index } = this.#context;
     const entries = table.inLog.map((segment) => ({
-      ...segment.entry(),
+      ...segment.writtenEntry(),
       garbageUnits: shared.garbage[segment.slot]!,
     }));
     const segments = encodeCheckpointSegments(entries);
@@ -310,7 +311,7 @@ export class CheckpointRun {
     const { end } = this.#header!;
     // On a retry, after a manifest failed because the device was full, the field already has the new id.
     if (!this.#isListed) this.#replaced = control.get(Field.checkpointId);
-    guard.commit(true);
+    guard.commitThrough({ segmentId: end.segmentId, offset: end.bytes });
     control.stage(Field.checkpointId, this.#checkpointId);
     control.stage(Field.checkpointEndSegment, end.segmentId);
     control.stage(Field.checkpointEndBytes, end.bytes);

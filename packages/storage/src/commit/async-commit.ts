@@ -42,6 +42,10 @@ export class AsyncCommit {
     this.#log = context.log;
   }
 
+  get isRunning(): boolean {
+    return this.#running !== undefined;
+  }
+
   /** Whether {@link applyEnded} is due. */
   get hasEnded(): boolean {
     return this.#running?.hasEnded === true;
@@ -55,6 +59,8 @@ export class AsyncCommit {
     const { segments, control } = this.#context;
     const segment = segments.active;
     if (this.#running !== undefined || segment?.writableFile.syncSoon === undefined) return false;
+    // A job may be syncing the previous segment, and its failure has to be known first.
+    this.#log.background?.finish();
     this.#start(segment, control.get(Field.newGeneration), onCommitted);
     return true;
   }
@@ -78,7 +84,10 @@ export class AsyncCommit {
   }
 
   async #listSegment(file: File, chain: number | undefined, generation: number): Promise<void> {
-    const task = new SteppedTask((syncs) => listSegment(this.#context, syncs, file, chain, generation));
+    const unsyncedId = this.#context.segments.unsynced?.segmentId;
+    const task = new SteppedTask((syncs) =>
+      listSegment(this.#context, syncs, file, chain, generation, unsyncedId),
+    );
     // After closing, the directory may belong to another writer.
     while ((await task.inBackground(() => task.step())) && this.#running !== undefined);
     task.stop();
@@ -118,7 +127,7 @@ export class AsyncCommit {
     const { problem, segmentId, bytes, lastSequence } = running;
     const failure =
       problem === undefined ? this.#context.poison.failure : this.#context.guard.handleFailure(problem);
-    // An ended segment is durable as a whole.
+    // An ended segment is made durable as a whole.
     const isActive = this.#context.segments.active?.segmentId === segmentId;
     if (failure === undefined && isActive) this.#log.groups.finishSync(bytes, lastSequence);
     running.onCommitted(failure);
@@ -126,13 +135,14 @@ export class AsyncCommit {
 
   /**
    * Applies the result of listing a segment, and then writes the group. If the listing failed, writing the
-   * group tries it again, and reports the error.
+   * group tries it again, and reports the error. But a sync of the previous segment cannot be tried again.
    */
   #applyListing({ problem, newGeneration, onCommitted }: RunningSync): void {
-    const { active } = this.#context.segments;
+    const { active, unsynced } = this.#context.segments;
     const poison = this.#context.poison.failure;
     if (active === undefined || poison !== undefined) return onCommitted(poison);
     if (problem === undefined) this.#log.groups.finishListing(newGeneration);
+    else if (unsynced !== undefined) return onCommitted(this.#context.guard.handleFailure(problem));
     try {
       this.#start(active, 0, onCommitted);
     } catch (error) {

@@ -68,6 +68,10 @@ export class AttachedRunner implements CommitRunner {
     this.#cell.waitOrLose();
   }
 
+  waitForWriting(): void {
+    this.#cell.waitForWriting();
+  }
+
   poll(): void {
     // Results are applied whenever a thread takes the writer lock.
   }

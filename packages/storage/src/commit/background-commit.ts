@@ -88,7 +88,9 @@ export class BackgroundCommit {
     };
     this.#start = start;
     this.#async = new AsyncCommit(context);
-    if (start !== undefined) context.log.background = this;
+    if (start === undefined) return;
+    context.log.background = this;
+    context.log.finishWriting = () => this.#finishWriting();
   }
 
   /** Whether {@link applyEnded} may have to notify this thread. */
@@ -123,10 +125,8 @@ export class BackgroundCommit {
   begin(durable: boolean, onCommitted: OnCommitted, caller: CommitCaller): CommitStart {
     if (this.#start === undefined) return 'declined';
     const needsNoThread = caller === 'awaitsOneWrite' && this.#runner === undefined;
-    if (needsNoThread && durable && this.#async.begin(onCommitted)) return 'syncing';
-    const segment = this.#segments.active;
-    const runner = this.#available();
-    if (segment === undefined || this.#waiting !== undefined) return 'declined';
+    const runner = needsNoThread ? undefined : this.#available();
+    if (this.#waiting !== undefined) return 'declined';
     if (runner === undefined) {
       const isSyncing = caller !== 'mayNotReturn' && durable && this.#async.begin(onCommitted);
       return isSyncing ? 'syncing' : 'declined';
@@ -169,6 +169,23 @@ export class BackgroundCommit {
     const failure = this.cell.isDone ? this.#applyResult() : undefined;
     this.#notify(failure);
     if (failure !== undefined) throw failure;
+  }
+
+  /**
+   * As {@link finish}, but leaves a job of the active segment running if it has only its sync left. False if a sync
+   * without the commit thread is running: a later sync through a new file handle might miss its error.
+   */
+  #finishWriting(): boolean {
+    const { cell } = this;
+    const job = cell.isPosted ? cell.job() : undefined;
+    if (job === undefined || job.segmentId !== this.#segments.active?.segmentId) this.finish();
+    else if (job.group !== undefined && this.#log.groups.isUnfinished(job.group)) {
+      this.#runner?.waitForWriting?.();
+      const chain = cell.syncingChain;
+      if (chain === undefined) this.finish();
+      else this.#log.groups.finish(job.group, chain);
+    }
+    return !this.#async.isRunning;
   }
 
   /**

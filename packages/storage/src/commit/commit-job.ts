@@ -15,6 +15,9 @@
  * The claim is a fence. A time-out only takes back a job that no thread has claimed, and the commit thread touches
  * nothing of a job whose claim has failed. A claimed job reads pages of the log and writes to files, so it is waited
  * for until it ends or its thread is known to be dead, however long it stalls.
+ *
+ * A claimed job also shows when its group is written and only the sync is left. From then on a writer may write further
+ * groups, and end the segment, so the job's sync proves nothing after its own group.
  */
 import { assert, type CodedError } from '@htkv/base';
 
@@ -22,7 +25,7 @@ import { ioFailure } from '../base/failure.ts';
 import { syncFile } from '../fs/checked-io.ts';
 import { isSystemThreadGone } from '../fs/node-system-thread.ts';
 import type { CommitGroups } from '../log/commit-groups.ts';
-import type { ClosedGroup } from '../log/group-writer.ts';
+import { groupEnd, type ClosedGroup } from '../log/group-writer.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
@@ -40,6 +43,8 @@ export interface CommitJob {
   /** Undefined if there is only something to sync. */
   readonly group: ClosedGroup | undefined;
   readonly durable: boolean;
+  /** @internal Without a group: what the segment had when the job was posted. Its sync proves no more. */
+  readonly written?: { readonly bytes: number; readonly lastSequence: number };
 }
 
 /**
@@ -60,7 +65,7 @@ const RUNNER_SLEEPS = Word.runnerSleeps;
 
 /**
  * The job as doubles: segment id, whether it syncs, whether it has a group, whether that is rewritten, and
- * from this index on the numbers of the group.
+ * from this index on the numbers of the group, or of `written`.
  */
 const GROUP_AT = 4;
 const GROUP_NUMBERS = Object.keys({
@@ -79,6 +84,7 @@ const GROUP_NUMBERS = Object.keys({
   firstValueId: 0,
   endValueId: 0,
   newGeneration: 0,
+  unsyncedId: 0,
 } satisfies Record<GroupNumber, 0>) as GroupNumber[];
 type GroupNumber = Exclude<keyof ClosedGroup, 'rewritten'>;
 assert(GROUP_AT + GROUP_NUMBERS.length <= JOB_NUMBERS, 'a job fits its space');
@@ -87,10 +93,11 @@ const IDLE = 0;
 const POSTED = 1;
 const DONE = 2;
 const LOST = 3;
-/** The state word holds these bits, a flag beside `POSTED`, and the number of the job. */
+/** The state word holds these bits, two flags beside `POSTED`, and the number of the job. */
 const STATE_BITS = 3;
 const CLAIMED = 4;
-const NUMBER_STEP = 8;
+const SYNCING = 8;
+const NUMBER_STEP = 16;
 
 /** `notBegun`: a file could not be opened, and nothing was written. */
 const OUTCOMES = ['written', 'noSpace', 'writeFailed', 'syncFailed', 'notBegun'] as const;
@@ -123,6 +130,11 @@ export class CommitJobCell {
     return (this.#state & STATE_BITS) === DONE && OUTCOMES[this.#words[OUTCOME]!] === 'written';
   }
 
+  /** @internal The chain value after the group of a job that has only its sync left; undefined for any other job. */
+  get syncingChain(): number | undefined {
+    return (this.#state & SYNCING) === 0 ? undefined : this.#words[CHAIN]! >>> 0;
+  }
+
   /** Number of the current job, for {@link end}. */
   get number(): number {
     return this.#state & -NUMBER_STEP;
@@ -134,8 +146,9 @@ export class CommitJobCell {
     const { group } = job;
     const numbers = this.#numbers;
     numbers.set([job.segmentId, Number(job.durable), Number(group !== undefined), Number(group?.rewritten)]);
+    numbers.set([job.written?.bytes ?? 0, job.written?.lastSequence ?? 0], GROUP_AT);
     if (group !== undefined)
-      GROUP_NUMBERS.forEach((name, index) => (numbers[GROUP_AT + index] = group[name]));
+      GROUP_NUMBERS.forEach((name, index) => (numbers[GROUP_AT + index] = group[name] ?? 0));
     Atomics.store(this.#words, STATE, (this.number + NUMBER_STEP) | POSTED);
     this.wake();
   }
@@ -161,7 +174,10 @@ export class CommitJobCell {
   job(): CommitJob {
     const numbers = this.#numbers;
     const job = { segmentId: numbers[0]!, durable: numbers[1] === 1 };
-    if (numbers[2] === 0) return { ...job, group: undefined };
+    if (numbers[2] === 0) {
+      const written = { bytes: numbers[GROUP_AT]!, lastSequence: numbers[GROUP_AT + 1]! };
+      return { ...job, group: undefined, ...(written.bytes > 0 && { written }) };
+    }
     const group = { rewritten: numbers[3] === 1 } as {
       -readonly [Name in keyof ClosedGroup]: ClosedGroup[Name];
     };
@@ -175,16 +191,26 @@ export class CommitJobCell {
     return Atomics.compareExchange(this.#words, STATE, posted, posted | CLAIMED) === posted;
   }
 
+  /** @internal For the commit thread: shows that the group of its job is written, and that the sync begins. */
+  beginSync(chain: number): void {
+    const claimed = this.number | POSTED | CLAIMED;
+    this.#words[CHAIN] = chain | 0;
+    Atomics.compareExchange(this.#words, STATE, claimed, claimed | SYNCING);
+    Atomics.notify(this.#words, STATE);
+  }
+
   /**
    * Ends the job with that number; `errno` is why it failed. Does nothing if the job was given up as lost.
    */
   end(number: number, outcome: CommitOutcome, chain: number, errno: string): void {
     const text = errno.slice(0, ERRNO_LENGTH_MAX);
     this.#words[OUTCOME] = OUTCOMES.indexOf(outcome);
-    this.#words[CHAIN] = chain | 0;
+    // A writer may be reading the chain value of a job that syncs.
+    const flags = this.#state & (CLAIMED | SYNCING);
+    if ((flags & SYNCING) === 0) this.#words[CHAIN] = chain | 0;
     this.#words[ERRNO_LENGTH] = text.length;
     for (let index = 0; index < text.length; index += 1) this.#words[ERRNO + index] = text.charCodeAt(index);
-    if (!this.#finish(number | POSTED | CLAIMED, DONE)) this.#finish(number | POSTED, DONE);
+    this.#finish(number | POSTED | flags, DONE);
   }
 
   /**
@@ -223,6 +249,13 @@ export class CommitJobCell {
       if ((state & STATE_BITS) !== POSTED) return true;
       // The wake-up may be a late one for the previous job; only the state shows whether this job has ended.
       if (Atomics.wait(this.#words, STATE, state, timeoutMs) === 'timed-out') return false;
+    }
+  }
+
+  /** @internal Waits up to `timeoutMs` until the job has only its sync left, or has ended. */
+  waitForWriting(timeoutMs: number = JOB_PATIENCE_MS): void {
+    for (let state = this.#state; (state & (STATE_BITS | SYNCING)) === POSTED; state = this.#state) {
+      if (Atomics.wait(this.#words, STATE, state, timeoutMs) === 'timed-out') return;
     }
   }
 
@@ -321,12 +354,12 @@ export function postJob(
   { control, segments, groups, cell }: JobContext,
   durable: boolean,
 ): number | undefined {
-  const segment = segments.active;
-  if (segment === undefined) return undefined;
   const group = groups.closed ?? groups.close();
+  const segment = group === undefined ? (segments.unsynced ?? segments.active) : segments.active;
+  if (segment === undefined) return undefined;
   if (group === undefined && (!durable || segment.durableBytes === segment.bytes)) return undefined;
   control.set(Field.jobsBegun, control.get(Field.jobsBegun) + 1);
-  cell.post({ segmentId: segment.segmentId, group, durable });
+  cell.post({ segmentId: segment.segmentId, group, durable, written: segment });
   return group?.lastSequence ?? segment.lastSequence;
 }
 
@@ -335,20 +368,20 @@ export function postJob(
  * `isWritten`, it needs the `log`, to do a lost job again, and throws why the job failed.
  */
 export function applyResult({ control, segments, groups, cell }: JobContext, log?: HybridLog): void {
-  const segment = segments.active;
   try {
+    const { segmentId, group, durable, written } = cell.job();
+    const segment = segments.inOrder.findLast((each) => each.segmentId === segmentId);
     if (segment === undefined) return;
-    const { group, durable } = cell.job();
     const result = cell.result(segment.path);
     if (result !== undefined && 'failure' in result) throw result.failure;
-    // A lost job is done again, which writes the same bytes to the same offsets. If a thread died while it
-    // applied the result, the group may already be in the log.
-    if (group !== undefined && groups.closed?.trailerOffset === group.trailerOffset) {
+    // A lost job is done again, which writes the same bytes to the same offsets.
+    if (group !== undefined && groups.isUnfinished(group)) {
       groups.finish(group, result?.chain ?? log!.write(segment, group));
     }
     if (!durable) return;
     if (result === undefined) syncFile(segment.writableFile);
-    groups.finishSync();
+    if (group === undefined) groups.finishSyncOf(segment, written?.bytes, written?.lastSequence);
+    else groups.finishSyncOf(segment, groupEnd(group), group.lastSequence);
   } finally {
     control.set(Field.jobsApplied, control.get(Field.jobsBegun));
     cell.clear();

@@ -29,6 +29,8 @@ export interface CommitRunner {
   rest(): void;
   /** Waits for the end of the posted job, and gives it up as lost if it is certain that no thread works on it. */
   wait(): void;
+  /** @internal Waits for a while until the posted job has only its sync left, or has ended. */
+  waitForWriting?(): void;
   /** Ends the posted job if its result is there. */
   poll(): void;
   /** Ends the runner. No job is posted. */

@@ -3,6 +3,7 @@ import type { CodedError } from '@htkv/base';
 
 import type { Steps } from '../base/steps.ts';
 import { StepSyncs } from '../fs/stepped-task.ts';
+import type { LogLocation } from '../index/walk/log-walk.ts';
 import type { SegmentEvacuation } from './segment-evacuation.ts';
 
 /** A pass over the log. */
@@ -61,8 +62,12 @@ export class PassState implements CompactionPass {
   /** Later segments are left to the next pass, so a pass never copies its own copies and always ends. */
   lastSegmentId: number = Infinity;
   evacuation: SegmentEvacuation | undefined;
+  /** @internal The end of the log after its last step: the segment is obsolete once the log is durable up to there. */
+  evacuatedAt: LogLocation = { segmentId: 0, offset: 0 };
   /** Removes obsolete separate values. This comes first, since nothing has to be copied for it. */
   values: Steps<number> | undefined;
+  /** @internal Set by a step after which the log should become durable. */
+  wantsCommit = false;
   /** Bytes of the removed values; undefined until that step is complete. */
   valueBytes: number | undefined;
   readonly #runner: PassRunner;
@@ -83,7 +88,7 @@ export class PassState implements CompactionPass {
   }
 
   get commitsNext(): boolean {
-    return this.evacuation?.isDone === true;
+    return this.wantsCommit || this.evacuation?.isDone === true;
   }
 
   finish({ counts }: SegmentEvacuation): void {

@@ -139,6 +139,8 @@ export class SegmentEvacuation {
       this.#restart();
       // After a rollback, the list of obsolete values is invalid as well.
       this.unneededValues.length = 0;
+      // The caller sees that it is no longer done.
+      return;
     }
     this.#hold();
     noteFeatures(this.#context.control, this.#flags);

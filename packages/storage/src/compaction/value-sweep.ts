@@ -18,6 +18,7 @@ import { parseStoreFileName } from '../format/file-names.ts';
 import type { ValueHeader, ValueWrite } from '../format/value-header.ts';
 import type { LogContext } from '../log/log-context.ts';
 import { Field } from '../threads/store-fields.ts';
+import type { PassState } from './compaction-pass.ts';
 import type { LogLedger } from './log-ledger.ts';
 
 /** Files whose headers are read per step; about a millisecond of work. */
@@ -82,12 +83,13 @@ export class ValueSweep {
   }
 
   /**
-   * Removes unneeded values, with `isForced` also those kept for readers of the log, with `isWhole` also
-   * those held for a backup. Each step needs the
-   * writer lock. `publish` publishes a manifest, which is durable before the next step. Returns the number of bytes
+   * Removes unneeded values: in a forced pass also those kept for readers of the log, and in a whole one those held for a backup.
+   * Each step needs the writer lock. `publish` publishes a manifest, which is durable before the next step. Returns the number of bytes
    * freed. Throws what committing and publishing throw.
    */
-  *run(isForced: boolean, isWhole: boolean, publish: () => void): Steps<number> {
+  *run(pass: PassState, publish: () => void): Steps<number> {
+    const { isForced } = pass;
+    const isWhole = pass.extent.isWhole === true;
     const { control } = this.#context;
     if (!this.#hasValues || !(isForced || this.isDue)) return 0;
     const rollbacks = control.get(Field.rollbacks);
@@ -107,9 +109,13 @@ export class ValueSweep {
       const { since = control.get(Field.lastSequence), foundAt = now } = known.get(valueId) ?? {};
       unneeded.push({ valueId, valueBytes: header.valueBytes, sequence: write.sequence, since, foundAt });
     }
+    // The writes that have replaced those values become durable first.
+    const { end } = this.#context.log;
+    pass.wantsCommit = this.#removable(unneeded, isForced, isWhole).length > 0;
+    if (pass.wantsCommit) yield;
     const removable = this.#removable(unneeded, isForced, isWhole);
     if (removable.length > 0) {
-      this.#context.log.commit(true);
+      this.#context.log.commitThrough(end);
       // After a rollback, an overwritten value may be the current one again.
       if (control.get(Field.rollbacks) !== rollbacks) return 0;
       this.#noteHistory(removable);

@@ -55,7 +55,7 @@ export class LogCursor {
 
   /** The end of the durable data. The caller holds the writer lock. */
   static end({ segments }: Pick<FeedContext, 'segments'>): LogLocation {
-    const { last } = segments;
+    const last = segments.unsynced ?? segments.last;
     if (last === undefined) return { segmentId: 0, offset: 0 };
     return { segmentId: last.segmentId, offset: last.durableBytes };
   }

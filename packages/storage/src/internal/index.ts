@@ -8,6 +8,8 @@ export type { ResumableCheck, StoreChecks } from '../check/store-checks.ts';
 export {
   beginCommit,
   commitSmall,
+  isListed,
+  isSynced,
   beginForcedPass,
   beginProvisionalCheckpoint,
   checksOf,

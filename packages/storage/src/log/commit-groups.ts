@@ -38,7 +38,12 @@ export class CommitGroups {
   get closed(): ClosedGroup | undefined {
     const segment = this.#segments.active;
     if (segment === undefined) return undefined;
-    return closedGroupOf(this.#control, segment, this.rewriteSequence !== 0);
+    return closedGroupOf(this.#control, this.#segments, segment, this.rewriteSequence !== 0);
+  }
+
+  /** @internal Whether `group` is still the closed one. A thread that has died, or has written on, may have finished it. */
+  isUnfinished({ slot, trailerOffset }: ClosedGroup): boolean {
+    return this.#segments.active?.slot === slot && this.#control.get(Field.closedTrailer) === trailerOffset;
   }
 
   /** Id from which on values belong to groups that are not yet known to be written. */
@@ -72,6 +77,7 @@ export class CommitGroups {
       segment !== undefined && group.slot === segment.slot,
       'the closed group is the one that was written',
     );
+    if (group.newGeneration !== 0) this.#finishPrevious();
     if (segment.bytes < groupEnd(group)) {
       segment.extend({
         bytes: groupEnd(group),
@@ -85,6 +91,7 @@ export class CommitGroups {
     control.stage(Field.closedTrailer, 0);
     if (group.newGeneration !== 0) this.#stageListed(group.newGeneration);
     control.stage(Field.writtenSequence, Math.max(control.get(Field.writtenSequence), group.lastSequence));
+    control.stage(Field.writtenVersion, Math.max(control.get(Field.writtenVersion), group.highestVersion));
     control.stage(Field.commits, control.get(Field.commits) + 1);
     control.publish();
   }
@@ -92,8 +99,15 @@ export class CommitGroups {
   /** Records that the manifest which lists the active segment is durable. */
   finishListing(generation: number): void {
     if (this.#control.get(Field.newGeneration) !== generation) return;
+    this.#finishPrevious();
     this.#stageListed(generation);
     this.#control.publish();
+  }
+
+  /** Listing a segment has made the previous one durable. */
+  #finishPrevious(): void {
+    const { unsynced } = this.#segments;
+    if (unsynced !== undefined) this.finishSyncOf(unsynced);
   }
 
   #stageListed(generation: number): void {
@@ -110,6 +124,12 @@ export class CommitGroups {
   finishSync(bytes?: number, lastSequence?: number): void {
     const segment = this.#segments.active;
     assert(segment !== undefined, 'a sync is of the active segment');
+    this.finishSyncOf(segment, bytes, lastSequence);
+  }
+
+  /** @internal As {@link finishSync}, also for the segment that has ended last. */
+  finishSyncOf(segment: Segment, bytes?: number, lastSequence?: number): void {
+    assert((this.#segments.unsynced ?? segment) === segment, 'segments become durable in their order');
     const control = this.#control;
     // In this order: if the thread dies in between, the next one syncs again.
     control.set(
@@ -150,6 +170,7 @@ export function stageEmptyGroup(control: ControlBlock): void {
 /** The closed group of `segment`, the active segment; undefined if there is none. */
 function closedGroupOf(
   control: ControlBlock,
+  segments: SegmentTable,
   segment: Segment,
   isRewriting: boolean,
 ): ClosedGroup | undefined {
@@ -172,5 +193,6 @@ function closedGroupOf(
     firstValueId: control.get(Field.closedValues),
     endValueId: control.get(Field.openValues),
     newGeneration: control.get(Field.newGeneration),
+    unsyncedId: segments.unsynced?.segmentId ?? 0,
   };
 }

@@ -55,6 +55,8 @@ export interface ClosedGroup {
   readonly endValueId: number;
   /** The manifest that has to be completed before the group is written; 0 for none. */
   readonly newGeneration: number;
+  /** @internal The previous segment, if it has to be synced before that; 0 for none. */
+  readonly unsyncedId?: number;
 }
 
 /** First byte after a group. */
@@ -75,7 +77,7 @@ export function performGroup(context: CommitContext, file: File, group: ClosedGr
   const { fileSystem, directory, ring } = context;
   if (group.newGeneration !== 0) {
     const chain = newHeaderChain(group.start, group.previousChain);
-    finished(listSegment(context, new StepSyncs(), file, chain, group.newGeneration));
+    finished(listSegment(context, new StepSyncs(), file, chain, group.newGeneration, group.unsyncedId));
   }
   if (group.endValueId > group.firstValueId) {
     syncValues(context, group);

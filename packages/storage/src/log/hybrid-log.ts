@@ -6,8 +6,9 @@
  * writes it with one contiguous write per page; `durable` then adds one `fdatasync`. A group is within one
  * segment.
  *
- * Rotation. The active segment is sealed and synced, the next one is created and synced, and the manifest
- * lists it before anything is appended to it. So everything before a segment that has records is on disk.
+ * Rotation. Before a group is written to a new segment, the previous one is synced, and a durable manifest lists
+ * the new one. So everything before a segment that has records in its file is on disk. With commits in the background,
+ * the write that ends a segment leaves those syncs to the next commit.
  */
 import { assert } from '@htkv/base';
 
@@ -20,6 +21,7 @@ import { itemType, RecordType } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { syncFile, writeFile } from '../fs/checked-io.ts';
 import { encodeIndexAndFooter, sectionsOf } from '../index/cold/index-and-footer.ts';
+import type { LogLocation } from '../index/walk/log-walk.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { SegmentContext } from '../segment/segment-context.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
@@ -49,6 +51,8 @@ export class HybridLog {
   readonly groups: CommitGroups;
   /** Set by background commits. `finish` waits until no other thread is writing the closed group, and throws what writing it threw. */
   background: { finish(): void } | undefined;
+  /** @internal Set with it; see `BackgroundCommit.finishWriting`. */
+  finishWriting: (() => boolean) | undefined;
   /** How far this thread has extended a segment with zeros. If they are gone, syncs are only slower for a while. */
   #zeros = { segmentId: 0, end: 0 };
 
@@ -76,7 +80,24 @@ export class HybridLog {
   /** Whether the log has anything that is not durable. */
   get isDirty(): boolean {
     const { active } = this.#segments;
-    return active !== undefined && this.tail > active.durableBytes;
+    return (active !== undefined && this.tail > active.durableBytes) || this.#segments.unsynced !== undefined;
+  }
+
+  /** @internal Whether the next group can be written without a sync: a durable manifest lists the active segment. */
+  get isListed(): boolean {
+    return this.#control.get(Field.newGeneration) === 0;
+  }
+
+  /** @internal Whether all that is written is durable and listed, so that a manifest can be published. */
+  get isSynced(): boolean {
+    const { active, unsynced } = this.#segments;
+    return this.isListed && unsynced === undefined && active?.durableBytes === active?.bytes;
+  }
+
+  /** @internal The location after all that was appended. */
+  get end(): LogLocation {
+    const { active, last } = this.#segments;
+    return { segmentId: last?.segmentId ?? 0, offset: active === undefined ? (last?.bytes ?? 0) : this.tail };
   }
 
   /** Whether the active segment has less space left than it has bytes that are not durable. */
@@ -136,7 +157,7 @@ export class HybridLog {
       (end > SLOT_BYTES || !this.#segments.isOutOfSlots) &&
       this.tail > SEGMENT_HEADER_BYTES
     ) {
-      this.seal();
+      this.sealSoon();
     }
     if (this.#segments.active === undefined) this.#activate(this.#createSegment());
     const trailer = offsetAfter(endAfter(this.tail, sizes, this.#ring), COMMIT_TRAILER_BYTES, pageBytes);
@@ -166,17 +187,41 @@ export class HybridLog {
    * which leaves the group open, or `STORAGE_IO`, after which the state of its bytes is unknown.
    */
   commit(durable: boolean): void {
-    const segment = this.#segments.active;
-    if (segment === undefined) return;
     this.background?.finish();
+    this.#writeGroups();
+    if (!durable) return;
+    this.#sync(this.#segments.unsynced);
+    this.#sync(this.#segments.active);
+  }
+
+  /**
+   * @internal As {@link commit} without a sync, but it does not wait for the sync of a commit in the background either. Returns
+   * whether the commit thread may sync what it has written.
+   */
+  writeAll(): boolean {
+    const canLeaveSync = this.finishWriting?.() === true;
+    this.#writeGroups();
+    return canLeaveSync;
+  }
+
+  /** @internal Commits durably, unless the log {@link isSynced} and is written up to `end`. Later writes may then stay in memory. */
+  commitThrough(end: LogLocation): void {
+    const { active } = this.#segments;
+    const isWritten = active?.segmentId !== end.segmentId || active.bytes >= end.offset;
+    if (!isWritten || !this.isSynced) this.commit(true);
+  }
+
+  #writeGroups(): void {
     const { groups } = this;
     for (let group = groups.closed ?? groups.close(); group !== undefined; group = groups.close()) {
-      groups.finish(group, this.write(segment, group));
+      groups.finish(group, this.write(this.active, group));
     }
-    if (durable && segment.durableBytes < segment.bytes) {
-      syncFile(segment.writableFile);
-      groups.finishSync();
-    }
+  }
+
+  #sync(segment: Segment | undefined): void {
+    if (segment === undefined || segment.durableBytes === segment.bytes) return;
+    syncFile(segment.writableFile);
+    this.groups.finishSyncOf(segment);
   }
 
   /** @internal As a durable {@link commit}, for one of a series of small ones: it keeps zeros ahead of the log. */
@@ -204,14 +249,18 @@ export class HybridLog {
 
   /** Writes a closed group and the values that its records point to, and returns the chain value after it. */
   write(segment: Segment, group: ClosedGroup): number {
+    // Through this thread's handle: a new one would miss an error that a thread has seen just before it died.
+    this.#sync(this.#segments.unsynced);
+    const perform = (): number =>
+      performGroup(this.#context, segment.writableFile, { ...group, unsyncedId: 0 });
     try {
-      return performGroup(this.#context, segment.writableFile, group);
+      return perform();
     } catch (error) {
       if (!isNoSpaceFailure(error) || !isFreeing(group)) throw error;
       // Other programs may have used the space since the last check. The ballast exists for this.
       this.#space.note();
       this.#space.lend(groupEnd(group) - group.start + this.#space.roomForFiles);
-      return performGroup(this.#context, segment.writableFile, group);
+      return perform();
     }
   }
 
@@ -223,9 +272,24 @@ export class HybridLog {
     const segment = this.#segments.active;
     if (segment === undefined) return;
     this.commit(true);
+    this.#end(segment, needsFooter);
+  }
+
+  /** @internal As {@link seal}, but leaves the sync to the next commit, if commits run in the background and no footer is due. */
+  sealSoon(needsFooter = true): void {
+    const segment = this.#segments.active;
+    if (segment === undefined) return;
+    const canWait =
+      this.writeAll() && this.isListed && !this.#space.isOut && this.groups.rewriteSequence === 0;
+    if (canWait && !(needsFooter && this.#isFooterDue(segment))) this.#end(segment, false);
+    else this.seal(needsFooter);
+  }
+
+  #end(segment: Segment, needsFooter: boolean): void {
     // A footer is the end of its file.
     this.trim();
-    const isSealed = needsFooter && this.#writeFooter(segment);
+    const isSealed = needsFooter && this.#isFooterDue(segment);
+    if (isSealed) this.#writeFooter(segment);
     segment.end(isSealed ? SegmentState.sealed : SegmentState.cut);
     this.#control.set(Field.active, 0);
   }
@@ -272,6 +336,8 @@ export class HybridLog {
    * use up segments) or if none of the group reached the file. Throws `STORAGE_IO`.
    */
   abandonGroup(isInFile: boolean): void {
+    // Callers that wait for earlier groups learn with this failure that their writes are durable.
+    this.#sync(this.#segments.unsynced);
     const segment = this.#segments.active;
     if (segment === undefined) return;
     const control = this.#control;
@@ -284,7 +350,7 @@ export class HybridLog {
     stageEmptyGroup(control);
     control.publish();
     if (isEmpty || !isInFile) zeroBetween(this.#ring, segment.slot, segment.bytes, end);
-    if (!isInFile) return;
+    if (!isInFile) return this.#sync(segment);
     if (isEmpty) segment.writableFile.truncate(segment.bytes);
     syncFile(segment.writableFile);
     this.groups.finishSync();
@@ -330,21 +396,24 @@ export class HybridLog {
     );
   }
 
-  /** Writes and syncs the sections and the footer of a segment; false if that would take long and can wait. */
-  #writeFooter(segment: Segment): boolean {
-    const { catalog, control, identity, ring } = this.#context;
+  /** False if the footer would take long and can wait. */
+  #isFooterDue(segment: Segment): boolean {
+    const { indexMemoryBudget, recordsSealedAtOnce } = this.#context.identity;
     // The groups are sufficient on a full device.
     if (this.#space.isOut) return false;
     // With a memory budget for the index, keys are looked up through footers, so the footer is needed at once.
-    const canWait = identity.indexMemoryBudget === undefined;
-    if (canWait && segment.recordCount > identity.recordsSealedAtOnce) return false;
+    return indexMemoryBudget !== undefined || segment.recordCount <= recordsSealedAtOnce;
+  }
+
+  /** Writes and syncs the sections and the footer of a segment. */
+  #writeFooter(segment: Segment): void {
+    const { catalog, control, identity, ring } = this.#context;
     const sections = finished(sectionsOf(segment, ring, identity));
     const footer = encodeIndexAndFooter(segment, control.get(Field.highestVersion), sections);
     // The manifest may still mark the store as closed, with this segment at its current length.
     if (control.get(Field.newGeneration) !== 0) catalog.publish(false);
     writeFile(segment.writableFile, footer, segment.bytes);
     syncFile(segment.writableFile);
-    return true;
   }
 
   #activate(segment: Segment): void {

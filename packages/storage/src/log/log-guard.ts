@@ -13,6 +13,7 @@ import { CodedError, errorCode, InvariantError } from '@htkv/base';
 import { ioFailure, isBeforeWriting, isNoSpaceFailure, storeEnded, wrapFailure } from '../base/failure.ts';
 import { SegmentState } from '../format/manifest.ts';
 import type { IndexContext } from '../index/index-context.ts';
+import type { LogLocation } from '../index/walk/log-walk.ts';
 import { stepBytesOf } from '../space/space-policy.ts';
 import type { StoreSpace } from '../space/store-space.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
@@ -105,6 +106,16 @@ export class LogGuard {
   /** @internal See `HybridLog.commitSmall`. */
   commitSmall(): void {
     this.#commit(() => this.#log.commitSmall());
+  }
+
+  /** @internal See `HybridLog.writeAll`. */
+  writeAll(): void {
+    this.#commit(() => this.#log.writeAll());
+  }
+
+  /** @internal See `HybridLog.commitThrough`. */
+  commitThrough(end: LogLocation): void {
+    this.#commit(() => this.#log.commitThrough(end));
   }
 
   #commit(commit: () => void): void {

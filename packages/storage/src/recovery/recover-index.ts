@@ -93,6 +93,7 @@ export function recoverIndex(source: RecoverySource): RecoveredIndex {
   control.stage(Field.writtenSequence, lastSequence);
   control.stage(Field.durableSequence, lastSequence);
   control.stage(Field.highestVersion, highestVersion);
+  control.stage(Field.writtenVersion, highestVersion);
   control.stage(
     Field.bytesOpened,
     context.segments.inOrder.reduce((sum, segment) => sum + segment.bytes, 0),

@@ -146,10 +146,12 @@ export class Catalog {
   }
 
   /** A manifest of the current segments, with a generation of its own. */
-  #nextManifest(clean: boolean): Manifest {
+  #nextManifest(clean: boolean, entryOf = (segment: Segment) => segment.entry()): Manifest {
     const { segments, control, identity, clock } = this.#context;
     const generation = control.get(Field.nextGeneration);
     control.set(Field.nextGeneration, generation + 1);
+    // A crash may lose the writes that are only in memory, and their sequences and versions with them.
+    const hasOpenGroup = control.get(Field.tail) > (segments.active?.bytes ?? Infinity);
     return {
       identity: this.#newIdentity(),
       generation,
@@ -157,12 +159,12 @@ export class Catalog {
       alignmentLog2: segments.addresses.alignmentLog2,
       pageLog2: identity.pageLog2,
       clean,
-      segments: segments.inLog.map((segment) => segment.entry()),
+      segments: segments.inLog.map(entryOf),
       incomplete: control.get(Field.filling) === InstallState.underWay,
       nextSegmentId: control.get(Field.nextSegmentId),
       nextValueId: control.get(Field.nextValueId),
-      highestVersion: control.get(Field.highestVersion),
-      lastSequence: control.get(Field.lastSequence),
+      highestVersion: control.get(hasOpenGroup ? Field.writtenVersion : Field.highestVersion),
+      lastSequence: control.get(hasOpenGroup ? Field.writtenSequence : Field.lastSequence),
       clockHighWater: clock.highWater,
       checkpointId: control.get(Field.checkpointId),
       historyFrom: control.get(Field.compactedSequence) + 1,
@@ -210,7 +212,7 @@ export class Catalog {
   /** Writes a manifest without the clean mark, which the next commit of the last segment completes. */
   announce(): void {
     const { fileSystem, directory, control } = this.#context;
-    const manifest = this.#nextManifest(false);
+    const manifest = this.#nextManifest(false, (segment) => segment.writtenEntry());
     writeNewManifest(fileSystem, directory, manifest);
     // The new manifest may never be completed, so the current one stays until then. If the current one was
     // found at opening, it may not be durable, and the older ones stay too.

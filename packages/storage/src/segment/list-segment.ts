@@ -4,7 +4,7 @@
  * segment, without a single sync, and it is still unfinished: its checksum is inverted. The steps, in this
  * order:
  *
- * 1. the header of the segment is durable, and so are the names of both files;
+ * 1. the previous segment and the header of the new one are durable, and so are the names of both new files;
  * 2. the manifest gets its checksum, and is durable.
  *
  * Everything is read, checked and written again before it is synced, since a sync does not report every error
@@ -20,7 +20,8 @@ import { systemError } from '../fs/system-error.ts';
 
 /**
  * `file` is the segment's file, open for writing, and may be closed after the first step. `chain` is the
- * checksum of its header if that is new, and `generation` that of the manifest. Throws `STORAGE_NO_SPACE` or
+ * checksum of its header if that is new, and `generation` that of the manifest. `unsyncedId` is the previous segment
+ * if it has ended without a sync. Throws `STORAGE_NO_SPACE` or
  * `STORAGE_IO`.
  */
 export function* listSegment(
@@ -29,7 +30,16 @@ export function* listSegment(
   file: File,
   chain: number | undefined,
   generation: number,
+  unsyncedId = 0,
 ): Task {
+  if (unsyncedId !== 0) {
+    const previous = openFile(store.fileSystem, pathOf(store, 'segment', unsyncedId), 'write');
+    try {
+      syncs.file(previous);
+    } finally {
+      previous.close();
+    }
+  }
   if (chain !== undefined) {
     writeHeaderAgain(file, chain);
     syncs.file(file);

@@ -9,6 +9,7 @@ import { SLOT_COUNT_MAX } from '../format/geometry.ts';
 import type { AddressSpace } from '../format/address.ts';
 import { Field } from '../threads/store-fields.ts';
 import type { SegmentHeader } from '../format/segment-header.ts';
+import { SegmentState } from '../format/manifest.ts';
 import type { Files } from '../fs/file-system.ts';
 import { Segment } from './segment.ts';
 
@@ -95,6 +96,12 @@ export class SegmentTable {
   get active(): Segment | undefined {
     const active = this.#control.block.get(Field.active);
     return active === 0 ? undefined : this.at(active - 1);
+  }
+
+  /** @internal The segment that has ended before all of it was durable, if there is one. No later segment has a group on disk. */
+  get unsynced(): Segment | undefined {
+    const ended = this.inOrder.at(this.last?.state === SegmentState.active ? -2 : -1);
+    return ended !== undefined && ended.durableBytes < ended.bytes ? ended : undefined;
   }
 
   /** Adds an empty segment after all others. `chain` is the chain value of its header. */

@@ -270,6 +270,11 @@ export class Segment {
   /** The manifest entry of the segment; everything that it covers is durable. */
   entry(): ManifestEntry {
     assert(this.durableBytes === this.bytes, 'the manifest covers durable bytes only');
+    return this.writtenEntry();
+  }
+
+  /** @internal The entry for a file that takes effect only once the segment is durable up to its present length. */
+  writtenEntry(): ManifestEntry {
     return {
       segmentId: this.segmentId,
       slot: this.slot,

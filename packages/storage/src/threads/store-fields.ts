@@ -163,6 +163,8 @@ export const Field = {
   damageReplaced: 72,
   /** The first write that a backup has yet to ship, which compaction leaves in the log; 0 without a backup. */
   heldSequence: 73,
+  /** `highestVersion` as of `writtenSequence`. */
+  writtenVersion: 74,
 } as const;
 
 /**
@@ -174,4 +176,4 @@ export const InstallState = { none: 0, underWay: 1, ending: 2 } as const;
 export const RECORD_FIELDS = 16;
 
 /** Number of fields in the block. */
-export const STORE_FIELDS = 74;
+export const STORE_FIELDS = 75;

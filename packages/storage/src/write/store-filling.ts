@@ -122,6 +122,7 @@ export class StoreFilling {
     control.stage(Field.durableSequence, lastSequence);
     const highestVersion = Math.max(position.highestVersion, control.get(Field.highestVersion));
     control.stage(Field.highestVersion, highestVersion);
+    control.stage(Field.writtenVersion, highestVersion);
     control.stage(Field.compactedSequence, lastSequence);
   }
 

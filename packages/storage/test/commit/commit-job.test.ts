@@ -37,6 +37,7 @@ const group: ClosedGroup = {
   firstValueId: 2 ** 51,
   endValueId: 2 ** 51 + 2,
   newGeneration: 0,
+  unsyncedId: 4,
 };
 
 const jobs: readonly CommitJob[] = [

@@ -75,10 +75,11 @@ export class SegmentSealing {
   #next(): Segment | undefined {
     const { shared, segments, identity, poison } = this.#context;
     if (poison.isSet) return undefined;
-    return segments.inLog.find(({ slot, state, segmentId, bytes, recordCount }) => {
+    return segments.inLog.find(({ slot, state, segmentId, bytes, durableBytes, recordCount }) => {
       const garbageBytes = shared.garbage[slot]! * UNIT_BYTES;
       return (
         state === SegmentState.cut &&
+        durableBytes === bytes &&
         recordCount > 0 &&
         garbageBytes < identity.compaction.garbageRatio * bytes &&
         !this.#left.has(segmentId)

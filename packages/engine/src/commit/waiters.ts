@@ -1,0 +1,32 @@
+/** The callers that wait for the same commit, and share one promise. */
+
+export interface Waiters {
+  readonly promise: Promise<void>;
+  readonly resolve: () => void;
+  readonly reject: (error: unknown) => void;
+  /** Sequences of the first and the last write that is waited for. */
+  from: number;
+  upTo: number;
+  /** Callers that wait for the same commit for earlier writes, whose outcome may differ. */
+  earlier: Waiters | undefined;
+}
+
+/** New waiters, without any write yet. */
+export function newWaiters(): Waiters {
+  return { ...Promise.withResolvers<void>(), from: Infinity, upTo: 0, earlier: undefined };
+}
+
+/** New waiters for the writes after those of `earlier`. */
+export function waitersAfter(earlier: Waiters): Waiters {
+  const waiters = { ...newWaiters(), upTo: earlier.upTo, earlier };
+  // No caller may ever get this promise.
+  waiters.promise.catch(() => undefined);
+  return waiters;
+}
+
+/** Makes the waiters of an earlier group wait with those of the next one. */
+export function joined(waiting: Waiters | undefined, before: Waiters | undefined): Waiters | undefined {
+  if (before === undefined || waiting === undefined) return waiting ?? before;
+  waiting.earlier = joined(waiting.earlier, before);
+  return waiting;
+}

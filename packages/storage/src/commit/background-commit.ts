@@ -37,6 +37,8 @@ export type CommitCaller =
 
 /** Starting a thread takes longer than a few commits. */
 const COMMITS_BEFORE_RUNNER = 2;
+/** And longer than preloading a shorter log. */
+const PRELOAD_BYTES_MIN = 32 * 1024 * 1024;
 
 export interface CommitThreadStats {
   /**
@@ -102,6 +104,13 @@ export class BackgroundCommit {
   start(): boolean {
     const runner = this.#started();
     return runner === undefined || runner.isUp || runner.failure !== undefined;
+  }
+
+  /** @internal Leaves the preloading of a large log to the runner. False if that is done, or is left to the caller. */
+  preload(): boolean {
+    const { ring, isReadOnly } = this.#context;
+    const bytes = Math.min(this.#control.get(Field.bytesOpened), ring.frames * ring.pageBytes);
+    return !isReadOnly && bytes >= PRELOAD_BYTES_MIN && this.#started()?.preload?.() === true;
   }
 
   #started(): CommitRunner | undefined {

@@ -31,6 +31,8 @@ export interface CommitRunner {
   wait(): void;
   /** @internal Waits for a while until the posted job has only its sync left, or has ended. */
   waitForWriting?(): void;
+  /** @internal Has the runner preload the pages of the log. Returns whether it is still to finish that. */
+  preload?(): boolean;
   /** Ends the posted job if its result is there. */
   poll(): void;
   /** Ends the runner. No job is posted. */

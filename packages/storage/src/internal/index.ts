@@ -10,6 +10,7 @@ export {
   commitSmall,
   isListed,
   isSynced,
+  preloadInBackground,
   beginForcedPass,
   beginProvisionalCheckpoint,
   checksOf,

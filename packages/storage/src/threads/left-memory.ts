@@ -4,9 +4,6 @@
  * system refuses to start a process or kills this one. So if much of it remains, a garbage collection is
  * requested before the next store is opened.
  */
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
-
 import { memoryLimit } from '../fs/node-memory-limits.ts';
 
 /**
@@ -60,6 +57,9 @@ let collectGarbage: (() => void) | undefined;
  */
 function collectNow(): void {
   if (collectGarbage === undefined) {
+    // Loaded here, since most programs never need them.
+    const { setFlagsFromString } = process.getBuiltinModule('node:v8');
+    const { runInNewContext } = process.getBuiltinModule('node:vm');
     setFlagsFromString('--expose-gc');
     collectGarbage = runInNewContext('globalThis.gc ?? (() => undefined)') as () => void;
     setFlagsFromString('--no-expose-gc');

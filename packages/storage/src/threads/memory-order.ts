@@ -10,8 +10,9 @@
  * atomic load is a full fence. For the compiler each is a call, across which it moves no memory access. On
  * x86 a plain access has the same effect in a tenth of the time.
  */
-import { arch } from 'node:process';
 
+// The global, since importing `node:process` opens the standard streams.
+const { arch } = process;
 const REORDERS = arch !== 'x64' && arch !== 'ia32';
 
 /** Private to this thread. */

@@ -1,0 +1,95 @@
+/**
+ * Loads the newest pages of the log that are still on disk, on any thread. Pages are read without the writer lock, and
+ * loaded with it.
+ *
+ * Checksums are not checked again for records in memory, so a page that fails its check stays on disk, and a
+ * read of a damaged record reports it.
+ */
+import { PageReader } from '../segment/page-reader.ts';
+import type { PageRing } from '../segment/page-ring.ts';
+import type { SegmentTable } from '../segment/segment-table.ts';
+import type { Segment } from '../segment/segment.ts';
+
+/** A page of a segment, or the written part of its last page. */
+interface LeftPage {
+  readonly segment: Segment;
+  readonly start: number;
+  readonly end: number;
+}
+
+export class LeftPages {
+  readonly #ring: PageRing;
+  readonly #segments: SegmentTable;
+  readonly #withLock: (step: () => void) => void;
+  readonly #readers: PageReader[] = [];
+  /** Pages still to be read, in reverse log order; undefined before the first step. */
+  #left: LeftPage[] | undefined;
+  /** Pages that were read and are not loaded yet. Their bytes are in the readers. */
+  #read: [LeftPage, Uint8Array][] = [];
+
+  /** `withLock` may leave out its step, which the next call of {@link step} then tries again. */
+  constructor(ring: PageRing, segments: SegmentTable, withLock: (step: () => void) => void) {
+    this.#ring = ring;
+    this.#segments = segments;
+    this.#withLock = withLock;
+  }
+
+  /** Reads one page, and loads those that were read once they are `pagesAtOnce`. False when nothing is left to do. */
+  step(pagesAtOnce: number): boolean {
+    if (this.#left === undefined) this.#withLock(() => void (this.#left = this.#plan().reverse()));
+    const left = this.#left;
+    if (left === undefined) return true;
+    if (left.length === 0 && this.#read.length === 0) return false;
+    if (left.length > 0 && this.#read.length < pagesAtOnce) this.#readPage(left.pop()!);
+    if (this.#read.length >= (left.length > 0 ? pagesAtOnce : 1)) {
+      this.#withLock(() => {
+        if (!this.#read.every(([page, image]) => this.#load(page, image))) this.#left = [];
+        this.#read = [];
+      });
+    }
+    return true;
+  }
+
+  /** The pages that would be in memory if the log had just been written, and are not. */
+  #plan(): LeftPage[] {
+    const ring = this.#ring;
+    const { pageBytes } = ring;
+    const { inLog } = this.#segments;
+    const logBytes = inLog.reduce((sum, segment) => sum + segment.durableBytes, 0);
+    const left: LeftPage[] = [];
+    let before = ring.frames * pageBytes - logBytes;
+    for (const segment of inLog) {
+      const { durableBytes } = segment;
+      const firstKept = Math.max(0, -before);
+      before += durableBytes;
+      for (let start = firstKept - (firstKept % pageBytes); start < durableBytes; start += pageBytes) {
+        const isThere = ring.find(ring.addresses.addressAround(segment.slot, start)) >= 0;
+        if (!isThere) left.push({ segment, start, end: Math.min(durableBytes, start + pageBytes) });
+      }
+    }
+    return left;
+  }
+
+  #readPage(page: LeftPage): void {
+    const reader = (this.#readers[this.#read.length] ??= new PageReader(this.#ring));
+    try {
+      const image = reader.readVerified(page.segment, page.start, page.end);
+      if (image !== undefined) this.#read.push([page, image]);
+    } catch {
+      // A reader that needs the data reports the error; or compaction has just removed the segment.
+    }
+  }
+
+  /** Returns false if too few frames are free for this or any other page. */
+  #load({ segment, start, end }: LeftPage, image: Uint8Array): boolean {
+    const ring = this.#ring;
+    // Frames are reused in order, so some stay free: the next writes must not have to evict these pages
+    // first.
+    if (ring.freeFrames <= Math.max(2, ring.frames >>> 3)) return false;
+    if (!segment.isPresent || segment.isCondemned) return true;
+    const address = ring.addresses.addressAround(segment.slot, start);
+    const isWhole = end === Math.min(segment.bytes, start + ring.pageBytes);
+    if (isWhole && ring.find(address) < 0) ring.fill(address, image);
+    return true;
+  }
+}

@@ -48,7 +48,8 @@ function openConfiguredStore(config: CheckedConfig, environment: Environment): L
       historyMs: config.historyMs,
       historyBytes: config.historyBytes,
     },
-    allocate: (bytes) => new SharedArrayBuffer(bytes),
+    allocate: (bytes, maxByteLength) =>
+      new SharedArrayBuffer(bytes, maxByteLength === undefined ? {} : { maxByteLength }),
     startCommitRunner: config.workerThreads > 0 ? environment.startCommitThread : undefined,
     syncIntervalMs: config.fsyncIntervalMs,
     now: environment.systemTime,

@@ -2,9 +2,10 @@
 import { CodedError } from '@htkv/base';
 
 /**
- * Returns zeroed memory, or throws a `RangeError`. Uses `SharedArrayBuffer` in a store that threads share.
+ * Returns zeroed memory, or throws a `RangeError`. Uses `SharedArrayBuffer` in a store that threads share. With `bytesMax`, the buffer
+ * should be able to grow to that size.
  */
-export type Allocate = (bytes: number) => ArrayBuffer | SharedArrayBuffer;
+export type Allocate = (bytes: number, bytesMax?: number) => ArrayBuffer | SharedArrayBuffer;
 
 /** Allocates `bytes`; throws `STORAGE_NO_MEMORY` if the system refuses. */
 export function allocateOrRefuse(allocate: Allocate, bytes: number): ArrayBuffer | SharedArrayBuffer {
@@ -24,19 +25,41 @@ export function noMemory(bytes: number, cause: RangeError): CodedError {
 }
 
 /**
- * Allocates `bytes`, or as much as the system gives, but at least `bytesLeast`. Throws `STORAGE_NO_MEMORY`
+ * Memory of `bytes` that every thread can extend in place to `bytesMax`, with {@link extended}. The rest is only address space
+ * until then: Windows charges all memory against RAM and page file, touched or not. Throws a `RangeError`.
+ */
+export function reserve(allocate: Allocate, bytes: number, bytesMax: number): Int32Array {
+  const buffer = allocate(bytes, bytesMax);
+  return wordsOf(buffer.maxByteLength >= bytesMax ? buffer : allocate(bytesMax));
+}
+
+/** A view of the buffer of `words` with at least `length` words, if it can be so large. Throws a `RangeError` if the system refuses. */
+export function extended({ buffer }: Int32Array, length: number): Int32Array {
+  const bytes = Math.min(length * Int32Array.BYTES_PER_ELEMENT, buffer.maxByteLength);
+  if (bytes > buffer.byteLength) (buffer as SharedArrayBuffer).grow(bytes);
+  return wordsOf(buffer);
+}
+
+/** The length that {@link extended} can reach. */
+export function lengthMax({ buffer }: Int32Array): number {
+  return Math.floor(buffer.maxByteLength / Int32Array.BYTES_PER_ELEMENT);
+}
+
+/** With a fixed length, since a view that follows the growth of its buffer is slow. */
+export function wordsOf(buffer: ArrayBuffer | SharedArrayBuffer): Int32Array {
+  return new Int32Array(buffer, 0, Math.floor(buffer.byteLength / Int32Array.BYTES_PER_ELEMENT));
+}
+
+/**
+ * Reserves `bytes`, or as much as the system gives, and allocates `bytesLeast` of them. Throws `STORAGE_NO_MEMORY`
  * otherwise.
  */
-export function allocateUpTo(
-  allocate: Allocate,
-  bytes: number,
-  bytesLeast: number,
-): ArrayBuffer | SharedArrayBuffer {
-  if (bytes / 2 < bytesLeast) return allocateOrRefuse(allocate, bytes);
+export function allocateUpTo(allocate: Allocate, bytes: number, bytesLeast: number): Int32Array {
   try {
-    return allocate(bytes);
+    return reserve(allocate, bytesLeast, bytes);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
+    if (bytes / 2 < bytesLeast) throw noMemory(bytes, error);
     return allocateUpTo(allocate, bytes / 2, bytesLeast);
   }
 }
@@ -56,5 +79,5 @@ export function arrayOver(buffer: Buffer): Int32Array {
 
 /** A view of the whole buffer of an array that was handed over. */
 export function wholeArray(given: Int32Array): Int32Array {
-  return new Int32Array(given.buffer);
+  return wordsOf(given.buffer);
 }

@@ -32,7 +32,7 @@ export class LeftMemory {
   add(buffer: ArrayBuffer | SharedArrayBuffer): void {
     // V8 takes the size of other buffers into account.
     if (!(buffer instanceof SharedArrayBuffer)) return;
-    const bytes = buffer.byteLength;
+    const bytes = buffer.maxByteLength;
     this.#bytes += bytes;
     this.#registry.register(buffer, { bytes, collections: this.#collections });
   }

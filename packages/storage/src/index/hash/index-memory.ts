@@ -3,9 +3,10 @@
  * time: the current one and the one that it is rebuilt into.
  *
  * As long as only one thread uses the index, a region can be replaced by a larger piece of memory. Other
- * threads could not learn of that without a lock, so before they attach, both regions get all the memory that
- * they can ever use.
+ * threads could not learn of that without a lock, so before they attach, both regions get all the address space that
+ * they can ever use, and grow in place from then on.
  */
+import { wordsOf } from '../../threads/allocate.ts';
 
 /**
  * State words of an index. Those that readers use are 64 bytes away from those that change with every
@@ -58,7 +59,7 @@ export interface IndexTables {
 
 /** Views of the memory of an index; zeroed memory is an empty index. */
 export function indexMemory(words: Int32Array, { first, second }: IndexTables): IndexMemory {
-  return { words, first: new Int32Array(first), second: new Int32Array(second) };
+  return { words, first: wordsOf(first), second: wordsOf(second) };
 }
 
 /** The word that holds the region and size of a table, together, so that no reader mixes two tables. */
@@ -72,7 +73,16 @@ export function regionOf(table: number): 0 | 1 {
 
 /** The cells of a table, two words each. */
 export function cellsOf(memory: IndexMemory, table: number): Int32Array {
-  return (table & SECOND_REGION) === 0 ? memory.first : memory.second;
+  const cells = (table & SECOND_REGION) === 0 ? memory.first : memory.second;
+  return (cells.length >>> WORDS_PER_CELL_LOG2) >>> (table & (SECOND_REGION - 1)) === 0
+    ? grownCells(memory, table)
+    : cells;
+}
+
+/** Another thread has extended the region. */
+function grownCells(memory: IndexMemory, table: number): Int32Array {
+  const region = regionOf(table) === 0 ? 'first' : 'second';
+  return (memory[region] = wordsOf(memory[region].buffer));
 }
 
 export function capacityLog2Of(table: number): number {

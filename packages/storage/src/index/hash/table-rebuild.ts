@@ -98,12 +98,11 @@ export class TableRebuild {
   }
 
   /**
-   * Whether there is memory for `count` insertions, after which the index has `keys` keys. If tables can
-   * grow, memory is allocated now, so that no insertion fails: a rebuild that one of them would begin is
+   * Whether there is memory for `count` insertions, after which the index has `keys` keys. The
+   * memory is allocated now, so that no insertion fails: a rebuild that one of them would begin is
    * begun here, and one that would end during them is finished here first.
    */
   hasMemoryFor(count: number, keys: number): boolean {
-    if (!this.#space.isGrowing) return true;
     const words = this.#words;
     const capacity = 1 << capacityLog2Of(words[CURRENT]!);
     if (this.isRunning) {

@@ -10,7 +10,7 @@
  */
 import { assert, CodedError } from '@htkv/base';
 
-import { noMemory, type Allocate } from '../../threads/allocate.ts';
+import { extended, lengthMax, noMemory, reserve, type Allocate } from '../../threads/allocate.ts';
 import {
   CAPACITY_LOG2_MIN,
   capacityLog2Of,
@@ -86,7 +86,7 @@ export class TableSpace {
     this.#memory = memory;
     this.#words = memory.words;
     this.#isGrowing = growsToLog2 !== undefined;
-    this.#largestLog2 = growsToLog2 ?? Math.log2(memory.first.length) - 1;
+    this.#largestLog2 = growsToLog2 ?? Math.log2(lengthMax(memory.first)) - 1;
     if (this.#words[current] !== 0) return;
     const tableWords = wordsOfTable(CAPACITY_LOG2_MIN);
     assert(memory.first.length >= tableWords, 'the memory of an index holds its first table');
@@ -99,7 +99,7 @@ export class TableSpace {
     return this.#largestLog2;
   }
 
-  /** Whether a larger table needs memory that the system may refuse. */
+  /** Whether only this thread uses the index, and each table has memory of its own. */
   get isGrowing(): boolean {
     return this.#isGrowing;
   }
@@ -156,7 +156,7 @@ export class TableSpace {
   }
 
   /**
-   * Allocates all the memory that both regions can ever use, before other threads attach: `bytesMax`
+   * Reserves all the memory that both regions can ever use, before other threads attach: `bytesMax`
    * together, or as much of it as the system gives. Throws `STORAGE_NO_MEMORY` if that is less than what is
    * in use, with nothing changed.
    */
@@ -169,6 +169,7 @@ export class TableSpace {
       allocate,
       Math.max(leastLog2, wantedLog2),
       leastLog2,
+      Math.max(this.#touchedIn(0), this.#touchedIn(1)),
     );
     first.set(this.#memory.first.subarray(0, Math.min(first.length, this.#touchedIn(0))));
     second.set(this.#memory.second.subarray(0, Math.min(second.length, this.#touchedIn(1))));
@@ -190,11 +191,13 @@ export class TableSpace {
   #provide(region: 0 | 1, capacityLog2: number): void {
     const tableWords = wordsOfTable(capacityLog2);
     if (this.#cellsIn(region).length >= tableWords) return;
-    if (!this.#isGrowing) throw indexFull();
-    // The old table is not needed any more, and freeing it first may free the memory for the new one.
-    this.#put(region, NONE);
+    if (!this.#isGrowing && lengthMax(this.#cellsIn(region)) < tableWords) throw indexFull();
     try {
-      this.#put(region, new Int32Array(tableWords));
+      if (this.#isGrowing) {
+        // The old table is not needed any more, and freeing it first may free the memory for the new one.
+        this.#put(region, NONE);
+        this.#put(region, new Int32Array(tableWords));
+      } else this.#memory[region === 0 ? 'first' : 'second'] = extended(this.#cellsIn(region), tableWords);
     } catch (error) {
       throw error instanceof RangeError ? indexFull(error) : error;
     }
@@ -224,14 +227,19 @@ function allocateTables(
   allocate: Allocate,
   capacityLog2: number,
   leastLog2: number,
+  touchedWords: number,
 ): [capacityLog2: number, first: Int32Array, second: Int32Array] {
   const bytes = wordsOfTable(capacityLog2) * Int32Array.BYTES_PER_ELEMENT;
+  const used = Math.min(
+    bytes,
+    Math.max(wordsOfTable(leastLog2), touchedWords) * Int32Array.BYTES_PER_ELEMENT,
+  );
   try {
-    return [capacityLog2, new Int32Array(allocate(bytes)), new Int32Array(allocate(bytes))];
+    return [capacityLog2, reserve(allocate, used, bytes), reserve(allocate, used, bytes)];
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     if (capacityLog2 <= leastLog2) throw noMemory(2 * bytes, error);
-    return allocateTables(allocate, capacityLog2 - 1, leastLog2);
+    return allocateTables(allocate, capacityLog2 - 1, leastLog2, touchedWords);
   }
 }
 

@@ -85,7 +85,7 @@ export class OrderedIndex implements SavableOrder {
   }
 
   /**
-   * Prepares the trees for other threads: allocates all the memory that they can ever use, `bytesMax` or as much
+   * Prepares the trees for other threads: reserves all the memory that they can ever use, `bytesMax` or as much
    * of it as the system gives, and returns it. Throws `STORAGE_NO_MEMORY`, with nothing changed.
    */
   share(allocate: Allocate, bytesMax: number): ArrayBuffer | SharedArrayBuffer {
@@ -93,7 +93,7 @@ export class OrderedIndex implements SavableOrder {
     const nodes = this.#nodes;
     const bytesLeast = nodes.words.byteLength;
     if (bytesLeast > 0) {
-      nodes.moveTo(new Int32Array(allocateUpTo(allocate, Math.max(bytesMax, bytesLeast), bytesLeast)));
+      nodes.moveTo(allocateUpTo(allocate, Math.max(bytesMax, bytesLeast), bytesLeast));
     }
     nodes.fix();
     return nodes.words.buffer;
@@ -230,6 +230,7 @@ export class OrderedIndex implements SavableOrder {
     const keys = this.#listed;
     keys.clear();
     if (limit === 0 || isEmptyRange(range)) return keys;
+    this.#nodes.followGrowth();
     this.#nodes.words[IS_READ] = READ_RECENTLY;
     this.#loader.dropBlocks(this.#sets, false);
     const space = this.#space(range.system);
@@ -310,9 +311,8 @@ export class OrderedIndex implements SavableOrder {
    * are left to the next query.
    */
   follow(records: number): void {
-    const { words } = this.#nodes;
-    if (!this.#isBegun || words[IS_READ]! <= 1) return;
-    words[IS_READ]! -= 1;
+    if (!this.#isBegun || this.#nodes.words[IS_READ]! <= 1) return;
+    this.#nodes.words[IS_READ]! -= 1;
     try {
       this.#advance(records);
     } catch (error) {
@@ -371,6 +371,7 @@ export class OrderedIndex implements SavableOrder {
   }
 
   get #isBegun(): boolean {
+    this.#nodes.followGrowth();
     return this.#nodes.words.length > 0 && this.#progress.exists;
   }
 
@@ -383,6 +384,7 @@ export class OrderedIndex implements SavableOrder {
 
   /** Loads the saved index, if one is waiting. */
   #takeSaved(): void {
+    this.#nodes.followGrowth();
     const saved = this.#loader.begin();
     if (saved === undefined) return;
     for (const [set, root] of saved.roots.entries()) this.#sets[set]!.take(root);

@@ -16,6 +16,7 @@
 import { CodedError, InvariantError } from '@htkv/base';
 
 import { copyWords } from '../../../base/copy-words.ts';
+import { extended, lengthMax, wordsOf } from '../../../threads/allocate.ts';
 
 /**
  * Words of the memory before the nodes. The first ones are the state of the ordered index (`ordered-index.ts`). Then
@@ -88,6 +89,8 @@ export class TreeNodes {
   /** The state of the ordered index, as doubles. */
   state!: Float64Array;
   #growsToBytes: number;
+  /** The size up to which the memory can grow in place. */
+  #reservedBytes = 0;
   #spareWords = 0;
   saved: SavedBlocks = NO_BLOCKS;
   /** Nodes that the running change has allocated, and those that it replaces. Emptied by `pop`, which keeps their memory. */
@@ -96,7 +99,7 @@ export class TreeNodes {
 
   /**
    * `memory` has at least {@link TREE_BYTES_MIN} bytes, or none if there is no ordered index. While no other
-   * thread uses it, it is replaced by larger memory when it is full, up to `growsToBytes`.
+   * thread uses it, it is replaced by larger memory when it is full, up to `growsToBytes`. Shared memory grows in place.
    */
   constructor(memory: Int32Array, growsToBytes: number) {
     this.#use(memory);
@@ -116,7 +119,7 @@ export class TreeNodes {
 
   /** The memory that there can be. */
   get bytesMax(): number {
-    return Math.max(this.#growsToBytes, this.words.byteLength);
+    return Math.max(this.#growsToBytes, this.#reservedBytes);
   }
 
   /** Whether the nodes in use take more than half of it. */
@@ -195,7 +198,7 @@ export class TreeNodes {
     const needed = this.bytesTaken + bytes;
     if (needed <= this.words.byteLength) return;
     // Counted down from the budget, so that the last and largest copy is a small part of it.
-    let wanted = this.#growsToBytes;
+    let wanted = this.bytesMax;
     while (wanted / GROWTH >= needed) wanted /= GROWTH;
     // If the system refuses, the trees are full sooner.
     if (!this.#growTo(wanted)) this.#growTo(Math.min(wanted, Math.max(needed, 2 * this.words.byteLength)));
@@ -213,7 +216,8 @@ export class TreeNodes {
     const words = Math.floor(bytes / Int32Array.BYTES_PER_ELEMENT);
     if (words <= this.words.length) return false;
     try {
-      this.moveTo(new Int32Array(words));
+      if (this.#growsToBytes === 0) this.#use(extended(this.words, words));
+      else this.moveTo(new Int32Array(words));
       return true;
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
@@ -227,9 +231,15 @@ export class TreeNodes {
     this.#use(memory);
   }
 
-  /** Other threads use the memory from now on, so it keeps its size. */
+  /** Other threads use the memory from now on, so it keeps its address. */
   fix(): void {
     this.#growsToBytes = 0;
+  }
+
+  /** @internal Before the nodes are used under the lock: another thread may have extended the memory. */
+  followGrowth(): void {
+    const { words } = this;
+    if (words.length > 0 && words[TreeWord.next]! > words.length) this.#use(wordsOf(words.buffer));
   }
 
   /** Drops the memory. */
@@ -300,6 +310,7 @@ export class TreeNodes {
 
   #use(memory: Int32Array): void {
     this.words = memory;
+    this.#reservedBytes = lengthMax(memory) * Int32Array.BYTES_PER_ELEMENT;
     this.bytes = new Uint8Array(memory.buffer, memory.byteOffset, memory.byteLength);
     const isEmpty = memory.length === 0;
     this.state = new Float64Array(memory.buffer, memory.byteOffset, isEmpty ? 0 : STATE_NUMBERS);

@@ -65,7 +65,7 @@ export class Life {
     this.random = random;
     this.met = met;
     this.profile = profile;
-    this.machine = this.#newMachine(new MemoryFileSystem(512), 1_700_000_000_000);
+    this.machine = this.#newMachine(new MemoryFileSystem(512, profile.system), 1_700_000_000_000);
   }
 
   get hasCrashed(): boolean {

@@ -17,9 +17,11 @@ export interface Profile {
   readonly fillsSegments: boolean;
   /** Whether its index has a memory budget, so that the store has no ranges. */
   readonly evictsKeys: boolean;
+  /** Whose habits the file system has. */
+  readonly system: 'linux' | 'macos' | 'windows';
 }
 
-export type KindOfLife = 'usual' | 'fills segments' | 'evicts keys';
+export type KindOfLife = 'usual' | 'fills segments' | 'evicts keys' | 'macos' | 'windows';
 
 const KIB = 1024;
 
@@ -60,5 +62,6 @@ export function profileOf(random: SeededRandom, kind: KindOfLife): Profile {
     hasSmallDevice: random.chance(0.25),
     fillsSegments,
     evictsKeys,
+    system: kind === 'macos' || kind === 'windows' ? kind : 'linux',
   };
 }

@@ -10,6 +10,7 @@ import { live } from './live.ts';
 
 const LIVES = 150;
 const LIVES_WITH_EVICTIONS = 40;
+const LIVES_ON = { windows: 30, macos: 10 };
 /** What even the few lives of the default run meet. */
 const COMMON = [
   'kills',
@@ -47,6 +48,15 @@ test.runIf(IS_FULL_SCALE)('an engine whose index evicts keys agrees with its mod
   await forSeeds('life with evictions', LIVES_WITH_EVICTIONS, (seed) => live(seed, met, 'evicts keys'));
   expect(met.get('steps with evicted keys')).toBeGreaterThan(0);
 });
+
+test.for(['windows', 'macos'] as const)(
+  'an engine agrees with its model on the files of %s',
+  async (system) => {
+    const met = new Map<string, number>();
+    await forSeeds(`life on ${system}`, LIVES_ON[system], (seed) => live(seed, met, system));
+    expect(met.size).toBeGreaterThan(0);
+  },
+);
 
 test('an engine agrees with its model after every step of a life', async () => {
   const met = new Map<string, number>();

@@ -15,6 +15,7 @@ import { CrashSurvival, type CrashOptions, type PendingOperation } from './crash
 import type { FileCallKind } from './file-call.ts';
 import { checkRunning, createMachine, MemoryFile, type Machine } from './memory-file.ts';
 import { DirectoryNode, FileNode } from './memory-node.ts';
+import { SYSTEM_HABITS, type SystemHabits } from './system-habits.ts';
 
 const stalePagesMax = 64;
 
@@ -35,11 +36,24 @@ export class MemoryFileSystem implements FileSystem {
   readonly room?: AskForRoom = () => this.#space;
   readonly #blockBytes: number;
 
-  /** Files occupy whole blocks of `blockBytes`. */
-  constructor(blockBytes = 1) {
+  readonly #system: 'linux' | 'macos' | 'windows';
+  readonly #habits: SystemHabits;
+
+  /**
+   * Files occupy whole blocks of `blockBytes`. On macOS and Windows, names have no case, and the system adds files to directories.
+   * On Windows, names become durable with the sync of any file, and an open file keeps its name when it is removed.
+   */
+  constructor(blockBytes = 1, system: 'linux' | 'macos' | 'windows' = 'linux') {
+    this.#system = system;
+    this.#habits = SYSTEM_HABITS[system];
     this.#blockBytes = blockBytes;
     this.#root = new DirectoryNode();
     this.#machine = createMachine();
+    if (this.#habits.journalsNames) {
+      this.#machine.onSync = () => {
+        for (const directory of this.#directories()) directory.sync();
+      };
+    }
     this.#machine.growth = (file) => {
       if (this.capacity === Infinity) return Infinity;
       const taken = this.#blocksOf(file);
@@ -75,7 +89,7 @@ export class MemoryFileSystem implements FileSystem {
 
   makeDirectory(path: string): void {
     this.#begin('makeDirectory', path);
-    const names = namesOf(path);
+    const names = this.#namesOf(path);
     let directory = this.#root;
     for (const [depth, name] of names.entries()) {
       if (directory.cached.has(name)) throw systemError('EEXIST', 'mkdir', path);
@@ -85,6 +99,8 @@ export class MemoryFileSystem implements FileSystem {
       if (child === undefined) {
         child = new DirectoryNode();
         directory.directories.set(name, child);
+        for (const own of this.#habits.ownFiles) child.cached.set(own, new FileNode(own));
+        child.durable = new Map(child.cached);
       }
       directory = child;
     }
@@ -93,7 +109,11 @@ export class MemoryFileSystem implements FileSystem {
   list(path: string): string[] {
     this.#begin('list', path);
     const directory = this.#directory(path, 'scandir');
-    return [...directory.cached.keys(), ...directory.directories.keys()].toSorted();
+    return [
+      ...directory.cached.keys(),
+      ...directory.directories.keys(),
+      ...this.#leavingIn(directory).keys(),
+    ].toSorted();
   }
 
   create(path: string): File {
@@ -118,6 +138,7 @@ export class MemoryFileSystem implements FileSystem {
     const file = this.#file(path, 'unlink');
     const [directory, name] = this.#entry(path, 'unlink');
     directory.cached.delete(name);
+    if (this.#habits.keepsOpenNames) directory.leaving.set(name, file);
     directory.pending.push({ kind: 'remove', order: this.#order(), name, file });
     this.#stalePages = [...file.cached.pages(), ...this.#stalePages].slice(0, stalePagesMax);
   }
@@ -128,7 +149,8 @@ export class MemoryFileSystem implements FileSystem {
 
   syncDirectory(path: string): void {
     this.#begin('syncDirectory', path);
-    this.#directory(path, 'fsync').sync();
+    const directory = this.#directory(path, 'fsync');
+    if (!this.#habits.journalsNames) directory.sync();
   }
 
   lock(path: string): Lock {
@@ -317,7 +339,7 @@ export class MemoryFileSystem implements FileSystem {
   }
 
   #successor(root: DirectoryNode): MemoryFileSystem {
-    const successor = new MemoryFileSystem(this.#blockBytes);
+    const successor = new MemoryFileSystem(this.#blockBytes, this.#system);
     successor.capacity = this.capacity;
     successor.#stalePages = this.#stalePages;
     successor.#root.directories.clear();
@@ -330,7 +352,7 @@ export class MemoryFileSystem implements FileSystem {
 
   #directory(path: string, syscall: string): DirectoryNode {
     let directory = this.#root;
-    for (const name of namesOf(path)) {
+    for (const name of this.#namesOf(path)) {
       const child = directory.directories.get(name);
       if (child === undefined)
         throw systemError(directory.cached.has(name) ? 'ENOTDIR' : 'ENOENT', syscall, path);
@@ -340,7 +362,7 @@ export class MemoryFileSystem implements FileSystem {
   }
 
   #entry(path: string, syscall: string): [DirectoryNode, string] {
-    const names = namesOf(path);
+    const names = this.#namesOf(path);
     const name = names.pop();
     if (name === undefined) throw systemError('EISDIR', syscall, path);
     let directory = this.#root;
@@ -350,7 +372,25 @@ export class MemoryFileSystem implements FileSystem {
         throw systemError(directory.cached.has(parent) ? 'ENOTDIR' : 'ENOENT', syscall, path);
       directory = child;
     }
+    if (this.#leavingIn(directory).has(name)) throw systemError('EPERM', syscall, path);
     return [directory, name];
+  }
+
+  #leavingIn({ leaving }: DirectoryNode): ReadonlyMap<string, FileNode> {
+    for (const [name, file] of leaving) if (!this.#machine.open.has(file)) leaving.delete(name);
+    return leaving;
+  }
+
+  /** The parts of a path, spelled as the entries that they find. */
+  #namesOf(path: string): string[] {
+    if (!this.#habits.ignoresCase) return namesOf(path);
+    let directory: DirectoryNode | undefined = this.#root;
+    return namesOf(path).map((given) => {
+      const entries = [...(directory?.directories.keys() ?? []), ...(directory?.cached.keys() ?? [])];
+      const name = entries.find((each) => each.toLowerCase() === given.toLowerCase()) ?? given;
+      directory = directory?.directories.get(name);
+      return name;
+    });
   }
 
   #file(path: string, syscall: string): FileNode {

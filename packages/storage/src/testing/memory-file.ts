@@ -20,6 +20,8 @@ export interface Machine {
   readonly counts: Record<FileCallKind, number>;
   /** Bytes by which a file can grow before the device is full; infinite unless a capacity is set. */
   growth: (file: FileNode) => number;
+  /** Called after the sync of a file. */
+  onSync: () => void;
   /** Open files by descriptor. */
   readonly descriptors: Map<number, MemoryFile>;
   /** Number of open handles per file: open files occupy space even after their names were removed. */
@@ -35,6 +37,7 @@ export function createMachine(): Machine {
     orderNext: 0,
     counts: counts as Record<FileCallKind, number>,
     growth: () => Infinity,
+    onSync: () => undefined,
     descriptors: new Map(),
     open: new Map(),
   };
@@ -107,6 +110,7 @@ export class MemoryFile implements File {
   sync(): void {
     this.#begin('sync');
     this.#node.sync();
+    this.#machine.onSync();
   }
 
   truncate(length: number): void {

@@ -80,6 +80,8 @@ export class DirectoryNode {
   durable: Map<string, FileNode> = new Map<string, FileNode>();
   cached: Map<string, FileNode> = new Map<string, FileNode>();
   pending: PendingEntry[] = [];
+  /** Removed files whose names are taken as long as they are open. */
+  readonly leaving: Map<string, FileNode> = new Map<string, FileNode>();
 
   sync(): void {
     if (this.pending.length === 0) return;

@@ -1,12 +1,11 @@
 /** Proves that snapshot files whose names differ only in case stay apart in a folder that ignores case, as on Windows and macOS. */
-import type * as Fs from 'node:fs';
-import { readdirSync } from 'node:fs';
-import type * as Promises from 'node:fs/promises';
+import fs, { readdirSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
-import { expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 import { fileNameOf, matcherOf } from '../src/snapshots/file-pattern.ts';
 import { SnapshotFiles } from '../src/snapshots/snapshot-files.ts';
@@ -17,17 +16,19 @@ function found(path: string): string {
   return join(dirname(path), name ?? basename(path));
 }
 
-vi.mock('node:fs', async (original) => {
-  const fs = await original<typeof Fs>();
-  return {
-    ...fs,
-    existsSync: (path: string) => fs.existsSync(found(path)),
-    createReadStream: (path: string) => fs.createReadStream(found(path)),
-  };
+beforeEach(() => {
+  const [{ existsSync }, { open, rename }] = [fs, fs.promises];
+  vi.spyOn(fs, 'existsSync').mockImplementation((path) => existsSync(found(String(path))));
+  vi.spyOn(fs.promises, 'open').mockImplementation((path, flags) => open(found(String(path)), flags));
+  vi.spyOn(fs.promises, 'rename').mockImplementation((source, target) =>
+    rename(source, found(String(target))),
+  );
+  syncBuiltinESMExports();
 });
-vi.mock('node:fs/promises', async (original) => {
-  const fs = await original<typeof Promises>();
-  return { ...fs, rename: (source: string, target: string) => fs.rename(source, found(target)) };
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  syncBuiltinESMExports();
 });
 
 const NAMES = ['Acme', 'acme', 'ACME'];

@@ -13,6 +13,9 @@ const FEATURES = {
   /** `sh` with its tools, terminals by `script`, FIFOs and `/dev`. */
   'unix tools': IS_POSIX,
   'unix sockets': IS_POSIX,
+  'directory syncs': IS_POSIX,
+  /** Windows says `ENOENT` for a path through a file. */
+  ENOTDIR: IS_POSIX,
   /** Wine reports success and makes none. */
   'symbolic links': !IS_WINE,
   /** `/proc`, namespaces, abstract sockets and shared ports. */

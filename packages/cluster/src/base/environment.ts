@@ -1,7 +1,8 @@
 /** What a node uses of the machine it runs on. Only simulations replace it. */
-import { renameSync, rmdirSync } from 'node:fs';
+import { rmdirSync } from 'node:fs';
 
 import { nodeEnvironment, type Environment } from '@htkv/engine';
+import { move, retried } from '@htkv/engine/internal';
 
 export interface ClusterEnvironment extends Environment {
   /** Renames a file within one device. Durable once both directories are synced. */
@@ -12,5 +13,5 @@ export interface ClusterEnvironment extends Environment {
 
 /** The real machine. */
 export function clusterEnvironment(): ClusterEnvironment {
-  return { ...nodeEnvironment(), moveFile: renameSync, removeDirectory: rmdirSync };
+  return { ...nodeEnvironment(), moveFile: move, removeDirectory: (path) => retried(() => rmdirSync(path)) };
 }

@@ -3,6 +3,7 @@
  * be a mount point, so files are moved one by one. An empty file names the step under way: after a crash the
  * next start completes it, and until then its name, which no store has, keeps engines out.
  */
+import { parseStoreFileName } from '@htkv/engine/internal';
 import { errorCode } from '@htkv/state';
 
 import type { ClusterEnvironment } from '../base/environment.ts';
@@ -16,7 +17,11 @@ const DIVERGED = '.diverged';
 /** Followed by the id of the log, which a damaged store may be unable to tell. */
 const LOG_ID = '.replica-of-';
 /** What belongs to the directory rather than to the store in it. */
-const KEPT = /^(\.|LOCK($|\.)|lost\+found$|REPLACING-[12]$)/;
+function isKept(name: string): boolean {
+  return (
+    ['ignored', 'lock'].includes(parseStoreFileName(name).kind) || [REMOVING_OLD, MOVING_NEW].includes(name)
+  );
+}
 
 export class ReplicaDirectory {
   /** The staging directory, in which a new replica is built. */
@@ -155,7 +160,7 @@ export class ReplicaDirectory {
   }
 
   #storeFiles(path: string): string[] {
-    return this.#list(path).filter((name) => !KEPT.test(name));
+    return this.#list(path).filter((name) => !isKept(name));
   }
 
   /**

@@ -18,4 +18,12 @@ export { SubmittedTransactions } from '../transaction/submitted-transactions.ts'
 export { applyShipped, ShippingPort } from '../engine/shipping-port.ts';
 export type { ShippedFeed } from '../engine/shipping-port.ts';
 export type { BorrowedWrite, WriteSink } from '@htkv/storage/internal';
-export { fillDirectory, makeDirectory, move, remove, syncDirectory } from '@htkv/storage/internal';
+export {
+  fillDirectory,
+  makeDirectory,
+  move,
+  remove,
+  retried,
+  retriedAsync,
+  syncDirectory,
+} from '@htkv/storage/internal';

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SingleNodeEngine } from '@htkv/engine';
+import { has } from '@htkv/development/platform';
 import { expect, test } from 'vitest';
 
 test('all engines of a process share one listener for its end, and closed ones have none', () => {
@@ -11,7 +12,8 @@ test('all engines of a process share one listener for its end, and closed ones h
   const engines = Array.from({ length: 12 }, (_, index) =>
     SingleNodeEngine.openSync({ dataDir: join(directory, `${index}`) }),
   );
-  expect(process.listenerCount('exit')).toBe(before + 1);
+  // Elsewhere their locks share another one.
+  expect(process.listenerCount('exit')).toBe(before + (has('linux') ? 1 : 2));
   for (const engine of engines) engine.closeSync();
   expect(process.listenerCount('exit')).toBe(before);
   rmSync(directory, { recursive: true });

@@ -10,11 +10,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { SingleNodeEngine } from '@htkv/engine';
+import { has } from '@htkv/development/platform';
 import { expect, test } from 'vitest';
 
 const program = fileURLToPath(new URL('../write-until-full.ts', import.meta.url));
 
-test.for([0, 1])('with %i threads', (threads) => {
+test.runIf(has('unix tools')).for([0, 1])('with %i threads', (threads) => {
   const directory = mkdtempSync(join(tmpdir(), 'htkv-full-'));
   try {
     const dataDir = join(directory, 'store');

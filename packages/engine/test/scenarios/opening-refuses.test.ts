@@ -21,6 +21,7 @@ import { errorOf, resultOf, resultOfSync } from '@htkv/development/results';
 import { text } from '@htkv/development/text';
 import { someNumbers } from '@htkv/development/trials';
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
+import { has } from '@htkv/development/platform';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
@@ -109,7 +110,7 @@ test.for([{}, { readOnly: true }])('a file instead of the directory, with %j', (
   expect(error).toMatchObject({ code: 'STORAGE_IO', cause: { code: 'ENOTDIR' } });
   expect(error.message).toContain('ENOTDIR');
   expect(readFileSync(dataDir, 'utf8')).toBe('a file');
-  expect(refusal({ dataDir: join(dataDir, 'below'), ...config })).toBe('STORAGE_IO');
+  if (has('ENOTDIR')) expect(refusal({ dataDir: join(dataDir, 'below'), ...config })).toBe('STORAGE_IO');
 });
 
 test('a directory or a file that may not be read', () => {

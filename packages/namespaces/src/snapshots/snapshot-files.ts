@@ -5,10 +5,12 @@
  * Names that differ only in case are different files, also on Windows and macOS: there, the later one is stored with a suffix.
  */
 import { createHash } from 'node:crypto';
-import { createReadStream, existsSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { link, mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 
+import { nodeEnvironment } from '@htkv/engine';
+import { retriedAsync } from '@htkv/engine/internal';
 import { ArgumentRangeError, ArgumentTypeError, errorCode } from '@htkv/state';
 
 import { noSnapshotDir, saveFailed, snapshotNotFound } from '../base/failure.ts';
@@ -54,12 +56,14 @@ export class SnapshotFiles {
       } finally {
         await file.close();
       }
-      const renamed = this.#renamed.then(async () => rename(unfinished, await this.#storedPathOf(name)));
+      const renamed = this.#renamed.then(() =>
+        retriedAsync(async () => rename(unfinished, await this.#storedPathOf(name))),
+      );
       this.#renamed = renamed.catch(() => undefined);
       await renamed;
-      await syncDirectory(this.#required);
+      await nodeEnvironment().fileSystem.syncDirectorySoon?.(this.#required);
     } catch (error) {
-      await rm(unfinished, { force: true }).catch(() => undefined);
+      await retriedAsync(() => rm(unfinished, { force: true })).catch(() => undefined);
       throw saveFailed(path, error);
     }
   }
@@ -76,7 +80,8 @@ export class SnapshotFiles {
   async *read(name: string): AsyncGenerator<Uint8Array, void, undefined> {
     const path = this.pathOf(name);
     try {
-      for await (const chunk of createReadStream(await this.#storedPathOf(name))) yield chunk as Uint8Array;
+      const file = await retriedAsync(async () => open(await this.#storedPathOf(name)));
+      for await (const chunk of file.createReadStream()) yield chunk as Uint8Array;
     } catch (error) {
       throw ['ENOENT', 'EISDIR', 'ENOTDIR'].includes(errorCode(error) ?? '')
         ? snapshotNotFound(path, error)
@@ -105,7 +110,7 @@ export class SnapshotFiles {
     if (count === 0) return;
     const names = (await readdir(this.#required)).filter((name) => matches(name.replace(CASE_SUFFIX, '')));
     for (const name of names.toSorted().slice(0, -count))
-      await rm(join(this.#required, name), { force: true });
+      await retriedAsync(() => rm(join(this.#required, name), { force: true }));
   }
 
   /** With the suffix if such a file exists, or if the plain path leads to the file of another name. */
@@ -136,15 +141,4 @@ export function checkFileName(name: unknown): asserts name is string {
   throw new ArgumentRangeError(
     `expected a file name of letters, digits and _.-@+,= with at most ${NAME_CHARACTERS_MAX} characters, got ${JSON.stringify(name.slice(0, 60))}`,
   );
-}
-
-async function syncDirectory(path: string): Promise<void> {
-  // Windows has no sync of directories.
-  if (process.platform === 'win32') return;
-  const directory = await open(path, 'r');
-  try {
-    await directory.sync();
-  } finally {
-    await directory.close();
-  }
 }

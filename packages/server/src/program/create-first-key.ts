@@ -1,12 +1,13 @@
 /** `htkv-server init`: makes the first user of a store or a cluster, with an API key that may do everything, or another such key. */
 import { randomBytes } from 'node:crypto';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 import { createArgon2AesGcmAuth, type MasterKeys } from '@htkv/auth';
 import type { ClusterStore } from '@htkv/cluster';
 import { errorCode, SingleNodeEngine } from '@htkv/engine';
+import { remove } from '@htkv/engine/internal';
 import { AUTH_KEYS } from '@htkv/store/internal';
 
 import type { ClusterSettings } from './cluster-settings.ts';
@@ -50,7 +51,7 @@ async function createInCluster(
     const cluster = await openCluster(options, surroundings);
     return await createAndClose(cluster, cluster.replica, masterKey, isAnother);
   } finally {
-    await rm(dataDir, { recursive: true, force: true });
+    remove(dataDir);
   }
 }
 

@@ -79,9 +79,16 @@ export function stillFull(path: string): CodedError {
   });
 }
 
+/** Stands for a code of the system where another writer has taken the directory; see `fs/writer-fence.ts`. */
+export const OTHER_WRITER = 'EOTHERWRITER';
+
 /** The operating system failed to read, write or sync. */
 export function ioFailure(path: string, operation: string, cause: unknown): CodedError {
-  const reason = errorCode(cause) ?? String(cause);
+  const code = errorCode(cause);
+  const reason =
+    code === OTHER_WRITER
+      ? 'another process has opened the store for writing, so this one has stopped'
+      : (code ?? String(cause));
   return new CodedError('STORAGE_IO', `cannot ${operation} ${path}: ${reason}`, {
     details: { path, operation },
     cause,
@@ -127,7 +134,7 @@ export function wrapFailure(path: string, operation: string, error: unknown): Co
  * not be opened although it exists.
  */
 export function isBeforeWriting({ code, details, cause }: CodedError): boolean {
-  if (code !== 'STORAGE_IO') return false;
+  if (code !== 'STORAGE_IO' || errorCode(cause) === OTHER_WRITER) return false;
   return (
     details['operation'] === 'create' || (details['operation'] === 'open' && errorCode(cause) !== 'ENOENT')
   );

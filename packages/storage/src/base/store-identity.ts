@@ -18,6 +18,8 @@ export interface StoreIdentity {
   readonly ballastBytes: number;
   /** @internal */
   readonly tolerateDamage?: boolean | undefined;
+  /** @internal The token of its lock, and whether the file system is local. */
+  readonly claim?: { readonly token: string; readonly isLocal: boolean } | undefined;
 }
 
 export interface CompactionOptions {

@@ -1,4 +1,5 @@
 /** The interface of whatever does commit jobs in the background. */
+import type { StoreIdentity } from '../base/store-identity.ts';
 import type { StoreMemory } from '../index/store-memory.ts';
 
 /** What the commit thread needs to know. */
@@ -13,6 +14,8 @@ export interface CommitMemory extends StoreMemory {
    * the writing threads.
    */
   readonly syncIntervalMs?: number | undefined;
+  /** @internal */
+  readonly claim?: StoreIdentity['claim'];
 }
 
 export interface CommitRunner {

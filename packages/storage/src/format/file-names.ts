@@ -2,6 +2,10 @@
 
 const PATTERN = /^(segment|value|manifest|checkpoint)-(\d{16})$/;
 
+/** What Windows, macOS, WSL and file systems put into a folder, besides dot files. */
+const SYSTEM_FILE =
+  /^(?:lost\+found|desktop\.ini|(?:eh)?thumbs\.db|\$recycle\.bin|system volume information|icon[\r\uf00d])$|[:\uf03a]zone\.identifier$/i;
+
 /** The lock file, which informs people and is not part of the format. */
 export const LOCK_FILE_NAME = 'LOCK';
 
@@ -33,13 +37,13 @@ export function storeFileName(kind: StoreFileKind, id: number): string {
 }
 
 /**
- * Parses a name. Dot files and `lost+found` are ignored, since file managers and file systems create them.
+ * Parses a name. Dot files and the systems' own files are ignored.
  * Any other unknown name is foreign.
  */
 export function parseStoreFileName(name: string): StoreFileName {
   if (name === LOCK_FILE_NAME || name.startsWith(`${LOCK_FILE_NAME}.`)) return { kind: 'lock' };
   if (name === BALLAST_FILE_NAME) return { kind: 'ballast' };
-  if (name.startsWith('.') || name === 'lost+found') return { kind: 'ignored' };
+  if (name.startsWith('.') || SYSTEM_FILE.test(name)) return { kind: 'ignored' };
   const match = PATTERN.exec(name);
   const id = Number(match?.[2]);
   if (match === null || !Number.isSafeInteger(id)) return { kind: 'foreign' };

@@ -51,6 +51,15 @@ export interface File {
 /** Held until released, or until the process ends in any way. */
 export interface Lock {
   release(): void;
+  /** @internal Absent if the lock cannot be lost. */
+  readonly claim?: LockClaim | undefined;
+}
+
+/** @internal By which each thread of a writer recognises its own file `LOCK`; see `writer-fence.ts`. */
+export interface LockClaim {
+  readonly token: string;
+  /** Whether only one machine at a time can use the file system. */
+  readonly isLocal: boolean;
 }
 
 /** Capacity of the device that holds a directory. Sizes are in bytes. */

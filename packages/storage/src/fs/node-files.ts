@@ -20,6 +20,7 @@ import {
   readdirSync,
   readSync,
   statfsSync,
+  statSync,
   unlinkSync,
   writeSync,
 } from 'node:fs';
@@ -27,15 +28,14 @@ import { join } from 'node:path';
 
 import type { AskForRoom, DeviceRoom, File, Files } from './file-system.ts';
 import { inheritOwner } from './node-file-owner.ts';
+import { retried } from './retry.ts';
 import { checkFilePosition, systemError } from './system-error.ts';
 
-const attemptsMax = 100;
 /** Maximum number of bytes per call; Linux, and so Node, limits a call to just below 2 GiB. */
 const transferBytesMax = 2 ** 30;
 /** Not defined on Windows, where no links are followed by accident, and no FIFO blocks. */
 const noFollow = constants.O_NOFOLLOW ?? 0;
 const noWait = constants.O_NONBLOCK ?? 0;
-const hasDirectorySync = process.platform !== 'win32';
 
 /** Stateless; all instances are equivalent. */
 export class NodeFiles implements Files {
@@ -89,22 +89,26 @@ export class NodeFiles implements Files {
   readonly syncDescriptor?: (descriptor: number) => void = fdatasyncSync;
 
   syncDirectory(path: string): void {
-    let descriptor: number | undefined;
+    // Windows cannot sync a directory; NTFS journals names, and the next sync of a file writes that journal.
+    if (process.platform === 'win32') return void statSync(path);
+    const descriptor = retried(() => openSync(path, constants.O_RDONLY | constants.O_DIRECTORY));
     try {
-      descriptor = retried(() => openSync(path, constants.O_RDONLY | (constants.O_DIRECTORY ?? 0)));
       fsyncSync(descriptor);
     } catch (error) {
-      // Windows cannot sync a directory; its file systems journal names by themselves.
-      const isExpected = ['EINVAL', 'EPERM', 'EISDIR'].includes(errorCode(error) ?? '');
-      if (hasDirectorySync || !isExpected) throw error;
+      if (!lacksDirectorySync(error)) throw error;
     } finally {
-      if (descriptor !== undefined) closeSync(descriptor);
+      closeSync(descriptor);
     }
   }
 
   join(directory: string, name: string): string {
     return join(directory, name);
   }
+}
+
+/** Whether the sync of a directory has failed because its file system has none, as the shared folders of VirtualBox. */
+export function lacksDirectorySync(error: unknown): boolean {
+  return ['EINVAL', 'ENOTSUP', 'ENOSYS'].includes(errorCode(error) ?? '');
 }
 
 function spaceOf(path: string): DeviceRoom | undefined {
@@ -223,17 +227,5 @@ class NodeFile implements File {
     const descriptor = this.#opened(syscall);
     if (this.#syncFailure !== undefined) throw this.#syncFailure;
     return descriptor;
-  }
-}
-
-/** Repeats a call that a signal interrupted or that the system asks to repeat, a limited number of times. */
-function retried<Result>(call: () => Result): Result {
-  for (let attempt = 1; ; attempt += 1) {
-    try {
-      return call();
-    } catch (error) {
-      const code = errorCode(error);
-      if ((code !== 'EINTR' && code !== 'EAGAIN') || attempt >= attemptsMax) throw error;
-    }
   }
 }

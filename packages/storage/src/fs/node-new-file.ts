@@ -8,6 +8,7 @@ import { CodedError, errorCode } from '@htkv/base';
 import { foreignFile, isSystemFailure, wrapFailure } from '../base/failure.ts';
 import { parseStoreFileName } from '../format/file-names.ts';
 import { NodeFiles } from './node-files.ts';
+import { retried, retriedAsync } from './retry.ts';
 
 export interface NewFile<Result> {
   readonly chunks: AsyncIterable<Uint8Array>;
@@ -49,7 +50,7 @@ async function writeAndRename<Result>(
   content: NewFile<Result>,
 ): Promise<Result> {
   if (existsSync(partial)) await removeLeftover(partial, content.magics);
-  const file = await open(partial, 'wx+', 0o600);
+  const file = await retriedAsync(() => open(partial, 'wx+', 0o600));
   // Another writer of the same path takes this file for a leftover, and puts its own there.
   const isOwn = (): boolean =>
     lstatSync(partial, { bigint: true, throwIfNoEntry: false })?.ino ===
@@ -63,7 +64,7 @@ async function writeAndRename<Result>(
     giveName(partial, path);
   } finally {
     try {
-      if (isOwn()) rmSync(partial);
+      if (isOwn()) retried(() => rmSync(partial));
     } finally {
       await file.close();
     }
@@ -79,12 +80,12 @@ function giveName(partial: string, path: string): void {
   } catch {
     if (existsSync(path)) throw fileExists(path);
     // The file system has no hard links.
-    renameSync(partial, path);
+    retried(() => renameSync(partial, path));
   }
 }
 
 async function removeLeftover(partial: string, magics: readonly string[]): Promise<void> {
-  const file = await open(partial);
+  const file = await retriedAsync(() => open(partial));
   try {
     const { buffer, bytesRead } = await file.read();
     const start = buffer.toString('latin1', 0, bytesRead);
@@ -92,7 +93,7 @@ async function removeLeftover(partial: string, magics: readonly string[]): Promi
   } finally {
     await file.close();
   }
-  await rm(partial, { force: true });
+  await retriedAsync(() => rm(partial, { force: true }));
 }
 
 async function* chunksOf(file: FileHandle): AsyncGenerator<Uint8Array, void, undefined> {

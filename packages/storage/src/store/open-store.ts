@@ -176,7 +176,7 @@ function openScanned(
   const chosen = chosenBefore ?? chooseManifest(options, scan, lock);
   // A rebuilt manifest does not know for which size the store was made.
   const sized = chosen.tolerated?.stretch ? { ...options, maxLogSize: undefined } : options;
-  const context = preparedContext(sized, scan, chosen.manifest);
+  const context = preparedContext(sized, scan, chosen.manifest, lock);
   try {
     const recovery = recoverStore(context, options, scan, chosen, startedAt);
     const { report } = recovery;
@@ -210,6 +210,7 @@ function preparedContext(
   options: StoreOptions,
   scan: DirectoryScan,
   manifest: Manifest | undefined,
+  lock: Lock | undefined,
 ): StoreContext {
   const { fileSystem, directory, randomBytes } = options;
   const { indexLoadFactor, sparseIndexEvery, bloomFalsePositiveRate, indexMemoryBudget } = options;
@@ -235,6 +236,7 @@ function preparedContext(
     indexMemoryBudget,
     ballastBytes,
     tolerateDamage: options.tolerateDamage,
+    claim: lock?.claim,
   };
   leftMemory.collectIfOver();
   const memory = planMemory(options, pageLog2, options.memoryBudget, chooseAddresses(options, manifest));
@@ -298,12 +300,12 @@ function commitRunnerStart(
   { memory, identity }: StoreContext,
 ): StartRunner | undefined {
   if (startCommitRunner === undefined) return undefined;
-  const { pageLog2, name } = identity;
+  const { pageLog2, name, claim } = identity;
   return (onDone) => {
     const { ring, pageTable, control } = memory;
     // Both indexes may move to other memory while the runner exists; it only uses the log.
     const given = { ring, pageTable, index: NO_ARRAY, ordered: NO_ARRAY, control };
-    return startCommitRunner({ ...given, pageLog2, directory, store: name, syncIntervalMs }, onDone);
+    return startCommitRunner({ ...given, pageLog2, directory, store: name, syncIntervalMs, claim }, onDone);
   };
 }
 

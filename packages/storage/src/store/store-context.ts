@@ -1,6 +1,7 @@
 /** Builds the contexts of all layers for one thread, from the memory of the store. Reads nothing of the log. */
 import type { StoreIdentity } from '../base/store-identity.ts';
 import { OrderFiles } from '../checkpoint/order-save.ts';
+import { fencedFiles } from '../fs/writer-fence.ts';
 import { indexContext } from '../index/index-context.ts';
 import type { MemoryGrowth, StoreMemory } from '../index/store-memory.ts';
 import { logContext, type LogContext } from '../log/log-context.ts';
@@ -10,6 +11,7 @@ import { SegmentTable } from '../segment/segment-table.ts';
 import { ValueFiles } from '../segment/value-files.ts';
 import { wholeArray } from '../threads/allocate.ts';
 import { controlMemoryOf } from '../threads/shared-memory.ts';
+import { Field } from '../threads/store-fields.ts';
 import { threadContext, type ThreadRole } from '../threads/thread-context.ts';
 import type { ThreadSurroundings } from './store-options.ts';
 
@@ -31,9 +33,20 @@ export interface StoreContext extends LogContext {
 }
 
 export function storeContext(access: StoreAccess): StoreContext {
-  const { identity, memory, growth, generations = [], slot, fileSystem, now, randomBytes, ...role } = access;
-  const { directory, storeId, pageLog2 } = identity;
+  const {
+    identity,
+    memory,
+    growth,
+    generations = [],
+    slot,
+    fileSystem: given,
+    now,
+    randomBytes,
+    ...role
+  } = access;
+  const { directory, storeId, pageLog2, claim } = identity;
   const shared = controlMemoryOf(memory, pageLog2);
+  const fileSystem = fencedFiles(given, directory, claim, () => shared.block.peek(Field.nextGeneration));
   const segments = new SegmentTable(fileSystem, directory, shared);
   const ring = new PageRing(memory.ring, wholeArray(memory.pageTable), pageLog2, shared);
   ring.isShared = role.isAttached;

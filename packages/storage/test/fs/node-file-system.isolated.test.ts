@@ -8,6 +8,7 @@ import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { has } from '@htkv/development/platform';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { NodeFileSystem, nodeFileSystem } from '../../src/fs/lock/node-file-system.ts';
 import { systemError } from '../../src/fs/system-error.ts';
@@ -50,7 +51,7 @@ test('the shared instance is one like any other', () => {
   expect(nodeFileSystem).toBeInstanceOf(NodeFileSystem);
 });
 
-test.runIf(process.platform !== 'win32')('directories and files are for their owner only', () => {
+test.runIf(has('file modes'))('directories and files are for their owner only', () => {
   const path = join(directory, 'x', 'y');
   nodeFileSystem.makeDirectory(path);
   const file = nodeFileSystem.create(join(path, 'a'));
@@ -59,38 +60,45 @@ test.runIf(process.platform !== 'win32')('directories and files are for their ow
   expect([dirname(path), path, join(path, 'a')].map(modeOf)).toEqual([0o700, 0o700, 0o600]);
 });
 
-test('the parent of each new directory is synced, and of an existing one too', () => {
-  const path = join(directory, 'x', 'y');
-  nodeFileSystem.makeDirectory(path);
-  expect(syncedDirectories()).toEqual([dirname(directory), directory, join(directory, 'x')]);
-  vi.mocked(fs.fsyncSync).mockClear();
-  nodeFileSystem.makeDirectory(path);
-  expect(syncedDirectories()).toEqual([join(directory, 'x')]);
-});
+test.runIf(has('directory syncs'))(
+  'the parent of each new directory is synced, and of an existing one too',
+  () => {
+    const path = join(directory, 'x', 'y');
+    nodeFileSystem.makeDirectory(path);
+    expect(syncedDirectories()).toEqual([dirname(directory), directory, join(directory, 'x')]);
+    vi.mocked(fs.fsyncSync).mockClear();
+    nodeFileSystem.makeDirectory(path);
+    expect(syncedDirectories()).toEqual([join(directory, 'x')]);
+  },
+);
 
-test('a parent that may not be opened is no reason to refuse an existing directory', () => {
-  vi.mocked(fs.openSync).mockImplementationOnce(failing('EACCES'));
-  nodeFileSystem.makeDirectory(directory);
-  vi.mocked(fs.openSync).mockImplementationOnce(failing('EIO'));
-  expect(() => nodeFileSystem.makeDirectory(directory)).toThrow('EIO');
-  vi.mocked(fs.openSync).mockImplementation(failing('EACCES'));
-  expect(() => nodeFileSystem.makeDirectory(join(directory, 'x'))).toThrow('EACCES');
-});
+test.runIf(has('directory syncs'))(
+  'a parent that may not be opened is no reason to refuse an existing directory',
+  () => {
+    vi.mocked(fs.openSync).mockImplementationOnce(failing('EACCES'));
+    nodeFileSystem.makeDirectory(directory);
+    vi.mocked(fs.openSync).mockImplementationOnce(failing('EIO'));
+    expect(() => nodeFileSystem.makeDirectory(directory)).toThrow('EIO');
+    vi.mocked(fs.openSync).mockImplementation(failing('EACCES'));
+    expect(() => nodeFileSystem.makeDirectory(join(directory, 'x'))).toThrow('EACCES');
+  },
+);
 
-test('a directory that another process makes at the same time is as good as ours', () => {
-  const path = join(directory, 'x');
-  fs.mkdirSync(path);
-  vi.mocked(fs.statSync).mockReturnValueOnce(undefined);
-  nodeFileSystem.makeDirectory(path);
-  expect(syncedDirectories().at(-1)).toBe(directory);
-});
+test.runIf(has('directory syncs'))(
+  'a directory that another process makes at the same time is as good as ours',
+  () => {
+    const path = join(directory, 'x');
+    fs.mkdirSync(path);
+    vi.mocked(fs.statSync).mockReturnValueOnce(undefined);
+    nodeFileSystem.makeDirectory(path);
+    expect(syncedDirectories().at(-1)).toBe(directory);
+  },
+);
 
-test('a failed sync of a directory is an error', () => {
+test.runIf(has('directory syncs'))('a failed sync of a directory is an error', () => {
   vi.mocked(fs.fsyncSync).mockImplementationOnce(failing('EIO'));
   expect(() => nodeFileSystem.syncDirectory(directory)).toThrow('EIO');
-  vi.mocked(fs.fsyncSync).mockImplementationOnce(failing('EINVAL'));
-  expect(() => nodeFileSystem.syncDirectory(directory)).toThrow('EINVAL');
-  expect(vi.mocked(fs.closeSync)).toHaveBeenCalledTimes(2);
+  expect(vi.mocked(fs.closeSync)).toHaveBeenCalledTimes(1);
 });
 
 test('a background sync ends by itself, whatever becomes of the file meanwhile', async () => {
@@ -195,7 +203,7 @@ test('a closed file does not touch the descriptor that another file got since', 
   second.close();
 });
 
-test.runIf(process.platform !== 'win32')('a link instead of a file is not followed', () => {
+test.runIf(has('unix tools'))('a link instead of a file is not followed', () => {
   fs.writeFileSync(join(directory, 'a'), 'x');
   fs.symlinkSync(join(directory, 'a'), join(directory, 'link'));
   fs.symlinkSync(join(directory, 'missing'), join(directory, 'dangling'));
@@ -204,7 +212,7 @@ test.runIf(process.platform !== 'win32')('a link instead of a file is not follow
   expect(fs.existsSync(join(directory, 'missing'))).toBe(false);
 });
 
-test.runIf(process.platform !== 'win32')('a pipe instead of a file is refused without waiting for it', () => {
+test.runIf(has('unix tools'))('a pipe instead of a file is refused without waiting for it', () => {
   const path = join(directory, 'pipe');
   execFileSync('mkfifo', [path]);
   vi.mocked(fs.closeSync).mockClear();
@@ -218,6 +226,11 @@ test('errors are those of the machine, with code, call and path', () => {
   const expected = { code: 'ENOENT', syscall: 'open', path };
   expect(() => nodeFileSystem.open(path, 'read')).toThrow(expect.objectContaining(expected));
   expect(() => nodeFileSystem.open(directory, 'read')).toThrow(
-    expect.objectContaining({ code: 'EISDIR', syscall: 'open', path: directory, errno: -21 }),
+    expect.objectContaining({
+      code: 'EISDIR',
+      syscall: 'open',
+      path: directory,
+      errno: process.platform === 'win32' ? -4068 : -21,
+    }),
   );
 });

@@ -7,7 +7,7 @@
  *
  * 1. An abstract unix socket (`node-kernel-lock.ts`), named by device and inode of the directory, so that
  *    every path to it means the same lock. Linux only, and within one network namespace; all versions of the
- *    store use it. On macOS, a lock on the directory is used instead (`node-kernel-lock.ts`).
+ *    store use it. macOS has a lock on the directory instead, and Windows a named pipe.
  * 2. A file that the kernel keeps locked (`node-file-lock.ts`). It works across the containers of a machine,
  *    on a local file system.
  * 3. The file `LOCK` (`node-lock-file.ts`), for people, and for holders that the first two do not reach:
@@ -16,6 +16,7 @@
  */
 import { randomBytes } from 'node:crypto';
 
+import { wrapFailure } from '../../base/failure.ts';
 import type { Lock } from '../file-system.ts';
 import type { LockHolder } from './lock-holder.ts';
 import type { LockObserver } from './lock-verdict.ts';
@@ -73,15 +74,19 @@ export function lockDirectory(path: string, context: LockContext = machineContex
     releaseKernelLocks();
     throw error;
   }
-  const cancelNote = isLocal ? undefined : noteAtExit(lockFile);
+  // The local folders of macOS and Windows are shared ones to their containers.
+  const cancelNote = isLocal && process.platform === 'linux' ? undefined : noteAtExit(lockFile);
   let isHeld = true;
   return {
+    claim: { token: holder.token, isLocal },
     release: () => {
       if (!isHeld) return;
       isHeld = false;
       cancelNote?.();
       try {
         lockFile.release();
+      } catch (error) {
+        throw wrapFailure(path, 'unlock', error);
       } finally {
         // Released last: the next process that takes them must not find our file.
         releaseKernelLocks();
@@ -94,7 +99,7 @@ export function lockDirectory(path: string, context: LockContext = machineContex
 const filesToNote = new Set<LockFile>();
 
 /**
- * Where a free file lock proves nothing, a program that ends without `close()` would lock the next container out. Its file is
+ * Where a free file lock proves nothing, a program that ends without `close()` would lock the next container or boot out. Its file is
  * marked and not removed, since later exit listeners may still write: whoever can see the process or its locks stays out.
  * The result cancels that.
  */

@@ -21,7 +21,7 @@ export interface LockHolder extends ProcessIdentity {
   readonly lockedFile: string | undefined;
   /** Whether the holder has reached the directory through a local file system. Versions up to 0.3.0 do not say. */
   readonly isLocal?: boolean | undefined;
-  /** Set when the holder's program exits without having released the lock, unless `isLocal`. */
+  /** Set when the holder's program exits without having released the lock, except on a local disk of Linux. */
   readonly isExiting?: boolean | undefined;
 }
 

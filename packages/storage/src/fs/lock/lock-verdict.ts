@@ -11,6 +11,8 @@
  *
  * ```
  * the file was written                                               | verdict
+ * under another boot or system, by a holder that noted its exit      | gone
+ * on another system, if the file system is local to both             | gone
  * under another boot, in a file system that only one machine can use | gone
  * under another boot, in one that machines may share                 | unknown
  * under another boot, by a holder that does not name a directory     | unknown
@@ -18,9 +20,10 @@
  * by the holder of the socket that is ours now                       | gone
  * by a process that is visible from here and has ended               | gone
  * by a visible process, if the pid or the directory may be another   | unknown
- * without a start time, by the holder of both locks, now ours        | gone
+ * without a start time, by the holder of the kernel lock, now ours   | gone
  * by a process that is visible from here and runs                    | held
  * by the holder of the locked file that is ours now, if it is local  | gone
+ * on a Mac that was renamed, by the holder of the lock, now ours     | gone
  * by the holder of a locked file, who has noted that it exits        | gone
  * otherwise, in another container or on another host                 | unknown
  * ```
@@ -63,6 +66,8 @@ export function lockVerdictOf(
   // The disk of a host is a shared folder to its virtual machines.
   const isLocal = observer.isLocal && holder.isLocal !== false;
   if (holder.bootId !== bootId) {
+    // Two systems that both have the directory on a disk of their own have two copies.
+    if (holder.isExiting === true || (isLocal && holder.isLocal === true)) return 'gone';
     const isOtherBoot = holder.bootId !== undefined && bootId !== undefined;
     // On Linux, all current versions name the directory. A holder that does not may run on another system
     // that shares its directories with this one.
@@ -74,6 +79,8 @@ export function lockVerdictOf(
   // The holder's socket is free, so the thread that had it has ended, even if its process still runs.
   if (isSameNetwork && isSameAndKnown(holder.kernelLock, observer.kernelLock)) return 'gone';
 
+  // Without boot ids, the kernel lock belongs to the whole machine, unless that is Windows with containers.
+  const hasMachineLock = bootId === undefined && isSameAndKnown(holder.kernelLock, observer.kernelLock);
   const hasFile = isSameAndKnown(holder.lockedFile, observer.lockedFile);
   // If the system does not identify boots, only host names distinguish machines that share a directory.
   const isVisible =
@@ -81,6 +88,7 @@ export function lockVerdictOf(
       ? holder.host === observer.host
       : isSameAndKnown(holder.pidNamespace, observer.pidNamespace);
   if (!isVisible) {
+    if (hasMachineLock && isLocal && observer.keepsFileLocks !== true) return 'gone';
     const haveFiles = holder.lockedFile !== undefined && observer.lockedFile !== undefined;
     return (hasFile && isLocal) || (haveFiles && holder.isExiting === true) ? 'gone' : 'unknown';
   }
@@ -88,7 +96,7 @@ export function lockVerdictOf(
   // The locks of this mount say nothing about those of another one, even within a process.
   if (origin !== 'same')
     return origin === 'otherMount' && holder.startTime !== undefined ? 'held' : 'unknown';
-  if (!hasFile) return 'held';
+  if (!hasFile) return hasMachineLock ? 'gone' : 'held';
   // Copying the directory does not free the locked file within the same process, so the thread that had it
   // has ended.
   if (holder.pid === observer.pid && holder.startTime === observer.startTime) return 'gone';

@@ -2,6 +2,7 @@
 import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, resolve, toNamespacedPath } from 'node:path';
 
+import { retried } from '../retry.ts';
 import { NodeFileSystem } from './node-file-system.ts';
 
 /** Returns when the names in `directory` are on disk. */
@@ -20,10 +21,10 @@ export function makeDirectory(directory: string): void {
 
 /** Renames a file or a directory; replaces a file. */
 export function move(source: string, target: string): void {
-  renameSync(source, target);
+  retried(() => renameSync(source, target));
 }
 
 /** Removes a file, or a directory with its contents, if it exists. */
 export function remove(path: string): void {
-  rmSync(path, { recursive: true, force: true });
+  retried(() => rmSync(path, { recursive: true, force: true }));
 }

@@ -1,6 +1,6 @@
 /** Identifies the directory that a path leads to, whether other machines can use it as well, and whether its device is full. */
 
-import { statfsSync, statSync } from 'node:fs';
+import { realpathSync, statfsSync, statSync } from 'node:fs';
 
 export interface DirectoryPlace {
   /** Device and inode, which are the same for every path to the directory: `htkv-directory-DEVICE-INODE`. */
@@ -57,6 +57,8 @@ function isLocal(path: string, device: bigint): boolean {
   try {
     // The types of macOS have no fixed numbers, but the volume that it has started from is local.
     if (process.platform === 'darwin') return device === statSync('/private/var', { bigint: true }).dev;
+    // The real path of a network drive names its server.
+    if (process.platform === 'win32') return !realpathSync.native(path).startsWith('\\\\');
     return process.platform === 'linux' && LOCAL_TYPES.has(statfsSync(path).type);
   } catch {
     return false;

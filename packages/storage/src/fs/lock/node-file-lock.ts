@@ -16,6 +16,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { join } from 'node:path';
 
 import { KERNEL_LOCK_FILE_NAME } from '../../format/file-names.ts';
+import { retried } from '../retry.ts';
 
 import type * as Sqlite from 'node:sqlite';
 
@@ -53,7 +54,7 @@ export function acquireFileLock(path: string): FileLock | 'busy' | 'unavailable'
     database.close();
     return 'unavailable';
   }
-  if (isNew) chmodSync(file, 0o600);
+  if (isNew) restrictToOwner(file);
   held.add(database);
   return {
     inode,
@@ -114,8 +115,16 @@ function hasLocks(path: string): boolean {
   const file = join(path, `${KERNEL_LOCK_FILE_NAME}.${process.pid}-${performance.now()}`);
   const database = lockedDatabase(file);
   if (typeof database === 'object') database.close();
-  rmSync(file, { force: true });
+  retried(() => rmSync(file, { force: true }));
   return database !== 'busy';
+}
+
+function restrictToOwner(file: string): void {
+  try {
+    chmodSync(file, 0o600);
+  } catch {
+    // The file system has no modes. The file is empty.
+  }
 }
 
 function inodeOf(file: string): string | undefined {

@@ -8,7 +8,7 @@ import { open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 import type { FileSystem, Lock } from '../file-system.ts';
-import { NodeFiles } from '../node-files.ts';
+import { lacksDirectorySync, NodeFiles } from '../node-files.ts';
 import { systemError } from '../system-error.ts';
 import { lockDirectory } from './directory-lock.ts';
 
@@ -32,11 +32,12 @@ export class NodeFileSystem extends NodeFiles implements FileSystem {
   }
 
   readonly syncDirectorySoon?: (path: string) => Promise<void> = async (path) => {
-    // Windows refuses even to open a directory, which `syncDirectory` handles.
     if (process.platform === 'win32') return this.syncDirectory(path);
     const directory = await open(path, constants.O_RDONLY | constants.O_DIRECTORY);
     try {
       await directory.sync();
+    } catch (error) {
+      if (!lacksDirectorySync(error)) throw error;
     } finally {
       await directory.close();
     }

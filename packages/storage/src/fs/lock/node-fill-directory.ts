@@ -12,6 +12,7 @@ import { dirname, join, resolve } from 'node:path';
 import { CodedError, errorCode } from '@htkv/base';
 
 import { parseStoreFileName, UNFINISHED_FILE_NAME } from '../../format/file-names.ts';
+import { retried } from '../retry.ts';
 import { makeDirectory, move, remove, syncDirectory } from './node-directories.ts';
 import { NodeFileSystem } from './node-file-system.ts';
 
@@ -111,7 +112,7 @@ function isBuilt(name: string): boolean {
 function mark(target: string): void {
   for (const directory of [target, join(target, FIRST_STORE)]) {
     mkdirSync(directory, { recursive: true, mode: 0o700 });
-    writeFileSync(join(directory, UNFINISHED_FILE_NAME), '');
+    retried(() => writeFileSync(join(directory, UNFINISHED_FILE_NAME), ''));
   }
   syncDirectory(join(target, FIRST_STORE));
   syncDirectory(target);
@@ -162,7 +163,7 @@ function namesIn(directory: string): string[] {
 }
 
 function removeIfEmpty(directory: string): void {
-  if (readdirSync(directory).length === 0) rmdirSync(directory);
+  if (readdirSync(directory).length === 0) retried(() => rmdirSync(directory));
 }
 
 function writing<Result>(failures: FillFailures, step: () => Result): Result {

@@ -6,6 +6,9 @@
  * later, as an event. The name is valid within one network namespace. Any local user may bind any name, so
  * another user can prevent the lock from being taken, but never make two processes hold it.
  *
+ * On Windows a named pipe is such a name. Why it could not be taken is not known in time, so it refuses no writer by itself, and is
+ * only evidence for `lock-verdict.ts`.
+ *
  * `node:net` is loaded only when a lock is taken, since readers need none.
  */
 import { closeSync, constants, openSync, readFileSync } from 'node:fs';
@@ -21,7 +24,13 @@ export interface KernelLock {
  * this process or another, and `'unavailable'` if the platform has no such lock or refuses it.
  */
 export function acquireKernelLock(name: string): KernelLock | 'busy' | 'unavailable' {
+  if (process.platform === 'win32') return bind(`\\\\.\\pipe\\${name}`) ?? 'unavailable';
   if (process.platform !== 'linux') return 'unavailable';
+  // If the kernel does not list its sockets, binding must have failed because the name is taken.
+  return bind(`\0${name}`) ?? (probeKernelLock(name) === 'free' ? 'unavailable' : 'busy');
+}
+
+function bind(path: string): KernelLock | undefined {
   const { createServer } = process.getBuiltinModule('node:net');
   const server = createServer((connection) => connection.destroy());
   // Receives the reason of a failure after this call returned; without a listener, the event would end the
@@ -29,9 +38,8 @@ export function acquireKernelLock(name: string): KernelLock | 'busy' | 'unavaila
   server.on('error', () => {});
   // Exclusive: otherwise, in a worker of `node:cluster`, the primary would bind instead, and share the socket
   // with all workers.
-  server.listen({ path: `\0${name}`, exclusive: true });
-  // If the kernel does not list its sockets, binding must have failed because the name is taken.
-  if (!server.listening) return probeKernelLock(name) === 'free' ? 'unavailable' : 'busy';
+  server.listen({ path, exclusive: true });
+  if (!server.listening) return undefined;
   server.unref();
   return { release: () => void server.close() };
 }

@@ -31,11 +31,12 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 
-import { ioFailure } from '../../base/failure.ts';
+import { ioFailure, isNoSpace } from '../../base/failure.ts';
 import { LOCK_FILE_NAME } from '../../format/file-names.ts';
 import { readWhole } from '../checked-io.ts';
 import type { FileSystem } from '../file-system.ts';
 import { inheritOwner } from '../node-file-owner.ts';
+import { retried } from '../retry.ts';
 import { decodeLockHolder, encodeLockHolder, type LockHolder } from './lock-holder.ts';
 import { inodeOfDirectory, lockVerdictOf, type LockObserver, type LockVerdict } from './lock-verdict.ts';
 import { findDirectoryPlace, isNearlyFull } from './node-directory-place.ts';
@@ -87,7 +88,7 @@ export class LockFile {
   release(): void {
     if (isNearlyFull(this.#path) && this.#isOurs(LOCK_FILE_NAME)) {
       try {
-        return renameSync(join(this.#path, LOCK_FILE_NAME), join(this.#path, SPARE_NAME));
+        return this.#rename(LOCK_FILE_NAME, SPARE_NAME);
       } catch {
         // Even a name may need space.
       }
@@ -99,7 +100,7 @@ export class LockFile {
   noteExit(): void {
     if (!this.#isOurs(LOCK_FILE_NAME)) return;
     this.#holder = { ...this.#holder, isExiting: true };
-    renameSync(join(this.#path, this.#writeTemporary()), join(this.#path, LOCK_FILE_NAME));
+    this.#rename(this.#writeTemporary(), LOCK_FILE_NAME);
   }
 
   /**
@@ -163,12 +164,11 @@ export class LockFile {
       linkSync(join(this.#path, temporary), join(this.#path, name));
       return true;
     } catch (error) {
-      const code = errorCode(error) ?? '';
-      if (['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EMLINK'].includes(code))
-        return this.#createInPlace(name);
       // ENOENT: another process has taken the lock, and removed our temporary file as a leftover.
-      if (code !== 'EEXIST' && code !== 'ENOENT') throw error;
-      return false;
+      if (errorCode(error) === 'EEXIST' || errorCode(error) === 'ENOENT') return false;
+      if (isNoSpace(error)) throw error;
+      // File systems without hard links use all sorts of codes: `EISDIR` is that of exFAT on Windows.
+      return this.#createInPlace(name);
     } finally {
       this.#remove(temporary);
     }
@@ -195,7 +195,7 @@ export class LockFile {
       if (this.#find(name)?.identity !== found.identity) return false;
       const temporary = this.#writeTemporary();
       try {
-        renameSync(join(this.#path, temporary), join(this.#path, name));
+        this.#rename(temporary, name);
         return true;
       } catch (error) {
         this.#remove(temporary);
@@ -221,7 +221,7 @@ export class LockFile {
 
   #write(name: string): void {
     const path = join(this.#path, name);
-    const descriptor = openSync(path, 'wx', 0o600);
+    const descriptor = retried(() => openSync(path, 'wx', 0o600));
     try {
       inheritOwner(path, descriptor);
       writeFileSync(descriptor, encodeLockHolder(this.#holder));
@@ -234,7 +234,7 @@ export class LockFile {
     let descriptor: number;
     try {
       const flags = constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0);
-      descriptor = openSync(join(this.#path, name), flags);
+      descriptor = retried(() => openSync(join(this.#path, name), flags));
     } catch (error) {
       if (errorCode(error) === 'ENOENT') return undefined;
       throw error;
@@ -249,9 +249,13 @@ export class LockFile {
     }
   }
 
+  #rename(source: string, target: string): void {
+    retried(() => renameSync(join(this.#path, source), join(this.#path, target)));
+  }
+
   #remove(name: string): void {
     try {
-      unlinkSync(join(this.#path, name));
+      retried(() => unlinkSync(join(this.#path, name)));
     } catch (error) {
       if (errorCode(error) !== 'ENOENT') throw error;
     }

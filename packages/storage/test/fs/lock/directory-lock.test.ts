@@ -21,6 +21,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { systemTime } from '@htkv/development/real-time';
+import { has } from '@htkv/development/platform';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { errorCode, type CodedError } from '@htkv/base';
 
@@ -113,11 +114,12 @@ describe('in one thread', () => {
     });
     expect(Date.parse(holderInFile()!.since)).toBeGreaterThanOrEqual(before);
     expect(Date.parse(holderInFile()!.since)).toBeLessThanOrEqual(systemTime());
-    expect(statSync(lockFile).mode & 0o777).toBe(0o600);
+    const ownersOnly = has('file modes') ? 0o600 : 0o666;
+    expect(statSync(lockFile).mode & 0o777).toBe(ownersOnly);
     expect(readdirSync(directory)).toEqual([...kept, 'LOCK']);
     for (const name of kept) {
       const { size, mode } = statSync(join(directory, name));
-      expect([size, mode & 0o777]).toEqual([0, 0o600]);
+      expect([size, mode & 0o777]).toEqual([0, ownersOnly]);
     }
     lock.release();
     expect(readdirSync(directory)).toEqual(kept);
@@ -134,7 +136,7 @@ describe('in one thread', () => {
     lock.release();
   });
 
-  test('another path to the directory is the same directory', () => {
+  test.runIf(has('symbolic links'))('another path to the directory is the same directory', () => {
     const link = join(directory, 'link');
     mkdirSync(join(directory, 'store'));
     symlinkSync('store', link);
@@ -344,8 +346,8 @@ describe('between processes', () => {
   });
 
   test('workers of node:cluster do not share the lock', () => {
-    const path = new URL('./hold-lock-in-cluster.ts', import.meta.url);
-    const answer = execFileSync(process.execPath, [path.pathname, directory]);
+    const path = join(import.meta.dirname, 'hold-lock-in-cluster.ts');
+    const answer = execFileSync(process.execPath, [path, directory]);
     expect(String(answer)).toBe('1');
     if (isLinux) expect(holderInFile()?.kernelLock).toContain('htkv-directory-');
   });

@@ -19,15 +19,9 @@ import type { ProcessIdentity } from '../../../src/fs/lock/node-process-identity
 
 vi.mock('node:fs', async (importOriginal) => {
   const original = await importOriginal<Record<string, unknown>>();
-  const names = [
-    'openSync',
-    'linkSync',
-    'renameSync',
-    'unlinkSync',
-    'writeFileSync',
-    'readFileSync',
-    'readdirSync',
-  ];
+  const names = ['openSync', 'linkSync', 'renameSync', 'unlinkSync', 'writeFileSync', 'readdirSync'];
+  // Windows replaces no file that is being read. A taker waits for the reader there, which it cannot do in the reader's thread.
+  if (process.platform !== 'win32') names.push('readFileSync');
   const watched = names.map((name) => {
     const call = original[name] as (...values: unknown[]) => unknown;
     return [name, (...values: unknown[]) => stage.pass(name, () => call(...values))] as const;

@@ -54,6 +54,7 @@ const withoutProc = {
   kernelLock: undefined,
 };
 const observerWithoutProc = { ...withoutProc, isLocal: false };
+const kernelLockOnly = { ...withoutProc, ...earlier, kernelLock: directoryName };
 
 interface Case {
   readonly what: string;
@@ -173,6 +174,34 @@ const cases: readonly Case[] = [
     verdict: 'unknown',
   },
   { what: 'a system that tells no boot', holder: withoutProc, verdict: 'unknown' },
+  {
+    what: 'a shared folder after a restart',
+    holder: { bootId: 'boot-0' },
+    observer: shared,
+    verdict: 'unknown',
+  },
+  {
+    what: 'the same, if the program had ended',
+    holder: { bootId: 'boot-0', isExiting: true },
+    observer: shared,
+    verdict: 'gone',
+  },
+  {
+    what: 'a copy from the disk of another system',
+    holder: { ...withoutProc, isLocal: true },
+    verdict: 'gone',
+  },
+  {
+    what: 'the host, to a container that shares its folder',
+    holder: { ...withoutProc, isLocal: true },
+    observer: shared,
+    verdict: 'unknown',
+  },
+  {
+    what: 'a container, to the host whose folder it shares',
+    holder: { ...shared, bootId: undefined },
+    verdict: 'unknown',
+  },
 
   // Systems without /proc, as macOS and Windows.
   {
@@ -260,6 +289,25 @@ const cases: readonly Case[] = [
     holder: { ...withoutProc, ...earlier, host: 'there' },
     observer: observerWithoutProc,
     verdict: 'unknown',
+  },
+  {
+    what: 'without file locks, a Mac that got another name',
+    holder: { ...kernelLockOnly, host: 'old-name' },
+    observer: kernelLockOnly,
+    verdict: 'gone',
+  },
+  {
+    what: 'without file locks, another container of Windows',
+    holder: { ...kernelLockOnly, host: 'there' },
+    observer: { ...kernelLockOnly, keepsFileLocks: true },
+    verdict: 'unknown',
+  },
+  {
+    what: 'without file locks, another process with the number of one whose kernel lock is free',
+    holder: kernelLockOnly,
+    observer: { ...kernelLockOnly, keepsFileLocks: true },
+    isAlive: true,
+    verdict: 'gone',
   },
 ];
 

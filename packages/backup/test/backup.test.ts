@@ -72,7 +72,7 @@ test('a write counts at the time of its commit, whatever timestamp its caller gi
   expect(await verifyBackup({ from: trial.objects, at: at + 1 })).toMatchObject({ entries: 3 });
 });
 
-test('objects are compressed and encrypted, and another key is refused until it is given beside the first', async () => {
+test('objects are compressed and encrypted, another key is refused, and after a rotation only earlier times need the old one', async () => {
   await using trial = new Trial();
   const engine = trial.open();
   await engine.put('secret name', 'secret value'.repeat(1000));
@@ -86,10 +86,14 @@ test('objects are compressed and encrypted, and another key is refused until it 
     await expect(trial.start(engine, { masterKey })).rejects.toMatchObject({ code: 'BACKUP_WRONG_KEY' });
   }
   const masterKey = { writing: OTHER_KEY, reading: [KEY] };
+  trial.now += 10;
   await engine.put('rotated', '');
   await (await trial.start(engine, { masterKey })).close();
   await expect(trial.restore({ masterKey: KEY })).rejects.toMatchObject({ code: 'BACKUP_WRONG_KEY' });
-  expect(await stateOf(await trial.restore({ masterKey }))).toEqual(await stateOf(engine));
+  expect(await stateOf(await trial.restore({ masterKey: OTHER_KEY }))).toEqual(await stateOf(engine));
+  expect(await verifyBackup({ from: trial.objects, masterKey, at: trial.now - 1 })).toMatchObject({
+    entries: 2,
+  });
 });
 
 test('each object that is lost or changed is named, with the last time that can be restored', async () => {
@@ -219,4 +223,72 @@ test('while the bucket is away, writes go on, the failure shows, and closing is 
     lastSuccessAt: trial.now,
   });
   expect(await stateOf(await trial.restore())).toEqual(await stateOf(engine));
+});
+
+test.for(['.changes', '.part', '.snapshot'])(
+  'a running backup that misses an object %s says so, and takes a snapshot',
+  async (kind) => {
+    await using trial = new Trial();
+    const engine = trial.open();
+    await using backup = await trial.start(engine);
+    for (const key of ['a', 'b', 'c']) {
+      if (key === 'c')
+        trial.objects.objects.delete([...trial.objects.objects.keys()].find((name) => name.endsWith(kind))!);
+      trial.now += 60_000;
+      await engine.put(key, '');
+      await backup.flush();
+    }
+    expect(trial.failures).toMatchObject([
+      { code: 'BACKUP_DAMAGED', message: expect.stringContaining(kind) },
+    ]);
+    expect(await stateOf(await trial.restore())).toEqual(await stateOf(engine));
+  },
+);
+
+test('beyond historyBytes a snapshot follows, the list has the gap, and a damaged snapshot is done without if changes cover it', async () => {
+  await using trial = new Trial();
+  const from = trial.objects;
+  const engine = trial.open({ maxSegmentSize: 2 ** 16, historyBytes: 2 ** 17 });
+  const backup = await trial.start(engine);
+  await backup.flush();
+  const begin = new Date(trial.now);
+  trial.now += 1000;
+  for (let write = 0; write < 100; write += 1) engine.putSync('key', new Uint8Array(4000));
+  await engine.runCompactionNow();
+  await backup.flush();
+  const end = new Date(trial.now);
+  expect([backup.stats().gaps, trial.failures]).toMatchObject([1, [{ code: 'BACKUP_GAP' }]]);
+  const ranges = [begin, end].map((time) => ({ from: time, to: time }));
+  expect(await listBackups({ from })).toMatchObject([{ ranges }]);
+  await expect(verifyBackup({ from, at: +begin + 1 })).rejects.toMatchObject({ code: 'BACKUP_OUT_OF_RANGE' });
+
+  trial.now += 2 * DAY_MS;
+  await engine.put('later', '');
+  await backup.close();
+  const parts = [...from.objects.keys()].filter((name) => name.endsWith('.part'));
+  from.objects.set(parts[2]!, new Uint8Array(10));
+  expect(await verifyBackup({ from })).toMatchObject({ entries: 2, damaged: [parts[2]] });
+  from.objects.set(parts[1]!, new Uint8Array(10));
+  await expect(verifyBackup({ from })).rejects.toMatchObject({
+    details: { object: parts[1], restorableAt: +begin },
+  });
+});
+
+test('changes and a snapshot of several objects each arrive whole, with a commit that is larger than a block', async () => {
+  await using trial = new Trial();
+  const engine = trial.open({ memoryBudget: 2 ** 24 });
+  const fill = async (name: string): Promise<void> => {
+    for (let commit = 0; commit < 12; commit += 1) {
+      const length = commit === 3 ? 3000 : 800;
+      await engine.putMany(
+        Array.from({ length }, (_, index) => [`${name}/${commit}/${index}`, String(index).padEnd(1000)]),
+      );
+    }
+  };
+  await fill('snapshot');
+  await using backup = await trial.start(engine, { masterKey: KEY });
+  await fill('changes');
+  await backup.flush();
+  expect([backup.stats().objects, trial.objects.objects.size]).toEqual([2, 5]);
+  expect((await stateOf(await trial.restore({ masterKey: KEY }))) === (await stateOf(engine))).toBe(true);
 });

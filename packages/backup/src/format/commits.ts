@@ -85,8 +85,12 @@ export class CommitWriter {
   }
 }
 
-/** The commits of a block whose checksum is verified. */
-export function* commitsOf(block: Uint8Array): Generator<Commit, void, undefined> {
+/** The commits of blocks whose checksums are verified. */
+export function* commitsOf(blocks: readonly Uint8Array[]): Generator<Commit, void, undefined> {
+  for (const block of blocks) yield* commitsOfBlock(block);
+}
+
+function* commitsOfBlock(block: Uint8Array): Generator<Commit, void, undefined> {
   const view = new DataView(block.buffer, block.byteOffset, block.length);
   let writes: Mutation[] = [];
   for (let at = 0; at < block.length;) {

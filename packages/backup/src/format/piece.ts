@@ -199,6 +199,11 @@ export function keyOf({ header }: Piece, keys: readonly Uint8Array[]): Uint8Arra
   throw backupFailure('BACKUP_WRONG_KEY', `the object ${name} is encrypted, ${reason}`, { object: name });
 }
 
+/** Whether a piece is encrypted as a new one would be. */
+export function hasWritingKey({ header: { salt, check } }: Piece, [key]: readonly Uint8Array[]): boolean {
+  return key === undefined || (salt !== undefined && deriveKey(key, salt).check === check);
+}
+
 /** The blocks of a piece as they were added. Throws `BACKUP_WRONG_KEY` and `BACKUP_DAMAGED`. */
 export async function* blocksOf(
   object: string,

@@ -11,8 +11,9 @@ import { commitsOf } from '../format/commits.ts';
 import { parseName, type State } from '../format/names.ts';
 import { blocksOf, OBJECT_BYTES, piecesOf, type Piece } from '../format/piece.ts';
 
-/** Writes that are applied at a time, unless one commit has more. */
-const WRITES_PER_STEP = 1024;
+/** About what is applied at a time, and what a record takes in the log beside its key and value. */
+const BYTES_PER_STEP = 128 * 1024;
+const RECORD_BYTES = 64;
 const READS_AHEAD_MAX = 16;
 
 export class Replay {
@@ -122,25 +123,23 @@ export class Replay {
     // Nothing of a piece is applied unless all of it can be read.
     const blocks: Uint8Array[] = [];
     for await (const block of blocksOf(step.name, piece, this.#bucket.keys)) blocks.push(block);
-    let writes: Mutation[] = [];
-    const applyAll = (): void => {
-      this.#signal?.throwIfAborted();
-      for (let first = 0; first < writes.length; first += WRITES_PER_STEP)
-        applyShipped(engine, writes.slice(first, first + WRITES_PER_STEP));
-      writes = [];
-    };
-    for (const block of blocks) {
-      for (const commit of this.#isDone ? [] : commitsOf(block)) {
-        this.#isDone = commit.time > this.#at;
-        if (this.#isDone) break;
-        for (const write of commit.writes) writes.push(write);
-        this.time = Math.max(this.time, commit.time);
-        if (writes.length < WRITES_PER_STEP) continue;
-        applyAll();
+    let [writes, bytes]: [Mutation[], number] = [[], 0];
+    for (const commit of commitsOf(blocks)) {
+      this.#isDone = commit.time > this.#at;
+      if (this.#isDone) break;
+      this.time = Math.max(this.time, commit.time);
+      // Nothing reads the new store yet, so its batches need not be the commits, which may not fit its memory.
+      for (const write of commit.writes) {
+        writes.push(write);
+        bytes += RECORD_BYTES + write.key.length + (write.type === 'set' ? write.value.length : 0);
+        if (bytes < BYTES_PER_STEP) continue;
+        applyShipped(engine, writes);
+        [writes, bytes] = [[], 0];
         await setImmediate();
       }
     }
-    applyAll();
+    applyShipped(engine, writes);
+    this.#signal?.throwIfAborted();
   }
 }
 

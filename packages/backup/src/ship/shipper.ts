@@ -18,7 +18,7 @@ import type { Branch, Catalog } from '../bucket/catalog.ts';
 import type { Bucket } from '../bucket/open-bucket.ts';
 import { CommitWriter } from '../format/commits.ts';
 import { changesName, nextState, ORIGIN, parseState, type State } from '../format/names.ts';
-import { keyOf, PieceWriter, type PieceHeader, type SnapshotNeed } from '../format/piece.ts';
+import { hasWritingKey, keyOf, PieceWriter, type PieceHeader, type SnapshotNeed } from '../format/piece.ts';
 import { ChangePacker, type PackerContext } from './change-packer.ts';
 import { CommitTimes } from './commit-times.ts';
 import { findPlace, newPlace, type Note, type Place } from './find-place.ts';
@@ -103,7 +103,9 @@ export class Shipper {
     const record = port.record();
     const note = record?.note as Note | undefined;
     this.#note = record?.isOwn === true && !port.isReplica ? note : note && { family: note.family };
-    if (this.#note?.line !== undefined) this.position = record!.heldAfter;
+    if (this.#note?.line === undefined) return;
+    this.position = record!.heldAfter;
+    this.#notesAhead = [record!.sequence];
   }
 
   get line(): string | undefined {
@@ -244,8 +246,11 @@ export class Shipper {
 
   /** False if the log no longer has the commits. */
   async #pack(packer: ChangePacker): Promise<boolean> {
-    const { port, onNotice } = this.#context;
+    const { engine, port, onNotice } = this.#context;
     const { monotonicTime, soon } = port.environment;
+    // The engine does not hold a note that directly follows the position, so an idle store holds nothing.
+    while (this.#notesAhead.includes(this.position + 1)) this.position += 1;
+    if ((this.#feed?.position ?? Infinity) < engine.commitLog.oldestSequence - 1) this.#feed = undefined;
     this.#times.rewind(this.position);
     try {
       const feed = (this.#feed ??= port.feed(this.position));
@@ -407,7 +412,9 @@ export class Shipper {
     try {
       const piece = await bucket.lastPiece(last!);
       keyOf(piece, bucket.keys);
-      return piece.header;
+      // After a rotation, the last state must not need the old key for long.
+      if (hasWritingKey(piece, bucket.keys)) return piece.header;
+      return { ...piece.header, need: { index: branch.tip.index + 1, by: 0 } };
     } catch (error) {
       if (!isLoss(error)) throw error;
       onNotice(error);

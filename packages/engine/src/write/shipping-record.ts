@@ -14,6 +14,8 @@ export const SHIPPING_KEY: Uint8Array = systemKey(BACKUP_KEYS.system, utf8(BACKU
 export interface ShippingRecord {
   /** False if a snapshot has brought the record from another store, whose sequences mean nothing here. */
   readonly isOwn: boolean;
+  /** Of the record's own write. */
+  readonly sequence: number;
   /** The writes after this sequence are held. */
   readonly heldAfter: number;
   /** What the backup keeps for itself. */
@@ -26,7 +28,7 @@ export function readShippingRecord(store: LogStore): ShippingRecord | undefined 
   if (entry === undefined || entry.deleted) return undefined;
   const text = new TextDecoder().decode(firstForm(entry.value, 'the record of a continuous backup'));
   const { storeId, heldAfter, note } = JSON.parse(text) as ShippingRecord & { readonly storeId: string };
-  return { isOwn: storeId === storeIdOf(store), heldAfter, note };
+  return { isOwn: storeId === storeIdOf(store), sequence: entry.sequence, heldAfter, note };
 }
 
 /**
@@ -34,7 +36,7 @@ export function readShippingRecord(store: LogStore): ShippingRecord | undefined 
  */
 export function entryOfShippingRecord(
   store: LogStore,
-  { heldAfter: given, note }: Omit<ShippingRecord, 'isOwn'>,
+  { heldAfter: given, note }: Pick<ShippingRecord, 'heldAfter' | 'note'>,
   now: number,
 ): LogEntry<number> {
   return {

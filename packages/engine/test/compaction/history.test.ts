@@ -128,7 +128,12 @@ test.for([VALUE, new Uint8Array(100_000)])(
     const engine = machine.open(config);
     await machine.runFor(600_000);
     await machine.runUntil(engine.runCompactionNow());
-    expect(new ShippingPort(engine).record()).toEqual({ isOwn: true, heldAfter: 31, note: 'note' });
+    expect(new ShippingPort(engine).record()).toEqual({
+      isOwn: true,
+      sequence: 31,
+      heldAfter: 31,
+      note: 'note',
+    });
     expect(engine.commitLog.oldestSequence).toBeGreaterThan(1);
     expect(shipped(engine, 31)).toEqual(Array.from({ length: 50 }, (_, index) => 32 + index));
     expect(shipped(engine, 31, 34)).toEqual([32, 33]);

@@ -1,0 +1,132 @@
+/** One process of the simulation: a disk in memory, timers on the world's clock, and a way to the bucket that fails. */
+import { SingleNodeEngine, type Environment, type StoreConfig } from '@htkv/engine';
+import { CodedError } from '@htkv/state';
+import { MemoryFileSystem, type SeededRandom } from '@htkv/storage/testing';
+import type { ObjectStore } from '@htkv/tiering';
+
+export interface Surroundings {
+  readonly random: SeededRandom;
+  readonly objects: Map<string, Uint8Array>;
+  /** Uploads that have failed for their callers, and are still on their way. */
+  readonly late: (readonly [name: string, bytes: Uint8Array])[];
+  readonly now: number;
+}
+
+/** Few, so that merging and pruning happen between the pages of a listing. */
+const NAMES_PER_PAGE = 25;
+const CONFIG: StoreConfig = {
+  dataDir: '/store',
+  memoryBudget: 2 ** 20,
+  maxSegmentSize: 2 ** 16,
+  historyMs: 0,
+  historyBytes: 2 ** 26,
+  ballastBytes: 0,
+  inlineSync: true,
+};
+
+export class SimulatedMachine implements ObjectStore {
+  readonly environment: Environment;
+  /** The share of requests that fail: before they are executed, after it, or with an upload that arrives later. */
+  faultShare = 0;
+  /** Runs before each request. */
+  onRequest: ((name: string) => unknown) | undefined;
+  isDead = false;
+  readonly #world: Surroundings;
+  readonly #random: SeededRandom;
+  readonly #timers = new Set<{ readonly due: number; readonly task: () => void }>();
+  #disk: MemoryFileSystem;
+
+  constructor(world: Surroundings, disk: MemoryFileSystem = new MemoryFileSystem()) {
+    this.#world = world;
+    this.#disk = disk;
+    this.#random = world.random.fork(world.random.word());
+    const later = (delayMs: number, task: () => void): (() => void) => {
+      const timer = { due: world.now + delayMs, task };
+      this.#timers.add(timer);
+      return () => void this.#timers.delete(timer);
+    };
+    this.environment = {
+      fileSystem: disk,
+      systemTime: () => world.now,
+      monotonicTime: () => world.now,
+      randomBytes: (count) => this.#random.bytes(count),
+      startCommitThread: undefined,
+      soon: (task) => void setImmediate(task),
+      later,
+      whenever: later,
+    };
+  }
+
+  get config(): StoreConfig {
+    return CONFIG;
+  }
+
+  open(config: StoreConfig = {}): SingleNodeEngine {
+    return SingleNodeEngine.openSync({ ...CONFIG, ...config }, this.environment);
+  }
+
+  /** Removes the store's files. */
+  wipe(): void {
+    const directory = CONFIG.dataDir!;
+    this.#disk.makeDirectory(directory);
+    for (const name of this.#disk.list(directory)) this.#disk.remove(this.#disk.join(directory, name));
+  }
+
+  runTimers(): void {
+    for (const timer of [...this.#timers].filter(({ due }) => due <= this.#world.now))
+      if (!this.isDead && this.#timers.delete(timer)) timer.task();
+  }
+
+  /** What a snapshot of the volume has now. */
+  copyOfDisk(): MemoryFileSystem {
+    return this.isDead ? this.#disk : this.#disk.crashed({ random: this.#random });
+  }
+
+  /** The power fails. What the process still does reaches neither the disk nor the bucket. */
+  die(): void {
+    this.#disk = this.copyOfDisk();
+    this.isDead = true;
+  }
+
+  put(name: string, given: Uint8Array): Promise<void> {
+    const { objects, late } = this.#world;
+    const bytes = given.slice();
+    const store = (): void => {
+      if (objects.has(name)) throw new CodedError('TIERING_PREFIX_TAKEN', name);
+      objects.set(name, bytes);
+    };
+    return this.#request(name, store, () => late.push([name, bytes]));
+  }
+
+  read(name: string, offset: number, length: number): Promise<Uint8Array> {
+    return this.#request(name, () => {
+      const bytes = this.#world.objects.get(name);
+      if (bytes === undefined) throw new CodedError('TIERING_OBJECT_MISSING', name);
+      return bytes.slice(offset, offset + length);
+    });
+  }
+
+  remove(name: string): Promise<void> {
+    return this.#request(name, () => void this.#world.objects.delete(name));
+  }
+
+  list(after: string): Promise<(readonly [name: string, bytes: number])[]> {
+    const { objects } = this.#world;
+    return this.#request('', () => {
+      const names = [...objects.keys()].filter((name) => name > after).sort();
+      return names.slice(0, NAMES_PER_PAGE).map((name) => [name, objects.get(name)!.length] as const);
+    });
+  }
+
+  close(): void {}
+
+  async #request<Result>(name: string, execute: () => Result, delay?: () => void): Promise<Result> {
+    const failure = new CodedError('TIERING_UNAVAILABLE', 'simulated');
+    await new Promise((resolve) => setImmediate(resolve));
+    if (this.isDead) throw failure;
+    await this.onRequest?.(name);
+    if (!(this.isDead as boolean) && !this.#random.chance(this.faultShare)) return execute();
+    this.#random.pick([undefined, execute, delay])?.();
+    throw failure;
+  }
+}

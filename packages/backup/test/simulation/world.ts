@@ -1,0 +1,339 @@
+/** The events of the simulation, and what has to hold after them. */
+import assert from 'node:assert/strict';
+
+import { continuousBackup, listBackups, type ContinuousBackup, type RestorePoint } from '@htkv/backup';
+import type { SingleNodeEngine } from '@htkv/engine';
+import { errorCode } from '@htkv/state';
+import { SeededRandom } from '@htkv/storage/testing';
+
+import { runRestore } from '../../src/restore/restore-run.ts';
+import { lineageOf, Model, type ModelCommit } from './model.ts';
+import { SimulatedMachine, type Surroundings } from './simulated-machine.ts';
+
+interface Store {
+  machine: SimulatedMachine;
+  engine: SingleNodeEngine;
+  backup: ContinuousBackup | undefined;
+  /** Since when history may be lost with good reason; undefined if none may. */
+  mayGapSince: number | undefined;
+  /** What the last flush has promised. */
+  promise: Promised | undefined;
+}
+
+/** A flush has resolved: `commit` can be restored from `line`, and so can its ancestors since the time `since`. */
+interface Promised {
+  readonly commit: ModelCommit;
+  readonly line: string;
+  readonly since: number;
+  readonly at: number;
+}
+
+type Event = readonly [weight: number, name: string, run: (store: Store) => unknown];
+
+const HOUR_MS = 3_600_000;
+
+export class World implements Surroundings {
+  readonly random: SeededRandom;
+  readonly objects: Map<string, Uint8Array> = new Map();
+  readonly late: Surroundings['late'] = [];
+  now: number = Date.UTC(2026, 5);
+  readonly log: string[] = [];
+  readonly #model = new Model();
+  readonly #keepMs: number;
+  readonly #masterKey: Uint8Array | undefined;
+  readonly #stores: Store[] = [];
+  readonly #promises: Promised[] = [];
+  readonly #gaps: (readonly [from: number, to: number])[] = [];
+  readonly #unexpected: Error[] = [];
+  #highestVersion = 0;
+  /** Whether two histories may have continued one state: after a copy, or a snapshot that arrived late. */
+  #mayHaveForked = false;
+
+  constructor(seed: string) {
+    this.random = new SeededRandom(seed);
+    this.#keepMs = this.random.pick([2, 7 * 24]) * HOUR_MS;
+    this.#masterKey = this.random.chance(0.5) ? this.random.bytes(32) : undefined;
+    this.#add(new SimulatedMachine(this));
+  }
+
+  async run(steps: number): Promise<void> {
+    const { random } = this;
+    const events: Event[] = [
+      [20, 'write', (store) => this.#write(store, random.between(1, 30))],
+      [14, 'flush', (store) => this.#flush(store)],
+      [4, 'busy minutes', (store) => this.#busy(store, 45, 10_000)],
+      [4, 'days', (store) => this.#busy(store, 6, this.#keepMs / 3)],
+      [10, 'time', () => this.#pass(random.pick([1000, 1000, 70_000, HOUR_MS, 100 * HOUR_MS]))],
+      [6, 'bucket', (store) => (store.machine.faultShare = random.pick([0, 0, 0, 0.05, 0.3, 1]))],
+      [7, 'crash', (store) => this.#crash(store)],
+      [3, 'stop', (store) => this.#stop(store)],
+      [5, 'compact', (store) => store.engine.runCompactionNow()],
+      [1, 'lose history', (store) => this.#loseHistory(store)],
+      [1, 'copy', (store) => this.#copy(store)],
+      [2, 'lose the machine', (store) => this.#loseMachine(store)],
+      [10, 'restore', () => this.#checkSomeTime()],
+      [2, 'restore beside upkeep', (store) => this.#checkBesideUpkeep(store)],
+    ];
+    const weighted = events.flatMap((event) => Array.from({ length: event[0] }, () => event));
+    for (let step = 0; step < steps; step += 1) {
+      const [, name, run] = random.pick(weighted);
+      const index = random.below(this.#stores.length);
+      this.log.push(`${name} ${index}`);
+      await run(this.#stores[index]!);
+      assert.deepEqual(this.#unexpected, []);
+    }
+    await this.#finish();
+  }
+
+  #add(machine: SimulatedMachine): Store {
+    const store = {
+      machine,
+      engine: machine.open(),
+      backup: undefined,
+      mayGapSince: undefined,
+      promise: undefined,
+    };
+    this.#stores.push(store);
+    return store;
+  }
+
+  async #pass(milliseconds: number): Promise<void> {
+    // No request is under way for minutes.
+    while (this.late.length > 0 && (milliseconds > 5000 || this.random.chance(0.2))) {
+      const [name, bytes] = this.late.shift()!;
+      this.#mayHaveForked ||= name.endsWith('.snapshot');
+      if (!this.objects.has(name)) this.objects.set(name, bytes);
+    }
+    this.now += milliseconds;
+    for (const { machine } of this.#stores) machine.runTimers();
+    for (let turn = this.random.below(6); turn > 0; turn -= 1)
+      await new Promise((resolve) => setImmediate(resolve));
+  }
+
+  async #write(store: Store, commits: number): Promise<void> {
+    for (let count = 0; count < commits && !store.machine.isDead; count += 1) {
+      this.now += 1;
+      this.#highestVersion = Math.max(
+        this.#highestVersion,
+        this.#model.write(store.engine, this.random, this.now),
+      );
+      await this.#pass(this.random.pick([1, 1, 300]));
+    }
+  }
+
+  async #busy(store: Store, rounds: number, pauseMs: number): Promise<void> {
+    for (let round = 0; round < rounds && !store.machine.isDead; round += 1) {
+      await this.#write(store, 1);
+      await this.#flush(store);
+      await this.#pass(pauseMs);
+    }
+  }
+
+  /** Starts the backup if it does not run. False if a fault was in the way. */
+  async #flush(store: Store): Promise<boolean> {
+    const { machine, engine } = store;
+    const commit = this.#model.headOf(engine);
+    const onFailure = (error: Error): void => {
+      const isGap = errorCode(error) === 'BACKUP_GAP' && store.mayGapSince !== undefined;
+      // Another store may change the line between the pages of a listing.
+      const isRace = errorCode(error) === 'BACKUP_DAMAGED' && this.#mayHaveForked;
+      if (!machine.isDead && !isGap && !isRace && errorCode(error) !== 'TIERING_UNAVAILABLE')
+        this.#unexpected.push(error);
+    };
+    try {
+      store.backup ??= await continuousBackup(engine, {
+        to: machine,
+        keepMs: this.#keepMs,
+        masterKey: this.#masterKey,
+        onFailure,
+      });
+      await store.backup.flush();
+    } catch (error) {
+      if (errorCode(error) !== 'TIERING_UNAVAILABLE' && !machine.isDead) throw error;
+      return false;
+    }
+    if (machine.isDead) return false;
+    const line = store.backup.stats().line!;
+    if (!this.#mayHaveForked) assert.equal(line, store.promise?.line ?? line);
+    const since = store.promise?.line === line ? store.promise.since : this.now;
+    store.promise = { commit, line, since, at: this.now };
+    this.#promises.push(store.promise);
+    if (store.mayGapSince !== undefined) this.#gaps.push([store.mayGapSince, this.now]);
+    store.mayGapSince = undefined;
+    return true;
+  }
+
+  async #flushSurely(store: Store): Promise<Promised> {
+    store.machine.faultShare = 0;
+    // A snapshot may have failed just before.
+    assert.ok((await this.#flush(store)) || (await this.#flush(store)));
+    return store.promise!;
+  }
+
+  /** The power fails during one of the next requests. */
+  async #crash(store: Store): Promise<void> {
+    const { machine } = store;
+    let requests = this.random.pick([0, 0, 1, 2, 3, 10, 60]);
+    machine.onRequest = () => requests-- === 0 && machine.die();
+    await this.#busy(store, this.random.pick([0, 2, 30]), this.random.pick([1, 130_000]));
+    await this.#kill(store);
+    store.machine = new SimulatedMachine(this, machine.copyOfDisk());
+    store.engine = store.machine.open();
+  }
+
+  async #kill(store: Store): Promise<void> {
+    store.machine.die();
+    store.backup = undefined;
+    await store.engine.close();
+  }
+
+  async #stop(store: Store): Promise<void> {
+    await this.#flushSurely(store);
+    await store.backup!.close();
+    store.backup = undefined;
+  }
+
+  async #loseHistory(store: Store): Promise<void> {
+    store.mayGapSince ??= store.promise?.commit.time ?? 0;
+    await this.#write(store, 2);
+    await store.engine.runCompactionNow({ whole: true });
+  }
+
+  /** A snapshot of the volume runs beside the original. */
+  async #copy(store: Store): Promise<void> {
+    if (this.#stores.length > 1 || store.promise === undefined) return;
+    this.#mayHaveForked = true;
+    const copy = this.#add(new SimulatedMachine(this, store.machine.copyOfDisk()));
+    copy.mayGapSince = store.mayGapSince;
+  }
+
+  /** All stores are lost. One is restored, perhaps to an earlier time, and the next restore follows it. */
+  async #loseMachine({ promise }: Store): Promise<void> {
+    if (promise === undefined) return;
+    for (const store of this.#stores.splice(0)) {
+      if (store.mayGapSince !== undefined) this.#gaps.push([store.mayGapSince, this.now]);
+      await this.#kill(store);
+    }
+    await this.#pass(10_000);
+    const lines = await listBackups({ from: new SimulatedMachine(this) });
+    const { line, ranges } = this.random.pick(lines.filter((each) => each.ranges.length > 0));
+    const machine = new SimulatedMachine(this);
+    await this.#restoreOn(machine, {
+      line,
+      at: this.random.chance(0.5) ? undefined : this.random.pick(ranges).from,
+    });
+    const store = this.#add(machine);
+    assert.ok(store.engine.latestVersion() > this.#highestVersion, 'no version is given out again');
+    await this.#write(store, 1);
+    const { commit } = await this.#flushSurely(store);
+    assert.equal((await this.#restore({})).id, commit.id);
+  }
+
+  async #restoreOn(machine: SimulatedMachine, point: Partial<RestorePoint>): Promise<void> {
+    const fresh = (): typeof machine.config => {
+      machine.wipe();
+      return machine.config;
+    };
+    await runRestore(
+      { from: machine, masterKey: this.#masterKey, ...point },
+      { fresh, environment: machine.environment },
+    );
+  }
+
+  /** The commit that a restore has, once all its entries are compared with the model. */
+  async #restore(
+    point: { at?: number; line?: string },
+    machine = new SimulatedMachine(this),
+  ): Promise<ModelCommit> {
+    await this.#restoreOn(machine, point);
+    const now = point.at ?? this.now;
+    await using engine = machine.open({ clock: () => now });
+    return this.#model.check(engine, now);
+  }
+
+  /** A time at which `commit` of a promise was the last one. */
+  #someTime(promise: Promised): { readonly commit: ModelCommit; readonly at: number } | undefined {
+    const from = Math.max(promise.since, this.now - this.#keepMs);
+    if (from > promise.at) return undefined;
+    const lineage = lineageOf(promise.commit);
+    const edges = lineage.flatMap(({ time }) => [time, time - 1]).filter((time) => time >= from);
+    const at = this.random.pick([
+      ...edges,
+      from,
+      from + Math.floor(this.random.next() * (promise.at - from)),
+    ]);
+    const gaps = [
+      ...this.#gaps,
+      ...this.#stores.map(({ mayGapSince = Infinity }) => [mayGapSince, Infinity] as const),
+    ];
+    if (gaps.some(([begin, end]) => begin <= at && at < end)) return undefined;
+    return { commit: lineage.find(({ time }) => time <= at)!, at };
+  }
+
+  async #checkSomeTime(): Promise<void> {
+    const recent = this.#promises.filter(({ at }) => at >= this.now - this.#keepMs);
+    const promise = recent.length === 0 ? undefined : this.random.pick(recent);
+    const time = promise && this.#someTime(promise);
+    if (time !== undefined) await this.#expectRestored(promise!.line, time.commit, time.at);
+  }
+
+  /** Some branch of the line has `commit` at the time `at`, or without a time at least that. */
+  async #expectRestored(line: string, commit: ModelCommit, at?: number): Promise<void> {
+    const listed = this.#mayHaveForked ? await listBackups({ from: new SimulatedMachine(this) }) : [{ line }];
+    const branches = listed.filter((each) => each.line.startsWith(line));
+    const results: (number | string)[] = [];
+    for (const branch of branches) {
+      try {
+        const found = await this.#restore({ line: branch.line, ...(at !== undefined && { at }) });
+        // A copy may have gone on from there.
+        const mayBeLater = at === undefined || (this.#mayHaveForked && found.time <= at);
+        if (found === commit || (mayBeLater && lineageOf(found).includes(commit))) return;
+        results.push(found.id);
+      } catch (error) {
+        if (errorCode(error)?.startsWith('BACKUP_') !== true) throw error;
+        results.push((error as Error).message);
+      }
+    }
+    assert.fail(`expected commit ${commit.id} of ${line} at ${at}, got ${results.join('; ')}`);
+  }
+
+  /** While a restore waits for an object, the writer goes on for hours, merges and prunes. */
+  async #checkBesideUpkeep(store: Store): Promise<void> {
+    const promise = await this.#flushSurely(store);
+    const time = this.#someTime(promise);
+    if (time === undefined || this.#mayHaveForked) return;
+    const machine = new SimulatedMachine(this);
+    let reads = this.random.below(6);
+    machine.onRequest = async (name) => {
+      if (name.startsWith(promise.line) && reads-- === 0)
+        await this.#busy(store, 40, this.random.pick([10_000, HOUR_MS / 4]));
+    };
+    assert.equal((await this.#restore({ line: promise.line, at: time.at }, machine)).id, time.commit.id);
+  }
+
+  async #finish(): Promise<void> {
+    const stores = this.#stores;
+    for (const store of stores) await this.#flushSurely(store);
+    // Once each store has listed the bucket, none changes its line any more.
+    for (const pauseMs of [130_000, 130_000, 1, 1]) {
+      await this.#pass(pauseMs);
+      for (const store of stores) await this.#busy(store, 1, 1);
+    }
+    if (stores.length > 1) await assert.rejects(this.#restore({}), { code: 'BACKUP_AMBIGUOUS' });
+    await this.#pass(1000 * HOUR_MS);
+    for (const store of stores) {
+      await this.#expectRestored(store.promise!.line, store.promise!.commit);
+      // A restore that was cut off would keep the line from being pruned, for a day.
+      await this.#busy(store, 8, this.#keepMs / 3);
+      await this.#stop(store);
+      await this.#busy(store, 1, 1);
+      await this.#stop(store);
+      const own = (await listBackups({ from: store.machine })).find(
+        ({ line }) => line === store.promise!.line,
+      )!;
+      assert.ok(own.missing.length === 0 && own.objects < 40, `left after pruning: ${JSON.stringify(own)}`);
+      await store.engine.close();
+    }
+    assert.deepEqual(this.#unexpected, []);
+  }
+}

@@ -5,7 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 
-import type { Table } from './report/results.ts';
+import type { Row, Table, Unit } from './report/results.ts';
 import { alternate, mediansOf } from './rounds.ts';
 
 /** Each opens a store in `path`, and defines `put`. */
@@ -22,32 +22,33 @@ const PROGRAMS: Readonly<Record<string, string>> = {
     const insert = store.prepare('insert into data values (?, ?)'), put = (key, value) => insert.run(key, value);`,
 };
 
+/** Too few for V8 to optimise any code, which takes memory that the process keeps. */
+const FEW = 20;
+
 export async function measureIdle(directory: string, keys = 1000, rounds = 3): Promise<Table> {
   const runs = await alternate(rounds, Object.keys(PROGRAMS), (name) => {
     const program = `const path = process.argv[1];
       ${PROGRAMS[name]}
       await put('first', 'value');
       const ready = performance.now();
-      for (let key = 1; key < ${keys}; key += 1) await put('user:' + key, JSON.stringify({ key }).padEnd(200));
-      await new Promise((done) => setTimeout(done, 1000));
-      console.log(JSON.stringify([process.memoryUsage.rss() / 2 ** 20, ready]));
+      const atRest = async (from, to) => {
+        for (let key = from; key < to; key += 1) await put('user:' + key, JSON.stringify({ key }).padEnd(200));
+        await new Promise((done) => setTimeout(done, 500));
+        return process.memoryUsage.rss() / 2 ** 20;
+      };
+      console.log(JSON.stringify([await atRest(1, ${FEW}), await atRest(${FEW}, ${keys}), ready]));
       await store.close();`;
     mkdirSync(directory);
     const words = ['--input-type=module', '--eval', program, directory];
     const printed = execFileSync(process.execPath, words, { cwd: import.meta.dirname, encoding: 'utf8' });
     rmSync(directory, { recursive: true });
-    return JSON.parse(printed) as [number, number];
+    return JSON.parse(printed) as number[];
   });
-  return {
-    keys,
-    rounds,
-    rows: [
-      { title: 'resident memory at rest', unit: 'MiB', figures: mediansOf(runs, ([memory]) => memory) },
-      {
-        title: 'start of Node to the first write',
-        unit: 'ms',
-        figures: mediansOf(runs, ([, ready]) => ready),
-      },
-    ],
-  };
+  const rowOf = (title: string, unit: Unit, index: number): Row => ({ title, unit, figures: mediansOf(runs, (run) => run[index]!) });
+  const rows = [
+    rowOf(`resident memory after ${FEW} writes`, 'MiB', 0),
+    rowOf('resident memory after all writes', 'MiB', 1),
+    rowOf('start of Node to the first write', 'ms', 2),
+  ];
+  return { keys, rounds, rows };
 }

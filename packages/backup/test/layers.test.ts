@@ -109,7 +109,13 @@ test('the next node of a cluster continues the line without a snapshot, and a la
     startBackup(
       node,
       { to: trial.objects, ...MANUAL, onFailure: () => undefined },
-      { logId: 'log', store: { system } as KvStore },
+      {
+        logId: 'log',
+        replica: node,
+        store: { system } as KvStore,
+        takeSnapshot: () => node.takeSnapshot(),
+        requireTurn: () => undefined,
+      },
     );
   const write = (key: string, to = nodes): void => commit({ type: 'set', key, value: '' }, to);
 

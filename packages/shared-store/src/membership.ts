@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 
 import type { SingleNodeEngine } from '@htkv/engine';
+import type { BackupResponder } from '@htkv/engine/internal';
 import { CodedError } from '@htkv/store';
 import { untilAborted, type GatheredReads } from '@htkv/store/internal';
 
@@ -16,7 +17,13 @@ import { listen, reach } from './socket-link.ts';
 const PAUSE_MS = 25;
 /** A request that has outlived so many owners in a row may be what ends them. */
 const OWNERS_MAX = 20;
-const LATER_REQUESTS: ReadonlySet<Request['type']> = new Set(['getEntries', 'stats', 'compact'] as const);
+const LATER_REQUESTS: ReadonlySet<Request['type']> = new Set([
+  'getEntries',
+  'stats',
+  'compact',
+  'backup',
+] as const);
+const UNTIMED: ReadonlySet<Request['type']> = new Set(['watch', 'compact', 'backup'] as const);
 
 export interface MembershipOptions {
   /** An absolute path. */
@@ -27,6 +34,8 @@ export interface MembershipOptions {
   readonly timeoutMs: number;
   /** How long a read or write waits for its reply. */
   readonly callTimeoutMs: number | undefined;
+  /** Responds for this process's continuous backup, while it is the owner. */
+  readonly askBackup: BackupResponder;
 }
 
 export class Membership {
@@ -73,7 +82,7 @@ export class Membership {
     this.beforeNextCall(undefined);
     if (this.isClosed) return Promise.reject(clientClosed());
     const result = this.#deliverInTime(request, signal);
-    if (request.type === 'watch' && request.first === undefined) return result;
+    if (request.type === 'backup' || (request.type === 'watch' && request.first === undefined)) return result;
     const calls = request.type === 'watch' ? this.#beginning : this.#running;
     const forget = (): boolean => calls.delete(result);
     calls.add(result);
@@ -94,7 +103,7 @@ export class Membership {
 
   #deliverInTime(request: Request, signal: AbortSignal | undefined): Promise<unknown> {
     const { callTimeoutMs } = this.#options;
-    if (callTimeoutMs === undefined || request.type === 'watch' || request.type === 'compact')
+    if (callTimeoutMs === undefined || UNTIMED.has(request.type))
       return untilAborted(this.#deliver(request, signal), signal);
     const late = new AbortController();
     const timer = setTimeout(() => late.abort(noReply(request)), callTimeoutMs);
@@ -118,7 +127,7 @@ export class Membership {
         return await link.call(isWrite && once !== undefined ? { ...request, once } : request);
       } catch (error) {
         if (!(error instanceof OwnerGone)) throw error;
-        if (this.isClosed && request.type === 'watch') throw clientClosed();
+        if (this.isClosed && (request.type === 'watch' || request.type === 'backup')) throw clientClosed();
         if (owners === OWNERS_MAX) throw once === undefined ? ownersGone() : writeUnknown(undefined);
         once &&= { ...once, isRepeated: true };
       }
@@ -126,11 +135,11 @@ export class Membership {
   }
 
   async #elect(): Promise<Link> {
-    const { dataDir, open, timeoutMs } = this.#options;
+    const { dataDir, open, timeoutMs, askBackup } = this.#options;
     const deadline = performance.now() + timeoutMs;
     for (;;) {
       try {
-        return await listen(await open(), dataDir);
+        return await listen(await open(), dataDir, askBackup);
       } catch (error) {
         if ((error as Partial<CodedError>).code !== 'STORAGE_LOCKED') throw error;
         const link = await reach(dataDir, () => this.#onOwnerGone()).catch(() => undefined);

@@ -2,8 +2,10 @@
 import { resolve } from 'node:path';
 
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
+import { BACKUP_PORT, type BackupPort, type BackupResponder } from '@htkv/engine/internal';
 import { checkKnownOptions } from '@htkv/store';
 
+import { SharedBackupPort } from './backup-port.ts';
 import { Membership } from './membership.ts';
 import { LinkedStore, type SharedStore } from './shared-store.ts';
 
@@ -58,12 +60,15 @@ export async function openShared(options: SharedOptions): Promise<SharedStore> {
   let { createIfMissing } = config;
   const open = (): Promise<SingleNodeEngine> =>
     SingleNodeEngine.open({ ...config, dataDir: path, createIfMissing, inlineSync: false });
-  const membership = new Membership({ dataDir: path, open, timeoutMs, callTimeoutMs });
+  const askBackup: BackupResponder = async (request) => port.responder?.(request);
+  const membership = new Membership({ dataDir: path, open, timeoutMs, callTimeoutMs, askBackup });
+  const port: BackupPort = new SharedBackupPort(membership);
   await membership.link();
   // A store that was removed meanwhile must not come back empty.
   createIfMissing = false;
-  return new LinkedStore(membership, {
+  const store = new LinkedStore(membership, {
     isOrdered: config.ordered !== false,
     durability: config.durability ?? 'disk',
   });
+  return Object.defineProperty(store, BACKUP_PORT, { value: port });
 }

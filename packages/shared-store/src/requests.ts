@@ -1,4 +1,6 @@
 /** What the processes that share a directory ask of its owner, the one that has the engine open. */
+import type { SingleNodeEngine } from '@htkv/engine';
+import type { BackupRequest } from '@htkv/engine/internal';
 import {
   CodedError,
   type Change,
@@ -32,6 +34,7 @@ export type Write = { readonly once?: Once } & (
 
 export type Upkeep =
   | { readonly type: 'stats' }
+  | { readonly type: 'backup'; readonly request: BackupRequest }
   | { readonly type: 'compact'; readonly options: { readonly whole?: boolean | undefined } };
 
 /** Identifies a write that has gone to another process, so that it can be repeated. */
@@ -67,6 +70,8 @@ export interface WatchReply {
 /** The way to the owner, which may be this process. */
 export interface Link {
   readonly isRemote: boolean;
+  /** Set if this process is the owner. */
+  readonly engine?: SingleNodeEngine | undefined;
   /** False for an owner of 0.3.0, which knows neither `getEntries` nor {@link Upkeep}. */
   readonly isProtocol2: boolean;
   /** The time of the owner's engine, as it was last reported; 0 before that. */

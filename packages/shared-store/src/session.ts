@@ -1,6 +1,6 @@
 /** Answers the requests of one process from the engine. */
 import type { SingleNodeEngine } from '@htkv/engine';
-import { systemKeysOf, type KeySpace } from '@htkv/engine/internal';
+import { systemKeysOf, type BackupResponder, type KeySpace } from '@htkv/engine/internal';
 import { boundsOf, CodedError, type Change, type Commit, type Receipt, type Watch } from '@htkv/store';
 import { checkFilter, clockOf, incrementStep, snapshotHeads, type KeyHead } from '@htkv/store/internal';
 
@@ -37,8 +37,10 @@ export class Session {
   readonly #isGuest: boolean;
   readonly #watches = new Map<number, OpenWatch>();
   readonly #turns: Turns;
+  readonly #askBackup: BackupResponder;
 
-  constructor(engine: SingleNodeEngine, turns: AllTurns, isGuest: boolean) {
+  constructor(engine: SingleNodeEngine, turns: AllTurns, isGuest: boolean, askBackup: BackupResponder) {
+    this.#askBackup = askBackup;
     this.#turns = new Turns(turns);
     this.#engine = engine;
     this.#isGuest = isGuest;
@@ -50,6 +52,7 @@ export class Session {
     if (request.type === 'unwatch') return this.#unwatch(request.watch);
     if (request.type === 'watch') return this.#step(store, request);
     if (request.type === 'stats') return engine.stats();
+    if (request.type === 'backup') return this.#askBackup(request.request);
     if (request.type === 'compact') return engine.runCompactionNow(request.options);
     const admitted = this.#turns.admit(request);
     if (admitted !== undefined) await admitted;

@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
+import { continuousBackup, listBackups, restoreBackup } from '@htkv/backup';
 import { until } from '@htkv/development/real-time';
 import { openShared } from '@htkv/shared-store';
 import { expect, onTestFinished, test } from 'vitest';
@@ -14,10 +15,10 @@ import { freshDirectory } from './fresh-directory.ts';
 
 const CONFIG = { memoryBudget: 2 ** 24, ballastBytes: 0 };
 
-async function start(dataDir: string): Promise<Worker> {
+async function start(...args: [dataDir: string, backupDir?: string]): Promise<Worker> {
   cluster.setupPrimary({
     exec: join(import.meta.dirname, 'waiting-worker.ts'),
-    args: [dataDir],
+    args: args as string[],
     execArgv: [],
   });
   const worker = cluster.fork();
@@ -62,6 +63,28 @@ test('counts and commits survive owners that are killed in the middle of them', 
     if (watched.length === all.length) break;
   }
   expect(watched).toEqual(all);
+});
+
+test('one line of a continuous backup has every write, although its owners are killed while they ship', async () => {
+  const [dataDir, to, restored] = [freshDirectory(), freshDirectory(), freshDirectory()];
+  const workers = [await start(dataDir, to), await start(dataDir, to), await start(dataDir, to)];
+  await using store = await openShared({ dataDir, ...CONFIG });
+  const backup = await continuousBackup(store, { to });
+  let count = 0;
+  for (;;) {
+    await store.put(`key ${(count += 1)}`, '');
+    await backup.flush();
+    for (let round = 0; round < 20; round += 1) await store.put(`key ${(count += 1)}`, '');
+    const lock = readFileSync(join(dataDir, 'LOCK'), 'utf8');
+    const owner = workers.find(({ process }) => new RegExp(`"pid": ?${process.pid}\\b`).test(lock));
+    if (owner === undefined) break;
+    owner.process.kill('SIGKILL');
+    await once(owner, 'exit');
+  }
+  await backup.close();
+  expect(workers.some((worker) => worker.isDead())).toBe(true);
+  expect(await listBackups({ from: to })).toMatchObject([{ snapshots: 1, ranges: [{}], missing: [] }]);
+  expect((await restoreBackup({ from: to, dataDir: restored })).entries).toBe(count);
 });
 
 test('a program ends by itself without closing, as a guest and as an owner', async () => {

@@ -1,4 +1,5 @@
-/** What the server and the command line need beyond the public calls. Internal: it may change in each version. */
-export { copyRange, withRestored } from '../restore/restore-backup.ts';
+/** What the command line and tests need beyond the public calls. Internal: it may change in each version. */
+export { copyRange } from '../restore/copy-range.ts';
+export type { CopiedEntry } from '../restore/copy-range.ts';
+export { withRestored } from '../restore/restore-backup.ts';
 export { startBackup } from '../ship/continuous-backup.ts';
-export type { ClusterSeat } from '../ship/shipper.ts';

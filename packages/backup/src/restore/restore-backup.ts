@@ -3,14 +3,15 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { checkFiles, SingleNodeEngine, type KvStore, type SingleInput } from '@htkv/engine';
+import { checkFiles, SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { fillDirectory, remove } from '@htkv/engine/internal';
 import { ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
 import { checkKnownOptions, keyBytes, type BytesLike } from '@htkv/store';
-import { clockOf, hasMembers, shown } from '@htkv/store/internal';
+import { hasMembers, shown } from '@htkv/store/internal';
 import { TieredStore, type TieringOptions } from '@htkv/tiering';
 
 import { backupFailure } from '../base/failure.ts';
+import { copyRange } from './copy-range.ts';
 import { POINT_OPTION_NAMES, runRestore, type RestorePoint, type RestoreReport } from './restore-run.ts';
 
 export interface RestoreOptions extends RestorePoint {
@@ -33,8 +34,6 @@ export interface PrefixReport extends RestoreReport {
   readonly deleted: number;
 }
 
-const COMMANDS_PER_COMMIT = 500;
-const BYTES_PER_COMMIT = 1024 * 1024;
 /** A store that is only filled, or read once, gains nothing from a larger cache. */
 const MEMORY_BUDGET = 32 * 1024 * 1024;
 
@@ -75,7 +74,7 @@ export async function verifyBackup(point: RestorePoint): Promise<RestoreReport> 
 }
 
 /**
- * Writes the entries under `prefix` to `store` as they were at `at`, with their expiry times, and with new versions. It takes
+ * Writes the entries under `prefix` to `store` as they were at `at`, with their expiry times, and with new versions; records of users and API keys are left alone. It takes
  * many commits, so after a failure call it again. The whole state is first restored into the temporary directory.
  */
 export async function restorePrefix(store: KvStore, options: PrefixOptions): Promise<PrefixReport> {
@@ -131,40 +130,6 @@ export async function withRestored<Result>(
   } finally {
     await rm(scratch, { recursive: true, force: true });
   }
-}
-
-/** Writes the entries of a range of `source` that have not expired by the time of `target`. */
-export async function copyRange(
-  source: KvStore,
-  target: KvStore,
-  { prefix, deleteOthers, signal }: Pick<PrefixOptions, 'prefix' | 'deleteOthers' | 'signal'>,
-): Promise<Pick<PrefixReport, 'written' | 'deleted'>> {
-  const now = clockOf(target);
-  const counts = { written: 0, deleted: 0 };
-  let [commands, bytes]: [SingleInput[], number] = [[], 0];
-  const commit = async (): Promise<void> => {
-    signal?.throwIfAborted();
-    if (commands.length > 0) await target.commit(commands, { durability: 'disk' });
-    [commands, bytes] = [[], 0];
-  };
-  const add = async (command: SingleInput, length: number): Promise<void> => {
-    if (commands.length === COMMANDS_PER_COMMIT || bytes + length > BYTES_PER_COMMIT) await commit();
-    commands.push(command);
-    bytes += length;
-    counts[command.type === 'set' ? 'written' : 'deleted'] += 1;
-  };
-  const isLive = (entry: { readonly expiresAt?: number | undefined } | undefined): boolean =>
-    entry !== undefined && (entry.expiresAt ?? Infinity) > now();
-  for await (const [key, entry] of source.fullEntries({ prefix })) {
-    const { value, expiresAt } = entry;
-    if (isLive(entry)) await add({ type: 'set', key, value, expiresAt }, key.length + value.length);
-  }
-  await commit();
-  for await (const key of deleteOthers === true ? target.keys({ prefix }) : []) {
-    if (!isLive(await source.getEntry(key))) await add({ type: 'delete', key }, key.length);
-  }
-  await commit();
-  return counts;
 }
 
 async function build(

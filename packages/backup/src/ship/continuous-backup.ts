@@ -1,16 +1,9 @@
 /** A running backup: when its rounds run, what it reports, and how it ends. */
-import type { KvStore, SingleNodeEngine } from '@htkv/engine';
-import { isEngine, ShippingPort } from '@htkv/engine/internal';
-import { ArgumentTypeError, errorCode } from '@htkv/state';
+import type { Environment, SingleNodeEngine } from '@htkv/engine';
+import { ShippingPort, type ClusterSeat } from '@htkv/engine/internal';
+import { errorCode } from '@htkv/state';
 import { checkKnownOptions } from '@htkv/store';
-import {
-  checkFunction,
-  checkNumber,
-  hasMembers,
-  isShardSet,
-  SHARD_KEYS,
-  type OffloadingStore,
-} from '@htkv/store/internal';
+import { checkFunction, checkNumber, SHARD_KEYS } from '@htkv/store/internal';
 
 import { backupFailure } from '../base/failure.ts';
 import {
@@ -20,7 +13,7 @@ import {
   type Bucket,
   type BucketOptions,
 } from '../bucket/open-bucket.ts';
-import { Shipper, type ClusterSeat, type Job } from './shipper.ts';
+import { Shipper, type Job } from './shipper.ts';
 
 export interface ContinuousBackupOptions extends BucketOptions {
   readonly to: BackupLocation;
@@ -34,6 +27,8 @@ export interface ContinuousBackupOptions extends BucketOptions {
 
 /** Times are milliseconds since the epoch, by the store's clock. Counts are since the start of this backup. */
 export interface BackupStats {
+  /** Whether this process ships. The other processes of a shared store or a cluster report the figures of the one that does. */
+  readonly isShipping: boolean;
   /** The line that it writes. */
   readonly line: string | undefined;
   /** For how long the oldest write that cannot be restored yet has waited, to within an interval; 0 if there is none. */
@@ -72,29 +67,14 @@ const CLOSE_RETRY_MS = 250;
 
 const running = new WeakSet<SingleNodeEngine>();
 
-/**
- * Starts to ship the commits of an engine, or of a cold tier over one. Resolves once the bucket is checked; the first snapshot,
- * of that moment, is uploaded in the background. Rejects with `BACKUP_UNRELATED`, `BACKUP_WRONG_KEY`, `BACKUP_UNSUPPORTED`, `BACKUP_RUNNING`, and with
- * the errors of requests; but a store that was backed up before starts also while its bucket is unavailable.
- */
-export async function continuousBackup(
-  store: KvStore,
-  options: ContinuousBackupOptions,
-): Promise<ContinuousBackup> {
-  return startBackup(engineOf(store), options);
-}
-
 /** With a `seat`, `engine` is the replica of that node. */
 export async function startBackup(
   engine: SingleNodeEngine,
   options: ContinuousBackupOptions,
   seat?: ClusterSeat,
 ): Promise<ContinuousBackup> {
-  checkKnownOptions(options, ['to', 'intervalMs', 'keepMs', 'onFailure', ...BUCKET_OPTION_NAMES], 'options');
+  checkBackupOptions(options);
   const { intervalMs = 1000, keepMs = 7 * 86_400_000, onFailure } = options;
-  checkNumber('intervalMs', intervalMs, 1, TIMER_MS_MAX);
-  checkNumber('keepMs', keepMs, 0, Infinity);
-  if (onFailure !== undefined) checkFunction(onFailure, 'onFailure');
   const port = new ShippingPort(engine);
   if (port.obstacle !== undefined) throw unsupported(port.obstacle);
   if (port.isReplica !== (seat !== undefined)) throw unsupported('a replica by itself');
@@ -129,7 +109,7 @@ class RunningBackup implements ContinuousBackup {
   readonly #setup: Setup;
   readonly #shipper: Shipper;
   readonly #failing = new Map<Job, NonNullable<BackupStats['failure']>>();
-  readonly #warnedAt = new Map<string | undefined, number>();
+  readonly #report: (error: Error) => void;
   #failures = 0;
   #lastSuccessAt: number | undefined;
   /** When the oldest write that is not in the bucket may have been made, by the monotonic clock. */
@@ -145,6 +125,7 @@ class RunningBackup implements ContinuousBackup {
 
   constructor(setup: Setup) {
     this.#setup = setup;
+    this.#report = reporterOf(setup.onFailure, setup.port.environment);
     this.#waitingSince = this.#monotonic;
     this.#shipper = new Shipper({
       ...setup,
@@ -173,13 +154,19 @@ class RunningBackup implements ContinuousBackup {
     const { line, counts } = this.#shipper;
     const [failure] = this.#failing.values();
     const lagMs = this.#isCaughtUp ? 0 : Math.round(this.#monotonic - this.#waitingSince);
-    return { line, lagMs, lastSuccessAt: this.#lastSuccessAt, failures: this.#failures, failure, ...counts };
+    return {
+      isShipping: !this.#isStopped,
+      line,
+      lagMs,
+      lastSuccessAt: this.#lastSuccessAt,
+      failures: this.#failures,
+      failure,
+      ...counts,
+    };
   }
 
   async close(options: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
-    checkKnownOptions(options, ['timeoutMs'], 'options');
-    const { timeoutMs = CLOSE_TIMEOUT_MS } = options;
-    checkNumber('timeoutMs', timeoutMs, 0, Infinity);
+    const timeoutMs = closeTimeoutOf(options);
     // Only the first call reports what was left.
     if (this.#closing === undefined) await (this.#closing = this.#close(timeoutMs));
     else await this.#closing.catch(() => undefined);
@@ -262,7 +249,7 @@ class RunningBackup implements ContinuousBackup {
     this.#stopTimer?.();
     const { later, whenever } = this.#setup.port.environment;
     const timeIsUp = Promise.withResolvers<void>();
-    const stopTimer = later(Math.min(timeoutMs, TIMER_MS_MAX), timeIsUp.resolve);
+    const stopTimer = later(timeoutMs, timeIsUp.resolve);
     let failure: unknown = new Error(`the time of ${timeoutMs} ms is up`);
     const finish = async (): Promise<void> => {
       while (failure !== undefined && !this.#isStopped) {
@@ -301,31 +288,44 @@ class RunningBackup implements ContinuousBackup {
     this.#failing.set(job, { code: errorCode(error), message: error.message, at: this.#shipper.sightedAt });
     this.#report(error);
   }
+}
 
-  #report(error: Error): void {
-    const { onFailure, port } = this.#setup;
+/** Throws a `TypeError` or `RangeError`. */
+export function checkBackupOptions(options: ContinuousBackupOptions): void {
+  checkKnownOptions(options, ['to', 'intervalMs', 'keepMs', 'onFailure', ...BUCKET_OPTION_NAMES], 'options');
+  const { intervalMs, keepMs, onFailure } = options;
+  if (intervalMs !== undefined) checkNumber('intervalMs', intervalMs, 1, TIMER_MS_MAX);
+  if (keepMs !== undefined) checkNumber('keepMs', keepMs, 0, Infinity);
+  if (onFailure !== undefined) checkFunction(onFailure, 'onFailure');
+}
+
+/** The time that `close` may take. Throws a `TypeError` or `RangeError`. */
+export function closeTimeoutOf(options: { readonly timeoutMs?: number | undefined }): number {
+  checkKnownOptions(options, ['timeoutMs'], 'options');
+  const { timeoutMs = CLOSE_TIMEOUT_MS } = options;
+  checkNumber('timeoutMs', timeoutMs, 0, Infinity);
+  return Math.min(timeoutMs, TIMER_MS_MAX);
+}
+
+export function reporterOf(
+  onFailure: ContinuousBackupOptions['onFailure'],
+  { monotonicTime, warn }: Environment,
+): (error: Error) => void {
+  if (onFailure !== undefined) return (error) => queueMicrotask(() => onFailure(error));
+  const warnedAt = new Map<string | undefined, number>();
+  return (error) => {
     const code = errorCode(error);
-    if (onFailure !== undefined) return queueMicrotask(() => onFailure(error));
-    if (this.#monotonic - (this.#warnedAt.get(code) ?? -Infinity) < WARNING_PAUSE_MS) return;
-    this.#warnedAt.set(code, this.#monotonic);
-    port.environment.warn?.(`continuous backup: ${error.message}`, code ?? 'BACKUP_INCOMPLETE');
-  }
+    if (monotonicTime() - (warnedAt.get(code) ?? -Infinity) < WARNING_PAUSE_MS) return;
+    warnedAt.set(code, monotonicTime());
+    warn?.(`continuous backup: ${error.message}`, code ?? 'BACKUP_INCOMPLETE');
+  };
 }
 
-function engineOf(store: KvStore): SingleNodeEngine {
-  if (!hasMembers<KvStore>(store, 'commit'))
-    throw new ArgumentTypeError('expected an engine, or a cold tier over one');
-  if (isEngine(store)) return store;
-  if (hasMembers<OffloadingStore>(store, 'below')) return engineOf(store.below);
-  if (isShardSet(store)) throw unsupported('shards');
-  throw unsupported('a view, a namespace, or a store in another process: give it the engine below');
-}
-
-function unsupported(what: string): Error {
+export function unsupported(what: string): Error {
   return backupFailure('BACKUP_UNSUPPORTED', `continuous backup does not cover ${what}`);
 }
 
-function incomplete(cause: Error): Error {
+export function incomplete(cause: Error): Error {
   const message = `the backup has ended before all writes were shipped, which the next one does: ${cause.message}`;
   return backupFailure('BACKUP_INCOMPLETE', message, {}, cause);
 }

@@ -8,8 +8,8 @@
  * After any failure the next round finds its place again from a listing and the note, as after a crash: there is one way to
  * recover. Snapshots within a line, and upkeep, run beside the rounds.
  */
-import type { KvStore, PortableSnapshot, SingleNodeEngine } from '@htkv/engine';
-import type { BorrowedWrite, ShippedFeed, ShippingPort } from '@htkv/engine/internal';
+import type { PortableSnapshot, SingleNodeEngine } from '@htkv/engine';
+import type { BorrowedWrite, ClusterSeat, ShippedFeed, ShippingPort } from '@htkv/engine/internal';
 import { errorCode } from '@htkv/state';
 import { BACKUP_KEYS } from '@htkv/store/internal';
 
@@ -25,13 +25,6 @@ import { findPlace, newPlace, type Note, type Place } from './find-place.ts';
 import { TierWatch } from './tier-watch.ts';
 import { keepUp } from './upkeep.ts';
 import { uploadSnapshot } from './upload-snapshot.ts';
-
-/** A node of a cluster that has the turn to ship. Its engine has all values, and the sequences of every other node. */
-export interface ClusterSeat {
-  readonly logId: string;
-  /** Writes through the cluster's log. */
-  readonly store: KvStore;
-}
 
 export type Job = 'changes' | 'snapshot' | 'upkeep' | 'tier';
 
@@ -279,7 +272,7 @@ export class Shipper {
         .put(BACKUP_KEYS.record, JSON.stringify({ note: { family } }));
     this.#requireRunning();
     port.hold(engine.latestSequence());
-    return engine.takeSnapshot();
+    return (seat ?? engine).takeSnapshot();
   }
 
   /** Ships the snapshot that begins a line, or ends a gap. */
@@ -306,8 +299,8 @@ export class Shipper {
 
   /** Takes a snapshot, ships the changes up to it, and lets its upload run. */
   async #beginSnapshot(): Promise<void> {
-    const { engine, port, onResult } = this.#context;
-    const snapshot = await engine.takeSnapshot();
+    const { engine, port, seat, onResult } = this.#context;
+    const snapshot = await (seat ?? engine).takeSnapshot();
     let isUploading = false;
     try {
       const { lastSequence, takenAt } = snapshot.position;
@@ -374,6 +367,7 @@ export class Shipper {
 
   #requireRunning(): void {
     if (this.#isStopped) throw backupFailure('BACKUP_CLOSED', 'the backup is closed');
+    this.#context.seat?.requireTurn();
   }
 
   #isListingOlder(ageMs: number): boolean {

@@ -27,6 +27,8 @@ const SECOND_FORM = Uint8Array.of(0xff, 0x48, 0x54, 0x4b, 0x56, 2);
 
 export const MARK: string = REPLICA_KEYS.mark;
 export const MEMBERS = 'members';
+/** Holds the name of the node that ships the continuous backup. */
+export const SHIPPER = 'shipper';
 
 /** Holds the epoch and serial of the node's last applied entry. */
 export function writerKey(node: string): string {

@@ -3,7 +3,7 @@
  * batches, transactions, ranges and watches mean what they mean on one engine. Its reads are linearizable.
  */
 import type { Commit, SingleNodeEngine } from '@htkv/engine';
-import { TIER_PORT } from '@htkv/engine/internal';
+import { BACKUP_PORT, TIER_PORT } from '@htkv/engine/internal';
 import type { CommandSubmitter, ReplicationHandle } from '@htkv/replication';
 import { ArgumentRangeError, checkTimestamp, errorCode, type StateView } from '@htkv/state';
 import type { Clocked, ReplicatedStore } from '@htkv/store/internal';
@@ -16,6 +16,7 @@ import { checkRequestId } from '../replica/check-commit.ts';
 import { checkName, checkOptions, type ClusterOptions } from '../start/cluster-options.ts';
 import { RunningNode } from '../start/running-node.ts';
 import { randomId } from '../start/startup.ts';
+import { NodeBackupPort } from './backup-port.ts';
 import { ClusterView, type ClusterKvStore, type ClusterViewContext } from './cluster-view.ts';
 import { NodeTierPort } from './tier-port.ts';
 
@@ -74,6 +75,7 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
     super({ running, isLocal: false } satisfies ClusterViewContext);
     this.#running = running;
     Object.defineProperty(this, TIER_PORT, { value: new NodeTierPort(running) });
+    Object.defineProperty(this, BACKUP_PORT, { value: new NodeBackupPort(running, this) });
     this.local = new ClusterView({ running, isLocal: true } satisfies ClusterViewContext);
     const reason = (): Promise<Error> => running.node.tasks.stopped;
     this.ended = running.released.then(reason, reason);

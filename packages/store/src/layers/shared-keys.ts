@@ -41,7 +41,11 @@ export const REPLICA_KEYS = {
 export const BACKUP_KEYS = { system: 'backup', record: 'shipped' } as const;
 
 /** The system keys that hold the media type of each value, under its key. */
-export const MEDIA_TYPE_KEYS = { system: 'http/type' } as const;
+export const MEDIA_TYPE_KEYS = {
+  system: 'http/type',
+  /** A system key includes the name of its key space, so the very longest keys cannot have a media type. */
+  keyBytesMax: 65_435,
+} as const;
 
 /** What the keys of each kind of record of users and API keys begin with, before an id or a name. */
 export const AUTH_FOLDERS = {

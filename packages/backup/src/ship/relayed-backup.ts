@@ -1,0 +1,305 @@
+/**
+ * The backup of a store that several processes have open. The one that has the turn runs the backup of its engine. The others
+ * ask it for its figures and for flushes, and start their own when the turn comes to them.
+ */
+import { isAbsolute } from 'node:path';
+import { nodeEnvironment, type Environment } from '@htkv/engine';
+import { ShippingPort, type BackupPort, type BackupRequest } from '@htkv/engine/internal';
+import { CodedError, errorCode } from '@htkv/state';
+
+import { backupFailure } from '../base/failure.ts';
+import { openBucket } from '../bucket/open-bucket.ts';
+import {
+  checkBackupOptions,
+  closeTimeoutOf,
+  incomplete,
+  reporterOf,
+  startBackup,
+  type BackupStats,
+  type ContinuousBackup,
+  type ContinuousBackupOptions,
+} from './continuous-backup.ts';
+import { findPlace, type Note } from './find-place.ts';
+
+type Failure = NonNullable<BackupStats['failure']>;
+
+/** What the process that has the turn responds with. */
+interface Response {
+  readonly stats: BackupStats;
+  /** Why a flush has failed. */
+  readonly refusal?: Failure;
+}
+
+const TICK_MS = 1000;
+const RETRY_MS_MAX = 30_000;
+const CLOSE_RETRY_MS = 250;
+/** A change of the turn takes less. */
+const PATIENCE_MS = 20_000;
+const STORE_CLOSED = ['CLIENT_CLOSED', 'CLUSTER_CLOSED'];
+const PASSING = ['TIERING_UNAVAILABLE', 'BACKUP_INCOMPLETE', 'BACKUP_CLOSED', 'CLUSTER_UNAVAILABLE'];
+const NO_STATS: BackupStats = {
+  isShipping: false,
+  line: undefined,
+  lagMs: 0,
+  lastSuccessAt: undefined,
+  failures: 0,
+  failure: undefined,
+  objects: 0,
+  bytes: 0,
+  snapshots: 0,
+  gaps: 0,
+};
+
+export async function startRelay(
+  port: BackupPort,
+  options: ContinuousBackupOptions,
+): Promise<ContinuousBackup> {
+  checkBackupOptions(options);
+  if (port.responder !== undefined)
+    throw backupFailure('BACKUP_RUNNING', 'a continuous backup of this store is running already');
+  const relay = new RelayedBackup(port, options);
+  await relay.start();
+  return relay;
+}
+
+class RelayedBackup implements ContinuousBackup {
+  readonly #port: BackupPort;
+  readonly #environment: Environment;
+  readonly #report: (error: Error) => void;
+  readonly #stopping = new AbortController();
+  #options: ContinuousBackupOptions;
+  /** The backup of this process's engine, while it has the turn. */
+  #own: ContinuousBackup | undefined;
+  /** The last figures of the process that ships, and when it was first missed since, by the monotonic clock. */
+  #known = NO_STATS;
+  #missedAt: number | undefined;
+  /** Why this process cannot ship in its turn, or finds none that does. */
+  #failure: Failure | undefined;
+  #failures = 0;
+  #retryMs = 0;
+  #retryAt = 0;
+  #claiming: Promise<void> | undefined;
+  #stopTimer: (() => void) | undefined;
+  #closing: Promise<void> | undefined;
+
+  constructor(port: BackupPort, options: ContinuousBackupOptions) {
+    this.#port = port;
+    this.#environment = port.seat ? new ShippingPort(port.seat.replica).environment : nodeEnvironment();
+    this.#report = reporterOf(options.onFailure, this.#environment);
+    this.#options = { ...options };
+    port.responder = (request) => this.#respond(request);
+  }
+
+  async start(): Promise<void> {
+    try {
+      await this.#checkPlace();
+      // The other nodes of a cluster serve whether or not the bucket responds, and so does this one.
+      await this.#claim().catch((error: Error) => {
+        if (this.#port.seat === undefined || !isPassing(error)) throw error;
+        this.#fail(error);
+      });
+    } catch (error) {
+      this.#stop();
+      throw error;
+    }
+    void this.#tick();
+  }
+
+  async flush(): Promise<void> {
+    if (this.#closing !== undefined) throw closed();
+    await this.#flush();
+  }
+
+  stats(): BackupStats {
+    const stats = this.#own?.stats() ?? this.#known;
+    const missedMs = this.#own === undefined ? this.#monotonic - (this.#missedAt ?? Infinity) : 0;
+    return {
+      ...stats,
+      isShipping: this.#own !== undefined,
+      lagMs: stats.lagMs + Math.round(Math.max(0, missedMs)),
+      failures: stats.failures + this.#failures,
+      failure: this.#failure ?? stats.failure,
+    };
+  }
+
+  async close(options: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
+    const timeoutMs = closeTimeoutOf(options);
+    if (this.#closing === undefined) await (this.#closing = this.#close(timeoutMs));
+    else await this.#closing.catch(() => undefined);
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  get #monotonic(): number {
+    return this.#environment.monotonicTime();
+  }
+
+  get #isStopped(): boolean {
+    return this.#stopping.signal.aborted;
+  }
+
+  /** Finds a wrong setting now, and not when the turn comes. */
+  async #checkPlace(): Promise<void> {
+    const { seat } = this.#port;
+    const { to } = this.#options;
+    const bucket = await openBucket(to, this.#options, true);
+    try {
+      // The working directory may be another one by then.
+      if (typeof to === 'string' && isAbsolute(bucket.location))
+        this.#options = { ...this.#options, to: bucket.location };
+      if (seat === undefined) return;
+      const catalog = await bucket.catalog();
+      const replica = new ShippingPort(seat.replica);
+      const note = replica.record()?.note as Note | undefined;
+      findPlace(catalog, { note, logId: seat.logId, now: replica.now() }, bucket.location);
+    } catch (error) {
+      if (!isPassing(error)) throw error;
+    } finally {
+      bucket.close();
+    }
+  }
+
+  async #tick(): Promise<void> {
+    try {
+      if (this.#monotonic >= this.#retryAt) await this.#claim();
+    } catch (error) {
+      if (STORE_CLOSED.includes(errorCode(error) ?? '')) return this.#stop();
+      this.#fail(error as Error);
+    }
+    if (this.#own === undefined) await this.#look();
+    if (!this.#isStopped) this.#stopTimer = this.#environment.whenever(TICK_MS, () => void this.#tick());
+  }
+
+  /** Asks the process that ships for its figures. */
+  async #look(): Promise<void> {
+    const askedAt = this.#monotonic;
+    const response = await this.#ask('stats').catch(() => undefined);
+    if (this.#own !== undefined) return;
+    if (response !== undefined && (response.stats.isShipping || this.#failure === undefined)) {
+      [this.#known, this.#missedAt, this.#failure] = [
+        { ...NO_STATS, ...response.stats },
+        undefined,
+        undefined,
+      ];
+      return;
+    }
+    this.#missedAt ??= askedAt;
+    if (this.#failure === undefined && this.#monotonic - this.#missedAt >= PATIENCE_MS)
+      this.#fail(noShipper());
+  }
+
+  /** Starts or ends this process's own backup, as the turn says. Calls at the same time share one attempt. */
+  #claim(): Promise<void> {
+    return (this.#claiming ??= this.#followTurn().finally(() => (this.#claiming = undefined)));
+  }
+
+  async #followTurn(): Promise<void> {
+    if (this.#isStopped) throw closed();
+    const engine = await this.#port.claim();
+    if (engine === undefined) return this.#endOwn(0).catch(() => undefined);
+    if (this.#own !== undefined) return;
+    try {
+      this.#own = await startBackup(engine, this.#options, this.#port.seat);
+    } catch (error) {
+      this.#retryMs = Math.min(RETRY_MS_MAX, 2 * this.#retryMs || TICK_MS);
+      this.#retryAt = this.#monotonic + this.#retryMs;
+      // Another node may reach the bucket.
+      await this.#port.release().catch(() => undefined);
+      throw error;
+    }
+    [this.#failure, this.#missedAt, this.#retryMs] = [undefined, undefined, 0];
+    if (this.#isStopped) await this.#endOwn(0);
+  }
+
+  async #endOwn(timeoutMs: number): Promise<void> {
+    const own = this.#own;
+    if (own === undefined) return;
+    this.#own = undefined;
+    await own.close({ timeoutMs }).finally(() => (this.#known = own.stats()));
+  }
+
+  async #flush(): Promise<void> {
+    await this.#claim();
+    const response = await this.#ask('flush');
+    if (response === undefined) throw noShipper();
+    const { refusal } = response;
+    if (refusal !== undefined) throw new CodedError(refusal.code ?? 'BACKUP_INCOMPLETE', refusal.message);
+  }
+
+  #ask(request: BackupRequest): Promise<Response | undefined> {
+    return this.#port.ask(request, this.#stopping.signal) as Promise<Response | undefined>;
+  }
+
+  async #respond(request: BackupRequest): Promise<Response> {
+    try {
+      if (request === 'flush') {
+        await this.#claim();
+        if (this.#own === undefined) throw noShipper();
+        await this.#own.flush();
+      }
+      return { stats: this.stats() };
+    } catch (error) {
+      return { stats: this.stats(), refusal: this.#failureOf(error as Error) };
+    }
+  }
+
+  async #close(timeoutMs: number): Promise<void> {
+    const { later, whenever } = this.#environment;
+    const deadline = this.#monotonic + timeoutMs;
+    const timeIsUp = Promise.withResolvers<void>();
+    const stopTimer = later(timeoutMs, timeIsUp.resolve);
+    let failure: unknown = new Error(`the time of ${timeoutMs} ms is up`);
+    const finish = async (): Promise<void> => {
+      do {
+        failure = await this.#flush().catch((error: unknown) => (this.#isStopped ? failure : error));
+        if (!isPassing(failure)) return;
+        await new Promise<void>((resolve) => void whenever(CLOSE_RETRY_MS, resolve));
+      } while (!this.#isStopped);
+    };
+    await Promise.race([finish(), timeIsUp.promise]);
+    const [left, hasTurn] = [failure, this.#own !== undefined];
+    this.#stop();
+    try {
+      await this.#endOwn(Math.max(0, deadline - this.#monotonic));
+    } finally {
+      await Promise.race([this.#port.release().catch(() => undefined), timeIsUp.promise]);
+      stopTimer();
+    }
+    if (left !== undefined && !hasTurn) throw incomplete(left as Error);
+  }
+
+  #stop(): void {
+    if (this.#isStopped) return;
+    this.#stopping.abort(closed());
+    this.#stopTimer?.();
+    this.#port.responder = undefined;
+  }
+
+  #fail(error: Error): void {
+    if (this.#isStopped) return;
+    this.#failures += 1;
+    this.#failure = this.#failureOf(error);
+    this.#report(error);
+  }
+
+  #failureOf(error: Error): Failure {
+    return { code: errorCode(error), message: error.message, at: this.#environment.systemTime() };
+  }
+}
+
+function isPassing(error: unknown): boolean {
+  return PASSING.includes(errorCode(error) ?? '');
+}
+
+function closed(): Error {
+  return backupFailure('BACKUP_CLOSED', 'the backup is closed');
+}
+
+function noShipper(): Error {
+  return backupFailure(
+    'BACKUP_INCOMPLETE',
+    'the process whose turn it is to ship does not respond, or runs no continuous backup',
+  );
+}

@@ -1,0 +1,48 @@
+/** What a continuous backup uses of a store that several processes have open, of which one ships at a time. */
+import type { KvStore } from '@htkv/store';
+import { hasMembers } from '@htkv/store/internal';
+
+import type { SingleNodeEngine } from '../engine/single-node-engine.ts';
+import type { PortableSnapshot } from '../portable-snapshot/portable-snapshots.ts';
+
+/** What the other processes ask of the one that ships. */
+export type BackupRequest = 'stats' | 'flush';
+
+/** Resolves with plain data that JSON can carry, and never rejects. */
+export type BackupResponder = (request: BackupRequest) => Promise<unknown>;
+
+/** A node of a cluster. Its replica has the sequences of every other node, and may lack long values that were written earlier. */
+export interface ClusterSeat {
+  readonly logId: string;
+  readonly replica: SingleNodeEngine;
+  /** Writes through the cluster's log. */
+  readonly store: KvStore;
+  /** A snapshot of the replica, with the values that it has dropped. */
+  takeSnapshot(): Promise<PortableSnapshot>;
+  /** Throws if another node may have taken over. */
+  requireTurn(): void;
+}
+
+/** What a shared store or a node offers under {@link BACKUP_PORT}. */
+export interface BackupPort {
+  readonly seat: ClusterSeat | undefined;
+  /** Set while this process has a backup of the store. */
+  responder: BackupResponder | undefined;
+  /** Takes the turn if it is free. Resolves with the engine to ship; undefined if another process has the turn. */
+  claim(): Promise<SingleNodeEngine | undefined>;
+  /** Lets another process have the turn, if one can. */
+  release(): Promise<void>;
+  /**
+   * Asks the process that has the turn, which may be this one; undefined if it has no backup, or does not respond. It gets
+   * `flush` once it has all writes so far. `stats` is asked once a second.
+   */
+  ask(request: BackupRequest, signal: AbortSignal): Promise<unknown>;
+}
+
+export const BACKUP_PORT: unique symbol = Symbol.for('htkv.backup-port');
+
+export function backupPortOf(store: KvStore): BackupPort | undefined {
+  return hasMembers<{ readonly [BACKUP_PORT]: BackupPort }>(store, BACKUP_PORT)
+    ? store[BACKUP_PORT]
+    : undefined;
+}

@@ -54,7 +54,7 @@ spec:
           image: htkv-server
           envFrom:
             - configMapRef: { name: htkv }
-            # The variables of a cold tier, if there is one.
+            # The variables of a cold tier and of a continuous backup, if there are any.
             - secretRef: { name: htkv-bucket, optional: true }
           env:
             - { name: CLUSTER_NODE, valueFrom: { fieldRef: { fieldPath: metadata.name } } }

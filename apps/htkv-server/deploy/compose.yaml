@@ -7,8 +7,12 @@ services:
       context: ../../..
       dockerfile: apps/htkv-server/deploy/Dockerfile
     command: --master-key-file /run/secrets/master_key
-    # For the cold tier; taken from the shell, if it has them. docs/buckets.md lists more.
+    # For continuous backup and the cold tier; taken from the shell, if it has them. docs/buckets.md lists more.
     environment:
+      - BACKUP_URL
+      - BACKUP_INTERVAL
+      - BACKUP_KEEP
+      - BACKUP_RESTORE
       - S3_BUCKET
       - S3_ENDPOINT
       - S3_REGION

@@ -60,6 +60,10 @@ test.for([
   ['HTTP_ORIGINS', 'https://example.com/'],
   ['HTTP_THREADS', '65'],
   ['DISK_MIGRATION_AGE_HOURS', 'day'],
+  ['BACKUP_URL', 'https://host/bucket'],
+  ['BACKUP_URL', '"s3://bucket/quoted"'],
+  ['BACKUP_URL', 's3://bucket/without-credentials'],
+  ['BACKUP_RESTORE', 'true'],
 ] as const)('%s=%s', async ([name, value]) => {
   const dataDir = join(freshDirectory(), 'data');
   const env = { DATA_DIR: dataDir, ...(name === 'RUST_LOG' ? { LOG_LEVEL: '' } : {}), [name]: value };
@@ -179,4 +183,36 @@ test('a bucket that does not respond is reported at the start, and the store is 
   await expect.poll(() => running.stdout).toContain('is served at');
   running.stop();
   expect(await running.code).toBe(0);
+});
+
+test('the variables of a continuous backup are read, refused by name, or said to have no effect', () => {
+  const access = { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'secret', S3_REGION: 'eu-west-1' };
+  const env = { ...access, BACKUP_URL: 's3://bucket/shop', BACKUP_INTERVAL: '10s', BACKUP_KEEP: 'never' };
+  expect(settingsOf(env)).toMatchObject({
+    backup: {
+      url: env.BACKUP_URL,
+      s3: { region: 'eu-west-1' },
+      intervalMs: 10_000,
+      keepMs: Infinity,
+      restores: false,
+    },
+    tier: undefined,
+    warnings: [],
+  });
+  expect(settingsOf({ BACKUP_KEEP: '7d', BACKUP_URI: 'x' }).warnings).toEqual([
+    'BACKUP_KEEP has no effect: nothing is backed up without BACKUP_URL',
+    'BACKUP_URI has no effect: the server has no such setting',
+  ]);
+  const wrong = [
+    ['BACKUP_INTERVAL', '0'],
+    ['BACKUP_INTERVAL', '2d'],
+    ['BACKUP_KEEP', '7'],
+    ['BACKUP_RESTORE', 'yes'],
+  ] as const;
+  for (const [name, text] of wrong)
+    expect(() => settingsOf({ ...env, [name]: text })).toThrow(`expected ${name} to be`);
+  expect(() => settingsOf({ ...env, BACKUP_RESTORE: 'true', CLUSTER_SERVERS: 'nats://log' })).toThrow(
+    'without CLUSTER_SERVERS',
+  );
+  expect(() => settingsOf({ ...env, BACKUP_URL: 's3://id:secret@bucket' })).toThrow(/^(?!.*secret)/);
 });

@@ -1,5 +1,6 @@
 /** The options of a server, and what its caller gets. */
 import type { AuthService } from '@htkv/auth';
+import type { ContinuousBackup } from '@htkv/backup';
 import type { ClusterStore } from '@htkv/cluster';
 import type { StorageManager } from '@htkv/namespaces';
 import type { TieredStore } from '@htkv/tiering';
@@ -30,6 +31,8 @@ export interface ServerOptions {
   readonly store: ServedStore | ClusterStore;
   /** The cold tier that is open over `store`, if that is a `ClusterStore`; the server never closes it. Any other tier is passed as `store`. */
   readonly tiered?: TieredStore | undefined;
+  /** The continuous backup of `store`, which the log, `/health`, `/stats` and `/metrics` report. The server never closes it. */
+  readonly backup?: Pick<ContinuousBackup, 'stats'> | undefined;
   /** Checks the tokens of API keys. Needed for a store that has any. */
   readonly auth?: AuthService | undefined;
   /** Serves the namespaces of this storage below `/ns/`. If it is over `store`, no other route shows their keys. */

@@ -8,6 +8,7 @@ import type { AsyncWrites } from '../access/async-writes.ts';
 import type { Quota } from '../access/quota.ts';
 import type { RequestBodies } from '../access/request-bodies.ts';
 import type { ServedStore } from '../base/served-store.ts';
+import type { ServerOptions } from '../base/server-options.ts';
 import type { ThreadPart } from '../counts/thread-part.ts';
 import type { TierCount } from '../counts/tier-count.ts';
 import type { UserData } from '../data/user-data.ts';
@@ -18,6 +19,7 @@ export interface ServerContext {
   /** Undefined unless the server is a node; then `store` reads its replica. */
   readonly cluster: ClusterStore | undefined;
   readonly namespaces: StorageManager | undefined;
+  readonly backup: ServerOptions['backup'];
   /** Set if writes of unknown keys are lost: entries up to this version may be outdated. */
   readonly uncertainUpToVersion: number | undefined;
   readonly clock: Clock;

@@ -1,4 +1,5 @@
 /** Figures for Prometheus: of the process, of requests in all threads, and of the store. */
+import type { BackupStats } from '@htkv/backup';
 import type { ClusterStats, ClusterStore } from '@htkv/cluster';
 import type { DamageFinding, EngineStats } from '@htkv/engine';
 import type { TierStats } from '@htkv/tiering';
@@ -147,6 +148,22 @@ const OF_TIER: readonly Figure<TierStats>[] = [
   ],
 ];
 
+const OF_BACKUP: readonly Figure<BackupStats>[] = [
+  ['htkv_backup_lag_seconds', 'Wait of the oldest write that is not shipped', ({ lagMs }) => lagMs / 1000],
+  [
+    'htkv_backup_last_success_timestamp_seconds',
+    'When all writes were last found shipped; 0 before that',
+    ({ lastSuccessAt = 0 }) => lastSuccessAt / 1000,
+  ],
+  ['htkv_backup_failing', '1 while the backup fails', ({ failure }) => Number(failure !== undefined)],
+  ['htkv_backup_failures_total', 'Attempts that failed', ({ failures }) => failures],
+  ['htkv_backup_shipping', '1 if this server is the one that ships', ({ isShipping }) => Number(isShipping)],
+  ['htkv_backup_objects_total', 'Objects of changes that were uploaded', ({ objects }) => objects],
+  ['htkv_backup_object_bytes_total', 'Size of those objects', ({ bytes }) => bytes],
+  ['htkv_backup_snapshots_total', 'Snapshots that were uploaded', ({ snapshots }) => snapshots],
+  ['htkv_backup_gaps_total', 'Spans of time that cannot be restored', ({ gaps }) => gaps],
+];
+
 const OF_SERVER: readonly Figure<SharedCounts>[] = [
   ['http_requests_in_flight', 'Requests in progress', (counts) => counts.sum('requests')],
   ['htkv_watches', 'Clients that follow changes', (counts) => counts.sum('watches')],
@@ -165,14 +182,17 @@ export class Metrics {
   readonly #store: ServedStore;
   readonly #cluster: ClusterStore | undefined;
   readonly #namespaces: ServerContext['namespaces'];
+  readonly #backup: ServerContext['backup'];
   readonly #thread: ThreadPart;
 
   constructor({
     store,
     cluster,
     namespaces,
+    backup,
     thread,
-  }: Pick<ServerContext, 'store' | 'cluster' | 'namespaces' | 'thread'>) {
+  }: Pick<ServerContext, 'store' | 'cluster' | 'namespaces' | 'backup' | 'thread'>) {
+    this.#backup = backup;
     this.#namespaces = namespaces;
     this.#store = store;
     this.#cluster = cluster;
@@ -196,6 +216,7 @@ export class Metrics {
       this.#update(OF_DOUBT, uncertainUpTo(served));
     }
     if (this.#store.tier !== undefined) this.#update(OF_TIER, this.#store.tier.stats());
+    if (this.#backup !== undefined) this.#update(OF_BACKUP, this.#backup.stats());
     if (this.#cluster !== undefined) this.#update(OF_NODE, this.#cluster.stats());
     const all = [await durations.figures(), ...(await otherDurations())];
     return `${await this.#registry.metrics()}\n${await RequestDurations.textOf(all)}`;

@@ -12,21 +12,20 @@ import { AUTH_KEYS } from '@htkv/store/internal';
 
 import type { ClusterSettings } from './cluster-settings.ts';
 import type { Settings } from './environment.ts';
+import { openOrRestore } from './open-backup.ts';
 import { openCluster } from './open-cluster.ts';
-import { openEngine } from './open-engine.ts';
-import { stopRequestOf, type Surroundings } from './surroundings.ts';
+import { stopRequestOf, warningsTo, type Surroundings } from './surroundings.ts';
 import { configFailure } from './variables.ts';
 
 /** Resolves with the token, which is stored nowhere. Rejects with `SERVER_CONFIG` if the store has users, unless the key `isAnother`. */
 export async function createFirstKey(
-  { store, cluster }: Settings,
+  { store, cluster, backup }: Settings,
   masterKey: MasterKeys,
   isAnother: boolean,
   surroundings: Surroundings,
 ): Promise<string> {
   if (cluster !== undefined) return createInCluster(store, cluster, masterKey, isAnother, surroundings);
-  // The server warns of a store that is too small when it starts.
-  const engine = await openEngine(store, () => undefined);
+  const engine = await openOrRestore(store, { backup, masterKey, warn: warningsTo(surroundings) });
   return createAndClose(engine, engine, masterKey, isAnother);
 }
 

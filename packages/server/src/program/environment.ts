@@ -6,10 +6,11 @@ import { isIP } from 'node:net';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 
 import { DEFAULT_CONFIG, errorCode, type StoreConfig } from '@htkv/engine';
-import { bucketFrom, NO_BUCKET, TIER_VARIABLES } from '@htkv/tiering/internal';
+import { ACCESS_VARIABLES, bucketFrom, NO_BUCKET, TIER_VARIABLES } from '@htkv/tiering/internal';
 
 import type { LogLevel, ServerOptions } from '../base/server-options.ts';
 import type { TierSettings } from '../serve/open-tier.ts';
+import { backupOf, unusedBackupVariables, type BackupSettings } from './backup-settings.ts';
 import { clusterOf, unusedClusterVariables, type ClusterSettings } from './cluster-settings.ts';
 import {
   choiceOf,
@@ -25,6 +26,8 @@ import {
 export interface Settings {
   /** Undefined if everything stays on disk. */
   readonly tier: TierSettings | undefined;
+  /** Undefined without a continuous backup. */
+  readonly backup: BackupSettings | undefined;
   /** Undefined unless the server is a node. */
   readonly cluster: ClusterSettings | undefined;
   readonly store: StoreConfig & { readonly dataDir: string };
@@ -56,7 +59,8 @@ const OF_TIER = ['DISK_MIGRATION_AGE_HOURS', ...TIER_VARIABLES.map(({ name }) =>
 /** Reads the settings; `isInit` is true for the command `init`. Throws `SERVER_CONFIG`. */
 export function settingsOf(environment: Environment, isInit = false): Settings {
   const env = Object.fromEntries(Object.entries(environment).filter(([, value]) => value !== ''));
-  const tier = tierOf(env);
+  const [tier, backup] = bucketsOf(env);
+  const ofBackup = backup?.s3 === undefined ? [] : ACCESS_VARIABLES.map(({ name }) => name);
   const diskBytesMax = scaled(numberOf(env, 'DISK_MAX_SIZE_GB', 1, 1024 * 1024), GIB);
   const threads = numberOf(env, 'HTTP_THREADS', 1, THREADS_MAX) ?? 1;
   const cluster = clusterOf(env, isInit);
@@ -72,6 +76,7 @@ export function settingsOf(environment: Environment, isInit = false): Settings {
     );
   return {
     tier,
+    backup,
     cluster,
     threads,
     store: {
@@ -102,7 +107,8 @@ export function settingsOf(environment: Environment, isInit = false): Settings {
     },
     warnings: [
       ...Object.entries(WITHOUT_EFFECT),
-      ...(tier === undefined ? OF_TIER : []),
+      ...(tier === undefined ? OF_TIER.filter(([name]) => !ofBackup.includes(name)) : []),
+      ...unusedBackupVariables(env, backup),
       ...unusedClusterVariables(env, cluster),
     ]
       .filter(([name]) => env[name] !== undefined)
@@ -124,12 +130,12 @@ function isOrigin(text: string): boolean {
   return URL.canParse(text) && new URL(text).origin === text;
 }
 
-function tierOf(env: Environment): TierSettings | undefined {
+function bucketsOf(env: Environment): [TierSettings | undefined, BackupSettings | undefined] {
   const migrationAgeMs = scaled(numberOf(env, 'DISK_MIGRATION_AGE_HOURS', 0, 1_000_000), HOUR_MS);
   const diskBytesMax = scaled(numberOf(env, 'DISK_MAX_SIZE_GB', 1, 1024 * 1024), GIB);
   try {
     const bucket = bucketFrom({ env, wrong });
-    return bucket && { ...bucket, migrationAgeMs, diskBytesMax };
+    return [bucket && { ...bucket, migrationAgeMs, diskBytesMax }, backupOf(env)];
   } catch (error) {
     if (errorCode(error) !== 'VALIDATION_RANGE') throw error;
     throw configFailure(`the S3_* variables do not fit together: ${(error as Error).message}`);

@@ -4,10 +4,12 @@
 import { parseArgs, type ParseArgsOptionsConfig } from 'node:util';
 
 import { createArgon2AesGcmAuth, type MasterKeys } from '@htkv/auth';
+import type { ContinuousBackup } from '@htkv/backup';
 import { errorCode, type SingleNodeEngine } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 import { NO_BUCKET } from '@htkv/tiering/internal';
 
+import { checkMasterKey } from '../access/master-key-check.ts';
 import type { ServedStore } from '../base/served-store.ts';
 import { openTier, probeBucket, type TierSettings } from '../serve/open-tier.ts';
 import { serveStore } from '../serve/serve-store.ts';
@@ -16,9 +18,10 @@ import { serveInThreads } from '../threads/serve-in-threads.ts';
 import { createFirstKey } from './create-first-key.ts';
 import { settingsOf, type Settings } from './environment.ts';
 import { masterKeysOf } from './master-key.ts';
-import { openEngine } from './open-engine.ts';
+import { LAST_SHIPPING, openOrRestore, startShipping } from './open-backup.ts';
 import { serveNode } from './serve-node.ts';
-import { stopRequestOf, type Surroundings } from './surroundings.ts';
+import { listenWhileStarting } from './starting-server.ts';
+import { stopRequestOf, warningsTo, type Surroundings } from './surroundings.ts';
 import { configFailure } from './variables.ts';
 
 const OPTIONS = {
@@ -52,7 +55,9 @@ Environment:
   TOLERATE_DAMAGE         true serves the undamaged keys of a damaged store
   CLUSTER_SERVERS         URLs of NATS servers, with commas: makes this server a node of a cluster
   S3_BUCKET               a bucket to which unused values move
-  and more in docs/server.md, docs/buckets.md and docs/cluster.md
+  BACKUP_URL              s3://bucket/prefix or a directory, to which all changes are shipped
+  BACKUP_RESTORE          true fills an empty DATA_DIR from that backup
+  and more in docs/server.md, docs/buckets.md, docs/continuous-backup.md and docs/cluster.md
 
 Exit codes: 0 it was stopped, 1 it failed, 2 a setting is wrong
 `;
@@ -118,17 +123,26 @@ export async function runServer(
 }
 
 async function serve(
-  { store, server, tier: wanted, threads: count }: Settings,
+  { store, server, tier: wanted, backup: settings, threads: count }: Settings,
   masterKey: MasterKeys | undefined,
   surroundings: Surroundings,
   program: URL | undefined,
 ): Promise<void> {
   // Listen for signals before the store is opened, so that none is lost meanwhile.
-  const { stopped } = stopRequestOf(surroundings);
-  const warn = (message: string): void => void surroundings.stderr.write(`warning: ${message}\n`);
-  const engine = await openEngine({ ...store, wrapVersions: true }, warn);
+  const { signal, stopped } = stopRequestOf(surroundings);
+  const warn = warningsTo(surroundings);
+  const context = { backup: settings, masterKey, warn };
+  const engine = await openOrRestore({ ...store, wrapVersions: true }, context, signal, () =>
+    listenWhileStarting(server),
+  ).catch((error: unknown) => {
+    if (error !== signal.reason) throw error;
+  });
+  if (engine === undefined) return;
+  let backup: ContinuousBackup | undefined;
   try {
     const auth = masterKey === undefined ? undefined : createArgon2AesGcmAuth(engine, masterKey);
+    // Before anything is encrypted with it.
+    await checkMasterKey(auth);
     const served = await withTier(engine, wanted, warn);
     const tier = served === engine ? undefined : wanted;
     if (tier === undefined && engine.stats().hasValuesOutside) {
@@ -136,7 +150,11 @@ async function serve(
     }
     probeBucket(served, warn);
     const namespaces = await StorageManager.open({ store: served });
-    const options = { ...server, store: served, auth, namespaces };
+    // Its state may lack writes, so it must not become the last one of the backup.
+    if (settings !== undefined && !engine.supports.writes)
+      warn('BACKUP_URL has no effect while the store is read-only');
+    else backup = await startShipping(engine, context);
+    const options = { ...server, store: served, auth, namespaces, backup };
     // Threads cannot share a store that damage has made read-only.
     if (count > 1 && !engine.supports.writes) warn('HTTP_THREADS has no effect while the store is read-only');
     const running =
@@ -149,7 +167,10 @@ async function serve(
     await namespaces.close();
     await auth?.settled();
     if (served !== engine) await served.close();
+    await backup?.close(LAST_SHIPPING);
   } finally {
+    // After a failed start, which has its own error.
+    await backup?.close({ timeoutMs: 0 }).catch(() => undefined);
     await engine.close();
   }
 }

@@ -1,5 +1,6 @@
 /** The program as a node of a cluster: listens at once, serves when it has caught up, and ends if the node does. */
 import { createArgon2AesGcmAuth, type AuthService, type MasterKeys } from '@htkv/auth';
+import type { ContinuousBackup } from '@htkv/backup';
 import type { ClusterStore } from '@htkv/cluster';
 import { errorCode, type RangeOptions, type SingleNodeEngine } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
@@ -14,9 +15,10 @@ import { openTieredStore, probeBucket } from '../serve/open-tier.ts';
 import { startServer } from '../serve/start-server.ts';
 import type { ClusterSettings } from './cluster-settings.ts';
 import type { Settings } from './environment.ts';
+import { LAST_SHIPPING, startShipping } from './open-backup.ts';
 import { openCluster } from './open-cluster.ts';
 import { listenWhileStarting } from './starting-server.ts';
-import { stopRequestOf, type Surroundings } from './surroundings.ts';
+import { stopRequestOf, warningsTo, type Surroundings } from './surroundings.ts';
 import { configFailure } from './variables.ts';
 
 type KeyRange = Pick<RangeOptions, 'prefix' | 'gte' | 'lte'>;
@@ -25,7 +27,7 @@ const ANY_API_KEY: KeyRange = { prefix: AUTH_KEYS.apiKeys };
 
 /** Resolves after SIGINT or SIGTERM. Rejects with the reason if the node has ended by itself. */
 export async function serveNode(
-  { store: { dataDir, ...engine }, server, tier }: Settings,
+  { store: { dataDir, ...engine }, server, tier, backup: wanted }: Settings,
   settings: ClusterSettings,
   masterKey: MasterKeys | undefined,
   surroundings: Surroundings,
@@ -48,20 +50,23 @@ export async function serveNode(
     else if (isOpen !== true && hasKey(replica, ANY_API_KEY)) throw masterKeyNeeded();
   };
   const { signal, stopped } = stopRequestOf(surroundings);
+  const warn = warningsTo(surroundings);
   const placeholder = await listenWhileStarting(server);
   let cluster: ClusterStore | undefined;
   let tiered: TieredStore | undefined;
+  let backup: ContinuousBackup | undefined;
   try {
     cluster = await openCluster({ ...settings, dataDir, engine, signal, beforeJoin }, surroundings);
     const auth = masterKey === undefined ? undefined : createArgon2AesGcmAuth(cluster, masterKey);
     const over = Promise.race([stopped, cluster.ended, leaveIfKeyIsWrong(cluster, auth)]);
     if (tier !== undefined) {
       tiered = await openTieredStore(cluster, tier);
-      probeBucket(tiered, (message) => surroundings.stderr.write(`warning: ${message}\n`));
+      probeBucket(tiered, warn);
     }
     // Local reads, because each request has passed a barrier or has asked for none.
     const namespaces = await StorageManager.open({ store: cluster.local });
-    const options = { ...server, port: placeholder.port, store: cluster, tiered, auth, namespaces };
+    backup = await startShipping(cluster, { backup: wanted, masterKey, warn });
+    const options = { ...server, port: placeholder.port, store: cluster, tiered, auth, namespaces, backup };
     const running = await startServer(options, onlyThread(), placeholder);
     surroundings.stdout.write(`${dataDir} is served at ${running.url}\n`);
     const failure = await over;
@@ -74,6 +79,8 @@ export async function serveNode(
   } finally {
     await placeholder[Symbol.asyncDispose]();
     await tiered?.close();
+    // The cluster has the writes, and another node ships them.
+    await backup?.close(LAST_SHIPPING).catch(({ message }: Error) => warn(message));
     await cluster?.close();
   }
 }

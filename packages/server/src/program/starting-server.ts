@@ -1,5 +1,5 @@
 /**
- * Responds on a node's port until the node can serve, which may take long while it waits for the log or
+ * Responds on the port until the server can serve, which may take long while it restores a backup, waits for the log or
  * installs a snapshot. A supervisor sees that the process is alive, and clients fail over to another node.
  */
 import { once } from 'node:events';
@@ -16,7 +16,7 @@ export interface StartingServer extends AsyncDisposable {
 }
 
 const NOT_READY = {
-  error: 'this node is starting; its log says what it waits for',
+  error: 'this server is starting; its log says what it waits for',
   code: 'SERVER_NOT_READY',
 };
 

@@ -26,3 +26,8 @@ export function stopRequestOf(surroundings: Surroundings): StopRequest {
   }
   return { signal: controller.signal, stopped };
 }
+
+/** Returns a function that prints a warning, for what happens outside of the server's log. */
+export function warningsTo({ stderr }: Surroundings): (message: string) => void {
+  return (message) => void stderr.write(`warning: ${message}\n`);
+}

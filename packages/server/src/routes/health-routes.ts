@@ -1,4 +1,5 @@
 /** Health checks. They need no token, because process supervisors have none. */
+import type { BackupStats } from '@htkv/backup';
 import type { ClusterStats } from '@htkv/cluster';
 import { TIER_KEYS } from '@htkv/store/internal';
 import { Type } from 'typebox';
@@ -11,14 +12,24 @@ import type { HttpServer } from '../http/schema-types.ts';
 import { engineStatsOf, findingsOf, uncertainUpTo } from '../observation/store-damage.ts';
 import { FailureSchema } from './route-schemas.ts';
 
+const BackupHealth = Type.Object(
+  {
+    lagMs: Type.Integer({ description: 'For how long the oldest write that is not shipped has waited.' }),
+    lastSuccessAt: Type.Optional(Type.Integer({ description: 'In milliseconds since the epoch.' })),
+    failures: Type.Integer(),
+    failure: Type.Optional(Type.String({ description: 'The code of what fails at present.' })),
+  },
+  { title: 'BackupHealth', description: 'Absent without a continuous backup.' },
+);
 const HealthResponse = Type.Object(
   {
     status: Type.String({
       description:
-        '`healthy`, or `degraded` while a file is damaged, the cold tier fails or has lost a value, or a cluster has one of the counts below.',
+        '`healthy`, or `degraded` while a file is damaged, the cold tier fails or has lost a value, the continuous backup fails, or a cluster has one of the counts below.',
     }),
     version: Type.String(),
     tier: Type.Optional(Type.String({ description: "The code of the tier's failure." })),
+    backup: Type.Optional(BackupHealth),
     damage: Type.Optional(Type.Integer({ description: 'The number of findings, which `/stats` lists.' })),
     readOnly: Type.Optional(
       Type.Boolean({
@@ -48,8 +59,9 @@ export function addHealthRoutes(
     store,
     cluster,
     namespaces,
+    backup,
     version,
-  }: Pick<ServerContext, 'namespaces' | 'store' | 'cluster' | 'version'>,
+  }: Pick<ServerContext, 'namespaces' | 'store' | 'cluster' | 'backup' | 'version'>,
 ): void {
   server.route({
     method: 'GET',
@@ -97,10 +109,31 @@ export function addHealthRoutes(
           ...(uncertainUpTo({ store, namespaces }) !== undefined && { readOnly: true }),
           ...(cluster !== undefined && problemsOf(cluster.stats())),
         };
-        return { status: Object.keys(problems).length === 0 ? 'healthy' : 'degraded', version, ...problems };
+        const shipping = backup && healthOf(backup.stats());
+        const isHealthy = Object.keys(problems).length === 0 && shipping?.failure === undefined;
+        return {
+          status: isHealthy ? 'healthy' : 'degraded',
+          version,
+          ...problems,
+          ...(shipping !== undefined && { backup: shipping }),
+        };
       },
     });
   }
+}
+
+function healthOf({
+  lagMs,
+  lastSuccessAt,
+  failures,
+  failure,
+}: BackupStats): Type.Static<typeof BackupHealth> {
+  return {
+    lagMs,
+    failures,
+    ...(lastSuccessAt !== undefined && { lastSuccessAt }),
+    ...(failure !== undefined && { failure: failure.code ?? 'INTERNAL_ERROR' }),
+  };
 }
 
 /** They concern all nodes alike, so none of them makes a node unready. */

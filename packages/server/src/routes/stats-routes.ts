@@ -1,6 +1,7 @@
 /** How much the store has, and where. */
 import { basename, dirname } from 'node:path';
 
+import type { BackupStats } from '@htkv/backup';
 import type { DamageFinding, EngineStats } from '@htkv/engine';
 import type { TierStats } from '@htkv/tiering';
 import { Type } from 'typebox';
@@ -29,6 +30,21 @@ const TierFigures = Type.Object(
   },
   { title: 'TierStats', description: 'Absent without a cold tier.' },
 );
+const BackupFigures = Type.Object(
+  {
+    shipping: Type.Boolean({ description: 'False at a node that reports the figures of another one.' }),
+    line: Type.Optional(Type.String({ description: 'As `htkvctl backups list` shows it.' })),
+    lag_ms: Type.Integer({ description: 'For how long the oldest write that is not shipped has waited.' }),
+    last_success_at: Time,
+    failures: Type.Integer({ description: 'Since shipping began, like the other counts.' }),
+    failure: Type.Optional(Type.String({ description: 'The code of what fails at present.' })),
+    objects: Type.Integer({ description: 'Objects of changes that were uploaded.' }),
+    object_bytes: Type.Integer(),
+    snapshots: Type.Integer(),
+    gaps: Type.Integer({ description: 'Snapshots that followed changes which the log no longer had.' }),
+  },
+  { title: 'BackupStats', description: 'Absent without a continuous backup.' },
+);
 const Finding = Type.Object(
   {
     file: Type.String({ description: 'Its name, after that of its directory.' }),
@@ -53,6 +69,7 @@ const StatsResponse = Type.Object(
     disk_usage_percent: Type.Number({ description: 'Of `DISK_MAX_SIZE_GB`.' }),
     migrations_completed: Type.Integer(),
     tier: Type.Optional(TierFigures),
+    backup: Type.Optional(BackupFigures),
     damage: Type.Optional(
       Type.Array(Finding, { description: 'Absent unless files are known to be damaged.' }),
     ),
@@ -71,7 +88,7 @@ const MetricsText = {
 const tags = ['status'];
 
 export function addStatsRoutes(server: HttpServer, context: ServerContext): void {
-  const { store, tiers, diskBytesMax, uncertainUpToVersion } = context;
+  const { store, backup, tiers, diskBytesMax, uncertainUpToVersion } = context;
   const metrics = new Metrics(context);
 
   server.route({
@@ -104,6 +121,7 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
         disk_usage_percent: (diskBytes / diskBytesMax) * 100,
         migrations_completed: store.tier?.moved.values ?? 0,
         ...(store.tier !== undefined && { tier: figuresOf(store.tier.stats()) }),
+        ...(backup !== undefined && { backup: backupFiguresOf(backup.stats()) }),
         ...(findings.length > 0 && { damage: findings.map(shownFinding) }),
         ...(uncertainUpToVersion !== undefined && { uncertain_up_to_version: uncertainUpToVersion }),
       };
@@ -141,6 +159,22 @@ function shownFinding({
     ...(affectedKeys !== undefined && { affected_keys: affectedKeys }),
     found_by: foundBy,
     found_at: foundAt,
+  };
+}
+
+function backupFiguresOf(stats: BackupStats): Type.Static<typeof BackupFigures> {
+  const { line, lastSuccessAt, failures, failure, objects, snapshots, gaps } = stats;
+  return {
+    shipping: stats.isShipping,
+    lag_ms: stats.lagMs,
+    failures,
+    objects,
+    object_bytes: stats.bytes,
+    snapshots,
+    gaps,
+    ...(line !== undefined && { line }),
+    ...(lastSuccessAt !== undefined && { last_success_at: lastSuccessAt }),
+    ...(failure !== undefined && { failure: failure.code ?? 'INTERNAL_ERROR' }),
   };
 }
 

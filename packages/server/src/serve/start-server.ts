@@ -24,6 +24,7 @@ import type { ThreadPart } from '../counts/thread-part.ts';
 import { reloadCertificate } from '../http/certificate-files.ts';
 import { openSockets, unusedConnections } from '../http/connections.ts';
 import type { HttpServer } from '../http/schema-types.ts';
+import { logBackup } from '../observation/backup-log.ts';
 import { logDamage } from '../observation/store-damage.ts';
 import { logTier } from '../observation/tier-log.ts';
 import { addHealthRoutes } from '../routes/health-routes.ts';
@@ -53,7 +54,7 @@ export async function startServer(
   placeholder?: AsyncDisposable,
 ): Promise<ThreadServer> {
   const options = resolved(settings);
-  const { store, cluster, auth, namespaces, isOpen = false, origins = [], tls } = options;
+  const { store, cluster, auth, namespaces, backup, isOpen = false, origins = [], tls } = options;
   const { host = DEFAULT_HOST, port = DEFAULT_PORT, version = PACKAGE_VERSION } = options;
   const limits: CheckedLimits = { ...DEFAULT_LIMITS, ...given(options.limits ?? {}) };
   const access = new AccessControl({ store, cluster, auth, isOpen, origins, counts: thread.counts });
@@ -71,7 +72,7 @@ export async function startServer(
     await server.register(cors, { origin: [...origins], methods: [...METHODS], exposedHeaders: '*' });
   }
   await server.register(async (scope) =>
-    addHealthRoutes(scope as HttpServer, { store, cluster, namespaces, version }),
+    addHealthRoutes(scope as HttpServer, { store, cluster, namespaces, backup, version }),
   );
   await server.register(async (scope) => addConsoleRoutes(scope as HttpServer));
   await server.register(async (scope) =>
@@ -86,6 +87,7 @@ export async function startServer(
   if (store.tier !== undefined && thread.handOn === undefined)
     server.server.once('close', logTier(store.tier, server.log));
   if (thread.handOn === undefined) server.server.once('close', logDamage(options, server.log));
+  if (backup !== undefined) server.server.once('close', logBackup(backup, server.log));
   if (namespaces !== undefined) void logUnnamed(namespaces, server.log);
   if (cluster !== undefined && !isOpen && !access.isClosed)
     server.server.once('close', closeAtFirstKey(cluster, access, since));

@@ -20,7 +20,7 @@ export interface ThreadData {
   readonly masterKey: MasterKeys | undefined;
   readonly tier: TierSettings | undefined;
   /** The server options that can be cloned to a worker. */
-  readonly options: Omit<ServerOptions, 'store' | 'auth' | 'namespaces'>;
+  readonly options: Omit<ServerOptions, 'store' | 'auth' | 'namespaces' | 'backup'>;
   /** The number of this thread, from 1. */
   readonly thread: number;
   readonly counts: SharedArrayBuffer;

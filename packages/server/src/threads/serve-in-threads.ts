@@ -33,7 +33,7 @@ export interface Threads extends Pick<ThreadStart, 'program' | 'warn'> {
  * `AUTH_MASTER_KEY_WRONG`, and with the system's error if the port is taken.
  */
 export async function serveInThreads(
-  { store, auth, namespaces, ...plain }: ServerOptions,
+  { store, auth, namespaces, backup, ...plain }: ServerOptions,
   { engine, tier, count, program, masterKey, warn }: Threads,
 ): Promise<KvServer> {
   const counts = new SharedCounts(0, SharedCounts.memoryFor(count));
@@ -41,7 +41,7 @@ export async function serveInThreads(
   const others: OtherThread[] = [];
   await requireFreePort(plain);
   const server = await startServer(
-    { ...plain, store, auth, namespaces },
+    { ...plain, store, auth, namespaces, backup },
     {
       counts,
       durations: new RequestDurations(),

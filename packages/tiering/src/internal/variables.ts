@@ -4,7 +4,7 @@ import { AUTH_KEYS } from '@htkv/store/internal';
 import { ADDRESSINGS, checkS3Options, ENCRYPTIONS, type S3Options } from '../objects/s3-options.ts';
 import type { TierSettings } from '../settings/options.ts';
 
-interface Syntax {
+export interface Syntax {
   /** Names the value in the help. */
   readonly placeholder: string;
   readonly expected: string;
@@ -55,12 +55,12 @@ const TIME: Syntax = {
   expected: 'a time such as 90s, 15m, 12h or 7d',
   parse: parseTime,
 };
-const TIME_OR_NEVER: Syntax = {
+export const TIME_OR_NEVER: Syntax = {
   placeholder: 'time',
   expected: `${TIME.expected}, or never`,
   parse: (text) => (text === 'never' ? Number.POSITIVE_INFINITY : parseTime(text)),
 };
-const TIMEOUT: Syntax = {
+export const TIMEOUT: Syntax = {
   placeholder: 'time',
   expected: 'a time above 0, such as 500ms or 30s',
   parse: (text) => parseTime(text) || undefined,
@@ -145,6 +145,14 @@ export const TIER_VARIABLES: readonly TierVariable[] = (
 export const NO_BUCKET =
   'S3_BUCKET with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or with S3_CREDENTIALS=default-chain';
 
+/** What {@link accessFrom} needs, for messages. */
+export const NO_CREDENTIALS = 'AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or S3_CREDENTIALS=default-chain';
+
+/** The variables that say how any bucket is reached. */
+export const ACCESS_VARIABLES: readonly TierVariable[] = TIER_VARIABLES.filter(
+  ({ name, option }) => name.startsWith('S3_') && option !== 'bucket' && option !== 'prefix',
+);
+
 /** `--keep-garbage` for `TIER_KEEP_GARBAGE`. */
 export function flagName({ name }: TierVariable): string {
   return `--${name
@@ -191,6 +199,14 @@ export function bucketFrom(
   const options = { ...others, bucket, region, credentials };
   checkS3Options(options);
   return options;
+}
+
+/** How to reach a bucket that is named elsewhere, as by the URL of a backup. Undefined without credentials. Throws as {@link bucketFrom} does. */
+export function accessFrom(source: VariableSource): Omit<S3Options, 'bucket' | 'prefix'> | undefined {
+  const found = bucketFrom({ ...source, env: { ...source.env, S3_BUCKET: 'any' } }, ACCESS_VARIABLES);
+  if (found === undefined) return undefined;
+  const { bucket: _, ...access } = found;
+  return access;
 }
 
 /** Undefined unless it is a whole number, with or without a binary unit. */

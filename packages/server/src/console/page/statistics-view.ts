@@ -20,6 +20,7 @@ interface StoreFigures {
   readonly memory_size_bytes: number;
   readonly memory_hit_rate: number;
   readonly tier?: TierFigures;
+  readonly backup?: BackupFigures;
   readonly damage?: readonly Finding[];
   readonly uncertain_up_to_version?: number;
 }
@@ -32,12 +33,20 @@ interface Finding {
   readonly found_at: number;
 }
 
-interface TierFigures {
-  readonly value_bytes: number;
-  readonly object_bytes: number;
+/** What is reported of all work in the background. */
+interface JobFigures {
   readonly last_success_at?: number;
   readonly failures: number;
   readonly failure?: string;
+}
+
+interface TierFigures extends JobFigures {
+  readonly value_bytes: number;
+  readonly object_bytes: number;
+}
+
+interface BackupFigures extends JobFigures {
+  readonly lag_ms: number;
 }
 
 /** Rates need two samples, so the first has none. */
@@ -88,6 +97,11 @@ const IN_BUCKET: Plotted = {
   shown: shownBytes,
   steps: POWERS_OF_TWO,
 };
+const BACKUP_LAG: Plotted = {
+  name: 'Backup lag',
+  of: ({ backup }) => [backup && backup.lag_ms / 1000],
+  shown: (value) => `${ROUNDED.format(value)} s`,
+};
 const INTERVAL_MS = 2000;
 /** One hour of samples. */
 const POINTS_MAX = 1800;
@@ -99,6 +113,14 @@ export function statisticsView(signal: AbortSignal): HTMLElement {
   const panels = PLOTTED.map((plotted) => new Panel(plotted));
   const grid = element('div', { className: 'panels' }, ...panels.map(({ root }) => root));
   const tierState = element('p', { role: 'status', ariaLabel: 'Cold tier', hidden: true });
+  const backupState = element('p', { role: 'status', ariaLabel: 'Continuous backup', hidden: true });
+  const added = new Set<Plotted>();
+  const addPanel = (plotted: Plotted): void => {
+    if (added.has(plotted)) return;
+    added.add(plotted);
+    panels.push(new Panel(plotted));
+    grid.append(panels.at(-1)!.root);
+  };
   const damage = element('div', { role: 'region', ariaLabel: 'Damage', hidden: true });
   let before: { readonly time: number; readonly totals: RequestTotals } | undefined;
   const update = async (): Promise<void> => {
@@ -109,17 +131,18 @@ export function statisticsView(signal: AbortSignal): HTMLElement {
     before = { time, totals };
     showDamage(damage, store.damage ?? [], store.uncertain_up_to_version !== undefined);
     if (store.tier !== undefined) {
-      if (panels.length === PLOTTED.length) {
-        panels.push(new Panel(IN_BUCKET));
-        grid.append(panels.at(-1)!.root);
-      }
-      showTier(tierState, store.tier);
+      addPanel(IN_BUCKET);
+      showJobs(tierState, 'job', store.tier);
+    }
+    if (store.backup !== undefined) {
+      addPanel(BACKUP_LAG);
+      showJobs(backupState, 'attempt', store.backup);
     }
     for (const panel of panels) panel.add(time, { ...store, ...requests });
   };
   const state = element('p', { className: 'quiet', role: 'status' });
   void keepUpdated(update, state, INTERVAL_MS, signal);
-  return element('section', {}, state, damage, tierState, grid);
+  return element('section', {}, state, damage, tierState, backupState, grid);
 }
 
 function showDamage(region: HTMLElement, findings: readonly Finding[], hasLostWrites: boolean): void {
@@ -142,13 +165,21 @@ function showDamage(region: HTMLElement, findings: readonly Finding[], hasLostWr
   region.hidden = findings.length === 0;
 }
 
-function showTier(state: HTMLElement, { last_success_at: at, failures, failure }: TierFigures): void {
+function showJobs(
+  state: HTMLElement,
+  unit: string,
+  { last_success_at: at, failures, failure }: JobFigures,
+): void {
+  const name = state.ariaLabel!;
   const last = at === undefined ? 'none since the start' : new Date(at).toLocaleString();
   const summary =
-    failure === undefined ? 'Cold tier.' : `The cold tier fails with ${failure}; the server's log says why.`;
-  const text = `${summary} Last successful job: ${last}. Failed jobs: ${failures}.`;
+    failure === undefined
+      ? `${name}.`
+      : `The ${name.toLowerCase()} fails with ${failure}; the server's log says why.`;
+  const text = `${summary} Last successful ${unit}: ${last}. Failed ${unit}s: ${failures}.`;
   // A screen reader announces each assignment.
   if (state.textContent !== text) state.textContent = text;
+  state.ariaLive = failure === undefined ? 'off' : 'polite';
   state.className = failure === undefined ? 'quiet' : 'danger';
   state.hidden = false;
 }

@@ -1,0 +1,101 @@
+/** The continuous backup of the program: what it does before the store is opened, and how it starts. Only this loads its code. */
+import type { MasterKeys } from '@htkv/auth';
+import type { ContinuousBackup } from '@htkv/backup';
+import { CodedError, errorCode, type KvStore, type SingleNodeEngine, type StoreConfig } from '@htkv/engine';
+
+import type { BackupSettings } from './backup-settings.ts';
+import { openEngine } from './open-engine.ts';
+
+export interface BackupContext {
+  readonly backup: BackupSettings | undefined;
+  readonly masterKey: MasterKeys | undefined;
+  readonly warn: (message: string) => void;
+}
+
+/** How long the rest may take to ship. `docker stop` kills after ten seconds, of which requests may have taken five. */
+export const LAST_SHIPPING = { timeoutMs: 4000 } as const;
+
+/**
+ * Opens the store. A directory without one is filled from the backup, or gets a new store only if the backup is known to be
+ * empty; so a start that is refused leaves it empty. `whileRestoring` gives what is held during a restore.
+ */
+export async function openOrRestore(
+  store: StoreConfig & { readonly dataDir: string },
+  context: BackupContext,
+  signal?: AbortSignal,
+  whileRestoring?: () => Promise<AsyncDisposable>,
+): Promise<SingleNodeEngine> {
+  const { backup, warn } = context;
+  if (backup === undefined) return openEngine(store, warn);
+  try {
+    return await openEngine({ ...store, createIfMissing: false }, warn);
+  } catch (error) {
+    // A restore that was killed leaves an incomplete store.
+    const isVacant =
+      errorCode(error) === 'STORAGE_NOT_FOUND' ||
+      (backup.restores && errorCode(error) === 'STORAGE_INCOMPLETE');
+    if (!isVacant) throw error;
+    if (!backup.restores) await requireNoBackup(store.dataDir, backup);
+    else {
+      const held = await whileRestoring?.();
+      await restore(store.dataDir, backup, context, signal)
+        .catch((failure: unknown) => {
+          throw errorCode(failure) === 'BACKUP_TARGET_TAKEN' && errorCode(error) === 'STORAGE_INCOMPLETE'
+            ? error
+            : failure;
+        })
+        .finally(() => held?.[Symbol.asyncDispose]());
+    }
+  }
+  return openEngine(store, warn);
+}
+
+/** Undefined without `BACKUP_URL`. Rejects as `continuousBackup` does. */
+export async function startShipping(
+  store: KvStore,
+  { backup, masterKey, warn }: BackupContext,
+): Promise<ContinuousBackup | undefined> {
+  if (backup === undefined) return undefined;
+  const { continuousBackup } = await import('@htkv/backup');
+  const { url: to, s3, intervalMs, keepMs } = backup;
+  // The server's log has all other failures, from `stats()`.
+  const onFailure = (error: Error): void => {
+    const code = errorCode(error);
+    if (code === 'BACKUP_GAP' || code === 'BACKUP_DAMAGED') warn(`${error.message} (${code})`);
+  };
+  return continuousBackup(store, { to, s3, intervalMs, keepMs, masterKey, onFailure });
+}
+
+async function requireNoBackup(dataDir: string, { url: from, s3 }: BackupSettings): Promise<void> {
+  const { listBackups } = await import('@htkv/backup');
+  const lines = await listBackups({ from, s3 }).catch((error: unknown) => {
+    // Shipping creates a directory.
+    if (s3 === undefined && errorCode(error) === 'TIERING_BUCKET_MISSING') return [];
+    throw error;
+  });
+  if (lines.length === 0) return;
+  const advice =
+    'mount its volume, or start with BACKUP_RESTORE=true, or give a new store another BACKUP_URL';
+  throw new CodedError('BACKUP_UNRELATED', `${dataDir} has no store, and ${from} has a backup: ${advice}`);
+}
+
+async function restore(
+  dataDir: string,
+  { url: from, s3 }: BackupSettings,
+  { masterKey, warn }: BackupContext,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  const { restoreBackup } = await import('@htkv/backup');
+  try {
+    const { at, warnings, hasValuesOutside } = await restoreBackup({ from, s3, masterKey, dataDir, signal });
+    warn(`${dataDir} had no store, and is restored from ${from} as of ${at.toISOString()}`);
+    for (const warning of warnings) warn(warning);
+    if (hasValuesOutside)
+      warn(
+        'no values move to the cold tier until you run `htkvctl tier take-over`, once the original is gone',
+      );
+  } catch (error) {
+    if (errorCode(error) !== 'BACKUP_NOT_FOUND') throw error;
+    warn(`${dataDir} has no store, and ${from} no backup: a new store begins`);
+  }
+}

@@ -1,4 +1,4 @@
-/** A minimal S3 server for the cold tier, on loopback. It checks no signatures. */
+/** A minimal S3 server for the cold tier and continuous backup, on loopback. It checks no signatures. */
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -44,6 +44,7 @@ export class Bucket {
     if (name === '') {
       const contents = [...this.objects.keys()]
         .filter((key) => key > (searchParams.get('start-after') ?? ''))
+        .filter((key) => key.startsWith(searchParams.get('prefix') ?? ''))
         .toSorted()
         .map((key) => `<Contents><Key>${key}</Key><Size>${this.objects.get(key)!.length}</Size></Contents>`);
       return response.end(`<ListBucketResult>${contents.join('')}</ListBucketResult>`);

@@ -10,7 +10,7 @@ type Variables = Record<string, string>;
 export interface RunningNode {
   readonly url: string;
   /** Resolves with the exit code. */
-  readonly stop: () => Promise<unknown>;
+  readonly stop: (signal?: NodeJS.Signals) => Promise<unknown>;
 }
 
 export class Nodes {
@@ -42,8 +42,8 @@ export class Nodes {
   async start(node: string, more?: Variables): Promise<RunningNode> {
     const program = start([], this.env(node, more));
     const exited = once(program, 'exit');
-    const stop = async (): Promise<unknown> => {
-      program.kill('SIGTERM');
+    const stop = async (signal: NodeJS.Signals = 'SIGTERM'): Promise<unknown> => {
+      program.kill(signal);
       return (await exited)[0];
     };
     return { url: await addressOf(program), stop };

@@ -1,8 +1,19 @@
-/** The bucket that holds a store's offloaded values. Only flags and environment variables configure it. */
+/** The bucket that holds a store's offloaded values, and the way to that of a backup. Only flags and environment variables configure them. */
 import { Option, type Command } from 'commander';
+import type { BucketSettings } from '@htkv/backup';
 import type { SingleNodeEngine } from '@htkv/engine';
 import type { S3Options, TieredStore, TierSettings } from '@htkv/tiering';
-import { bucketFrom, flagName, NO_BUCKET, TIER_VARIABLES, type TierVariable } from '@htkv/tiering/internal';
+import {
+  ACCESS_VARIABLES,
+  accessFrom,
+  bucketFrom,
+  flagName,
+  NO_BUCKET,
+  NO_CREDENTIALS,
+  TIER_VARIABLES,
+  type TierVariable,
+  type VariableSource,
+} from '@htkv/tiering/internal';
 
 import { usage } from '../terminal/failure.ts';
 import type { Io } from '../terminal/io.ts';
@@ -20,6 +31,13 @@ export function addBucketOptions(command: Command, use: BucketUse = 'read'): Com
   return command;
 }
 
+/** Adds the options that say how any bucket is reached. */
+export function addAccessOptions(command: Command): Command {
+  for (const variable of variablesFor('read'))
+    if (ACCESS_VARIABLES.includes(variable)) command.addOption(optionOf(variable));
+  return command;
+}
+
 /** Whether the command line has a flag of {@link addBucketOptions}. */
 export function hasBucketFlags(command: Command): boolean {
   return TIER_VARIABLES.some((variable) => flagText(command, variable) !== undefined);
@@ -27,11 +45,21 @@ export function hasBucketFlags(command: Command): boolean {
 
 /** Undefined unless a bucket and credentials are named. `command` is one with the bucket's options. Throws `CLI_USAGE`. */
 export function findBucket(env: Io['env'], command?: Command, use: BucketUse = 'read'): Bucket | undefined {
-  const flag = (variable: TierVariable): string | undefined => command && flagText(command, variable);
-  const wrong = (name: string, expected: string): Error => usage(`expected ${name} to be ${expected}`);
-  const bucket = bucketFrom({ env, flag, wrong }, variablesFor(use));
+  const bucket = bucketFrom(variablesOf(env, command), variablesFor(use));
   if (bucket === undefined && command !== undefined && hasBucketFlags(command)) throw noBucket();
   return bucket;
+}
+
+/** The bucket of a cold tier, for a command whose flags are also for a continuous backup, and whose `--prefix` is one of keys. */
+export function findTier(env: Io['env'], command: Command): Bucket | undefined {
+  return bucketFrom(variablesOf(env, command, 'prefix'), variablesFor('read'));
+}
+
+/** How to reach the bucket of a continuous backup. Throws `CLI_USAGE`. */
+export function findAccess(env: Io['env'], command: Command): BucketSettings {
+  const access = accessFrom(variablesOf(env, command));
+  if (access === undefined) throw usage(`expected ${NO_CREDENTIALS}`);
+  return access;
 }
 
 export function noBucket(): Error {
@@ -55,6 +83,19 @@ export async function withBucket<Result>(
 export async function openBucket(engine: SingleNodeEngine, bucket: Bucket): Promise<TieredStore> {
   const { TieredStore } = await import('@htkv/tiering');
   return TieredStore.open(engine, { ...bucket, intervalMs: 0, returnAtRead: 0 });
+}
+
+function variablesOf(
+  env: Io['env'],
+  command: Command | undefined,
+  withoutFlag?: TierVariable['option'],
+): VariableSource {
+  return {
+    env,
+    flag: (variable) =>
+      command === undefined || variable.option === withoutFlag ? undefined : flagText(command, variable),
+    wrong: (name, expected) => usage(`expected ${name} to be ${expected}`),
+  };
 }
 
 function variablesFor(use: BucketUse): readonly TierVariable[] {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 
 import { Option, type Command } from 'commander';
-import { parseMasterKey } from '@htkv/auth';
+import { parseMasterKey, type MasterKeys } from '@htkv/auth';
 
 import type { CommandContext } from '../context/command-context.ts';
 import { inputFailure, usage } from '../terminal/failure.ts';
@@ -13,16 +13,38 @@ export function masterKeyOption(): Option {
   return new Option('--master-key-file <file>', 'file with the master key; HTKV_MASTER_KEY unless given');
 }
 
+export function oldMasterKeyOption(): Option {
+  return new Option(
+    '--old-master-key-file <file>',
+    'file with an earlier master key; may be repeated',
+  ).argParser((path, before: readonly string[] = []) => [...before, path]);
+}
+
 /** The key, owned by the caller. Throws `CLI_USAGE` or `CLI_INPUT`, without any part of the key in the message. */
-export function readMasterKey(command: Command, { io, config }: CommandContext): Uint8Array {
+export function readMasterKey(command: Command, context: CommandContext): Uint8Array {
+  const key = findMasterKey(command, context);
+  if (key !== undefined) return key;
+  throw usage('expected the master key: --master-key-file FILE, or HTKV_MASTER_KEY in the environment');
+}
+
+/** The master key with the earlier ones, which are also taken from `HTKV_OLD_MASTER_KEY`; undefined if none is given. Throws as {@link readMasterKey} does. */
+export function findMasterKeys(command: Command, context: CommandContext): MasterKeys | undefined {
+  const { oldMasterKeyFile = [] } = command.opts<{ oldMasterKeyFile?: readonly string[] }>();
+  const old = context.io.env['HTKV_OLD_MASTER_KEY'] ?? '';
+  const [writing, ...reading] = [
+    findMasterKey(command, context) ?? [],
+    oldMasterKeyFile.map((path) => readKeyFile(path, context.io)),
+    old === '' ? [] : keyOf(old, 'HTKV_OLD_MASTER_KEY'),
+  ].flat();
+  return writing && { writing, reading };
+}
+
+function findMasterKey(command: Command, { io, config }: CommandContext): Uint8Array | undefined {
   const option = command.opts<{ masterKeyFile?: string }>().masterKeyFile;
   const inEnvironment = io.env['HTKV_MASTER_KEY'] === '' ? undefined : io.env['HTKV_MASTER_KEY'];
   const path = option ?? (inEnvironment === undefined ? config.masterKeyFile : undefined);
   if (path !== undefined) return readKeyFile(path, io);
-  if (inEnvironment === undefined) {
-    throw usage('expected the master key: --master-key-file FILE, or HTKV_MASTER_KEY in the environment');
-  }
-  return keyOf(inEnvironment, 'HTKV_MASTER_KEY');
+  return inEnvironment === undefined ? undefined : keyOf(inEnvironment, 'HTKV_MASTER_KEY');
 }
 
 /** The key of a file, owned by the caller. Throws `CLI_USAGE` or `CLI_INPUT`. */

@@ -6,6 +6,8 @@ import { say } from '../context/say.ts';
 
 /** A date, or a date with a time and its zone. */
 const DATE = /^\d{4}-\d{2}-\d{2}(T\d{2}:\d{2}(:\d{2})?(\.\d+)?(Z|[+-]\d{2}:\d{2}))?$/;
+const INSTANT =
+  /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:[.,]\d+)?)?) ?(?:Z|UTC|([+-]\d\d)(?::?(\d\d))?)$/i;
 /** Milliseconds, as `--json` prints times; fewer digits are probably a mistake. */
 const MILLISECONDS = /^\d{12,15}$/;
 const UNIT_MS: Readonly<Record<string, number>> = {
@@ -31,6 +33,14 @@ export function momentOf(text: string): number | undefined {
   if (MILLISECONDS.test(text)) return Number(text);
   const milliseconds = DATE.test(text) && isDay(text.slice(0, 10)) ? Date.parse(text) : Number.NaN;
   return Number.isSafeInteger(milliseconds) && milliseconds >= 0 ? milliseconds : undefined;
+}
+
+/** As {@link momentOf}, but no date alone, whose zone would be a guess. It also takes the ways in which logs and `date` write such a time. */
+export function instantOf(text: string): number | undefined {
+  const trimmed = text.trim();
+  const [, day, time, hours, minutes = '00'] = INSTANT.exec(trimmed) ?? [];
+  if (day === undefined) return MILLISECONDS.test(trimmed) ? Number(trimmed) : undefined;
+  return momentOf(`${day}T${time!.replace(',', '.')}${hours === undefined ? 'Z' : `${hours}:${minutes}`}`);
 }
 
 /** Whether the date exists: `Date.parse` takes February 30 for March 2. */

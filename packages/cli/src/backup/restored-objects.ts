@@ -1,5 +1,5 @@
 /** A backup of a tiered store only has pointers, so a restored store is whole only if their objects are still in the bucket. */
-import { errorCode } from '@htkv/engine';
+import { errorCode, type SingleNodeEngine } from '@htkv/engine';
 
 import { withBucket, type Bucket } from '../arguments/bucket.ts';
 import type { CommandContext } from '../context/command-context.ts';
@@ -11,8 +11,8 @@ import { printDamages, type Damage } from '../terminal/lost-keys.ts';
 /** Prints the missing objects, and returns the number of damages; undefined if the check could not run. */
 export async function checkRestoredObjects(
   context: CommandContext,
-  target: string,
-  values: number,
+  target: string | SingleNodeEngine,
+  values: number | 'some',
   bucket: Bucket | undefined,
 ): Promise<number | undefined> {
   const summary = `${values} of the values are in object storage`;
@@ -20,14 +20,14 @@ export async function checkRestoredObjects(
     await say(context, `${summary}, and were NOT checked: ${reason}; htkvctl tier verify checks them`);
   };
   if (bucket === undefined) return notChecked('no bucket with credentials is named');
+  const verify = (engine: SingleNodeEngine): Promise<readonly Damage[]> =>
+    withBucket(engine, bucket, async ({ tier }) => (await tier.verify({ quick: true })).damages);
   const damages: Damage[] = [];
   try {
-    for (const dataDir of folderAt(target)?.stores ?? [target]) {
-      const check = await readStore(dataDir, (engine) =>
-        withBucket(engine, bucket, ({ tier }) => tier.verify({ quick: true })),
-      );
-      damages.push(...check.damages);
-    }
+    if (typeof target !== 'string') damages.push(...(await verify(target)));
+    else
+      for (const dataDir of folderAt(target)?.stores ?? [target])
+        damages.push(...(await readStore(dataDir, verify)));
   } catch (error) {
     // The store is restored all the same, which matters most while the bucket is down.
     if (errorCode(error)?.startsWith('TIERING_') !== true) throw error;

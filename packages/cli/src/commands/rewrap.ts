@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import type { RewrapReport } from '@htkv/auth';
 import { CodedError } from '@htkv/engine';
 
-import { masterKeyOption, readKeyFile } from '../arguments/master-key.ts';
+import { masterKeyOption, oldMasterKeyOption, readKeyFile } from '../arguments/master-key.ts';
 import {
   addAnyStoreCommand,
   jsonOption,
@@ -37,7 +37,7 @@ export const addRewrap: CommandDefinition = (program, context) => {
         'master key is lost for good, --discard-lost deletes what only that key opens: metadata, and all API keys. ' +
         'Passwords stay valid. With --url the server uses the keys that it was started with.',
     )
-    .option('--old-master-key-file <file>', 'file with the key until now; may be repeated', gathered)
+    .addOption(oldMasterKeyOption())
     .option('--discard-lost', 'delete what none of the keys opens')
     .option('-y, --yes', 'do not ask')
     .addOption(masterKeyOption())
@@ -73,8 +73,4 @@ async function inDirectory(
   if (discardLost) await confirmOrRefuse(context, question, options.yes === true);
   const access = { dataDir, masterKey: { writing: masterKey, reading } };
   return changeAuth(access, false, (auth) => auth.rewrapMetadata({ discardLost }));
-}
-
-function gathered(file: string, before: string[] | undefined): string[] {
-  return [...(before ?? []), file];
 }

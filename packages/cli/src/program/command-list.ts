@@ -29,6 +29,7 @@ const COMMANDS: readonly (readonly [name: string, load: LoadCommand])[] = [
   ['check', async () => (await import('../commands/check.ts')).addCheck],
   ['salvage', async () => (await import('../commands/salvage.ts')).addSalvage],
   ['backup', async () => (await import('../commands/backup.ts')).addBackup],
+  ['backups', async () => (await import('../commands/backups.ts')).addBackups],
   ['restore', async () => (await import('../commands/restore.ts')).addRestore],
   ['upgrade', async () => (await import('../commands/upgrade.ts')).addUpgrade],
   ['tier', async () => (await import('../commands/tier.ts')).addTier],

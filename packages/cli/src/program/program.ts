@@ -26,7 +26,7 @@ Exit codes:
   0  it worked
   1  it failed
   2  the command line was wrong
-  3  there is no such key, user, API key, segment or record
+  3  there is no such key, user, API key, segment, record, backup or time
   4  another process has the store open for writing
   5  the store, or the backup, is damaged
   6  a condition such as --if-absent does not hold; nothing was changed

@@ -1,4 +1,4 @@
-/** Admin requests to a running server: maintenance, backups, users, API keys and nodes. */
+/** Admin requests to a running server: maintenance, backups, imports, users, API keys and nodes. */
 import { CodedError, errorCode } from '@htkv/engine';
 
 import { impatientFetch, type ServerLocation } from '../context/store-location.ts';
@@ -26,25 +26,30 @@ export async function askCluster(location: ServerLocation, method: Method, path:
   }
 }
 
+/** Imports JSON lines. Throws the server's error, with its code. */
+export async function importLines(location: ServerLocation, lines: string): Promise<void> {
+  await (await sendOnce(location, 'POST', '/import?format=jsonl', lines)).arrayBuffer();
+}
+
 /** Resolves with the response to `path` below `/admin/`, whatever its status. */
 export function requestAdmin(location: ServerLocation, method: Method, path: string): Promise<Response> {
   return request(location, method, `/admin/${path}`);
 }
 
-/** Sends the request without retries, since it may not be idempotent. */
+/** Sends the request without retries, since it may not be idempotent. An object as `body` is sent as JSON. */
 function request(
   { url, token }: ServerLocation,
   method: Method,
   path: string,
-  body?: object,
+  body?: object | string,
 ): Promise<Response> {
   return impatientFetch(url)(url.replace(/\/$/, '') + path, {
     method,
     headers: {
       ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
-      ...(body === undefined ? {} : { 'content-type': 'application/json' }),
+      ...(typeof body === 'object' ? { 'content-type': 'application/json' } : {}),
     },
-    ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+    ...(body === undefined ? {} : { body: typeof body === 'string' ? body : JSON.stringify(body) }),
   });
 }
 

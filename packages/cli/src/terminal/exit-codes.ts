@@ -11,7 +11,7 @@ export const ExitCode = {
   failed: 1,
   /** The command line was wrong; nothing was done. */
   usage: 2,
-  /** There is no such key, user or API key. */
+  /** There is no such key, user, API key, backup or time. */
   notFound: 3,
   /** Another process has the store open for writing. */
   locked: 4,
@@ -32,6 +32,8 @@ export function exitCodeFor(errorCode: string): ExitCode {
     case 'VALIDATION_TYPE':
     case 'VALIDATION_RANGE':
       return ExitCode.usage;
+    case 'BACKUP_NOT_FOUND':
+    case 'BACKUP_OUT_OF_RANGE':
     case 'CLI_KEY_NOT_FOUND':
     case 'CLI_PLACE_NOT_FOUND':
     case 'AUTH_USER_NOT_FOUND':
@@ -39,6 +41,7 @@ export function exitCodeFor(errorCode: string): ExitCode {
       return ExitCode.notFound;
     case 'STORAGE_LOCKED':
       return ExitCode.locked;
+    case 'BACKUP_DAMAGED':
     case 'CLI_BACKUP_DAMAGED':
     case 'CLI_DAMAGE_FOUND':
     case 'STORAGE_CORRUPT':

@@ -1,0 +1,103 @@
+/** Restores one state of a continuous backup: into a new directory, or for a trial. */
+import type { RestorePoint, RestoreReport } from '@htkv/backup';
+import { errorCode, type SingleNodeEngine } from '@htkv/engine';
+
+import type { Bucket } from '../arguments/bucket.ts';
+import type { CommandContext } from '../context/command-context.ts';
+import { readStore } from '../context/open-store.ts';
+import { say } from '../context/say.ts';
+import { isNodeDirectory } from '../store/node-directory.ts';
+import { interrupted } from '../terminal/failure.ts';
+import { interruptible } from '../terminal/interruption.ts';
+import { requireOutsideStores } from '../terminal/output-path.ts';
+import { checkRestoredObjects } from './restored-objects.ts';
+
+export interface RestoredState {
+  readonly report: RestoreReport;
+  /** Among the objects of a cold tier; undefined if there are none, or they were not checked. */
+  readonly damages: number | undefined;
+}
+
+export const REPORT_JSON = '"at":1798104600000,"line":"...","entries":7,"damaged":[],"warnings":["..."]';
+
+/** What the library calls its options, in the errors that ask for one. */
+const HINTS: Readonly<Record<string, string>> = {
+  BACKUP_AMBIGUOUS: 'give one as --line',
+  BACKUP_WRONG_KEY: 'see --master-key-file and --old-master-key-file',
+};
+
+/** Runs a call of the library, which Ctrl-C aborts. */
+export async function withPoint<Result>(
+  { io }: CommandContext,
+  point: RestorePoint,
+  call: (point: RestorePoint) => Promise<Result>,
+): Promise<Result> {
+  let done: { readonly result: Result } | undefined;
+  try {
+    await interruptible(io, async (signal) => {
+      done = { result: await call({ ...point, signal }) };
+    });
+  } catch (error) {
+    // An interruption that came too late has stopped nothing.
+    if (done !== undefined) return done.result;
+    if ((error as Error).name === 'AbortError') throw interrupted();
+    const hint = HINTS[errorCode(error) ?? ''];
+    if (hint !== undefined) (error as Error).message += `; ${hint}`;
+    throw error;
+  }
+  return done!.result;
+}
+
+export async function restoreState(
+  context: CommandContext,
+  point: RestorePoint,
+  target: { readonly dataDir: string; readonly maxLogSize: number | undefined },
+  tier: Bucket | undefined,
+): Promise<RestoredState> {
+  const { dataDir } = target;
+  requireOutsideStores(dataDir);
+  const { restoreBackup } = await import('@htkv/backup');
+  const report = await withPoint(context, point, (chosen) => restoreBackup({ ...chosen, ...target }));
+  for (const warning of report.warnings) await say(context, warning);
+  return readStore(dataDir, async (engine) => {
+    if (isNodeDirectory(engine))
+      await say(context, 'this is the state of a cluster: htkvctl cluster leave makes a plain store of it');
+    return inspect(context, engine, report, tier);
+  });
+}
+
+/** Restores in the temporary directory, and keeps nothing. */
+export async function tryState(
+  context: CommandContext,
+  point: RestorePoint,
+  tier: Bucket | undefined,
+): Promise<RestoredState> {
+  const { withRestored } = await import('@htkv/backup/internal');
+  return withPoint(context, point, (chosen) =>
+    withRestored(chosen, (engine, report) => inspect(context, engine, report, tier)),
+  );
+}
+
+export function reportJson({ report, damages }: RestoredState): object {
+  const { at, line, entries, damaged, warnings } = report;
+  return {
+    at: +at,
+    line,
+    entries,
+    damaged,
+    warnings,
+    ...(damages !== undefined && { objectsSound: damages === 0 }),
+  };
+}
+
+async function inspect(
+  context: CommandContext,
+  engine: SingleNodeEngine,
+  report: RestoreReport,
+  tier: Bucket | undefined,
+): Promise<RestoredState> {
+  const damages = report.hasValuesOutside
+    ? await checkRestoredObjects(context, engine, 'some', tier)
+    : undefined;
+  return { report, damages };
+}

@@ -1,0 +1,110 @@
+/** `backups`: what a continuous backup can restore, and whether it does. */
+import type { Command } from 'commander';
+import type { BackupLine } from '@htkv/backup';
+import { CodedError } from '@htkv/engine';
+
+import { addAccessOptions, findTier } from '../arguments/bucket.ts';
+import { fromOption, pointOf, pointOptions, sourceOf } from '../arguments/restore-point.ts';
+import { REPORT_JSON, reportJson, tryState } from '../backup/restore-state.ts';
+import {
+  addCommand,
+  jsonOption,
+  type CommandContext,
+  type CommandDefinition,
+  type JsonOption,
+} from '../context/command-context.ts';
+import { say } from '../context/say.ts';
+import { readableBytes, readableTime, tableOf, type TableColumn } from '../print/plain-table.ts';
+import { counted } from '../terminal/counted.ts';
+
+const COLUMNS: readonly TableColumn[] = [
+  { title: 'from', align: 'left' },
+  { title: 'to', align: 'left' },
+  { title: 'line', align: 'left' },
+];
+const FROM = '--from s3://backups/shop';
+
+export const addBackups: CommandDefinition = (program, context) => {
+  const backups = addCommand(program, 'backups', `htkvctl backups list ${FROM}`)
+    .summary('list and try what a continuous backup can restore')
+    .description('List and try what a continuous backup can restore. restore --from restores it.');
+  const add = (name: string): Command =>
+    addCommand(backups, name, `htkvctl backups ${name} ${FROM}`).addOption(
+      fromOption('; BACKUP_URL unless given'),
+    );
+
+  addAccessOptions(add('list'))
+    .summary('list the times that can be restored')
+    .description(
+      'List the spans of time that can be restored, oldest first; between two spans of a line is a gap. The last one ends with the ' +
+        'last change. Reads only the names of the objects. Exit code 3 if there is no backup, 5 if objects are missing.',
+    )
+    .addOption(
+      jsonOption(
+        '{"line":"...","begunAt":0,"ranges":[{"from":0,"to":9}],"missing":[],"snapshots":1,"objects":9,"bytes":900} for each line',
+      ),
+    )
+    .action(async (options: JsonOption, command: Command) => {
+      const { listBackups } = await import('@htkv/backup');
+      const source = sourceOf(command, context);
+      const lines = await listBackups(source);
+      if (lines.length === 0)
+        throw new CodedError('BACKUP_NOT_FOUND', `${source.from as string} has no backup`);
+      if (options.json === true) for (const line of lines) await context.stdout.writeJson(lineJson(line));
+      else await printLines(context, lines);
+      requireNoneLost(
+        lines.flatMap(({ missing }) => missing),
+        'missing',
+      );
+    });
+
+  const verify = add('verify');
+  for (const option of pointOptions()) verify.addOption(option);
+  addAccessOptions(verify)
+    .summary('restore without keeping the result')
+    .description(
+      'Restore one state in the temporary directory, check it, and remove it. The objects of a cold tier are looked for if its ' +
+        'variables are set. Exit code 5 if an object is missing or damaged, even if the state can be restored without it.',
+    )
+    .addOption(jsonOption(`{${REPORT_JSON}}`))
+    .action(async (options: JsonOption, command: Command) => {
+      const restored = await tryState(context, pointOf(command, context), findTier(context.io.env, command));
+      const { entries, at, damaged } = restored.report;
+      if (options.json === true) await context.stdout.writeJson(reportJson(restored));
+      else
+        await say(context, `${counted(entries, 'entries')} as of ${at.toISOString()}, restored and checked`);
+      requireNoneLost(damaged, 'missing or damaged');
+      if ((restored.damages ?? 0) > 0)
+        throw new CodedError('CLI_DAMAGE_FOUND', 'objects of the cold tier are missing or damaged');
+    });
+};
+
+function lineJson({ begunAt, ranges, ...others }: BackupLine): object {
+  return { ...others, begunAt: +begunAt, ranges: ranges.map(({ from, to }) => ({ from: +from, to: +to })) };
+}
+
+/** Without a terminal, columns with tabs between them. */
+async function printLines(context: CommandContext, lines: readonly BackupLine[]): Promise<void> {
+  const { stdout, style } = context;
+  const rows = lines.flatMap(({ line, ranges }) =>
+    ranges.map(({ from, to }) => [readableTime(+from), readableTime(+to), line]),
+  );
+  await stdout.write(
+    stdout.isTerminal
+      ? await tableOf(COLUMNS, rows, style)
+      : rows.map((row) => `${row.join('\t')}\n`).join(''),
+  );
+  await stdout.flush();
+  const sum = (figure: (line: BackupLine) => number): number =>
+    lines.reduce((all, line) => all + figure(line), 0);
+  const gaps = sum(({ ranges }) => Math.max(0, ranges.length - 1));
+  const size = `${counted(
+    sum(({ objects }) => objects),
+    'objects',
+  )}, ${readableBytes(sum(({ bytes }) => bytes))}`;
+  await say(context, `${counted(lines.length, 'lines')}, ${counted(gaps, 'gaps')}, ${size}`);
+}
+
+function requireNoneLost(names: readonly string[], state: string): void {
+  if (names.length > 0) throw new CodedError('BACKUP_DAMAGED', `objects are ${state}: ${names.join(', ')}`);
+}

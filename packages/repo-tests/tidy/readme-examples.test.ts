@@ -43,7 +43,8 @@ beforeAll(() => {
 });
 
 afterEach(() => {
-  for (const directory of ['kv-data', 'namespaces', 'shards', 'snapshots']) trial.remove(directory);
+  for (const directory of ['kv-data', 'kv-backup', 'kv-restored', 'namespaces', 'shards', 'snapshots'])
+    trial.remove(directory);
 });
 
 afterAll(() => trial[Symbol.dispose]());

@@ -8,6 +8,7 @@ import { basename, join } from 'node:path';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { errorCode, SingleNodeEngine } from '@htkv/engine';
+import { has } from '@htkv/development/platform';
 import { expect, test, vi } from 'vitest';
 
 import { buildDirectory } from '../src/store/build-directory.ts';
@@ -78,24 +79,27 @@ test.for([[''], ['0', '1']])(
   },
 );
 
-test('the directory of a volume stays the same, also behind a link, and keeps lost+found', async () => {
-  const source = await storeOf([['key', 'value']]);
-  const stdin = [(await runCommand(['backup', '-d', source, '-'])).bytes];
-  for (const words of [
-    ['restore', '-'],
-    ['salvage', source],
-  ]) {
-    const [volume, link] = [freshDirectory(), join(freshDirectory(), 'link')];
-    mkdirSync(join(volume, 'lost+found'));
-    symlinkSync(volume, link, 'junction');
-    const { ino } = statSync(volume);
-    expect(await runCommand(['restore', '-', link], { stdin: ['no backup'] })).toMatchObject({ code: 5 });
-    expect(readdirSync(volume)).toEqual(['lost+found']);
-    expect(await runCommand([...words, link], { stdin })).toMatchObject({ code: 0 });
-    expect(await runCommand(['get', 'key', '-d', volume])).toMatchObject({ stdout: 'value' });
-    expect([statSync(volume).ino, existsSync(join(volume, 'lost+found'))]).toEqual([ino, true]);
-  }
-});
+test.runIf(has('symbolic links'))(
+  'the directory of a volume stays the same, also behind a link, and keeps lost+found',
+  async () => {
+    const source = await storeOf([['key', 'value']]);
+    const stdin = [(await runCommand(['backup', '-d', source, '-'])).bytes];
+    for (const words of [
+      ['restore', '-'],
+      ['salvage', source],
+    ]) {
+      const [volume, link] = [freshDirectory(), join(freshDirectory(), 'link')];
+      mkdirSync(join(volume, 'lost+found'));
+      symlinkSync(volume, link, 'junction');
+      const { ino } = statSync(volume);
+      expect(await runCommand(['restore', '-', link], { stdin: ['no backup'] })).toMatchObject({ code: 5 });
+      expect(readdirSync(volume)).toEqual(['lost+found']);
+      expect(await runCommand([...words, link], { stdin })).toMatchObject({ code: 0 });
+      expect(await runCommand(['get', 'key', '-d', volume])).toMatchObject({ stdout: 'value' });
+      expect([statSync(volume).ino, existsSync(join(volume, 'lost+found'))]).toEqual([ino, true]);
+    }
+  },
+);
 
 test('a second command does not take a running one for a killed one', async () => {
   const target = freshDirectory();

@@ -4,6 +4,7 @@
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 
+import { has } from '@htkv/development/platform';
 import { expect, test } from 'vitest';
 
 import { runCommand } from './captured-io.ts';
@@ -24,7 +25,7 @@ printf '%s\\n' "\${COMPREPLY[@]}"`;
     .split('\n');
 }
 
-test('bash offers commands, commands of commands, and options', async () => {
+test.runIf(has('unix tools'))('bash offers commands, commands of commands, and options', async () => {
   const script = await scriptFor('bash');
   expect(offers(script, ['htkvctl', 'li'])).toEqual(['list', 'list-users']);
   expect(offers(script, ['htkvctl', 'user', ''])).toEqual(
@@ -36,25 +37,28 @@ test('bash offers commands, commands of commands, and options', async () => {
   expect(offers(script, ['htkvctl', 'nothing', 'user'])).toEqual(['user']);
 });
 
-test('bash offers what a value can be, and files only where one belongs', async () => {
-  const script = await scriptFor('bash');
-  expect(offers(script, ['htkvctl', '--data-dir', 'kv', 'import', '--from', 'c'])).toEqual([
-    'csv',
-    'cbor',
-    'consul',
-    'cloudflare',
-  ]);
-  expect(offers(script, ['htkvctl', 'import', '--existing', '=', 'k'])).toEqual(['keep']);
-  expect(offers(script, ['htkvctl', 'completion', ''])).toEqual(['bash', 'zsh', 'fish']);
-  expect(script).toMatch(/^ {4}'import --data-dir' \| 'import -d'\) value='directory' ;;$/m);
-  expect(script).toMatch(/^ {4}'export --output' \| 'export -o'\) value='file' ;;$/m);
-  expect(script).toMatch(/^ {4}'get'\) .* values=\('nothing'\) ;;$/m);
-  expect(script).toMatch(/^ {4}'restore'\) .* values=\('file' 'directory'\) ;;$/m);
-});
+test.runIf(has('unix tools'))(
+  'bash offers what a value can be, and files only where one belongs',
+  async () => {
+    const script = await scriptFor('bash');
+    expect(offers(script, ['htkvctl', '--data-dir', 'kv', 'import', '--from', 'c'])).toEqual([
+      'csv',
+      'cbor',
+      'consul',
+      'cloudflare',
+    ]);
+    expect(offers(script, ['htkvctl', 'import', '--existing', '=', 'k'])).toEqual(['keep']);
+    expect(offers(script, ['htkvctl', 'completion', ''])).toEqual(['bash', 'zsh', 'fish']);
+    expect(script).toMatch(/^ {4}'import --data-dir' \| 'import -d'\) value='directory' ;;$/m);
+    expect(script).toMatch(/^ {4}'export --output' \| 'export -o'\) value='file' ;;$/m);
+    expect(script).toMatch(/^ {4}'get'\) .* values=\('nothing'\) ;;$/m);
+    expect(script).toMatch(/^ {4}'restore'\) .* values=\('file' 'directory'\) ;;$/m);
+  },
+);
 
-const has = (shell: string): boolean => spawnSync(shell, ['--version']).error === undefined;
+const isInstalled = (shell: string): boolean => spawnSync(shell, ['--version']).error === undefined;
 
-test.runIf(has('fish'))('fish offers the same', async () => {
+test.runIf(isInstalled('fish'))('fish offers the same', async () => {
   const script = await scriptFor('fish');
   const offered = (line: string): string[] =>
     execFileSync('fish', ['--no-config', '-c', `${script}\ncomplete -C ${JSON.stringify(line)}`], {
@@ -79,7 +83,7 @@ test('zsh and fish get every command and option', async () => {
   expect(zsh).toContain(
     `'(--data-dir -d)-d[directory of the store; HTKV_DATA_DIR unless given]:value:_files -/' \\`,
   );
-  if (has('zsh')) execFileSync('zsh', ['-n'], { input: zsh });
+  if (isInstalled('zsh')) execFileSync('zsh', ['-n'], { input: zsh });
   expect(fish).toContain(`complete -c htkvctl -n '__htkvctl_at' -a salvage -d 'save what is left`);
   expect(fish).toMatch(/^complete -c htkvctl -n '__htkvctl_at apikey create' -l scope -x -d /m);
 });

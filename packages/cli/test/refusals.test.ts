@@ -6,6 +6,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { has } from '@htkv/development/platform';
 import { describe, expect, test } from 'vitest';
 
 import { runCommand } from './captured-io.ts';
@@ -70,7 +71,7 @@ describe('a directory that is something else', () => {
     expect(readFileSync(file, 'utf8')).toBe('content');
   });
 
-  test('a directory that cannot be created is refused', async () => {
+  test.runIf(has('ENOTDIR'))('a directory that cannot be created is refused', async () => {
     const file = join(freshDirectory(), 'file');
     writeFileSync(file, 'content');
     const { code, stderr } = await runCommand(['put', '-d', join(file, 'store'), 'key', 'value']);

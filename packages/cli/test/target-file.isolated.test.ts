@@ -5,6 +5,7 @@ import * as fs from 'node:fs';
 import { join } from 'node:path';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { has } from '@htkv/development/platform';
 import { expect, test, vi } from 'vitest';
 
 import { TargetFile } from '../src/transfer/target-file.ts';
@@ -23,7 +24,7 @@ test('an export syncs its file, then the directory of it', async () => {
     synced.push(opened.calls[opened.results.findLastIndex(({ value }) => value === descriptor)]?.[0]);
   });
   expect(await runCommand(['export', '-d', dataDir, '-o', file])).toMatchObject({ code: 0 });
-  expect(synced).toEqual([file, directory]);
+  expect(synced).toEqual(has('directory syncs') ? [file, directory] : [file]);
 });
 
 test('a file is continued without the mode for appending, in which Windows does not truncate', () => {

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 
 import { createArgon2AesGcmAuth } from '@htkv/auth';
 import { SingleNodeEngine } from '@htkv/engine';
+import { has } from '@htkv/development/platform';
 import { expect, test } from 'vitest';
 
 import { htkvctl } from '../htkvctl.ts';
@@ -32,12 +33,12 @@ async function statusesWith(env: Record<string, string>): Promise<number[]> {
   const url = `${await addressOf(program)}/values/kept`;
   const statuses = [(await fetch(url)).status, (await fetch(url, { method: 'PUT', body: 'new' })).status];
   program.kill('SIGTERM');
-  expect(await once(program, 'exit')).toEqual([0, null]);
+  expect(await once(program, 'exit')).toEqual(has('signals') ? [0, null] : [null, 'SIGTERM']);
   return statuses;
 }
 
 test('the refusal names TOLERATE_DAMAGE, with which the undamaged keys are read', async () => {
-  const env = { DATA_DIR: await damagedStore(false), HTTP_THREADS: '2' };
+  const env = { DATA_DIR: await damagedStore(false), HTTP_THREADS: has('linux') ? '2' : '1' };
   expect(await run([], env)).toMatchObject({
     code: 1,
     stderr: expect.stringContaining('TOLERATE_DAMAGE=true'),

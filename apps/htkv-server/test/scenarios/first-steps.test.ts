@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 
 import { IS_FULL_SCALE } from '@htkv/development/trials';
+import { has } from '@htkv/development/platform';
 import { expect, test } from 'vitest';
 
 import { addressOf, freshDirectory, run, start } from '../program.ts';
@@ -23,6 +24,7 @@ test('acknowledged writes survive kill -9, and a signal ends the program cleanly
   for (let key = 0; key < 100; key += 1) {
     expect(await (await fetch(`${url}/values/${key}`)).text()).toBe(`value ${key}`);
   }
+  if (!has('signals')) return;
   const exited = once(second, 'exit');
   const watch = await fetch(`${url}/watch`);
   second.kill('SIGTERM');
@@ -31,7 +33,7 @@ test('acknowledged writes survive kill -9, and a signal ends the program cleanly
   expect(await watch.text()).toMatch(/^id: \d+\n\n$/);
 });
 
-test('lines of the log are JSON, and name their request', async () => {
+test.runIf(has('signals'))('lines of the log are JSON, and name their request', async () => {
   const program = start([], { DATA_DIR: join(freshDirectory(), 'data'), LOG_LEVEL: 'debug' });
   const lines = text(program.stderr);
   const url = await addressOf(program);

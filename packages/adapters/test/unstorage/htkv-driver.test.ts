@@ -6,6 +6,7 @@ import { systemTime } from '@htkv/development/real-time';
 import byDefault, { htkvDriver } from '@htkv/adapters/unstorage';
 import { SingleNodeEngine } from '@htkv/engine';
 import { createStorage, prefixStorage, restoreSnapshot, snapshot, type StorageValue } from 'unstorage';
+import { has } from '@htkv/development/platform';
 import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 
 import { freshDirectory, smallEngine } from '../fresh-engine.ts';
@@ -191,21 +192,24 @@ test('mounts as Nitro makes them share a directory, and hold it from their first
 
 const parent = freshDirectory();
 
-test('drivers share a directory however they spell it, even before it exists', async () => {
-  symlinkSync(parent, `${parent}/link`);
-  const path = `${parent}/new/kv`;
-  const spellings = [
-    path,
-    `${path}/`,
-    relative('.', path),
-    `./${relative('.', path)}`,
-    `${parent}/link/new/kv`,
-  ];
-  const drivers = spellings.map((each) => htkvDriver({ dataDir: each }));
-  const engines = await Promise.all(drivers.map((driver) => driver.getInstance()));
-  for (const driver of drivers) await driver.dispose?.();
-  expect(new Set(engines).size).toBe(1);
-});
+test.runIf(has('symbolic links'))(
+  'drivers share a directory however they spell it, even before it exists',
+  async () => {
+    symlinkSync(parent, `${parent}/link`, 'junction');
+    const path = `${parent}/new/kv`;
+    const spellings = [
+      path,
+      `${path}/`,
+      relative('.', path),
+      `./${relative('.', path)}`,
+      `${parent}/link/new/kv`,
+    ];
+    const drivers = spellings.map((each) => htkvDriver({ dataDir: each }));
+    const engines = await Promise.all(drivers.map((driver) => driver.getInstance()));
+    for (const driver of drivers) await driver.dispose?.();
+    expect(new Set(engines).size).toBe(1);
+  },
+);
 
 test('options that protect data, and that the driver does not have, are refused', () => {
   for (const options of [

@@ -1,7 +1,8 @@
 /** A directory as an object store. An object appears by a rename, after it was synced, so it is whole or absent. */
 import { mkdir, open, readdir, rename, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { syncDirectory } from '@htkv/engine/internal';
+import { nodeEnvironment } from '@htkv/engine';
+import { retriedAsync, syncDirectory } from '@htkv/engine/internal';
 import { CodedError, errorCode } from '@htkv/state';
 import type { ObjectStore } from '@htkv/tiering';
 
@@ -35,32 +36,35 @@ export class DirectoryObjects implements ObjectStore {
           await file.writeFile(bytes);
           await file.sync();
         });
-        await rename(partial, path);
+        await retriedAsync(() => rename(partial, path));
       } catch (error) {
-        await rm(partial, { force: true });
+        await retriedAsync(() => rm(partial, { force: true }));
         throw error;
       }
-      // Windows cannot open a directory in this way.
-      if (process.platform === 'win32') syncDirectory(dirname(path));
-      else await withFile(open(dirname(path), 'r'), (folder) => folder.sync());
+      await nodeEnvironment().fileSystem.syncDirectorySoon?.(dirname(path));
     });
   }
 
   read(name: string, offset: number, length: number): Promise<Uint8Array> {
     return this.#coded('read', name, () =>
-      withFile(open(join(this.location, name), 'r'), async (file) => {
-        const bytes = new Uint8Array(length);
-        for (let done = 0; ;) {
-          const { bytesRead } = await file.read(bytes, done, length - done, offset + done);
-          done += bytesRead;
-          if (bytesRead === 0 || done === length) return bytes.subarray(0, done);
-        }
-      }),
+      withFile(
+        retriedAsync(() => open(join(this.location, name), 'r')),
+        async (file) => {
+          const bytes = new Uint8Array(length);
+          for (let done = 0; ;) {
+            const { bytesRead } = await file.read(bytes, done, length - done, offset + done);
+            done += bytesRead;
+            if (bytesRead === 0 || done === length) return bytes.subarray(0, done);
+          }
+        },
+      ),
     );
   }
 
   remove(name: string): Promise<void> {
-    return this.#coded('remove', name, () => rm(join(this.location, name), { force: true }));
+    return this.#coded('remove', name, () =>
+      retriedAsync(() => rm(join(this.location, name), { force: true })),
+    );
   }
 
   /** One folder at a time. */

@@ -10,6 +10,7 @@ import { buffer } from 'node:stream/consumers';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
+import { has } from '@htkv/development/platform';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
@@ -56,7 +57,7 @@ test('a backup has the system keys', async () => {
   await again.close();
 });
 
-test('a pipe that has a name is restored like standard input', async () => {
+test.runIf(has('unix tools'))('a pipe that has a name is restored like standard input', async () => {
   const dataDir = join(freshDirectory(), 'store');
   await runCommand(['put', '-d', dataDir, 'key', 'value']);
   const { bytes } = await runCommand(['backup', '-d', dataDir, '-']);

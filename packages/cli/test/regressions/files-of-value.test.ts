@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFil
 import { join } from 'node:path';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { has } from '@htkv/development/platform';
 import { expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
@@ -22,8 +23,8 @@ test('no command puts a file of its own into a store', async () => {
   const dataDir = await storeOf([['a', '1']]);
   const backup = join(freshDirectory(), 'kv.backup');
   await runCommand(['backup', '-d', dataDir, backup]);
-  const link = join(freshDirectory(), 'link');
-  symlinkSync(dataDir, link);
+  const link = has('symbolic links') ? join(freshDirectory(), 'link') : dataDir;
+  if (link !== dataDir) symlinkSync(dataDir, link, 'junction');
   const before = contents(dataDir);
   for (const words of [
     ['backup', '-d', dataDir, join(dataDir, 'kv.bak')],

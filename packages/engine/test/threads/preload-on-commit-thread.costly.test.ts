@@ -30,7 +30,8 @@ function untilAllInMemory(engine: SingleNodeEngine): Promise<void> {
     if (engine.stats().residentBytes < KEYS * VALUE_BYTES) return false;
     const { coldReads } = engine.stats();
     for (let key = 0; key < KEYS; key += 1)
-      if (Buffer.compare(engine.get(`key ${key}`)!, valueOf(key)) !== 0) throw new Error(`key ${key} is wrong`);
+      if (Buffer.compare(engine.get(`key ${key}`)!, valueOf(key)) !== 0)
+        throw new Error(`key ${key} is wrong`);
     return engine.stats().coldReads === coldReads;
   });
 }

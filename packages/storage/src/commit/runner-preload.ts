@@ -31,7 +31,12 @@ export class RunnerPreload {
   #wasLocked = false;
 
   /** `segments` is a table of its own, whose files are closed at the end. `tryLocked` returns whether it has run its step. */
-  constructor(words: Int32Array, ring: PageRing, segments: SegmentTable, tryLocked: (step: () => void) => boolean) {
+  constructor(
+    words: Int32Array,
+    ring: PageRing,
+    segments: SegmentTable,
+    tryLocked: (step: () => void) => boolean,
+  ) {
     this.#words = words;
     this.#ring = ring;
     this.#segments = segments;

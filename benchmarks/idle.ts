@@ -44,7 +44,11 @@ export async function measureIdle(directory: string, keys = 1000, rounds = 3): P
     rmSync(directory, { recursive: true });
     return JSON.parse(printed) as number[];
   });
-  const rowOf = (title: string, unit: Unit, index: number): Row => ({ title, unit, figures: mediansOf(runs, (run) => run[index]!) });
+  const rowOf = (title: string, unit: Unit, index: number): Row => ({
+    title,
+    unit,
+    figures: mediansOf(runs, (run) => run[index]!),
+  });
   const rows = [
     rowOf(`resident memory after ${FEW} writes`, 'MiB', 0),
     rowOf('resident memory after all writes', 'MiB', 1),

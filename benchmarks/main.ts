@@ -66,5 +66,5 @@ async function measure(name: string, directory: string, given: Arguments): Promi
   if (stores.length === 0)
     throw new RangeError(`expected --stores from ${SUITES[name]!.stores.join(', ')} for ${name}`);
   const rows = await compareStores({ suite: name, keys, only: given.only, directory }, stores, rounds);
-  return { keys, rounds, rows };
+  return { keys, rounds, rows, ...(SUITES[name]!.comparesEach === true && { comparesEach: true }) };
 }

@@ -19,6 +19,8 @@ interface Start {
 
 const THREADS: Readonly<Record<string, number>> = { 'two threads': 2, 'one thread': 1 };
 const OPERATIONS_PER_TURN = 10_000;
+/** Passes over the keys, so that a row takes some seconds. */
+const PASSES: Readonly<Record<Work, number>> = { gets: 10, puts: 3 };
 
 export async function measureThreads(dataDir: string, keys = 300_000, rounds = 3): Promise<Table> {
   await using engine = await SingleNodeEngine.open({ dataDir });
@@ -33,7 +35,7 @@ export async function measureThreads(dataDir: string, keys = 300_000, rounds = 3
     const active = workers.slice(0, threads);
     for (const worker of active) worker.postMessage(work);
     await Promise.all(active.map((worker) => once(worker, 'message')));
-    return (threads * keys) / ((performance.now() - start) / 1000);
+    return (threads * keys * PASSES[work]) / ((performance.now() - start) / 1000);
   };
   const rows: Row[] = [];
   for (const work of ['gets', 'puts'] as const) {
@@ -55,9 +57,9 @@ async function serve({ handle, keys, seed }: Start): Promise<void> {
   for (;;) {
     const [work] = (await once(parentPort!, 'message')) as [Work | 'close'];
     if (work === 'close') return;
-    for (let index = 0; index < keys; index += 1) {
-      if (work === 'gets') engine.getString(chosen[index]!);
-      else engine.putSync(chosen[index]!, values[index % VALUE_COUNT]!);
+    for (let index = 0; index < keys * PASSES[work]; index += 1) {
+      if (work === 'gets') engine.getString(chosen[index % keys]!);
+      else engine.putSync(chosen[index % keys]!, values[index % VALUE_COUNT]!);
       if (index % OPERATIONS_PER_TURN === 0) await nextTurn();
     }
     await engine.flush();

@@ -38,7 +38,7 @@ function panelOf({ title, figures, unit }: Row): string {
     const width = Math.ceil((figure / highest) * BAR_WIDTH_MAX);
     return (
       `<text y="${y}">${name}</text>` +
-      `<rect${index === 0 ? ' class="ours"' : ''} x="${NAME_WIDTH}" y="${y - 11}" width="${width}" height="14" rx="2"/>` +
+      `<rect${name.startsWith('htkv') ? ' class="ours"' : ''} x="${NAME_WIDTH}" y="${y - 11}" width="${width}" height="14" rx="2"/>` +
       `<text x="${NAME_WIDTH + width + 6}" y="${y}">${amount(figure, unit)}</text>`
     );
   });

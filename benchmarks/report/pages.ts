@@ -1,9 +1,9 @@
 /** What the repository shows of a run: the charts, and the passages of pages between `<!-- measured: NAME -->` and `<!-- end -->`. */
 import { chartOf } from './chart.ts';
 import { amount, lossesOf, sizeOf, tableOf, times } from './markdown.ts';
-import { geometricMean, type Results, type Table } from './results.ts';
+import { geometricMean, ratioOf, type Results, type Table } from './results.ts';
 
-const PAGES = ['README.md', 'docs/benchmarks.md'];
+const PAGES = ['README.md', 'docs/benchmarks.md', 'docs/operations.md'];
 const PASSAGE = /(?<=<!-- measured: (\w+) -->\n)[^]*?(?=<!-- end -->)/g;
 
 /** The text of each file, by its path in the repository. `read` returns the present text of a page. */
@@ -28,14 +28,23 @@ export function publishedFiles(results: Results, read: (path: string) => string)
 
 function passageOf(name: string, results: Results): string {
   if (name === 'summary') return summaryOf(results);
+  if (name === 'budget') return gainOf(results.tables['large']!);
   if (name === 'run') {
     const versions = Object.entries(results.versions).map((peer) => peer.join(' '));
     return `${results.machine}; ${results.date}. Peers: ${versions.join(', ')}.`;
   }
   const table = results.tables[name]!;
-  // The table of threads has no peer.
-  const losses = name === 'threads' ? '' : `\n\n${lossesOf(table)}`;
+  // These have no peer.
+  const losses = name === 'threads' || name === 'backup' ? '' : `\n\n${lossesOf(table)}`;
   return `${sizeOf(table)}:\n\n${tableOf(table)}${losses}`;
+}
+
+/** How much faster each workload is with a budget that holds the log. */
+function gainOf({ rows }: Table): string {
+  const gains = rows
+    .filter((row) => row.unit === '/s')
+    .map((row) => `| ${row.title} | ${times(ratioOf(row, 'htkv+2GiB', 'htkv'))} |`);
+  return ['| | with 2 GiB, to the default |', '|---|--:|', ...gains].join('\n');
 }
 
 function summaryOf({ machine, tables }: Results): string {

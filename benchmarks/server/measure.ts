@@ -12,7 +12,7 @@ import { sendRequests, type Requests } from './wrk.ts';
 
 const VALUE = 'v'.repeat(100);
 const CONNECTIONS = 64;
-const SECONDS = 2;
+const SECONDS = 3;
 
 /** The programs that this table needs and that are not on the path. */
 export function missingPrograms(): string[] {

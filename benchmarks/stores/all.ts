@@ -8,6 +8,7 @@ export const STORES: Readonly<Record<string, () => Promise<{ readonly open: Open
     const { open } = await import('./htkv.ts');
     return { open: (directory, encoding) => open(directory, encoding, { memoryBudget: 2 * 2 ** 30 }) };
   },
+  'htkv+backup': () => import('./htkv-with-backup.ts'),
   lmdb: () => import('./lmdb.ts'),
   'classic-level': () => import('./classic-level.ts'),
   SQLite: () => import('./sqlite.ts'),

@@ -4,7 +4,10 @@ import { encoded, SingleNodeEngine } from '@htkv/engine';
 import type { Encoding, EngineOptions, Store } from './store.ts';
 
 export async function open(dataDir: string, encoding: Encoding, options?: EngineOptions): Promise<Store> {
-  const engine = await SingleNodeEngine.open({ dataDir, ...options });
+  return storeOf(await SingleNodeEngine.open({ dataDir, ...options }), encoding);
+}
+
+export function storeOf(engine: SingleNodeEngine, encoding: Encoding): Store {
   const texts = encoded(engine, { key: 'text', value: 'text' });
   const borrowed = new Uint8Array(1024);
   return {

@@ -37,7 +37,7 @@ test.for(TABLES)('the table %s has a figure of each contestant in each row', (na
   for (const { title, figures } of rows) {
     expect(stdout).toContain(`| ${title}`);
     expect(Object.values(figures).filter((figure) => figure > 0)).toHaveLength(
-      { threads: 2, server: 3, large: 5, sustained: 5 }[name] ?? 4,
+      { threads: 2, backup: 2, server: 3, large: 5, sustained: 5 }[name] ?? 4,
     );
   }
   expect(run('publish.ts', out).stderr).toContain('expected a run of applications, large');
@@ -79,11 +79,14 @@ test('values are JSON of about 200 bytes, some not ASCII, and ranks follow Zipf'
 test.for([
   ['bytes --keys many', 'expected --keys from 1000 to 50000000, got many'],
   ['--rounds 0', 'expected --rounds from 1 to 100, got 0'],
-  ['gets', 'expected tables from applications, large, bytes, sustained, idle, threads, server, got gets'],
+  [
+    'gets',
+    'expected tables from applications, large, bytes, sustained, backup, idle, threads, server, got gets',
+  ],
   ['large --only a', 'expected --only from load, hot, uniform, scans, overwrites, got a'],
   [
     '--stores htkv,redis',
-    'expected --stores from htkv, htkv+2GiB, lmdb, classic-level, SQLite, Map, got redis',
+    'expected --stores from htkv, htkv+2GiB, htkv+backup, lmdb, classic-level, SQLite, Map, got redis',
   ],
 ] as const)('the arguments %s are refused', ([given, message]) => {
   expect(() => readArguments(given.split(' '))).toThrow(message);

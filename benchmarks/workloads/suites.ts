@@ -36,6 +36,8 @@ export interface Suite {
   readonly rounds: number;
   /** The contestants, ours first. */
   readonly stores: readonly string[];
+  /** Ours is compared with each of them, not with the best. */
+  readonly comparesEach?: boolean;
   /** Options of this store. */
   readonly options?: EngineOptions;
   /** The table also has the time for opening, and the sizes of the files and of the process. */
@@ -220,5 +222,13 @@ export const SUITES: Readonly<Record<string, Suite>> = {
       }),
       STEADY,
     ],
+  },
+  backup: {
+    encoding: 'text',
+    keys: 250_000,
+    rounds: 3,
+    stores: ['htkv+backup', 'htkv'],
+    comparesEach: true,
+    workloads: [LOAD, A, STEADY],
   },
 };

@@ -83,7 +83,7 @@ function mixOf(
 function latest(records: number, encoding: Encoding): Operations {
   const random = seededRandom(14);
   const age = zipfian(records, random);
-  const kinds = Array.from({ length: 4 * records }, (): Kind => (random() < 0.05 ? 'put' : 'get'));
+  const kinds = Array.from({ length: 5 * records }, (): Kind => (random() < 0.05 ? 'put' : 'get'));
   let newest = records - 1;
   return {
     kinds,
@@ -93,7 +93,7 @@ function latest(records: number, encoding: Encoding): Operations {
 
 /** YCSB E: 5 % inserts, of other records than D's, and scans of 1 to 100 entries. */
 function shortScans(records: number, encoding: Encoding): Operations {
-  const { kinds, keys } = mixOf(15, 1 / 8, skewed, 'scan', ['put', 0.05])(records, encoding);
+  const { kinds, keys } = mixOf(15, 1 / 6, skewed, 'scan', ['put', 0.05])(records, encoding);
   return {
     kinds,
     keys: keys.map((key, index) => (kinds[index] === 'put' ? keyOf(2 * records + index, encoding) : key)),
@@ -102,7 +102,7 @@ function shortScans(records: number, encoding: Encoding): Operations {
 
 /** After the backlog is added, each operation adds a job and takes the oldest one. */
 function queue(records: number): Operations {
-  const length = BACKLOG + Math.ceil(records / 2);
+  const length = BACKLOG + Math.ceil(0.6 * records);
   const kinds = Array.from({ length }, (_, job): Kind => (job < BACKLOG ? 'put' : 'job'));
   return { kinds, keys: kinds.map((_, job) => jobKeyOf(job)) };
 }

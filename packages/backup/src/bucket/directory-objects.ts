@@ -11,7 +11,7 @@ import { newToken } from '../format/names.ts';
 const UNFINISHED = /\.[0-9a-f]{12}\.partial$/;
 /** An unfinished file of this age was left by a crash. */
 const ABANDONED_MS = 86_400_000;
-const FOLDER = /^(?:restoring$|\d{13,16}-)/;
+const FOLDER = /^\d{13,16}-/;
 
 export class DirectoryObjects implements ObjectStore {
   readonly location: string;
@@ -26,8 +26,10 @@ export class DirectoryObjects implements ObjectStore {
     const partial = `${path}.${newToken()}.partial`;
     return this.#coded('write', name, async () => {
       try {
-        await mkdir(dirname(path), { mode: 0o700 });
-        syncDirectory(this.location);
+        if (FOLDER.test(name)) {
+          await mkdir(dirname(path), { mode: 0o700 });
+          syncDirectory(this.location);
+        }
       } catch (error) {
         if (errorCode(error) !== 'EEXIST') throw error;
       }
@@ -67,17 +69,16 @@ export class DirectoryObjects implements ObjectStore {
     );
   }
 
-  /** One folder at a time. */
+  /** One line or lease at a time; other files are passed over. */
   list(after: string): Promise<(readonly [name: string, bytes: number])[]> {
     return this.#coded('list', 'the objects', async () => {
-      const folders = (await readdir(this.location)).filter((name) => FOLDER.test(name));
-      for (const folder of folders.sort().filter((name) => name >= after.split('/')[0]!)) {
-        const names = (await readdir(join(this.location, folder))).map((name) => `${folder}/${name}`);
+      const entries = (await readdir(this.location)).sort().filter((entry) => entry >= after.split('/')[0]!);
+      for (const entry of entries) {
+        const inside = FOLDER.test(entry) ? await readdir(join(this.location, entry)) : undefined;
+        const names =
+          inside?.map((name) => `${entry}/${name}`).sort() ?? (entry.startsWith('restoring-') ? [entry] : []);
         const found = await Promise.all(
-          names
-            .sort()
-            .filter((name) => name > after)
-            .map((name) => this.#sized(name)),
+          names.filter((name) => name > after).map((name) => this.#sized(name)),
         );
         const page = found.filter((each) => each !== undefined);
         if (page.length > 0) return page;

@@ -47,7 +47,7 @@ export interface Line {
 const STATE = String.raw`\d{12}-\d{1,16}-[0-9a-f]{12}`;
 const LINE = String.raw`\d{13,16}-[0-9a-f]{12}-(?:log)?[0-9a-f]{12}`;
 const NAME = new RegExp(String.raw`^(${LINE})/(${STATE})_(${STATE})\.(?:changes|(\d{6})\.(part|snapshot))$`);
-const LEASE = /^restoring\/(\d+)-[0-9a-f]{12}$/;
+const LEASE = /^restoring-(\d+)-[0-9a-f]{12}$/;
 
 /** Before the first snapshot of each line. */
 export const ORIGIN: State = parseState('000000000000-0-000000000000');
@@ -98,7 +98,7 @@ export function parseName(name: string): ObjectName | undefined {
 
 /** The object by which a running restore keeps the writer from pruning. */
 export function leaseName(time: number): string {
-  return `restoring/${time}-${newToken()}`;
+  return `restoring-${time}-${newToken()}`;
 }
 
 /** When a lease was taken; undefined for any other object. */

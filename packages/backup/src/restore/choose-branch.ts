@@ -1,5 +1,5 @@
 /** Which history a restore follows. Pure. */
-import { backupFailure, objectMissing, shownTime } from '../base/failure.ts';
+import { backupFailure, shownTime } from '../base/failure.ts';
 import { missingSnapshot, type Branch, type Catalog } from '../bucket/catalog.ts';
 import { parseLine } from '../format/names.ts';
 
@@ -17,9 +17,14 @@ export function chooseBranch(
   const named = all.filter((branch) => line === undefined || line === branch.id || line === branch.line);
   if (named.length === 0) {
     const [part] = catalog.objects;
-    // The first snapshot was never finished, or its last object is lost.
-    if (line === undefined && part !== undefined)
-      throw objectMissing(missingSnapshot(catalog, part.line, part.to));
+    if (line === undefined && part !== undefined) {
+      const object = missingSnapshot(catalog, part.line, part.to);
+      throw backupFailure(
+        'BACKUP_DAMAGED',
+        `the first snapshot was never finished, or its object ${object} is missing`,
+        { object },
+      );
+    }
     throw backupFailure(
       'BACKUP_NOT_FOUND',
       `${location} has no backup${line === undefined ? '' : ` with the line ${line}`}`,

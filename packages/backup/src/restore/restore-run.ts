@@ -220,7 +220,7 @@ class Restore {
   async #beginOwnHistory(engine: SingleNodeEngine, { line }: Branch, used: Used): Promise<void> {
     // No write may follow the mark of a replica. It skips ahead when it leaves its cluster.
     if (engine.system(REPLICA_KEYS.system).has(REPLICA_KEYS.mark)) return;
-    await new ShippingPort(engine).save(0, { family: parseLine(line).family });
+    new ShippingPort(engine).save(0, { family: parseLine(line).family });
     const { now } = this.#goal;
     const skip = SKIP_MIN + SKIP_PER_MS * Math.max(0, now - Math.max(used.time, SKIP_SINCE));
     const past = (last: number): number =>

@@ -361,7 +361,11 @@ export class Shipper {
     this.#requireRunning();
     this.#note = note;
     if (port.isReplica) port.hold(heldAfter);
-    else this.#notesAhead = [...this.#notesAhead.slice(-7), await port.save(heldAfter, note)];
+    else {
+      const sequence = port.save(heldAfter, note);
+      this.#notesAhead = [...this.#notesAhead.slice(-7), sequence];
+      await this.#context.engine.durable(sequence);
+    }
     this.#isNoteStale = false;
   }
 

@@ -52,14 +52,11 @@ export class ShippingPort {
     return readShippingRecord(this.#engine.parts.store);
   }
 
-  /** Replaces the record, also on a full device, and resolves with its sequence when it is durable. No replica may take one. */
-  async save(heldAfter: number, note: unknown): Promise<number> {
-    const { store, writes, committer } = this.#engine.parts;
-    const [held, sequence] = writes.entry(
-      entryOfShippingRecord(store, { heldAfter, note }, this.#engine.now()),
-    );
+  /** Replaces the record, also on a full device, and returns the sequence that this takes. No replica may take one. */
+  save(heldAfter: number, note: unknown): number {
+    const { store, writes } = this.#engine.parts;
+    const [held, sequence] = writes.entry(entryOfShippingRecord(store, { heldAfter, note }, this.now()));
     holdHistory(store, held);
-    await committer.whenDone('disk');
     return sequence;
   }
 

@@ -122,7 +122,7 @@ test.for([VALUE, new Uint8Array(100_000)])(
     const config = { ...CONFIG, historyMs: 0, historyBytes: 2 ** 23 };
     const killed = machine.open(config);
     churn(killed, 2);
-    await machine.runUntil(new ShippingPort(killed).save(30, 'note'));
+    new ShippingPort(killed).save(30, 'note');
     for (let write = 0; write < 50; write += 1) killed.putSync('key', value, { durability: 'disk' });
     machine = machine.afterKill();
     const engine = machine.open(config);
@@ -145,7 +145,7 @@ test.for([VALUE, new Uint8Array(100_000)])(
 test('a backup that does not run holds nothing once historyBytes is exceeded', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open({ ...CONFIG, historyMs: 0, historyBytes: 5 * SEGMENT_BYTES });
-  await machine.runUntil(new ShippingPort(engine).save(0, undefined));
+  new ShippingPort(engine).save(0, undefined);
   churn(engine, 4);
   expect(engine.commitLog.oldestSequence).toBe(1);
   churn(engine, 6);

@@ -123,9 +123,21 @@ class S3Objects implements ObjectStore {
     return withCode('list', 'the objects', signal, async () => {
       const Prefix = this.#prefix;
       const start = after === '' ? {} : { StartAfter: Prefix + after };
-      const command = new this.#s3.ListObjectsV2Command({ Bucket: this.#bucket, Prefix, ...start });
-      const { Contents = [] } = await this.#reading.send(command, { abortSignal: signal });
-      return Contents.map(({ Key = '', Size = 0 }) => [Key.slice(Prefix.length), Size] as const);
+      for (let token: string | undefined; ;) {
+        const input = { Bucket: this.#bucket, Prefix, ...start, ContinuationToken: token };
+        const page = await this.#reading.send(new this.#s3.ListObjectsV2Command(input), {
+          abortSignal: signal,
+        });
+        const { Contents = [], IsTruncated, KeyCount, Name } = page;
+        if (Contents.length > 0)
+          return Contents.map(({ Key = '', Size = 0 }) => [Key.slice(Prefix.length), Size] as const);
+        // The page of a proxy must not pass for an empty bucket.
+        if ((IsTruncated ?? KeyCount ?? Name) === undefined) throw new Error('the response is no listing');
+        if (IsTruncated !== true) return [];
+        // With versioning, a page that has only deleted objects is empty, and not the last.
+        token = page.NextContinuationToken;
+        if (token === undefined) throw new Error('the listing breaks off');
+      }
     });
   }
 

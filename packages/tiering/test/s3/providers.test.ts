@@ -205,3 +205,20 @@ test('the default chain assumes the role of a service account, at the first requ
   await objects.put('b', BYTES, signal);
   expect([asked, server.headers['x-amz-security-token']]).toEqual([1, 'session']);
 });
+
+test('neither an empty page that is not the last, nor the page of a proxy, passes for an empty bucket', async () => {
+  const listing = (members: string): string => `<ListBucketResult>${members}</ListBucketResult>`;
+  let first = listing('<IsTruncated>true</IsTruncated><NextContinuationToken>next</NextContinuationToken>');
+  const lister = createServer(({ url = '' }, response) => {
+    const second = listing('<Contents><Key>name</Key><Size>3</Size></Contents>');
+    response.setHeader('connection', 'close').end(url.includes('continuation-token=next') ? second : first);
+  }).listen(0, '127.0.0.1');
+  await once(lister, 'listening');
+  onTestFinished(() => void lister.close());
+  const objects = await open({ endpoint: `http://127.0.0.1:${(lister.address() as AddressInfo).port}` });
+  expect(await objects.list!('', signal)).toEqual([['name', 3]]);
+  first = listing('<IsTruncated>false</IsTruncated>');
+  expect(await objects.list!('', signal)).toEqual([]);
+  for (first of ['', '<html><body>Welcome</body></html>', listing('<IsTruncated>true</IsTruncated>')])
+    await expect(objects.list!('', signal)).rejects.toMatchObject({ code: 'TIERING_UNAVAILABLE' });
+});

@@ -173,6 +173,10 @@ test('an unrelated store, shards, views and a second backup are refused', async 
     await expect(trial.start(store)).rejects.toThrow('does not cover shards');
   for (const store of [prefixed(engine, 'a/'), trial.open({ follower: true })])
     await expect(trial.start(store)).rejects.toMatchObject({ code: 'BACKUP_UNSUPPORTED' });
+  const dataDir = freshDirectory();
+  await expect(trial.start(trial.open({ dataDir }), { to: join(dataDir, 'backup') })).rejects.toThrow(
+    'outside',
+  );
   for (const to of ['', 'https://example.com/shop', 's3://me:secret@bucket/shop'])
     await expect(trial.start(trial.open(), { to })).rejects.toThrow(/^expected s3:/);
 });

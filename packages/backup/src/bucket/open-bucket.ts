@@ -1,5 +1,5 @@
 /** Opens the place of a backup: a bucket of S3, a directory, or an object store of the caller. */
-import { resolve } from 'node:path';
+import { resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { makeDirectory } from '@htkv/engine/internal';
 import { ArgumentRangeError, ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
@@ -89,11 +89,11 @@ export class Bucket {
   }
 }
 
-/** Makes no request. With `creates`, a directory is made if there is none. Rejects with a `TypeError` or `RangeError`. */
+/** Makes no request. To ship the store in `dataDir`, a directory is made if there is none. Rejects with a `TypeError` or `RangeError`. */
 export async function openBucket(
   location: BackupLocation,
   options: BucketOptions,
-  creates = false,
+  dataDir?: string,
 ): Promise<Bucket> {
   const keys = checkKeys(options.masterKey);
   const text = location instanceof URL ? location.href : location;
@@ -111,8 +111,13 @@ export async function openBucket(
   )
     throw new ArgumentTypeError('expected s3://bucket/prefix, a directory, or an ObjectStore with list');
   const directory = /^file:/i.test(text) ? fileURLToPath(text) : resolve(text);
+  // Beside other files the store would no longer open.
+  if (dataDir !== undefined && `${directory}${sep}`.startsWith(`${resolve(dataDir)}${sep}`))
+    throw new ArgumentRangeError(
+      `expected the directory of a backup to be outside of the store in ${dataDir}`,
+    );
   try {
-    if (creates) makeDirectory(directory);
+    if (dataDir !== undefined) makeDirectory(directory);
   } catch (cause) {
     throw new CodedError('TIERING_BUCKET_MISSING', `cannot create ${directory}: ${errorCode(cause)}`, {
       cause,

@@ -60,6 +60,8 @@ export interface ContinuousBackup extends AsyncDisposable {
 }
 
 const TIMER_MS_MAX = 2 ** 31 - 1;
+/** How long a store that was backed up before waits for its bucket at the start. */
+const START_WAIT_MS = 5000;
 const RETRY_MS_MAX = 30_000;
 const WARNING_PAUSE_MS = 60_000;
 const CLOSE_TIMEOUT_MS = 10_000;
@@ -84,7 +86,7 @@ export async function startBackup(
   running.add(engine);
   let bucket: Bucket | undefined;
   try {
-    bucket = await openBucket(options.to, options, true);
+    bucket = await openBucket(options.to, options, port.dataDir);
     const backup = new RunningBackup({ engine, port, bucket, seat, keepMs, intervalMs, onFailure });
     await backup.start();
     return backup;
@@ -135,13 +137,27 @@ class RunningBackup implements ContinuousBackup {
   }
 
   async start(): Promise<void> {
-    try {
-      await this.#shipper.start();
-    } catch (error) {
-      const mayPass = ['TIERING_UNAVAILABLE', 'BACKUP_INCOMPLETE'].includes(errorCode(error) ?? '');
-      if (!mayPass || !this.#shipper.hasRun) throw error;
-      this.#noteResult('changes', error as Error);
-    }
+    const { hasRun } = this.#shipper;
+    const patience = Promise.withResolvers<void>();
+    const stopTimer = hasRun
+      ? this.#setup.port.environment.later(START_WAIT_MS, patience.resolve)
+      : undefined;
+    let isAwaited = true;
+    const started = this.#shipper
+      .start()
+      .catch((error: Error) => {
+        const mayPass =
+          hasRun && ['TIERING_UNAVAILABLE', 'BACKUP_INCOMPLETE'].includes(errorCode(error) ?? '');
+        if (isAwaited && !mayPass) throw error;
+        this.#noteResult('changes', error);
+      })
+      .finally(() => {
+        stopTimer?.();
+        this.#round = undefined;
+      });
+    this.#round = started.catch(() => undefined);
+    await Promise.race([started, patience.promise]);
+    isAwaited = false;
     this.#tick();
   }
 

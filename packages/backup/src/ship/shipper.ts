@@ -18,10 +18,11 @@ import type { Branch, Catalog } from '../bucket/catalog.ts';
 import type { Bucket } from '../bucket/open-bucket.ts';
 import { CommitWriter } from '../format/commits.ts';
 import { changesName, nextState, ORIGIN, parseState, type State } from '../format/names.ts';
-import { hasWritingKey, keyOf, PieceWriter, type PieceHeader, type SnapshotNeed } from '../format/piece.ts';
+import { hasWritingKey, keyOf, PieceWriter, type PieceHeader } from '../format/piece.ts';
 import { ChangePacker, type PackerContext } from './change-packer.ts';
 import { CommitTimes } from './commit-times.ts';
 import { findPlace, newPlace, type Note, type Place } from './find-place.ts';
+import { AT_ONCE, SnapshotSchedule } from './snapshot-schedule.ts';
 import { TierWatch } from './tier-watch.ts';
 import { keepUp } from './upkeep.ts';
 import { uploadSnapshot } from './upload-snapshot.ts';
@@ -41,16 +42,13 @@ export interface ShipperContext {
 }
 
 const MINUTE_MS = 60_000;
-/** A snapshot is also due when the changes since the last one are as large as it, and at least so large and so old. */
-const CHANGE_BYTES_MIN = 16 * 1024 * 1024;
-const SNAPSHOT_PAUSE_MS = 10 * MINUTE_MS;
 const SNAPSHOT_AGE_MAX_MS = 7 * 24 * 60 * MINUTE_MS;
 const SLICE_MS = 2;
 const LOST_HISTORY = new Set(['ENGINE_SEQUENCE_COMPACTED', 'BACKUP_GAP', 'STORAGE_CORRUPT']);
 
 export class Shipper {
   /** Every write up to this sequence is in the bucket, or is the note itself. */
-  position = 0;
+  #position = 0;
   /** The store's time at the last {@link sight}. */
   sightedAt = 0;
   readonly counts = { objects: 0, bytes: 0, snapshots: 0, gaps: 0 };
@@ -60,7 +58,7 @@ export class Shipper {
   readonly #packing: PackerContext;
   /** How long a listing is trusted, and so how long a state stays as it is after it was the tip. */
   readonly #settleMs: number;
-  readonly #snapshotAgeMs: number;
+  readonly #schedule: SnapshotSchedule;
   #note: Note | undefined;
   /** The sequences of the last writes of the note. */
   #notesAhead: number[] = [];
@@ -73,11 +71,8 @@ export class Shipper {
   #listed = { at: 0, monotonic: 0 };
   /** Whether the commits after the tip are not all in the log, so that a snapshot has to come first. */
   #isCutOff = true;
-  /** The state of the line's newest whole snapshot. */
-  #snapshotted: State = ORIGIN;
   /** The first snapshot, between the start and the first round. */
   #base: PortableSnapshot | undefined;
-  #need: SnapshotNeed | undefined;
   #snapshotPausedUntil = 0;
   #snapshotting: { readonly state: State; readonly done: Promise<void> } | undefined;
   #upkeep: Promise<void> | undefined;
@@ -86,7 +81,9 @@ export class Shipper {
     const { port, bucket, keepMs } = context;
     this.#context = context;
     this.#settleMs = Math.max(1000, Math.min(2 * MINUTE_MS, keepMs / 4));
-    this.#snapshotAgeMs = Math.max(this.#settleMs, Math.min(keepMs / 4, SNAPSHOT_AGE_MAX_MS));
+    this.#schedule = new SnapshotSchedule(
+      Math.max(this.#settleMs, Math.min(keepMs / 4, SNAPSHOT_AGE_MAX_MS)),
+    );
     this.#packing = {
       times: this.#times,
       commits: new CommitWriter(),
@@ -97,7 +94,7 @@ export class Shipper {
     const note = record?.note as Note | undefined;
     this.#note = record?.isOwn === true && !port.isReplica ? note : note && { family: note.family };
     if (this.#note?.line === undefined) return;
-    this.position = record!.heldAfter;
+    this.#position = record!.heldAfter;
     this.#notesAhead = [record!.sequence];
   }
 
@@ -112,16 +109,18 @@ export class Shipper {
 
   /** Whether the last state cannot be restored until a snapshot is done. */
   get isUnsafe(): boolean {
-    return this.#isCutOff || this.#need?.by === 0;
+    return this.#isCutOff || this.#schedule.isUrgent;
   }
 
   /** Rejects with `BACKUP_UNSUPPORTED`, `BACKUP_UNRELATED`, `BACKUP_WRONG_KEY`, and with the errors of requests. */
   async start(): Promise<void> {
+    this.sight();
     await this.#tier.scan(this.#context.engine);
     const objection = this.#tierObjection();
     if (objection !== undefined) throw objection;
     await this.#look();
     if (this.#isCutOff) this.#base = await this.#takeBase();
+    if (this.#isStopped) this.#dropBase();
   }
 
   /** Notes the time and the last sequence. */
@@ -136,7 +135,7 @@ export class Shipper {
   hasShipped(): boolean {
     return (
       this.#context.port.lastSequence <=
-      this.position + this.#notesAhead.filter((each) => each > this.position).length
+      this.#position + this.#notesAhead.filter((each) => each > this.#position).length
     );
   }
 
@@ -144,6 +143,7 @@ export class Shipper {
   stop(): void {
     const { port } = this.#context;
     this.#isStopped = true;
+    this.#dropBase();
     try {
       // Another node takes over.
       if (port.isReplica) port.hold(undefined);
@@ -160,15 +160,13 @@ export class Shipper {
       this.sight();
       if (this.#place === undefined) await this.#look();
       await this.#shipUpTo(target);
-      const isDue =
-        this.#need !== undefined && this.#need.by <= port.now() && this.#snapshotting === undefined;
+      const isDue = this.#schedule.isDue(port.now()) && this.#snapshotting === undefined;
       if (isDue && (isAwaited || port.environment.monotonicTime() >= this.#snapshotPausedUntil))
         await this.#beginSnapshot();
     } catch (error) {
       this.#place = undefined;
       this.#feed = undefined;
-      this.#base?.[Symbol.dispose]();
-      this.#base = undefined;
+      this.#dropBase();
       throw error;
     }
   }
@@ -185,7 +183,7 @@ export class Shipper {
 
   /** Lets go of the history that is shipped. It costs a write, which the next upload would have made anyway. */
   async settle(): Promise<void> {
-    if (this.#isNoteStale && this.#place !== undefined) await this.#save(this.position, this.#note!);
+    if (this.#isNoteStale && this.#place !== undefined) await this.#save(this.#position, this.#note!);
   }
 
   async #shipUpTo(target: number): Promise<void> {
@@ -199,7 +197,7 @@ export class Shipper {
   async #shipChanges(target: number, time?: number): Promise<boolean> {
     const { engine, bucket } = this.#context;
     const { pending } = this.#note!;
-    if (pending === undefined && this.position >= (time === undefined ? target : target + 1)) return false;
+    if (pending === undefined && this.#position >= (time === undefined ? target : target + 1)) return false;
     const place = this.#place!;
     // An upload that has failed may still arrive, so it is repeated under the same name.
     const repeated = pending && parseState(pending.state);
@@ -213,7 +211,7 @@ export class Shipper {
     const [latest, sequence] = [packer.endBlock(), packer.isFull ? this.#feed!.position : extent.upTo];
     const hasMore = packer.isFull || repeated !== undefined;
     if (this.#packing.pieces.bytes === 0 && repeated === undefined && time === undefined) {
-      this.position = Math.max(this.position, sequence);
+      this.#position = Math.max(this.#position, sequence);
       await this.settle();
       return false;
     }
@@ -221,17 +219,19 @@ export class Shipper {
     const to = repeated ?? nextState(place.state, hasMore ? latest : Math.max(latest, time ?? 0));
     const name = changesName({ line: place.line, from: place.state, to });
     const [bytes] = await Promise.all([
-      this.#packing.pieces.finish({ name, sequence, version: engine.latestVersion(), need: this.#need }),
-      this.#save(this.position, { ...this.#note!, pending: { state: to.id, sequence, isSnapshot: false } }),
+      this.#packing.pieces.finish({
+        name,
+        sequence,
+        version: engine.latestVersion(),
+        need: this.#schedule.need,
+      }),
+      this.#save(this.#position, { ...this.#note!, pending: { state: to.id, sequence, isSnapshot: false } }),
     ]);
     await bucket.put(name, bytes);
     this.counts.objects += 1;
     this.counts.bytes += bytes.length;
     this.#advance(to, sequence);
-    // Only a change calls for it: an idle store needs no snapshot, however old the last one is.
-    const isOld = to.time - this.#snapshotted.time >= this.#snapshotAgeMs;
-    if (isOld && time === undefined && this.#snapshotting === undefined)
-      this.#requireSnapshot(to.index, to.time);
+    if (time === undefined && this.#snapshotting === undefined) this.#schedule.noteChanges(to);
     // A process that was paused for long may have uploaded after a state that is no longer there.
     if (this.#isListingOlder(this.#settleMs)) await this.#look();
     return hasMore;
@@ -242,11 +242,11 @@ export class Shipper {
     const { engine, port, onNotice } = this.#context;
     const { monotonicTime, soon } = port.environment;
     // The engine does not hold a note that directly follows the position, so an idle store holds nothing.
-    while (this.#notesAhead.includes(this.position + 1)) this.position += 1;
+    while (this.#notesAhead.includes(this.#position + 1)) this.#position += 1;
     if ((this.#feed?.position ?? Infinity) < engine.commitLog.oldestSequence - 1) this.#feed = undefined;
-    this.#times.rewind(this.position);
+    this.#times.rewind(this.#position);
     try {
-      const feed = (this.#feed ??= port.feed(this.position));
+      const feed = (this.#feed ??= port.feed(this.#position));
       for (let begun = monotonicTime(); feed.read(packer);) {
         if (monotonicTime() - begun < SLICE_MS) continue;
         await new Promise<void>((resolve) => soon(resolve));
@@ -256,7 +256,7 @@ export class Shipper {
     } catch (error) {
       if (!LOST_HISTORY.has(errorCode(error) ?? '')) throw error;
       this.#isCutOff = true;
-      const message = `the log no longer has all changes after sequence ${this.position}, so a snapshot follows, and the times before it cannot be restored`;
+      const message = `the log no longer has all changes after sequence ${this.#position}, so a snapshot follows, and the times before it cannot be restored`;
       onNotice(backupFailure('BACKUP_GAP', message, {}, error));
       return false;
     }
@@ -273,6 +273,11 @@ export class Shipper {
     this.#requireRunning();
     port.hold(engine.latestSequence());
     return (seat ?? engine).takeSnapshot();
+  }
+
+  #dropBase(): void {
+    this.#base?.[Symbol.dispose]();
+    this.#base = undefined;
   }
 
   /** Ships the snapshot that begins a line, or ends a gap. */
@@ -307,7 +312,7 @@ export class Shipper {
       this.sight();
       while (!this.#isCutOff && (await this.#shipChanges(lastSequence, takenAt)));
       // A listing may have moved the store to another place meanwhile.
-      if (this.#isCutOff || this.position !== lastSequence) return;
+      if (this.#isCutOff || this.#position !== lastSequence) return;
       const done = this.#uploadBeside(snapshot, this.#place!);
       this.#snapshotting = { state: this.#place!.state, done };
       isUploading = true;
@@ -332,28 +337,15 @@ export class Shipper {
 
   #afterSnapshot(state: State): void {
     this.counts.snapshots += 1;
-    this.#noteSnapshot(state);
+    this.#schedule.noteSnapshot(state);
     this.#context.onResult('snapshot', undefined);
-  }
-
-  #noteSnapshot(state: State): void {
-    if (state.index > this.#snapshotted.index) this.#snapshotted = state;
-    if (this.#need !== undefined && this.#need.index <= state.index) this.#need = undefined;
-  }
-
-  #requireSnapshot(index: number, by: number): void {
-    if (index <= this.#snapshotted.index) return;
-    this.#need = {
-      index: Math.max(index, this.#need?.index ?? 0),
-      by: Math.min(by, this.#need?.by ?? Infinity),
-    };
   }
 
   #advance(state: State, sequence: number): void {
     this.#place = { ...this.#place!, state };
     this.#note = { ...this.#note!, state: state.id, pending: undefined };
     this.#isNoteStale = true;
-    this.position = sequence;
+    this.#position = sequence;
   }
 
   async #save(heldAfter: number, note: Note): Promise<void> {
@@ -397,7 +389,9 @@ export class Shipper {
     this.#listed = listed;
     this.#context.onResult('tier', this.#tierObjection());
     if (place.branch === undefined) return isSame;
-    this.#checkSnapshots(place.branch, !busy.hasUpkeep && busy.uploading === undefined);
+    const isSettled = !busy.hasUpkeep && busy.uploading === undefined;
+    const lost = this.#schedule.noteListing(place.branch, port.now(), isSettled);
+    if (lost !== undefined) this.#context.onNotice(objectMissing(lost));
     if (!busy.hasUpkeep) this.#beginUpkeep(catalog, place.branch, busy.uploading);
     return isSame;
   }
@@ -412,7 +406,7 @@ export class Shipper {
       keyOf(piece, bucket.keys);
       // After a rotation, the last state must not need the old key for long.
       if (hasWritingKey(piece, bucket.keys)) return piece.header;
-      return { ...piece.header, need: { index: branch.tip.index + 1, by: 0 } };
+      return { ...piece.header, need: { index: branch.tip.index + 1, by: AT_ONCE } };
     } catch (error) {
       if (!isLoss(error)) throw error;
       onNotice(error);
@@ -436,35 +430,12 @@ export class Shipper {
     this.#note = { family, line, state: tip && state.id, pending, mark: old?.mark };
     this.#isNoteStale = !this.#isCutOff && pending === undefined && old?.pending !== undefined;
     // The store knows that only its notes lie between the tip and the position.
-    if (!isUnmoved) this.position = tip?.sequence ?? 0;
-    if (port.isReplica && tip !== undefined) port.hold(this.position);
-    if (old === undefined) [this.#snapshotted, this.#need] = [ORIGIN, undefined];
-    if (tip?.need !== undefined) this.#requireSnapshot(tip.need.index, tip.need.by);
+    if (!isUnmoved) this.#position = tip?.sequence ?? 0;
+    if (port.isReplica && tip !== undefined) port.hold(this.#position);
+    if (old === undefined) this.#schedule.reset();
+    if (tip?.need !== undefined) this.#schedule.require(tip.need.index, tip.need.by);
     this.#place = place;
     this.#feed = undefined;
-  }
-
-  /** Asks for a snapshot if the changes outweigh the last one, or do not lead to the tip. Beside other jobs, a listing may show holes that are none. */
-  #checkSnapshots({ snapshots, steps, tip }: Branch, isSettled: boolean): void {
-    const { port, onNotice } = this.#context;
-    const last = snapshots.findLast(({ missing }) => missing === undefined);
-    const since = steps.filter(({ from }) => from.index >= (last?.state.index ?? 0));
-    const hole = since.find(({ kind }) => kind !== 'changes');
-    if (last !== undefined) this.#noteSnapshot(last.state);
-    if (!isSettled || this.#need?.by === 0) return;
-    if (last === undefined || hole !== undefined) {
-      onNotice(
-        objectMissing(
-          hole?.kind === 'missing' ? hole.name : (snapshots.at(-1)?.missing ?? `${this.line}/*.snapshot`),
-        ),
-      );
-      this.#snapshotted = last?.state ?? ORIGIN;
-      return this.#requireSnapshot(tip.index + 1, 0);
-    }
-    const ageMs = port.now() - this.#snapshotted.time;
-    const isLarge =
-      bytesOf(since) >= Math.max(CHANGE_BYTES_MIN, bytesOf(last.parts)) && ageMs >= SNAPSHOT_PAUSE_MS;
-    if (isLarge) this.#requireSnapshot(tip.index + 1, port.now());
   }
 
   #beginUpkeep(catalog: Catalog, branch: Branch, uploading: string | undefined): void {
@@ -481,7 +452,7 @@ export class Shipper {
       const lost = isLoss(error)
         ? branch.steps.find(({ name }) => name === error.details['object'])
         : undefined;
-      if (lost !== undefined && branch.line === this.line) this.#requireSnapshot(lost.to.index, 0);
+      if (lost !== undefined && branch.line === this.line) this.#schedule.require(lost.to.index, AT_ONCE);
     };
     this.#upkeep = keepUp(bucket, catalog, branch, { horizon: mark.index, uploading, ...times }).then(
       () => end(),
@@ -490,19 +461,15 @@ export class Shipper {
   }
 
   #watchTier(write: BorrowedWrite): void {
-    const when = this.#tier.see(write, this.#snapshotted.time);
+    const when = this.#tier.see(write, this.#schedule.last.time);
     if (when === undefined) return;
-    this.#requireSnapshot(
+    this.#schedule.require(
       this.#place!.state.index + 1,
-      when === 'at once' ? 0 : write.timestamp + this.#snapshotAgeMs,
+      when === 'at once' ? AT_ONCE : write.timestamp + this.#schedule.ageMaxMs,
     );
   }
 
   #tierObjection(): Error | undefined {
-    return this.#tier.objection(this.#context.keepMs + this.#snapshotAgeMs);
+    return this.#tier.objection(this.#context.keepMs + this.#schedule.ageMaxMs);
   }
-}
-
-function bytesOf(objects: readonly { readonly bytes: number }[]): number {
-  return objects.reduce((sum, { bytes }) => sum + bytes, 0);
 }

@@ -24,6 +24,7 @@ export class ShippingPort {
   readonly environment: Environment;
   /** Why the engine cannot be shipped; undefined if it can. */
   readonly obstacle: string | undefined;
+  readonly dataDir: string;
   readonly isReplica: boolean;
   readonly #engine: SingleNodeEngine;
   readonly #feed: LogFeed;
@@ -33,6 +34,7 @@ export class ShippingPort {
     this.#engine = engine;
     this.#feed = store.feed;
     this.environment = environment;
+    this.dataDir = config.dataDir;
     this.isReplica = config.follower;
     if (config.readOnly) this.obstacle = 'an engine that is read-only';
     else if (store.isJoined) this.obstacle = 'an engine that a worker thread has attached to';

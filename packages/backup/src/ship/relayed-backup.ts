@@ -144,7 +144,7 @@ class RelayedBackup implements ContinuousBackup {
   async #checkPlace(): Promise<void> {
     const { seat } = this.#port;
     const { to } = this.#options;
-    const bucket = await openBucket(to, this.#options, true);
+    const bucket = await openBucket(to, this.#options, seat && new ShippingPort(seat.replica).dataDir);
     try {
       // The working directory may be another one by then.
       if (typeof to === 'string' && isAbsolute(bucket.location))

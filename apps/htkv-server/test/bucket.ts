@@ -11,6 +11,8 @@ export class Bucket {
   /** The environment variables that configure this bucket. */
   env: Record<string, string> = {};
   isTokenExpired = false;
+  /** Requests wait for it. */
+  pause: Promise<void> | undefined;
 
   static async start(): Promise<Bucket> {
     const bucket = new Bucket();
@@ -33,6 +35,7 @@ export class Bucket {
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<unknown> {
     const body = await buffer(request);
+    await this.pause;
     const { pathname, searchParams } = new URL(request.url!, this.env['S3_ENDPOINT']);
     const name = pathname.slice('/cold/'.length);
     const refuse = (status: number, code: string, text = ''): unknown =>

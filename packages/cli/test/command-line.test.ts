@@ -41,7 +41,7 @@ const COMMANDS = [...STORE_COMMANDS, ...OTHER_COMMANDS];
 /** As the program lists them. */
 const NAMES =
   'put, get, delete, has, list, scan, keys, count, watch, import, export, bench, stats, segments, space, inspect, ' +
-  'compact, checkpoint, check, salvage, backup, restore, upgrade, tier, cluster, unlock, reset-clock, list-users, user, apikey, rewrap, ' +
+  'compact, checkpoint, check, salvage, backup, backups, restore, upgrade, tier, cluster, unlock, reset-clock, list-users, user, apikey, rewrap, ' +
   'shell, completion';
 const GROUPS = [
   ['inspect', 'manifest, segment, record, checkpoint, index'],

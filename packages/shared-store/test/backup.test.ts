@@ -1,6 +1,8 @@
 /** Proves that the owner of a shared store ships its continuous backup, and that the next owner continues it. */
 import { continuousBackup, listBackups, restoreBackup, verifyBackup } from '@htkv/backup';
 import { until } from '@htkv/development/real-time';
+import { prefixed } from '@htkv/engine';
+import { StorageManager } from '@htkv/namespaces';
 import { openShared, type SharedStore } from '@htkv/shared-store';
 import { expect, test } from 'vitest';
 
@@ -40,6 +42,9 @@ test('a guest is told that the owner runs no backup, and ships once it is the ow
   await using guest = await open(dataDir);
   await expect(continuousBackup(guest, { to, keepMs: -1 })).rejects.toThrow(RangeError);
   await expect(continuousBackup(guest, { to: 'ftp://host' })).rejects.toThrow(TypeError);
+  await using storage = await StorageManager.open({ store: guest });
+  for (const part of [storage as never, prefixed(guest, 'a/'), guest.system('any')])
+    await expect(continuousBackup(part, { to })).rejects.toMatchObject({ code: 'BACKUP_UNSUPPORTED' });
   await using backup = await continuousBackup(guest, { to, ...MANUAL });
   await expect(continuousBackup(guest, { to })).rejects.toMatchObject({ code: 'BACKUP_RUNNING' });
   await guest.put('a', '1');

@@ -6,6 +6,7 @@ import { once } from 'node:events';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { freePorts } from '@htkv/development/free-ports';
 import { systemTime, until } from '@htkv/development/real-time';
 import { expect, test } from 'vitest';
 
@@ -74,6 +75,9 @@ test('after a kill and the loss of the disk, users, namespaces, media types and 
   await plain.send('POST /admin/tier/migrate');
   await plain.stop('SIGTERM');
 
+  const objects = bucket.objects.size;
+  expect((await run([], { ...env, HTKV_MASTER_KEY: '' })).code).toBe(2);
+  expect(bucket.objects.size).toBe(objects);
   const first = await serve(env, token);
   await first.send('PUT /ns/shop', '{"maxKeys":5}');
   await first.send('PUT /ns/shop/values/secret', 'a secret', 'text/csv');
@@ -176,7 +180,17 @@ test('an empty or unrelated directory is refused and stays as it is, also if the
   mkdirSync(join(env['DATA_DIR']!, '.being-built'));
   writeFileSync(join(env['DATA_DIR']!, 'UNFINISHED'), '');
   expect((await run([], env)).stderr).toContain('(STORAGE_INCOMPLETE)');
-  expect(await (await (await serve({ ...env, ...RESTORE })).send('GET /values/key')).text()).toBe('1');
+  const pause = Promise.withResolvers<void>();
+  bucket.pause = pause.promise;
+  const address = new URL('http://127.0.0.1:8080');
+  address.port = String((await freePorts(1))[0]);
+  const serving = serve({ ...env, ...RESTORE, HTTP_PORT: address.port });
+  const statusOf = async (path: string): Promise<number | undefined> =>
+    (await fetch(new URL(path, address)).catch(() => undefined))?.status;
+  await until(async () => (await statusOf('/health/live')) === 200);
+  expect([await statusOf('/health'), await statusOf('/values/key')]).toEqual([503, 503]);
+  pause.resolve();
+  expect(await (await (await serving).send('GET /values/key')).text()).toBe('1');
 });
 
 test('a failing bucket stops no write, and shows in the log, /health, /stats, /metrics and the exit code', async () => {

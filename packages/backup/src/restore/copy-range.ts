@@ -32,7 +32,7 @@ const AUTH_RANGES = AUTH_KEY_RANGES.map(({ gte, lt }) => [Buffer.from(gte), Buff
 export async function copyRange(
   source: KvStore,
   target: KvStore,
-  { prefix, deleteOthers, signal, put = (entries) => putEntries(target, entries) }: CopyOptions,
+  { prefix, deleteOthers, signal, put = (group) => putEntries(target, group) }: CopyOptions,
 ): Promise<{ readonly written: number; readonly deleted: number }> {
   const now = clockOf(target);
   const types = source.system(MEDIA_TYPE_KEYS.system);

@@ -2,7 +2,7 @@
 import type { KvStore } from '@htkv/engine';
 import { backupPortOf, isEngine } from '@htkv/engine/internal';
 import { ArgumentTypeError } from '@htkv/state';
-import { hasMembers, isShardSet, type OffloadingStore } from '@htkv/store/internal';
+import { hasMembers, isShardSet, type EngineOwner, type OffloadingStore } from '@htkv/store/internal';
 
 import {
   startBackup,
@@ -22,6 +22,10 @@ export async function continuousBackup(
   store: KvStore,
   options: ContinuousBackupOptions,
 ): Promise<ContinuousBackup> {
+  if (hasMembers<EngineOwner>(store, 'engines'))
+    throw unsupported(
+      'a StorageManager or its folder of stores: give it the one store that has the namespaces',
+    );
   if (!hasMembers<KvStore>(store, 'commit')) throw new ArgumentTypeError('expected a store');
   if (isEngine(store)) return startBackup(store, options);
   const port = backupPortOf(store);

@@ -35,8 +35,8 @@ const RETRY_MS_MAX = 30_000;
 const CLOSE_RETRY_MS = 250;
 /** A change of the turn takes less. */
 const PATIENCE_MS = 20_000;
-const STORE_CLOSED = ['CLIENT_CLOSED', 'CLUSTER_CLOSED'];
-const PASSING = ['TIERING_UNAVAILABLE', 'BACKUP_INCOMPLETE', 'BACKUP_CLOSED', 'CLUSTER_UNAVAILABLE'];
+const STORE_CLOSED = new Set(['CLIENT_CLOSED', 'CLUSTER_CLOSED']);
+const PASSING = new Set(['TIERING_UNAVAILABLE', 'BACKUP_INCOMPLETE', 'BACKUP_CLOSED', 'CLUSTER_UNAVAILABLE']);
 const NO_STATS: BackupStats = {
   isShipping: false,
   line: undefined,
@@ -165,7 +165,7 @@ class RelayedBackup implements ContinuousBackup {
     try {
       if (this.#monotonic >= this.#retryAt) await this.#claim();
     } catch (error) {
-      if (STORE_CLOSED.includes(errorCode(error) ?? '')) return this.#stop();
+      if (STORE_CLOSED.has(errorCode(error) ?? '')) return this.#stop();
       this.#fail(error as Error);
     }
     if (this.#own === undefined) await this.#look();
@@ -290,7 +290,7 @@ class RelayedBackup implements ContinuousBackup {
 }
 
 function isPassing(error: unknown): boolean {
-  return PASSING.includes(errorCode(error) ?? '');
+  return PASSING.has(errorCode(error) ?? '');
 }
 
 function closed(): Error {

@@ -17,7 +17,7 @@ export function oldMasterKeyOption(): Option {
   return new Option(
     '--old-master-key-file <file>',
     'file with an earlier master key; may be repeated',
-  ).argParser((path, before: readonly string[] = []) => [...before, path]);
+  ).argParser((path, before: readonly string[] | undefined) => [...(before ?? []), path]);
 }
 
 /** The key, owned by the caller. Throws `CLI_USAGE` or `CLI_INPUT`, without any part of the key in the message. */

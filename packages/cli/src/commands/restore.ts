@@ -31,7 +31,7 @@ import { say } from '../context/say.ts';
 import { buildDirectory } from '../store/build-directory.ts';
 import { logSizeOf, logSizeOption, type LogSizeOption } from '../store/log-size.ts';
 import { counted } from '../terminal/counted.ts';
-import { needsDirectory, usage } from '../terminal/failure.ts';
+import { usage } from '../terminal/failure.ts';
 import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
 import { interruptible, untilAborted } from '../terminal/interruption.ts';
 import type { InputStream } from '../terminal/io.ts';
@@ -86,7 +86,7 @@ export const addRestore: CommandDefinition = (program, context) => {
       if (options.from !== undefined && options.prefix !== undefined)
         return copyBack(context, restore, first);
       if (serverOption(restore, 'url') !== undefined)
-        throw needsDirectory('a restore without --from and --prefix');
+        throw usage('expected --url only with --from and --prefix: a new store needs a directory');
       refuseGiven(restore, OF_RANGE, 'only with --from and --prefix');
       if (options.from !== undefined) return fromContinuous(context, restore, required(first, 'dir'));
       refuseGiven(

@@ -54,7 +54,7 @@ function scan(line: string): { words: string[]; word?: string; start: number; qu
         );
         index += code === undefined ? 1 : 5;
       } else if (character === '\\' && quote === '"' && (next === '"' || (next === '\\' && !isWindows()))) {
-        add(next!, from);
+        add(next, from);
         index += 1;
       } else add(character, from);
     } else if (character === "'" || character === '"') {

@@ -170,7 +170,7 @@ test.for([
   [['--from', 'backup', 'file', 'dir'], 'FILE or --from'],
   [['--from', 'backup'], "missing required argument 'dir'"],
   [['--from', '', 'dir'], 'expected --from with'],
-  [['--from', 'backup', '--url', 'http://127.0.0.1:8080'], 'needs the directory'],
+  [['--from', 'backup', '--url', 'http://127.0.0.1:8080'], '--url only with --from and --prefix'],
   [['--from', 'backup', '--prefix', 'a', '-y', '--url', 'http://127.0.0.1:8080/ns/shop'], 'as --namespace'],
   [['--from', 'backup', '--prefix', 'a', '--max-log-gb', '1', 'dir'], 'only for a new store'],
   [['--from', 's3://bucket/shop', 'dir'], 'expected AWS_ACCESS_KEY_ID'],

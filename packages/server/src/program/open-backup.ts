@@ -17,35 +17,25 @@ export const LAST_SHIPPING = { timeoutMs: 4000 } as const;
 
 /**
  * Opens the store. A directory without one is filled from the backup, or gets a new store only if the backup is known to be
- * empty; so a start that is refused leaves it empty. `whileRestoring` gives what is held during a restore.
+ * empty; so a start that is refused leaves it empty.
  */
 export async function openOrRestore(
   store: StoreConfig & { readonly dataDir: string },
   context: BackupContext,
   signal?: AbortSignal,
-  whileRestoring?: () => Promise<AsyncDisposable>,
 ): Promise<SingleNodeEngine> {
   const { backup, warn } = context;
   if (backup === undefined) return openEngine(store, warn);
   try {
     return await openEngine({ ...store, createIfMissing: false }, warn);
   } catch (error) {
-    // A restore that was killed leaves an incomplete store.
+    // A restore that was killed leaves an incomplete store. The next one refuses any other.
     const isVacant =
       errorCode(error) === 'STORAGE_NOT_FOUND' ||
       (backup.restores && errorCode(error) === 'STORAGE_INCOMPLETE');
     if (!isVacant) throw error;
-    if (!backup.restores) await requireNoBackup(store.dataDir, backup);
-    else {
-      const held = await whileRestoring?.();
-      await restore(store.dataDir, backup, context, signal)
-        .catch((failure: unknown) => {
-          throw errorCode(failure) === 'BACKUP_TARGET_TAKEN' && errorCode(error) === 'STORAGE_INCOMPLETE'
-            ? error
-            : failure;
-        })
-        .finally(() => held?.[Symbol.asyncDispose]());
-    }
+    if (backup.restores) await restore(store.dataDir, backup, context, signal);
+    else await requireNoBackup(store.dataDir, backup);
   }
   return openEngine(store, warn);
 }

@@ -7,9 +7,10 @@ import { createArgon2AesGcmAuth, type MasterKeys } from '@htkv/auth';
 import type { ContinuousBackup } from '@htkv/backup';
 import { errorCode, type SingleNodeEngine } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
+import { AUTH_KEYS } from '@htkv/store/internal';
 import { NO_BUCKET } from '@htkv/tiering/internal';
 
-import { checkMasterKey } from '../access/master-key-check.ts';
+import { checkMasterKey, masterKeyNeeded } from '../access/master-key-check.ts';
 import type { ServedStore } from '../base/served-store.ts';
 import { openTier, probeBucket, type TierSettings } from '../serve/open-tier.ts';
 import { serveStore } from '../serve/serve-store.ts';
@@ -132,17 +133,17 @@ async function serve(
   const { signal, stopped } = stopRequestOf(surroundings);
   const warn = warningsTo(surroundings);
   const context = { backup: settings, masterKey, warn };
-  const engine = await openOrRestore({ ...store, wrapVersions: true }, context, signal, () =>
-    listenWhileStarting(server),
-  ).catch((error: unknown) => {
-    if (error !== signal.reason) throw error;
-  });
-  if (engine === undefined) return;
+  // A restore, or a bucket that hangs, takes longer than a supervisor waits.
+  const placeholder = settings && (await listenWhileStarting(server));
+  let engine: SingleNodeEngine | undefined;
   let backup: ContinuousBackup | undefined;
   try {
+    engine = await openOrRestore({ ...store, wrapVersions: true }, context, signal);
     const auth = masterKey === undefined ? undefined : createArgon2AesGcmAuth(engine, masterKey);
-    // Before anything is encrypted with it.
+    // The backup must not begin with a wrong master key, or without one that was only forgotten.
     await checkMasterKey(auth);
+    const needsKey = settings !== undefined && auth === undefined && server.isOpen !== true;
+    if (needsKey && engine.count({ prefix: AUTH_KEYS.apiKeys, limit: 1 }) > 0) throw masterKeyNeeded();
     const served = await withTier(engine, wanted, warn);
     const tier = served === engine ? undefined : wanted;
     if (tier === undefined && engine.stats().hasValuesOutside) {
@@ -157,6 +158,7 @@ async function serve(
     const options = { ...server, store: served, auth, namespaces, backup };
     // Threads cannot share a store that damage has made read-only.
     if (count > 1 && !engine.supports.writes) warn('HTTP_THREADS has no effect while the store is read-only');
+    await placeholder?.[Symbol.asyncDispose]();
     const running =
       count === 1 || !engine.supports.writes || program === undefined
         ? await serveStore(options)
@@ -168,10 +170,14 @@ async function serve(
     await auth?.settled();
     if (served !== engine) await served.close();
     await backup?.close(LAST_SHIPPING);
+  } catch (error) {
+    // A stop during a restore is no failure.
+    if (!signal.aborted || error !== signal.reason) throw error;
   } finally {
+    await placeholder?.[Symbol.asyncDispose]();
     // After a failed start, which has its own error.
     await backup?.close({ timeoutMs: 0 }).catch(() => undefined);
-    await engine.close();
+    await engine?.close();
   }
 }
 

@@ -50,7 +50,9 @@ export class Bucket {
         .filter((key) => key.startsWith(searchParams.get('prefix') ?? ''))
         .toSorted()
         .map((key) => `<Contents><Key>${key}</Key><Size>${this.objects.get(key)!.length}</Size></Contents>`);
-      return response.end(`<ListBucketResult>${contents.join('')}</ListBucketResult>`);
+      return response.end(
+        `<ListBucketResult><IsTruncated>false</IsTruncated>${contents.join('')}</ListBucketResult>`,
+      );
     }
     const [, start, end] = /bytes=(\d+)-(\d+)/.exec(request.headers.range ?? '') ?? [];
     const part = this.objects.get(name)?.subarray(Number(start), Number(end) + 1);

@@ -2,8 +2,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
-import { checkFiles, SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { fillDirectory, remove } from '@htkv/engine/internal';
 import { ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
 import { checkKnownOptions, keyBytes, type BytesLike } from '@htkv/store';
@@ -132,23 +131,10 @@ export async function withRestored<Result>(
   }
 }
 
-async function build(
-  point: RestorePoint,
-  dataDir: string,
-  maxLogSize: number | undefined,
-): Promise<RestoreReport> {
+function build(point: RestorePoint, dataDir: string, maxLogSize: number | undefined): Promise<RestoreReport> {
   const fresh = (): { dataDir: string; memoryBudget: number } => {
     remove(dataDir);
     return { dataDir, memoryBudget: MEMORY_BUDGET, ...(maxLogSize !== undefined && { maxLogSize }) };
   };
-  const report = await runRestore(point, { fresh });
-  for (const { findings } of checkFiles(dataDir)) {
-    await setImmediate();
-    point.signal?.throwIfAborted();
-    if (findings.some(({ severity }) => severity === 'damage'))
-      throw new CodedError('STORAGE_CORRUPT', 'the restored store does not read back as it was written', {
-        details: { path: dataDir },
-      });
-  }
-  return report;
+  return runRestore(point, { fresh });
 }

@@ -1,7 +1,7 @@
 /** One restore: the newest snapshot before the time, then the changes after it, in a new engine. */
 import { SingleNodeEngine, type Environment, type StoreConfig } from '@htkv/engine';
 import { ShippingPort, skipAhead } from '@htkv/engine/internal';
-import { ArgumentRangeError, ArgumentTypeError, errorCode, type CodedError } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
 import { REPLICA_KEYS, shown } from '@htkv/store/internal';
 
 import { backupFailure, isLoss, objectDamaged, objectMissing, shownTime } from '../base/failure.ts';
@@ -50,7 +50,7 @@ const SKIP_MIN = 2 ** 32;
 const SKIP_PER_MS = 2000;
 const SKIP_SINCE = Date.UTC(2026, 0);
 
-/** Leaves a closed store at `site`, or after a failure what the caller has to remove. */
+/** Leaves a closed, verified store at `site`, or after a failure what the caller has to remove. */
 export async function runRestore(point: RestorePoint, site: Site): Promise<RestoreReport> {
   const { line, signal } = point;
   const at = timeOf(point.at);
@@ -149,6 +149,7 @@ class Restore {
       isInstalled = true;
       await replay.run(engine, branch);
       await this.#beginOwnHistory(engine, branch, used);
+      await requireWhole(engine, signal);
       const report = this.#report(engine, branch, replay.time);
       await engine.close();
       return report;
@@ -243,6 +244,17 @@ class Restore {
       ],
     };
   }
+}
+
+/** Reads the new store back, in slices: a restore may run beside a store that serves. */
+async function requireWhole(engine: SingleNodeEngine, signal: AbortSignal | undefined): Promise<void> {
+  await engine.flush();
+  const { findings } = await engine.verify({ signal });
+  const path = findings[0]?.path;
+  if (path === undefined) return;
+  throw new CodedError('STORAGE_CORRUPT', `${path} does not read back as it was written`, {
+    details: { path },
+  });
 }
 
 function withRestorable(loss: CodedError, time: number | undefined): CodedError {

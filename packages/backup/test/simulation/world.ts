@@ -68,7 +68,7 @@ export class World implements Surroundings {
       [7, 'crash', (store) => this.#crash(store)],
       [3, 'stop', (store) => this.#stop(store)],
       [5, 'compact', (store) => store.engine.runCompactionNow()],
-      [1, 'lose history', (store) => this.#loseHistory(store)],
+      [2, 'lose history', (store) => this.#loseHistory(store)],
       [1, 'copy', (store) => this.#copy(store)],
       [2, 'lose the machine', (store) => this.#loseMachine(store)],
       [10, 'restore', () => this.#checkSomeTime()],
@@ -195,8 +195,12 @@ export class World implements Surroundings {
 
   async #loseHistory(store: Store): Promise<void> {
     store.mayGapSince ??= store.promise?.commit.time ?? 0;
-    await this.#write(store, 2);
+    store.machine.faultShare = 1;
+    await this.#write(store, 5);
     await store.engine.runCompactionNow({ whole: true });
+    if (this.random.chance(0.3)) return;
+    const { line, commit } = await this.#flushSurely(store);
+    await this.#expectRestored(line, commit);
   }
 
   /** A snapshot of the volume runs beside the original. */

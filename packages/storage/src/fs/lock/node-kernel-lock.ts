@@ -24,10 +24,19 @@ export interface KernelLock {
  * this process or another, and `'unavailable'` if the platform has no such lock or refuses it.
  */
 export function acquireKernelLock(name: string): KernelLock | 'busy' | 'unavailable' {
-  if (process.platform === 'win32') return bind(`\\\\.\\pipe\\${name}`) ?? 'unavailable';
+  if (process.platform === 'win32') return acquirePipe(`\\\\.\\pipe\\${name}`);
   if (process.platform !== 'linux') return 'unavailable';
   // If the kernel does not list its sockets, binding must have failed because the name is taken.
   return bind(`\0${name}`) ?? (probeKernelLock(name) === 'free' ? 'unavailable' : 'busy');
+}
+
+function acquirePipe(path: string): KernelLock | 'unavailable' {
+  const [first, second] = [bind(path), bind(path)];
+  // Only a name that is refused a second time counts. Wine grants it twice.
+  if (first !== undefined && second === undefined) return first;
+  first?.release();
+  second?.release();
+  return 'unavailable';
 }
 
 function bind(path: string): KernelLock | undefined {

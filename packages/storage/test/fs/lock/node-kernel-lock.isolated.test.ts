@@ -74,3 +74,9 @@ test('other platforms have none', () => {
   expect(acquireKernelLock(name)).toBe('unavailable');
   platform.mockRestore();
 });
+
+test('whatever the system, no name has two holders', () => {
+  const locks = [acquireKernelLock(name), acquireKernelLock(name)].filter((lock) => typeof lock === 'object');
+  for (const lock of locks) lock.release();
+  expect(locks.length).toBeLessThanOrEqual(1);
+});

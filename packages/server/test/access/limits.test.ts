@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { request as secureRequest } from 'node:https';
 import { connect } from 'node:net';
 
+import { has } from '@htkv/development/platform';
 import { expect, test } from 'vitest';
 
 import { request } from '../request.ts';
@@ -45,7 +46,7 @@ test('a connection over the limit gets one response', async () => {
   await expect.poll(async () => (await request(`${server.url}/count`)).status).toBe(200);
 });
 
-test('bodies have a size, and share memory', async () => {
+test.runIf(has('early responses'))('bodies have a size, and share memory', async () => {
   await using server = await served({ limits: { bodyBytes: 1_000_000, memoryBytes: 500_000 } });
   const put = (bytes: number, isStreamed = false): ReturnType<typeof request> => {
     const body = new Uint8Array(bytes);

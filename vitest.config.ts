@@ -85,6 +85,8 @@ export default defineConfig(({ mode }) => {
         ...TUNING,
       },
       execArgv: hasOption(COUNT_BUFFERS_AS_HEAP) ? [COUNT_BUFFERS_AS_HEAP] : [],
+      // Under Wine, the packages of the workspace are folders in `node_modules`; tests replace modules in them too.
+      server: { deps: { inline: [/node_modules\/@htkv\//] } },
       // Some tests wait for the disk or for a process.
       maxWorkers: mode === 'release' ? 1 : availableParallelism() + 1,
       testTimeout: timeoutMs,

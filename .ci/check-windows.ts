@@ -82,7 +82,7 @@ async function usePackage(wine: Wine, clone: string): Promise<void> {
   const commands: readonly (readonly [command: string, printed: RegExp])[] = [
     ['node app.mjs', /^user:2 Grace/m],
     [String.raw`node_modules\.bin\htkvctl backup -d kv-data .\all.backup`, /all\.backup/],
-    [String.raw`node_modules\.bin\htkvctl restore -d restored .\all.backup`, /restored/],
+    [String.raw`node_modules\.bin\htkvctl restore .\all.backup restored`, /restored/],
     [String.raw`node_modules\.bin\htkvctl get -d restored user:1`, /^Ada/],
     [String.raw`node_modules\.bin\htkv-server --version`, /^\d+\.\d+\.\d+/],
   ];

@@ -26,6 +26,7 @@ const tools: Program = {
 };
 
 const gates: readonly Gate[] = [
+  { name: 'windows', of: 'build', command: ['node', '.ci/check-windows.ts'] },
   { name: 'built', of: 'build', command: ['node', '.ci/test-built.ts'] },
   { name: 'released', of: 'build', command: ['node', '.ci/check-released.ts'] },
   { name: 'smoke', of: 'tarballs', command: ['node', '.ci/smoke.ts'] },
@@ -64,6 +65,7 @@ const gates: readonly Gate[] = [
     isForRelease: true,
     command: ['node', '.ci/check-install.ts', 'everywhere'],
   },
+  { name: 'windows-all', of: 'build', isForRelease: true, command: ['node', '.ci/check-windows.ts', 'all'] },
   { name: 'rehearsal', of: 'sources', isForRelease: true, command: ['node', '.ci/rehearse-release.ts'] },
   { name: 'reference', of: 'sources', isForRelease: true, command: ['node', '.ci/reference.ts'] },
   { name: 'bundlers', of: 'tarballs', isForRelease: true, command: ['node', '.ci/check-bundlers.ts'] },

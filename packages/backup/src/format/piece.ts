@@ -4,13 +4,13 @@
  *
  * ```
  * piece   "HTKVBKUP" | form u8 | length u32 | header, JSON | CRC-32 of all before | blocks
- * block   length u32 | 1 if deflated, u8 | payload, then its tag if encrypted | CRC-32 of all before in the block
+ * block   length u32 | 1 if Brotli, u8 | payload, then its tag if encrypted | CRC-32 of all before in the block
  * ```
  */
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { crc32, deflateRaw, inflateRaw } from 'node:zlib';
+import { brotliCompress, brotliDecompress, constants, crc32 } from 'node:zlib';
 import { ArgumentTypeError, CodedError } from '@htkv/state';
 
 import { backupFailure, objectDamaged } from '../base/failure.ts';
@@ -46,7 +46,7 @@ interface StoredHeader extends PieceHeader {
 
 interface Block {
   readonly payload: Uint8Array;
-  readonly isDeflated: boolean;
+  readonly isCompressed: boolean;
 }
 
 /** A piece whose checksums are verified. It borrows the bytes of its object. */
@@ -70,8 +70,10 @@ const BLOCKS_UNTRIED = 15;
 /** Smaller blocks say little about the next ones, and cost little to try. */
 const TELLING_BYTES = 64 * 1024;
 
-const deflate = promisify(deflateRaw);
-const inflate = promisify(inflateRaw);
+/** Its lowest quality shrinks JSON as much as DEFLATE does at level 1, in less than half the time. */
+const BROTLI = { [constants.BROTLI_PARAM_QUALITY]: 0 };
+const compress = promisify(brotliCompress);
+const decompress = promisify(brotliDecompress);
 
 /** Copies of the keys, the one for writing first. Throws a `TypeError`. */
 export function checkKeys(given: BackupKeys | undefined): Uint8Array[] {
@@ -123,11 +125,11 @@ export class PieceWriter {
     let at = piece.writeUInt32LE(json.length, piece.writeUInt8(FORM, MAGIC.copy(piece)));
     at += json.copy(piece, at);
     at = piece.writeUInt32LE(crc32(piece.subarray(0, at)), at);
-    for (const [index, { payload, isDeflated }] of blocks.entries()) {
+    for (const [index, { payload, isCompressed }] of blocks.entries()) {
       const start = at;
-      at = piece.writeUInt8(Number(isDeflated), piece.writeUInt32LE(payload.length + tagBytes, at));
+      at = piece.writeUInt8(Number(isCompressed), piece.writeUInt32LE(payload.length + tagBytes, at));
       const cipher =
-        secret && createCipheriv('aes-256-gcm', secret.key, nonceOf(index, isDeflated)).setAAD(json);
+        secret && createCipheriv('aes-256-gcm', secret.key, nonceOf(index, isCompressed)).setAAD(json);
       for await (const slice of slicesOf(payload)) {
         piece.set(cipher?.update(slice) ?? slice, at);
         at += slice.length;
@@ -141,16 +143,16 @@ export class PieceWriter {
   }
 
   async #compress(raw: Uint8Array): Promise<Block> {
-    const plain = { payload: raw, isDeflated: false };
+    const plain = { payload: raw, isCompressed: false };
     const isTelling = raw.length >= TELLING_BYTES;
     if (isTelling && this.#untried > 0) {
       this.#untried -= 1;
       return plain;
     }
     // With space for the whole result, zlib does not wait for the event loop in between.
-    const payload = await deflate(raw, { level: 1, chunkSize: raw.length + 1024 }).catch(() => raw);
+    const payload = await compress(raw, { params: BROTLI, chunkSize: raw.length + 1024 }).catch(() => raw);
     if (isTelling && payload.length > 0.9 * raw.length) this.#untried = BLOCKS_UNTRIED;
-    return payload.length < raw.length ? { payload, isDeflated: true } : plain;
+    return payload.length < raw.length ? { payload, isCompressed: true } : plain;
   }
 }
 
@@ -182,8 +184,8 @@ export async function* piecesOf(object: string, bytes: Uint8Array): AsyncGenerat
     const header = JSON.parse(headerBytes.toString()) as StoredHeader;
     const blocks: Block[] = [];
     while (blocks.length < header.blocks) {
-      const isDeflated = buffer[at + 4] === 1;
-      blocks.push({ payload: await take(5, 0), isDeflated });
+      const isCompressed = buffer[at + 4] === 1;
+      blocks.push({ payload: await take(5, 0), isCompressed });
     }
     yield { header, headerBytes, blocks };
   } while (at < buffer.length);
@@ -211,11 +213,11 @@ export async function* blocksOf(
   keys: readonly Uint8Array[],
 ): AsyncGenerator<Uint8Array, void, undefined> {
   const key = keyOf(piece, keys);
-  for (const [index, { payload, isDeflated }] of piece.blocks.entries()) {
+  for (const [index, { payload, isCompressed }] of piece.blocks.entries()) {
     let raw = payload;
     try {
       if (key !== undefined) {
-        const decipher = createDecipheriv('aes-256-gcm', key, nonceOf(index, isDeflated), {
+        const decipher = createDecipheriv('aes-256-gcm', key, nonceOf(index, isCompressed), {
           authTagLength: TAG_BYTES,
         });
         decipher.setAAD(piece.headerBytes).setAuthTag(payload.subarray(-TAG_BYTES));
@@ -224,7 +226,8 @@ export async function* blocksOf(
           parts.push(decipher.update(slice));
         raw = Buffer.concat([...parts, decipher.final()]);
       }
-      if (isDeflated) raw = await inflate(raw, { chunkSize: Math.min(BLOCK_BYTES / 4, 8 * raw.length + 64) });
+      if (isCompressed)
+        raw = await decompress(raw, { chunkSize: Math.min(BLOCK_BYTES / 4, 8 * raw.length + 64) });
     } catch {
       throw objectDamaged(object, `block ${index} was changed after it was written`);
     }
@@ -238,9 +241,9 @@ function deriveKey(master: Uint8Array, salt: string): { readonly key: Uint8Array
   return { key: derived.subarray(0, KEY_BYTES), check: derived.toString('hex', KEY_BYTES) };
 }
 
-function nonceOf(block: number, isDeflated: boolean): Uint8Array {
+function nonceOf(block: number, isCompressed: boolean): Uint8Array {
   const nonce = Buffer.alloc(12);
-  nonce.writeUInt8(Number(isDeflated), nonce.writeUInt32LE(block));
+  nonce.writeUInt8(Number(isCompressed), nonce.writeUInt32LE(block));
   return nonce;
 }
 

@@ -3,7 +3,7 @@
  * on a random name outside of it, which any user may connect to, and may take once the owner has ended. So a file in the directory
  * has two secrets beside the name: a guest sends the first, and the owner replies with the second. Each owner makes new ones.
  */
-import { Buffer } from 'node:buffer';
+import type { Buffer } from 'node:buffer';
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';

@@ -15,9 +15,8 @@ const SYSTEM = 4;
 const LAST = 8;
 const WRITE_BYTES = 23;
 const TIME_BYTES = 8;
-const CAPACITY_MIN = 4096;
-/** Up to this length, a loop copies faster than a view can be made. */
-const LOOP_BYTES_MAX = 32;
+/** Up to this length, a loop copies as fast as `set` with a new view, and leaves no garbage. */
+const LOOP_BYTES_MAX = 512;
 
 export interface Commit {
   readonly time: number;
@@ -28,9 +27,15 @@ export interface Commit {
 export class CommitWriter {
   #bytes = new Uint8Array();
   #view = new DataView(this.#bytes.buffer);
-  /** What the next block starts with: as much as the last one needed. */
-  #capacity = CAPACITY_MIN;
+  /** The memory that was last copied from. */
+  #source: Uint8Array = this.#bytes;
+  #sourceView: DataView = this.#view;
+  readonly #allocate: (bytes: number) => Uint8Array<ArrayBuffer>;
   length = 0;
+
+  constructor(allocate: (bytes: number) => Uint8Array<ArrayBuffer>) {
+    this.#allocate = allocate;
+  }
 
   add(write: BorrowedWrite): void {
     const { keyBytes, valueBytes } = write;
@@ -50,8 +55,8 @@ export class CommitWriter {
       view.setFloat64(at, write.expiresAt, true);
       at += TIME_BYTES;
     }
-    copy(write.page, write.keyStart, keyBytes, this.#bytes, at);
-    copy(write.values, write.valueStart, valueBytes, this.#bytes, at + keyBytes);
+    this.#copy(write.page, write.keyStart, keyBytes, at);
+    this.#copy(write.values, write.valueStart, valueBytes, at + keyBytes);
     this.length = at + keyBytes + valueBytes;
   }
 
@@ -70,18 +75,29 @@ export class CommitWriter {
   /** The block so far, owned by the caller. */
   take(): Uint8Array {
     const block = this.#bytes.subarray(0, this.length);
-    this.#capacity = Math.max(CAPACITY_MIN, Math.min(2 ** 21, Math.ceil(1.125 * this.length)));
     this.#bytes = new Uint8Array();
     this.length = 0;
     return block;
   }
 
+  #copy(source: Uint8Array, start: number, length: number, at: number): void {
+    if (length > LOOP_BYTES_MAX) return this.#bytes.set(source.subarray(start, start + length), at);
+    if (source !== this.#source) {
+      this.#source = source;
+      this.#sourceView = new DataView(source.buffer, source.byteOffset, source.length);
+    }
+    const from = this.#sourceView;
+    const to = this.#view;
+    let done = 0;
+    for (; done + 4 <= length; done += 4) to.setInt32(at + done, from.getInt32(start + done, true), true);
+    for (; done < length; done += 1) to.setUint8(at + done, from.getUint8(start + done));
+  }
+
   #grow(bytes: number): void {
-    const { buffer } = Buffer.allocUnsafeSlow(Math.max(bytes, this.#capacity, 2 * this.length));
-    const grown = new Uint8Array(buffer);
+    const grown = this.#allocate(Math.max(bytes, 2 * this.length));
     grown.set(this.#bytes.subarray(0, this.length));
     this.#bytes = grown;
-    this.#view = new DataView(buffer);
+    this.#view = new DataView(grown.buffer);
   }
 }
 
@@ -113,9 +129,4 @@ function* commitsOfBlock(block: Uint8Array): Generator<Commit, void, undefined> 
     at += TIME_BYTES;
     writes = [];
   }
-}
-
-function copy(source: Uint8Array, start: number, length: number, target: Uint8Array, at: number): void {
-  if (length > LOOP_BYTES_MAX) target.set(source.subarray(start, start + length), at);
-  else for (let index = 0; index < length; index += 1) target[at + index] = source[start + index]!;
 }

@@ -60,6 +60,9 @@ export interface Piece {
 export const BLOCK_BYTES: number = 1024 * 1024;
 export const OBJECT_BYTES: number = 8 * BLOCK_BYTES;
 
+/** A buffer for a block, with space for the commit that fills it. */
+const BUFFER_BYTES = 1.25 * BLOCK_BYTES;
+const SPARES_MAX = 10;
 const MAGIC = Buffer.from('HTKVBKUP');
 const FORM = 1;
 const HEADER_START = MAGIC.length + 5;
@@ -71,7 +74,7 @@ const BLOCKS_UNTRIED = 15;
 const TELLING_BYTES = 64 * 1024;
 
 /** Its lowest quality shrinks JSON as much as DEFLATE does at level 1, in less than half the time. */
-const BROTLI = { [constants.BROTLI_PARAM_QUALITY]: 0 };
+const BROTLI = { [constants.BROTLI_PARAM_QUALITY]: 0, [constants.BROTLI_PARAM_LGWIN]: 18 };
 const compress = promisify(brotliCompress);
 const decompress = promisify(brotliDecompress);
 
@@ -90,6 +93,8 @@ export class PieceWriter {
   readonly #key: Uint8Array | undefined;
   #blocks: Promise<Block>[] = [];
   #untried = 0;
+  /** New buffers at the speed of a busy store would cause a full garbage collection every second. */
+  readonly #spares: Uint8Array<ArrayBuffer>[] = [];
   /** Of the blocks since the last piece, before compression. */
   bytes = 0;
 
@@ -97,7 +102,13 @@ export class PieceWriter {
     this.#key = key;
   }
 
-  /** Takes ownership of `raw`. */
+  /** Memory for a block, with at least `bytes` of any contents. */
+  buffer(bytes: number): Uint8Array<ArrayBuffer> {
+    const spare = bytes <= BUFFER_BYTES ? this.#spares.pop() : undefined;
+    return spare ?? new Uint8Array(Buffer.allocUnsafeSlow(Math.max(bytes, BUFFER_BYTES)).buffer);
+  }
+
+  /** Takes ownership of `raw`, and of all its buffer. */
   add(raw: Uint8Array): void {
     this.bytes += raw.length;
     this.#blocks.push(this.#compress(raw));
@@ -134,6 +145,7 @@ export class PieceWriter {
         piece.set(cipher?.update(slice) ?? slice, at);
         at += slice.length;
       }
+      if (!isCompressed) this.#release(payload);
       cipher?.final();
       at += cipher?.getAuthTag().copy(piece, at) ?? 0;
       at = piece.writeUInt32LE(await checksumOf(piece.subarray(start, at)), at);
@@ -149,10 +161,19 @@ export class PieceWriter {
       this.#untried -= 1;
       return plain;
     }
-    // With space for the whole result, zlib does not wait for the event loop in between.
-    const payload = await compress(raw, { params: BROTLI, chunkSize: raw.length + 1024 }).catch(() => raw);
+    // With space for the usual result, zlib does not wait for the event loop in between.
+    const payload = await compress(raw, { params: BROTLI, chunkSize: (raw.length >>> 1) + 1024 }).catch(
+      () => raw,
+    );
     if (isTelling && payload.length > 0.9 * raw.length) this.#untried = BLOCKS_UNTRIED;
-    return payload.length < raw.length ? { payload, isCompressed: true } : plain;
+    if (payload.length >= raw.length) return plain;
+    this.#release(raw);
+    return { payload, isCompressed: true };
+  }
+
+  #release({ buffer }: Uint8Array): void {
+    if (buffer.byteLength === BUFFER_BYTES && this.#spares.length < SPARES_MAX)
+      this.#spares.push(new Uint8Array(buffer as ArrayBuffer));
   }
 }
 

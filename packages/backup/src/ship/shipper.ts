@@ -84,10 +84,11 @@ export class Shipper {
     this.#schedule = new SnapshotSchedule(
       Math.max(this.#settleMs, Math.min(keepMs / 4, SNAPSHOT_AGE_MAX_MS)),
     );
+    const pieces = new PieceWriter(bucket.keys[0]);
     this.#packing = {
       times: this.#times,
-      commits: new CommitWriter(),
-      pieces: new PieceWriter(bucket.keys[0]),
+      commits: new CommitWriter((bytes) => pieces.buffer(bytes)),
+      pieces,
       onSystemWrite: (write) => this.#watchTier(write),
     };
     const record = port.record();

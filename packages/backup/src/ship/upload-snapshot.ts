@@ -27,7 +27,7 @@ export async function uploadSnapshot(bucket: Bucket, snapshot: PortableSnapshot,
     }
   };
   let uploading = Promise.resolve();
-  for await (const block of inBlocks(snapshot)) {
+  for await (const block of inBlocks(snapshot, pieces)) {
     if (pieces.bytes >= OBJECT_BYTES) {
       await uploading;
       uploading = upload('part');
@@ -41,8 +41,11 @@ export async function uploadSnapshot(bucket: Bucket, snapshot: PortableSnapshot,
   await upload('snapshot');
 }
 
-async function* inBlocks(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
-  let block = Buffer.allocUnsafeSlow(BLOCK_BYTES);
+async function* inBlocks(
+  chunks: AsyncIterable<Uint8Array>,
+  pieces: PieceWriter,
+): AsyncGenerator<Uint8Array, void, undefined> {
+  let block = pieces.buffer(BLOCK_BYTES);
   let length = 0;
   for await (const chunk of chunks) {
     for (let done = 0; done < chunk.length;) {
@@ -51,8 +54,8 @@ async function* inBlocks(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
       done += slice.length;
       length += slice.length;
       if (length < BLOCK_BYTES) continue;
-      yield block;
-      block = Buffer.allocUnsafeSlow(BLOCK_BYTES);
+      yield block.subarray(0, length);
+      block = pieces.buffer(BLOCK_BYTES);
       length = 0;
     }
   }

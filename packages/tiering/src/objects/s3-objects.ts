@@ -125,14 +125,22 @@ class S3Objects implements ObjectStore {
       const start = after === '' ? {} : { StartAfter: Prefix + after };
       for (let token: string | undefined; ;) {
         const input = { Bucket: this.#bucket, Prefix, ...start, ContinuationToken: token };
-        const page = await this.#reading.send(new this.#s3.ListObjectsV2Command(input), {
-          abortSignal: signal,
-        });
-        const { Contents = [], IsTruncated, KeyCount, Name } = page;
+        const command = new this.#s3.ListObjectsV2Command(input);
+        command.middlewareStack.add(
+          (next) => async (given) => {
+            const result = await next(given);
+            const { headers } = result.response as { headers: Record<string, string | undefined> };
+            // The client would take the page of a proxy for an empty listing.
+            if (headers['content-type']?.includes('html') === true || headers['content-length'] === '0')
+              throw new Error('the response is no listing');
+            return result;
+          },
+          { step: 'build' },
+        );
+        const page = await this.#reading.send(command, { abortSignal: signal });
+        const { Contents = [], IsTruncated } = page;
         if (Contents.length > 0)
           return Contents.map(({ Key = '', Size = 0 }) => [Key.slice(Prefix.length), Size] as const);
-        // The page of a proxy must not pass for an empty bucket.
-        if ((IsTruncated ?? KeyCount ?? Name) === undefined) throw new Error('the response is no listing');
         if (IsTruncated !== true) return [];
         // With versioning, a page that has only deleted objects is empty, and not the last.
         token = page.NextContinuationToken;

@@ -211,13 +211,14 @@ test('neither an empty page that is not the last, nor the page of a proxy, passe
   let first = listing('<IsTruncated>true</IsTruncated><NextContinuationToken>next</NextContinuationToken>');
   const lister = createServer(({ url = '' }, response) => {
     const second = listing('<Contents><Key>name</Key><Size>3</Size></Contents>');
+    response.setHeader('content-type', first.startsWith('<html>') ? 'text/html' : 'application/xml');
     response.setHeader('connection', 'close').end(url.includes('continuation-token=next') ? second : first);
   }).listen(0, '127.0.0.1');
   await once(lister, 'listening');
   onTestFinished(() => void lister.close());
   const objects = await open({ endpoint: `http://127.0.0.1:${(lister.address() as AddressInfo).port}` });
   expect(await objects.list!('', signal)).toEqual([['name', 3]]);
-  first = listing('<IsTruncated>false</IsTruncated>');
+  first = listing('');
   expect(await objects.list!('', signal)).toEqual([]);
   for (first of ['', '<html><body>Welcome</body></html>', listing('<IsTruncated>true</IsTruncated>')])
     await expect(objects.list!('', signal)).rejects.toMatchObject({ code: 'TIERING_UNAVAILABLE' });

@@ -2,7 +2,6 @@
 import { createArgon2AesGcmAuth } from '@htkv/auth';
 import { listBackups, restorePrefix, verifyBackup, type ContinuousBackup } from '@htkv/backup';
 import { startBackup } from '@htkv/backup/internal';
-import { until } from '@htkv/development/real-time';
 import { collection } from '@htkv/documents';
 import type { KvStore, SingleInput, SingleNodeEngine } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
@@ -60,7 +59,7 @@ test('every kept time of a tiered store has all its values, while the tier rewri
   await tiered.putMany(keys.map((key) => [key, VALUE]));
   await tiered.tier.migrate(0);
   await expect(trial.start(tiered, { keepMs: 9 * DAY_MS })).rejects.toThrow('keepGarbageMs');
-  await using backup = await trial.start(tiered);
+  let backup = await trial.start(tiered);
   const valuesAt = async (at?: number): Promise<unknown[]> => {
     await using restored = await TieredStore.open(await trial.restore({ at }), tier);
     const values = await restored.values().toArray();
@@ -77,9 +76,9 @@ test('every kept time of a tiered store has all its values, while the tier rewri
   // Two values move to a new object. The store is then idle until the old one is removed.
   await tiered.clear({ lte: 'c' });
   for (let day = 0; day <= 10; day += 1) {
-    await tiered.tier.collectGarbage();
-    await backup.flush();
-    await until(() => day < 2 || backup.stats().snapshots >= 2);
+    if (day % 10 === 0) await tiered.tier.collectGarbage();
+    await backup.close();
+    backup = await trial.start(tiered);
     trial.now += DAY_MS;
   }
   expect(tier.objects.removals).toBe(1);
@@ -87,11 +86,11 @@ test('every kept time of a tiered store has all its values, while the tier rewri
 
   await tiered.delete('d');
   await backup.flush();
-  await until(() => backup.stats().snapshots >= 3);
   trial.now += 1;
   await tiered.tier.erase();
   await backup.flush();
   expect(await valuesAt()).toEqual([VALUE]);
+  await backup.close();
 });
 
 test('the next node of a cluster continues the line without a snapshot, and a late upload of the last does no harm', async () => {

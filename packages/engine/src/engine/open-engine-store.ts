@@ -48,7 +48,7 @@ function openConfiguredStore(config: CheckedConfig, environment: Environment): L
       historyMs: config.historyMs,
       historyBytes: config.historyBytes,
     },
-    allocate: (bytes, maxByteLength) =>
+    allocate: (bytes, maxByteLength?: number) =>
       new SharedArrayBuffer(bytes, maxByteLength === undefined ? {} : { maxByteLength }),
     startCommitRunner: config.workerThreads > 0 ? environment.startCommitThread : undefined,
     syncIntervalMs: config.fsyncIntervalMs,

@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { someOf } from '@htkv/development/trials';
 import { SingleNodeEngine } from '@htkv/engine';
+import { has } from '@htkv/development/platform';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 
 const program = fileURLToPath(new URL('./ending-program.ts', import.meta.url));
@@ -33,10 +34,10 @@ async function run(ending: string, dataDir: string, exitCode: number | null): Pr
   let printed = '';
   child.stdout.setEncoding('utf8').on('data', (chunk: string) => (printed += chunk));
   await once(child, 'close');
-  expect([child.exitCode, child.signalCode], 'how the program ended').toEqual([
-    exitCode,
-    exitCode === null ? 'SIGKILL' : null,
-  ]);
+  const killed = has('signals') ? [null, 'SIGKILL'] : [1, null];
+  expect([child.exitCode, child.signalCode], 'how the program ended').toEqual(
+    exitCode === null ? killed : [exitCode, null],
+  );
   return printed;
 }
 

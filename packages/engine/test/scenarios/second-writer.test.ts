@@ -2,7 +2,8 @@
  * Proves that a writer whose directory another one has taken stops before it acknowledges more, and that no acknowledged write of
  * either is lost. The second gets in as on a shared folder after a wrong `unlock`: no lock of the kernel, and no file `LOCK`.
  */
-import { globSync, readFileSync, rmSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { existsSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 
@@ -12,18 +13,17 @@ import { nodeEnvironment, SingleNodeEngine, type StoreConfig } from '@htkv/engin
 import { NodeFileSystem, type Lock } from '@htkv/storage';
 import { describe, expect, onTestFinished, test } from 'vitest';
 
-import { lockDirectory, machineContext } from '../../../storage/src/fs/lock/directory-lock.ts';
-
 const STOPPED = /another process has opened the store for writing/;
 
 class SharedFolder extends NodeFileSystem {
   override lock(path: string): Lock {
-    return lockDirectory(path, {
-      ...machineContext,
-      place: () => ({ ...machineContext.place(path), isLocal: false }),
-      acquireKernelLock: () => 'unavailable',
-      acquireFileLock: () => 'unavailable',
-    });
+    const [file, token] = [join(path, 'LOCK'), randomUUID()];
+    writeFileSync(file, token, { flag: 'wx' });
+    const release = (): void => {
+      if (existsSync(file) && readFileSync(file, 'utf8') === token) rmSync(file);
+    };
+    const lock = { claim: { token, isLocal: false }, release };
+    return lock;
   }
 }
 

@@ -2,10 +2,9 @@
 import { CodedError } from '@htkv/base';
 
 /**
- * Returns zeroed memory, or throws a `RangeError`. Uses `SharedArrayBuffer` in a store that threads share. With `bytesMax`, the buffer
- * should be able to grow to that size.
+ * Returns zeroed memory, or throws a `RangeError`. Uses `SharedArrayBuffer` in a store that threads share.
  */
-export type Allocate = (bytes: number, bytesMax?: number) => ArrayBuffer | SharedArrayBuffer;
+export type Allocate = (bytes: number) => ArrayBuffer | SharedArrayBuffer;
 
 /** Allocates `bytes`; throws `STORAGE_NO_MEMORY` if the system refuses. */
 export function allocateOrRefuse(allocate: Allocate, bytes: number): ArrayBuffer | SharedArrayBuffer {
@@ -28,7 +27,12 @@ export function noMemory(bytes: number, cause: RangeError): CodedError {
  * Memory of `bytes` that every thread can extend in place to `bytesMax`, with {@link extended}. The rest is only address space
  * until then: Windows charges all memory against RAM and page file, touched or not. Throws a `RangeError`.
  */
-export function reserve(allocate: Allocate, bytes: number, bytesMax: number): Int32Array {
+export function reserve(
+  allocate: (bytes: number, bytesMax?: number) => Buffer,
+  bytes: number,
+  bytesMax: number,
+): Int32Array {
+  // An `Allocate` may ignore the second argument.
   const buffer = allocate(bytes, bytesMax);
   return wordsOf(buffer.maxByteLength >= bytesMax ? buffer : allocate(bytesMax));
 }

@@ -432,7 +432,9 @@ export class MemoryFileSystem implements FileSystem {
   }
 }
 
-function namesOf(path: string): string[] {
+function namesOf(given: string): string[] {
+  // On Windows, `path.resolve` makes `C:\data` of `/data`.
+  const path = /^[a-z]:\\/i.test(given) ? given.slice(2).replaceAll('\\', '/') : given;
   if (!path.startsWith('/')) throw new TypeError(`expected an absolute path with '/', got '${path}'`);
   return path.split('/').filter((name) => name !== '' && name !== '.');
 }

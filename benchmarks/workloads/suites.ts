@@ -229,6 +229,7 @@ export const SUITES: Readonly<Record<string, Suite>> = {
     rounds: 3,
     stores: ['htkv+backup', 'htkv'],
     comparesEach: true,
-    workloads: [LOAD, A, STEADY],
+    // In a pass of one second, all shipping would come after the workload.
+    workloads: [LOAD, { ...A, operations: mixOf(11, 10, skewed, 'get', ['put', 0.5]) }, STEADY],
   },
 };

@@ -431,7 +431,8 @@ export class Committer {
 
   #commitLoneWrite(): void {
     try {
-      if (this.inline.tryCommit(() => this.#commit(commitSmall))) return;
+      // The first commit of a segment takes several syncs.
+      if (isListed(this.#store) && this.inline.tryCommit(() => this.#commit(commitSmall))) return;
       this.#commitAsync('disk', 'awaitsOneWrite');
     } catch {
       // The waiting caller was rejected.

@@ -72,6 +72,13 @@ describe('a lone awaited write', () => {
     expect(await store.inlineOf(50)).toBe(0);
   });
 
+  test('is not as the first of a segment, which takes several syncs', async () => {
+    const store = new TimedStore({ maxSegmentSize: 24 * 1024 });
+    await store.inlineOf(20);
+    while (store.engine.stats().segments.length < 3) expect(await store.inlineOf(1)).toBeLessThanOrEqual(1);
+    expect(await store.inlineOf(10)).toBe(10);
+  });
+
   test('is not for a minute after one slow sync', async () => {
     const store = new TimedStore();
     await store.inlineOf(20);

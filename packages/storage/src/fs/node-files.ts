@@ -24,6 +24,7 @@ import {
   unlinkSync,
   writeSync,
 } from 'node:fs';
+import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 
 import type { AskForRoom, DeviceRoom, File, Files } from './file-system.ts';
@@ -106,8 +107,21 @@ export class NodeFiles implements Files {
   }
 }
 
+/** As `syncDirectory`, on one of Node's own threads. */
+export async function syncDirectoryInBackground(path: string): Promise<void> {
+  if (process.platform === 'win32') return new NodeFiles().syncDirectory(path);
+  const directory = await open(path, constants.O_RDONLY | constants.O_DIRECTORY);
+  try {
+    await directory.sync();
+  } catch (error) {
+    if (!lacksDirectorySync(error)) throw error;
+  } finally {
+    await directory.close();
+  }
+}
+
 /** Whether the sync of a directory has failed because its file system has none, as the shared folders of VirtualBox. */
-export function lacksDirectorySync(error: unknown): boolean {
+function lacksDirectorySync(error: unknown): boolean {
   return ['EINVAL', 'ENOTSUP', 'ENOSYS'].includes(errorCode(error) ?? '');
 }
 

@@ -7,7 +7,7 @@ import { CodedError, errorCode } from '@htkv/base';
 
 import { foreignFile, isSystemFailure, wrapFailure } from '../base/failure.ts';
 import { parseStoreFileName } from '../format/file-names.ts';
-import { NodeFiles } from './node-files.ts';
+import { syncDirectoryInBackground } from './node-files.ts';
 import { retried, retriedAsync } from './retry.ts';
 
 export interface NewFile<Result> {
@@ -69,7 +69,7 @@ async function writeAndRename<Result>(
       await file.close();
     }
   }
-  new NodeFiles().syncDirectory(dirname(path));
+  await syncDirectoryInBackground(dirname(path));
   return result;
 }
 

@@ -216,7 +216,8 @@ test('neither an empty page that is not the last, nor the page of a proxy, passe
   }).listen(0, '127.0.0.1');
   await once(lister, 'listening');
   onTestFinished(() => void lister.close());
-  const objects = await open({ endpoint: `http://127.0.0.1:${(lister.address() as AddressInfo).port}` });
+  const { address, port } = lister.address() as AddressInfo;
+  const objects = await open({ endpoint: `http://${address}:${port}` });
   expect(await objects.list!('', signal)).toEqual([['name', 3]]);
   first = listing('');
   expect(await objects.list!('', signal)).toEqual([]);

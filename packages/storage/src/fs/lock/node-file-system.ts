@@ -3,12 +3,11 @@
  * writer.
  */
 import { CodedError, errorCode } from '@htkv/base';
-import { constants, fdatasyncSync, mkdirSync, statSync } from 'node:fs';
-import { open } from 'node:fs/promises';
+import { fdatasyncSync, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 import type { FileSystem, Lock } from '../file-system.ts';
-import { lacksDirectorySync, NodeFiles } from '../node-files.ts';
+import { NodeFiles, syncDirectoryInBackground } from '../node-files.ts';
 import { systemError } from '../system-error.ts';
 import { lockDirectory } from './directory-lock.ts';
 
@@ -31,17 +30,7 @@ export class NodeFileSystem extends NodeFiles implements FileSystem {
     this.syncDirectory(parent);
   }
 
-  readonly syncDirectorySoon?: (path: string) => Promise<void> = async (path) => {
-    if (process.platform === 'win32') return this.syncDirectory(path);
-    const directory = await open(path, constants.O_RDONLY | constants.O_DIRECTORY);
-    try {
-      await directory.sync();
-    } catch (error) {
-      if (!lacksDirectorySync(error)) throw error;
-    } finally {
-      await directory.close();
-    }
-  };
+  readonly syncDirectorySoon?: (path: string) => Promise<void> = syncDirectoryInBackground;
 
   lock(path: string): Lock {
     requireSyncPermission(path);

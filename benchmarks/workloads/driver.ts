@@ -29,10 +29,11 @@ export class Driver {
 
   /**
    * One pass of a workload; resolves when all writes are on disk. Each pass writes the same values, so stores end with
-   * the same data however many passes they make. Other workloads write other values.
+   * the same data however many passes they make. Other workloads write other values. So does each `pass` of durable puts,
+   * which nothing reads later: SQLite does not sync for a value that it has already.
    */
-  async run({ name, group, rate }: Workload, operations: Operations): Promise<void> {
-    this.#writes = crc32(name) % VALUE_COUNT;
+  async run({ name, group, rate }: Workload, operations: Operations, pass = 0): Promise<void> {
+    this.#writes = crc32(name, group === undefined ? 0 : pass) % VALUE_COUNT;
     if (group !== undefined) await this.#runDurably(operations, group);
     else if (rate !== undefined) await this.#runAtRate(operations, rate);
     else await this.#runInIntervals(operations);

@@ -82,7 +82,7 @@ async function measure(workload: Workload): Promise<Measurement[]> {
     if (count === 0) globalThis.gc?.();
     const cpuStart = process.cpuUsage();
     const start = performance.now();
-    await driver.run(workload, operations);
+    await driver.run(workload, operations, count / operations.keys.length);
     if (workload === load) await store.close();
     ms += performance.now() - start;
     const { user, system } = process.cpuUsage(cpuStart);

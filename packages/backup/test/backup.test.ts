@@ -1,5 +1,5 @@
 /** Proves the public calls on real directories: what a restore has, what is refused, and what a failure leaves. */
-import { cpSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { continuousBackup, listBackups, restoreBackup, restorePrefix, verifyBackup } from '@htkv/backup';
@@ -9,10 +9,23 @@ import { ShardedStore } from '@htkv/sharding';
 import { MemoryObjects } from '@htkv/tiering/testing';
 import { expect, test } from 'vitest';
 
+import { changesName, nextState, parseName } from '../src/format/names.ts';
+import { PieceWriter } from '../src/format/piece.ts';
 import { CONFIG, DAY_MS, MANUAL, stateOf, Trial } from './trial.ts';
 
 const KEY = new Uint8Array(32).fill(1);
 const OTHER_KEY = new Uint8Array(32).fill(2);
+
+/** Leaves a store with one entry in `dataDir`, shipped and closed, and returns a copy of that directory. */
+async function backUpAndCopy(trial: Trial, dataDir: string): Promise<string> {
+  const original = await SingleNodeEngine.open({ ...CONFIG, dataDir, clock: () => trial.now });
+  await original.put('key', 'of the original');
+  await (await trial.start(original)).close();
+  await original.close();
+  const copyDir = freshDirectory();
+  cpSync(dataDir, copyDir, { recursive: true });
+  return copyDir;
+}
 
 test('a mistaken clear is undone, in a new store and in the running one, after compaction has removed the values', async () => {
   await using trial = new Trial();
@@ -181,15 +194,10 @@ test('an unrelated store, shards, views and a second backup are refused', async 
     await expect(trial.start(trial.open(), { to })).rejects.toThrow(/^expected s3:/);
 });
 
-test('two copies that continue one line are both kept, and a restore asks which', async () => {
+test('a store and its copy that run side by side are both kept, and a restore asks which', async () => {
   await using trial = new Trial();
-  const [dataDir, copyDir] = [freshDirectory(), freshDirectory()];
-  {
-    await using original = await SingleNodeEngine.open({ ...CONFIG, dataDir, clock: () => trial.now });
-    await (await trial.start(original)).close();
-  }
-  mkdirSync(copyDir, { recursive: true });
-  cpSync(dataDir, copyDir, { recursive: true });
+  const dataDir = freshDirectory();
+  const copyDir = await backUpAndCopy(trial, dataDir);
   const engines = [trial.open({ dataDir }), trial.open({ dataDir: copyDir })];
   const backups = await Promise.all(engines.map((engine) => trial.start(engine)));
   for (const [index, engine] of engines.entries()) {
@@ -201,6 +209,82 @@ test('two copies that continue one line are both kept, and a restore asks which'
   const lines = await listBackups({ from: trial.objects });
   const states = await Promise.all(lines.map(async ({ line }) => stateOf(await trial.restore({ line }))));
   expect(new Set(states)).toEqual(new Set(await Promise.all(engines.map(stateOf))));
+});
+
+test('a copy that keeps less does not prune the line of its idle original', async () => {
+  await using trial = new Trial();
+  const dataDir = freshDirectory();
+  const copyDir = await backUpAndCopy(trial, dataDir);
+  const original = trial.open({ dataDir });
+  await using idle = await trial.start(original);
+  const copy = trial.open({ dataDir: copyDir });
+  for (let day = 0; day < 5; day += 1) {
+    trial.now += DAY_MS;
+    await using backup = await trial.start(copy, { keepMs: 1000 });
+    await copy.put('key', `of the copy on day ${day}`);
+    await backup.flush();
+  }
+  expect(await listBackups({ from: trial.objects })).toHaveLength(2);
+  expect(await stateOf(await trial.restore({ line: idle.stats().line }))).toEqual(await stateOf(original));
+});
+
+test('a copy that is out of date does not replace its original, until a restore chooses it', async () => {
+  await using trial = new Trial();
+  const dataDir = freshDirectory();
+  const copyDir = await backUpAndCopy(trial, dataDir);
+  const original = trial.open({ dataDir });
+  await using idle = await trial.start(original);
+  const at = (trial.now += 10);
+  await original.put('later', '');
+  await idle.flush();
+  trial.now += 10;
+  const stale = await trial.start(trial.open({ dataDir: copyDir }));
+  await stale.close();
+  await expect(trial.restore()).rejects.toMatchObject({ code: 'BACKUP_AMBIGUOUS' });
+  expect(await verifyBackup({ from: trial.objects, at })).toMatchObject({ entries: 2 });
+
+  trial.now += 10;
+  await (
+    await trial.start(await trial.restore({ line: stale.stats().line }, { clock: () => trial.now }))
+  ).close();
+  expect(await verifyBackup({ from: trial.objects })).toMatchObject({ entries: 1 });
+});
+
+test('a store that has moved to another directory is followed', async () => {
+  await using trial = new Trial();
+  const moved = trial.open({ dataDir: await backUpAndCopy(trial, freshDirectory()) });
+  trial.now += 10;
+  await moved.put('later', '');
+  await (await trial.start(moved)).close();
+  expect(await stateOf(await trial.restore())).toEqual(await stateOf(moved));
+});
+
+test('of two unrelated stores that have both found the place empty, a restore asks which', async () => {
+  await using trial = new Trial();
+  const first = await trial.start(trial.open());
+  trial.now += 10;
+  const elsewhere = new MemoryObjects();
+  await (await trial.start(trial.open(), { to: elsewhere })).close();
+  await first.close();
+  for (const [name, bytes] of elsewhere.objects) trial.objects.objects.set(name, bytes);
+  await expect(trial.restore()).rejects.toMatchObject({ code: 'BACKUP_AMBIGUOUS' });
+});
+
+test('with a master key, a snapshot or changes that were made without it are restored only on request', async () => {
+  await using trial = new Trial();
+  const engine = trial.open();
+  await (await trial.start(engine, { masterKey: KEY })).close();
+  const { objects } = trial.objects;
+  const { line, to: from } = parseName([...objects.keys()][0]!)!;
+  const name = changesName({ line, from, to: nextState(from, trial.now) });
+  objects.set(name, await new PieceWriter(undefined).finish({ name, sequence: 1, version: 1 }));
+  const plain = new MemoryObjects();
+  await (await trial.start(trial.open(), { to: plain })).close();
+  for (const place of [trial.objects, plain]) {
+    const point = { from: place, masterKey: KEY };
+    await expect(verifyBackup(point)).rejects.toThrow('is not encrypted');
+    expect(await verifyBackup({ ...point, allowUnencrypted: true })).toMatchObject({ entries: 0 });
+  }
 });
 
 test('while the bucket is away, writes go on, the failure shows, and closing is bounded', async () => {

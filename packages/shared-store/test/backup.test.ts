@@ -36,6 +36,20 @@ test('a guest flushes through the owner, and continues its line with the writes 
   expect((await restoreBackup({ from: to, dataDir: freshDirectory() })).entries).toBe(3);
 });
 
+test.for([
+  ['place', () => ({ to: freshDirectory() }), 'BACKUP_UNRELATED'],
+  ['master key', () => ({ masterKey: new Uint8Array(32) }), 'BACKUP_WRONG_KEY'],
+] as const)('a guest is told that the owner does not ship with its %s', async ([, differing, code]) => {
+  const [dataDir, to] = [freshDirectory(), freshDirectory()];
+  await using owner = await open(dataDir);
+  await using guest = await open(dataDir);
+  await using first = await continuousBackup(owner, { to, ...MANUAL });
+  const second = await continuousBackup(guest, { to, ...MANUAL, ...differing() });
+  await expect(second.flush()).rejects.toMatchObject({ code });
+  await expect(second.close()).rejects.toMatchObject({ code: 'BACKUP_INCOMPLETE', cause: { code } });
+  expect(first.stats().failure).toBeUndefined();
+});
+
 test('a guest is told that the owner runs no backup, and ships once it is the owner', async () => {
   const [dataDir, to] = [freshDirectory(), freshDirectory()];
   await using owner = await open(dataDir);

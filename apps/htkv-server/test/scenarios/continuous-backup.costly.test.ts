@@ -170,6 +170,7 @@ test('an empty or unrelated directory is refused and stays as it is, also if the
   bucket.isTokenExpired = true;
   for (const more of [{}, RESTORE]) expect(await refusal(more)).toContain('(TIERING_');
   bucket.isTokenExpired = false;
+  expect(await refusal(RESTORE)).toContain('is not encrypted');
 
   const other = freshDirectory();
   await htkvctl(['put', '-d', other, 'other', '']);
@@ -184,7 +185,7 @@ test('an empty or unrelated directory is refused and stays as it is, also if the
   bucket.pause = pause.promise;
   const address = new URL('http://127.0.0.1:8080');
   address.port = String((await freePorts(1))[0]);
-  const serving = serve({ ...env, ...RESTORE, HTTP_PORT: address.port });
+  const serving = serve({ ...env, ...RESTORE, HTKV_MASTER_KEY: '', HTTP_PORT: address.port });
   const statusOf = async (path: string): Promise<number | undefined> =>
     (await fetch(new URL(path, address)).catch(() => undefined))?.status;
   await until(async () => (await statusOf('/health/live')) === 200);

@@ -42,10 +42,12 @@ export interface Line {
   readonly family: string;
   /** Random; for a cluster, `log` and a hash of the id of its log. */
   readonly writer: string;
+  /** For a copy that was out of date when it began: the `begin` of the line whose later commits it lacks. */
+  readonly rival?: number | undefined;
 }
 
 const STATE = String.raw`\d{12}-\d{1,16}-[0-9a-f]{12}`;
-const LINE = String.raw`\d{13,16}-[0-9a-f]{12}-(?:log)?[0-9a-f]{12}`;
+const LINE = String.raw`\d{13,16}-[0-9a-f]{12}-(?:log)?[0-9a-f]{12}(?:-\d{1,16})?`;
 const NAME = new RegExp(String.raw`^(${LINE})/(${STATE})_(${STATE})\.(?:changes|(\d{6})\.(part|snapshot))$`);
 const LEASE = /^restoring-(\d+)-[0-9a-f]{12}$/;
 
@@ -66,13 +68,14 @@ export function parseState(id: string): State {
   return { index: Number(index), time: Number(time), id };
 }
 
-export function lineName({ begin, family, writer }: Line): string {
-  return `${String(Math.floor(begin)).padStart(13, '0')}-${family}-${writer}`;
+export function lineName({ begin, family, writer, rival }: Line): string {
+  const name = `${String(Math.floor(begin)).padStart(13, '0')}-${family}-${writer}`;
+  return rival === undefined ? name : `${name}-${rival}`;
 }
 
 export function parseLine(name: string): Line {
-  const [begin, family = '', writer = ''] = name.split('-');
-  return { begin: Number(begin), family, writer };
+  const [begin, family = '', writer = '', rival] = name.split('-');
+  return { begin: Number(begin), family, writer, rival: rival === undefined ? undefined : Number(rival) };
 }
 
 /** The nodes of a cluster all have one history, so their line cannot fork. */

@@ -222,6 +222,14 @@ export function keyOf({ header }: Piece, keys: readonly Uint8Array[]): Uint8Arra
   throw backupFailure('BACKUP_WRONG_KEY', `the object ${name} is encrypted, ${reason}`, { object: name });
 }
 
+/** Throws `BACKUP_WRONG_KEY` unless a piece is encrypted with one of `keys`, or there are none and it is not encrypted. */
+export function requireKeys(piece: Piece, keys: readonly Uint8Array[]): void {
+  if (keyOf(piece, keys) !== undefined || keys.length === 0) return;
+  const { name } = piece.header;
+  const message = `the object ${name} is not encrypted, although a master key was given`;
+  throw backupFailure('BACKUP_WRONG_KEY', message, { object: name });
+}
+
 /** Whether a piece is encrypted as a new one would be. */
 export function hasWritingKey({ header: { salt, check } }: Piece, [key]: readonly Uint8Array[]): boolean {
   return key === undefined || (salt !== undefined && deriveKey(key, salt).check === check);

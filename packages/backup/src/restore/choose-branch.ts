@@ -5,7 +5,7 @@ import { parseLine } from '../format/names.ts';
 
 /**
  * The history that was the store's at `at`: of the lines that had begun by then, the last. Throws `BACKUP_NOT_FOUND`, and
- * `BACKUP_AMBIGUOUS` if another history went on after that one had begun.
+ * `BACKUP_AMBIGUOUS` if another history went on after that one had begun, is its rival, or is that of an unrelated store.
  */
 export function chooseBranch(
   catalog: Catalog,
@@ -42,8 +42,12 @@ export function chooseBranch(
 }
 
 function ranBeside(earlier: Branch, later: Branch, at: number): boolean {
-  if (earlier.line !== later.line)
-    return earlier.tip.time > beginOf(later) || beginOf(earlier) === beginOf(later);
+  if (earlier.line !== later.line) {
+    const [first, { begin, family, rival }] = [parseLine(earlier.line), parseLine(later.line)];
+    return (
+      earlier.tip.time > begin || first.begin === begin || first.begin === rival || first.family !== family
+    );
+  }
   const shared = new Set(earlier.steps.map(({ name }) => name));
   return at >= (later.steps.find(({ name }) => !shared.has(name))?.from.time ?? 0);
 }

@@ -9,12 +9,15 @@ import type { Branch, Step } from '../bucket/catalog.ts';
 import type { Bucket } from '../bucket/open-bucket.ts';
 import { commitsOf } from '../format/commits.ts';
 import { parseName, type State } from '../format/names.ts';
-import { blocksOf, OBJECT_BYTES, piecesOf, type Piece } from '../format/piece.ts';
+import { OBJECT_BYTES, piecesOf, type Piece } from '../format/piece.ts';
 
 /** About what is applied at a time, and what a record takes in the log beside its key and value. */
 const BYTES_PER_STEP = 128 * 1024;
 const RECORD_BYTES = 64;
 const READS_AHEAD_MAX = 16;
+
+/** The blocks of a piece of `object`. Throws `BACKUP_WRONG_KEY` and `BACKUP_DAMAGED`. */
+export type Decode = (object: string, piece: Piece) => AsyncIterable<Uint8Array>;
 
 export class Replay {
   /** The last state that is applied as a whole. */
@@ -22,12 +25,14 @@ export class Replay {
   /** The time of the last commit that is applied, or of the snapshot. */
   time: number;
   readonly #bucket: Bucket;
+  readonly #decode: Decode;
   readonly #at: number;
   readonly #signal: AbortSignal | undefined;
   #isDone = false;
 
-  constructor(bucket: Bucket, snapshot: State, at: number, signal: AbortSignal | undefined) {
+  constructor(bucket: Bucket, decode: Decode, snapshot: State, at: number, signal: AbortSignal | undefined) {
     this.#bucket = bucket;
+    this.#decode = decode;
     this.state = snapshot;
     this.time = snapshot.time;
     this.#at = at;
@@ -122,7 +127,7 @@ export class Replay {
   async #apply(engine: SingleNodeEngine, step: Step, piece: Piece): Promise<void> {
     // Nothing of a piece is applied unless all of it can be read.
     const blocks: Uint8Array[] = [];
-    for await (const block of blocksOf(step.name, piece, this.#bucket.keys)) blocks.push(block);
+    for await (const block of this.#decode(step.name, piece)) blocks.push(block);
     let [writes, bytes]: [Mutation[], number] = [[], 0];
     for (const commit of commitsOf(blocks)) {
       this.#isDone = commit.time > this.#at;

@@ -8,7 +8,7 @@ import { backupFailure, isLoss, objectDamaged, objectMissing, shownTime } from '
 import { missingSnapshot, type Branch, type Catalog, type Snapshot } from '../bucket/catalog.ts';
 import { BUCKET_OPTION_NAMES, openBucket, type Bucket } from '../bucket/open-bucket.ts';
 import { leaseName, parseLine } from '../format/names.ts';
-import { blocksOf, piecesOf, type Piece } from '../format/piece.ts';
+import { blocksOf, piecesOf, requireKeys, type Piece } from '../format/piece.ts';
 import { chooseBranch } from './choose-branch.ts';
 import { rangesOf, type BackupSource } from './list-backups.ts';
 import { Replay } from './replay.ts';
@@ -18,6 +18,8 @@ export interface RestorePoint extends BackupSource {
   readonly at?: Date | number | string | undefined;
   /** The line of `listBackups` to follow. Needed only where several ran side by side. */
   readonly line?: string | undefined;
+  /** With a `masterKey`, also accepts objects that are not encrypted, as those from before the store had a key. False unless given. */
+  readonly allowUnencrypted?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -42,7 +44,14 @@ export interface Site {
   readonly environment?: Environment | undefined;
 }
 
-export const POINT_OPTION_NAMES: readonly string[] = ['from', 'at', 'line', 'signal', ...BUCKET_OPTION_NAMES];
+export const POINT_OPTION_NAMES: readonly string[] = [
+  'from',
+  'at',
+  'line',
+  'allowUnencrypted',
+  'signal',
+  ...BUCKET_OPTION_NAMES,
+];
 
 const ISO_TIME = /^(\d{4}-\d\d-(\d\d))[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:?\d\d)$/i;
 /** After a restore, sequences and versions go on so far above the last ones, plus more than any store writes in the time since. */
@@ -52,10 +61,12 @@ const SKIP_SINCE = Date.UTC(2026, 0);
 
 /** Leaves a closed, verified store at `site`, or after a failure what the caller has to remove. */
 export async function runRestore(point: RestorePoint, site: Site): Promise<RestoreReport> {
-  const { line, signal } = point;
+  const { line, allowUnencrypted = false, signal } = point;
   const at = timeOf(point.at);
   if (line !== undefined && typeof line !== 'string')
     throw new ArgumentTypeError(`expected line to be a text, got ${shown(line)}`);
+  if (typeof allowUnencrypted !== 'boolean')
+    throw new ArgumentTypeError(`expected allowUnencrypted to be a boolean, got ${shown(allowUnencrypted)}`);
   if (signal !== undefined && !(signal instanceof AbortSignal))
     throw new ArgumentTypeError(`expected signal to be an AbortSignal, got ${shown(signal)}`);
   signal?.throwIfAborted();
@@ -67,7 +78,7 @@ export async function runRestore(point: RestorePoint, site: Site): Promise<Resto
     // Credentials that may only read get no lease. Such a restore fails if its time is pruned meanwhile.
     hasLease = (await bucket.catalog()).objects.length > 0;
     if (hasLease) await bucket.put(lease, Uint8Array.of(1)).catch(() => undefined);
-    return await new Restore(bucket, site, { at, line, signal, now }).run();
+    return await new Restore(bucket, site, { at, line, allowUnencrypted, signal, now }).run();
   } finally {
     if (hasLease) await bucket.remove(lease).catch(() => undefined);
     bucket.close();
@@ -77,6 +88,7 @@ export async function runRestore(point: RestorePoint, site: Site): Promise<Resto
 interface Goal {
   readonly at: number;
   readonly line: string | undefined;
+  readonly allowUnencrypted: boolean;
   readonly signal: AbortSignal | undefined;
   readonly now: number;
 }
@@ -130,7 +142,7 @@ class Restore {
   /** Undefined if the snapshot turns out to be unusable. */
   async #attempt(branch: Branch, snapshot: Snapshot, used: Used): Promise<RestoreReport | undefined> {
     const { at, signal } = this.#goal;
-    const replay = new Replay(this.#bucket, snapshot.state, at, signal);
+    const replay = new Replay(this.#bucket, this.#blocksOf.bind(this), snapshot.state, at, signal);
     const pieces = this.#piecesOf(snapshot);
     let engine: SingleNodeEngine | undefined;
     let isInstalled = false;
@@ -188,11 +200,18 @@ class Restore {
     others: AsyncIterator<Piece, undefined>,
   ): AsyncGenerator<Uint8Array, void, undefined> {
     for (let piece: Piece | undefined = first; piece !== undefined; piece = (await others.next()).value) {
-      for await (const block of blocksOf(piece.header.name, piece, this.#bucket.keys)) {
+      for await (const block of this.#blocksOf(piece.header.name, piece)) {
         this.#goal.signal?.throwIfAborted();
         yield block;
       }
     }
+  }
+
+  /** Anyone who may write to the bucket can make an object without the key, and with it choose the store's data and users. */
+  #blocksOf(object: string, piece: Piece): AsyncIterable<Uint8Array> {
+    const { keys } = this.#bucket;
+    if (!this.#goal.allowUnencrypted) requireKeys(piece, keys);
+    return blocksOf(object, piece, keys);
   }
 
   async #used({ objects, branches }: Catalog, branch: Branch): Promise<Used> {

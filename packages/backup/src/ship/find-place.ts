@@ -1,19 +1,22 @@
 /**
  * Where a store stands in a bucket: at the tip of its line, or at the start of a new one.
  *
- * A store notes each state durably before it uploads the object that leads there. So it knows the tip of its line, and a copy
- * of its directory that knows the tip too has the same history up to it. Every other store starts a line of its own.
+ * A store notes each state durably before it uploads the object that leads there. So it knows the tip of its line. A snapshot
+ * of its volume that knows the tip too cannot be told from it, and has the same history up to there. Every other store starts a
+ * line of its own.
  */
 import { createHash } from 'node:crypto';
 
 import { backupFailure } from '../base/failure.ts';
 import type { Branch, Catalog } from '../bucket/catalog.ts';
-import { lineName, newToken, ORIGIN, parseLine, type State } from '../format/names.ts';
+import { lineName, newToken, ORIGIN, parseLine, parseState, type State } from '../format/names.ts';
 
 /** What a store keeps about its backup, in its shipping record. */
 export interface Note {
   readonly family: string;
   readonly line?: string | undefined;
+  /** The inode of the directory that writes the line. */
+  readonly directory?: string | undefined;
   /** The id of the last state that is known to be in the bucket. */
   readonly state?: string | undefined;
   /** The state after it, whose upload may have begun. */
@@ -36,6 +39,7 @@ export interface Claimant {
   readonly note: Note | undefined;
   /** The id of the log, for a node of a cluster: any node may continue its line. */
   readonly logId: string | undefined;
+  readonly directory?: string | undefined;
   readonly now: number;
 }
 
@@ -44,7 +48,7 @@ const CLOCK_STEP_MS = 60_000;
 
 /** Throws `BACKUP_UNRELATED`. */
 export function findPlace(catalog: Catalog, claimant: Claimant, location: string): Place {
-  const { note, logId, now } = claimant;
+  const { note, logId, directory, now } = claimant;
   const lines = [...new Set(catalog.objects.map(({ line }) => line))].sort();
   const ofCluster =
     logId === undefined ? undefined : lines.findLast((line) => line.endsWith(writerOf(logId)));
@@ -53,6 +57,9 @@ export function findPlace(catalog: Catalog, claimant: Claimant, location: string
     const advice = 'restore that backup first, or give this store a place of its own';
     throw backupFailure('BACKUP_UNRELATED', `${location} has the backup of another store: ${advice}`);
   }
+  // A copy must not prune the line of its original, which may be idle for longer than the copy keeps anything.
+  const isCopy = note?.directory !== undefined && note.directory !== directory;
+  if (isCopy) return newPlace(catalog, family, claimant);
   const line = logId === undefined ? note?.line : ofCluster;
   const [branch, fork] = catalog.branches.filter((each) => each.line === line);
   if (line !== undefined && branch === undefined && note?.state === undefined)
@@ -65,13 +72,23 @@ export function findPlace(catalog: Catalog, claimant: Claimant, location: string
 }
 
 /** The new line begins after all that the bucket has, whatever the clocks of other machines have said. */
-export function newPlace({ objects }: Catalog, family: string, { logId, now }: Claimant): Place {
-  const begin = objects.reduce(
+export function newPlace(catalog: Catalog, family: string, { note, logId, now }: Claimant): Place {
+  const begin = catalog.objects.reduce(
     (time, { line, to }) => Math.max(time, to.time, parseLine(line).begin + 1),
     now,
   );
   const writer = logId === undefined ? newToken() : writerOf(logId);
-  return { family, line: lineName({ begin, family, writer }), state: ORIGIN, branch: undefined };
+  const rival = logId === undefined ? rivalOf(catalog, note) : undefined;
+  return { family, line: lineName({ begin, family, writer, rival }), state: ORIGIN, branch: undefined };
+}
+
+/** The begin of the newest line, if that has gone on after all that a store has shipped. A restored store has gone back on purpose. */
+function rivalOf({ branches }: Catalog, note: Note | undefined): number | undefined {
+  if (note?.line === undefined) return undefined;
+  const { time } = parseState(note.pending?.state ?? note.state ?? ORIGIN.id);
+  const newest = branches.reduce((last, { line }) => Math.max(last, parseLine(line).begin), 0);
+  const hasGoneOn = branches.some(({ line, tip }) => parseLine(line).begin === newest && tip.time > time);
+  return hasGoneOn ? newest : undefined;
 }
 
 function writerOf(logId: string): string {

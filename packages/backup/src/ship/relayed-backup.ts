@@ -7,8 +7,9 @@ import { nodeEnvironment, type Environment } from '@htkv/engine';
 import { ShippingPort, type BackupPort, type BackupRequest } from '@htkv/engine/internal';
 import { CodedError, errorCode } from '@htkv/state';
 
-import { backupFailure } from '../base/failure.ts';
+import { backupFailure, isLoss } from '../base/failure.ts';
 import { openBucket } from '../bucket/open-bucket.ts';
+import { requireKeys } from '../format/piece.ts';
 import {
   checkBackupOptions,
   closeTimeoutOf,
@@ -73,6 +74,8 @@ class RelayedBackup implements ContinuousBackup {
   /** The last figures of the process that ships, and when it was first missed since, by the monotonic clock. */
   #known = NO_STATS;
   #missedAt: number | undefined;
+  /** The line of another process that this one has found in its own place. */
+  #foundLine: string | undefined;
   /** Why this process cannot ship in its turn, or finds none that does. */
   #failure: Failure | undefined;
   #failures = 0;
@@ -226,6 +229,29 @@ class RelayedBackup implements ContinuousBackup {
     if (response === undefined) throw noShipper();
     const { refusal } = response;
     if (refusal !== undefined) throw new CodedError(refusal.code ?? 'BACKUP_INCOMPLETE', refusal.message);
+    // The nodes of a cluster check their places at the start, and need not all reach the bucket.
+    if (this.#own === undefined && this.#port.seat === undefined) await this.#findLine(response.stats.line);
+  }
+
+  /** The owner's options apply. Rejects if those of this process would not restore what it has shipped. */
+  async #findLine(line: string | undefined): Promise<void> {
+    if (line === this.#foundLine) return;
+    const bucket = await openBucket(this.#options.to, this.#options);
+    try {
+      const { objects } = await bucket.catalog();
+      const last = objects.findLast((object) => object.line === line && object.kind === 'snapshot');
+      if (last === undefined) {
+        const message = `the owner of the store does not ship to ${bucket.location}: give all processes the same options`;
+        throw backupFailure('BACKUP_UNRELATED', message);
+      }
+      requireKeys(await bucket.lastPiece(last), bucket.keys);
+      this.#foundLine = line;
+    } catch (error) {
+      // The owner may have pruned the object since the listing.
+      if (!isLoss(error)) throw error;
+    } finally {
+      bucket.close();
+    }
   }
 
   #ask(request: BackupRequest): Promise<Response | undefined> {

@@ -8,6 +8,7 @@
  * After any failure the next round finds its place again from a listing and the note, as after a crash: there is one way to
  * recover. Snapshots within a line, and upkeep, run beside the rounds.
  */
+import { statSync } from 'node:fs';
 import type { PortableSnapshot, SingleNodeEngine } from '@htkv/engine';
 import type { BorrowedWrite, ClusterSeat, ShippedFeed, ShippingPort } from '@htkv/engine/internal';
 import { errorCode } from '@htkv/state';
@@ -59,6 +60,7 @@ export class Shipper {
   /** How long a listing is trusted, and so how long a state stays as it is after it was the tip. */
   readonly #settleMs: number;
   readonly #schedule: SnapshotSchedule;
+  readonly #directory: string | undefined;
   #note: Note | undefined;
   /** The sequences of the last writes of the note. */
   #notesAhead: number[] = [];
@@ -91,6 +93,7 @@ export class Shipper {
       pieces,
       onSystemWrite: (write) => this.#watchTier(write),
     };
+    this.#directory = statSync(port.dataDir, { bigint: true, throwIfNoEntry: false })?.ino.toString();
     const record = port.record();
     const note = record?.note as Note | undefined;
     this.#note = record?.isOwn === true && !port.isReplica ? note : note && { family: note.family };
@@ -379,7 +382,7 @@ export class Shipper {
     const listed = { at: port.now(), monotonic: port.environment.monotonicTime() };
     const busy = { hasUpkeep: this.#upkeep !== undefined, uploading: this.#snapshotting?.state.id };
     const catalog = await bucket.catalog();
-    const claimant = { note: this.#note, logId: seat?.logId, now: port.now() };
+    const claimant = { note: this.#note, logId: seat?.logId, directory: this.#directory, now: port.now() };
     let place = findPlace(catalog, claimant, bucket.location);
     const isSame = place.line === this.#place?.line && place.state.id === this.#place.state.id;
     if (!isSame) {
@@ -428,7 +431,14 @@ export class Shipper {
     const isUnmoved = old !== undefined && old.state === state.id;
     const pending = isUnmoved ? old.pending : undefined;
     this.#isCutOff = tip === undefined || pending?.isSnapshot === true;
-    this.#note = { family, line, state: tip && state.id, pending, mark: old?.mark };
+    this.#note = {
+      family,
+      line,
+      directory: this.#directory,
+      state: tip && state.id,
+      pending,
+      mark: old?.mark,
+    };
     this.#isNoteStale = !this.#isCutOff && pending === undefined && old?.pending !== undefined;
     // The store knows that only its notes lie between the tip and the position.
     if (!isUnmoved) this.#position = tip?.sequence ?? 0;

@@ -13,6 +13,7 @@ export interface PointOptions {
   readonly from?: string;
   readonly at?: number;
   readonly line?: string;
+  readonly allowUnencrypted?: boolean;
 }
 
 export function fromOption(otherwise = ''): Option {
@@ -32,6 +33,7 @@ export function pointOptions(): Option[] {
     ),
     masterKeyOption(),
     oldMasterKeyOption(),
+    new Option('--allow-unencrypted', 'with a master key, also accept objects that are not encrypted'),
   ];
 }
 
@@ -44,8 +46,14 @@ export function sourceOf(command: Command, { io: { env } }: CommandContext): Bac
 
 /** Throws `CLI_USAGE` or `CLI_INPUT`. */
 export function pointOf(command: Command, context: CommandContext): RestorePoint {
-  const { at, line } = command.opts<PointOptions>();
-  return { ...sourceOf(command, context), at, line, masterKey: findMasterKeys(command, context) };
+  const { at, line, allowUnencrypted } = command.opts<PointOptions>();
+  return {
+    ...sourceOf(command, context),
+    at,
+    line,
+    allowUnencrypted,
+    masterKey: findMasterKeys(command, context),
+  };
 }
 
 function instant(text: string): number {

@@ -23,7 +23,7 @@ export const REPORT_JSON = '"at":1798104600000,"line":"...","entries":7,"damaged
 /** What the library calls its options, in the errors that ask for one. */
 const HINTS: Readonly<Record<string, string>> = {
   BACKUP_AMBIGUOUS: 'give one as --line',
-  BACKUP_WRONG_KEY: 'see --master-key-file and --old-master-key-file',
+  BACKUP_WRONG_KEY: 'see --master-key-file, --old-master-key-file and --allow-unencrypted',
 };
 
 /** Runs a call of the library, which Ctrl-C aborts. */

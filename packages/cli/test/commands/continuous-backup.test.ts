@@ -137,6 +137,16 @@ test('an encrypted backup needs its master key, which may be an earlier one', as
   expect(await verify({ ...other, HTKV_OLD_MASTER_KEY: KEY })).toContain('restored and checked');
 });
 
+test('with a master key, a backup that is not encrypted needs a flag', async () => {
+  const { from } = await backedUp();
+  const words = ['backups', 'verify', '--from', from];
+  const env = { HTKV_MASTER_KEY: KEY };
+  expect((await runCommand(words, { env })).stderr).toMatch(/--allow-unencrypted.*\(BACKUP_WRONG_KEY\)/);
+  expect((await runCommand([...words, '--allow-unencrypted'], { env })).stderr).toContain(
+    'restored and checked',
+  );
+});
+
 test('a range comes back into a store in use, with its media types and without API keys', async () => {
   const { dataDir, from } = await backedUp();
   await using store = await openShared({ ...CONFIG, dataDir });

@@ -29,6 +29,7 @@ import { join } from 'node:path';
 
 import type { AskForRoom, DeviceRoom, File, Files } from './file-system.ts';
 import { inheritOwner } from './node-file-owner.ts';
+import { revalidate } from './node-mounts.ts';
 import { retried } from './retry.ts';
 import { checkFilePosition, systemError } from './system-error.ts';
 
@@ -55,6 +56,7 @@ export class NodeFiles implements Files {
 
   open(path: string, access: 'read' | 'write'): File {
     const flags = (access === 'read' ? constants.O_RDONLY : constants.O_RDWR) | noFollow | noWait;
+    revalidate(path);
     const descriptor = retried(() => openSync(path, flags));
     try {
       const status = fstatSync(descriptor);

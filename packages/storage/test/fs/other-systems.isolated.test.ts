@@ -125,6 +125,24 @@ test.for(['EINVAL', 'ENOTSUP'])('a directory is made where its sync fails with %
   expect(() => nodeFileSystem.makeDirectory(join(freshDirectory(), 'new'))).not.toThrow();
 });
 
+test.runIf(process.platform === 'linux').for([
+  { name: 'FUSE', type: 0x65735546, lookups: 1 },
+  { name: 'ext4', type: 0xef53, lookups: 0 },
+])('on $name, a file is looked up afresh $lookups times when it is opened', ({ type, lookups }) => {
+  const directory = freshDirectory();
+  const path = join(directory, 'LOCK');
+  const lock = nodeFileSystem.lock(directory);
+  vi.mocked(fs.statfsSync).mockReturnValue(Object.assign(real.statfsSync(directory), { type }) as never);
+  for (const read of [() => nodeFileSystem.open(path, 'read').close(), () => lock.release()]) {
+    vi.mocked(fs.linkSync).mockClear();
+    read();
+    expect(vi.mocked(fs.linkSync).mock.calls).toEqual(
+      Array.from({ length: lookups }, () => [directory, path]),
+    );
+  }
+  expect(() => nodeFileSystem.open(path, 'read')).toThrow('ENOENT');
+});
+
 test('the files of the systems are ignored, and similar names are not', () => {
   const own = [
     'desktop.ini',

@@ -36,6 +36,7 @@ import { LOCK_FILE_NAME } from '../../format/file-names.ts';
 import { readWhole } from '../checked-io.ts';
 import type { FileSystem } from '../file-system.ts';
 import { inheritOwner } from '../node-file-owner.ts';
+import { revalidate } from '../node-mounts.ts';
 import { retried } from '../retry.ts';
 import { decodeLockHolder, encodeLockHolder, type LockHolder } from './lock-holder.ts';
 import { inodeOfDirectory, lockVerdictOf, type LockObserver, type LockVerdict } from './lock-verdict.ts';
@@ -231,6 +232,7 @@ export class LockFile {
   }
 
   #find(name: string): Found | undefined {
+    revalidate(join(this.#path, name));
     let descriptor: number;
     try {
       const flags = constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0);

@@ -19,6 +19,9 @@ export interface MachineTime {
 
 type Files = ConstructorParameters<typeof CommitWork>[1];
 
+/** The queued calls that close a file. */
+const closings = new WeakSet<() => void>();
+
 export class SimulatedCommitThread implements CommitRunner {
   readonly #work: CommitWork;
   readonly #random: SeededRandom;
@@ -26,6 +29,7 @@ export class SimulatedCommitThread implements CommitRunner {
   readonly #onDone: () => void;
   /** The calls that the claimed job still has to make. */
   #calls: (() => void)[] = [];
+  readonly #openFiles = new Set<File>();
   #performed: PerformedCommit | undefined;
   #stalledUntil = 0;
   #hasMessage = false;
@@ -48,7 +52,7 @@ export class SimulatedCommitThread implements CommitRunner {
   ) {
     const { fileSystem, random, time } = machine;
     const clock = { now: (): number => time.now(), pause: (): void => undefined };
-    const files = queuedFiles(fileSystem, (call) => this.#calls.push(call));
+    const files = queuedFiles(fileSystem, (call) => this.#calls.push(call), this.#openFiles);
     this.#work = new CommitWork(memory, files, clock, () => undefined);
     this.#work.cell.wait = (timeoutMs) => this.#runWhileBlocked(timeoutMs);
     // Like the calls to the disk, it happens when the job has come that far.
@@ -100,11 +104,15 @@ export class SimulatedCommitThread implements CommitRunner {
     this.#isClosed = true;
     this.#calls.length = Math.min(this.#calls.length, 1);
     this.#work.cell.hasRunner = false;
+    // The files of a thread end with it.
+    const closeFiles = (): void => this.#openFiles.forEach((file) => file.close());
+    if (this.#calls.length === 0) closeFiles();
+    else this.#calls.push(closeFiles);
   }
 
   /** Ends at whatever call it has reached; the next step is that of a new thread. */
   die(): void {
-    this.#calls = [];
+    this.#dropCalls();
     this.#performed = undefined;
     this.#stalledUntil = 0;
     this.#work.cell.hasRunner = false;
@@ -146,7 +154,7 @@ export class SimulatedCommitThread implements CommitRunner {
   }
 
   #beginJob(): void {
-    if (!this.#work.begin()) return;
+    if (!this.#work.begin()) return this.#dropCalls();
     this.jobs += 1;
     this.#performed = this.#work.perform();
   }
@@ -157,8 +165,13 @@ export class SimulatedCommitThread implements CommitRunner {
     } catch (error) {
       const errno = errorCode(error) ?? 'UNKNOWN';
       this.#performed = { outcome: errno === 'ENOSPC' ? 'noSpace' : 'writeFailed', chain: 0, errno };
-      this.#calls = [];
+      this.#dropCalls();
     }
+  }
+
+  /** The files are closed all the same, as by a `finally` or the end of a thread. */
+  #dropCalls(): void {
+    for (const call of this.#calls.splice(0)) if (closings.has(call)) call();
   }
 
   #endJob(performed: PerformedCommit): void {
@@ -187,7 +200,7 @@ export class SimulatedCommitThread implements CommitRunner {
 }
 
 /** Files whose reads are made at once, and whose other calls are passed to `queue`. */
-function queuedFiles(inner: FileSystem, queue: (call: () => void) => void): Files {
+function queuedFiles(inner: FileSystem, queue: (call: () => void) => void, openFiles: Set<File>): Files {
   const unused = (): never => {
     throw new Error('expected the commit thread only to write to files that exist');
   };
@@ -201,10 +214,18 @@ function queuedFiles(inner: FileSystem, queue: (call: () => void) => void): File
     },
     sync: () => queue(() => file.sync()),
     truncate: unused,
-    close: () => queue(() => file.close()),
+    close: () => {
+      const close = (): void => void (openFiles.delete(file) && file.close());
+      closings.add(close);
+      queue(close);
+    },
   });
   return {
-    open: (path, access) => queued(inner.open(path, access)),
+    open: (path, access) => {
+      const file = inner.open(path, access);
+      openFiles.add(file);
+      return queued(file);
+    },
     syncDescriptor: (descriptor, path) => queue(() => inner.syncDescriptor!(descriptor, path)),
     syncDirectory: (path) => queue(() => inner.syncDirectory(path)),
     join: (directory, name) => inner.join(directory, name),

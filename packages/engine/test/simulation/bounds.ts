@@ -68,6 +68,8 @@ export async function rest(life: Life): Promise<void> {
   life.followRollbacks();
   const entries = life.ledger.entries();
   await machine.runFor(REST_MS);
+  // An idle commit thread wakes every second, which is no timer of this machine.
+  machine.compute(1);
   const { logBytes, indexedKeys, segments, readOnlyReason } = engine.stats();
   if (life.hasCrashed || readOnlyReason === 'poisoned') return;
   if (readOnlyReason !== undefined) throw new Error(`expected writes to have resumed, got ${readOnlyReason}`);

@@ -2,7 +2,7 @@
  * The files of the manifest, one per generation. A new generation is written beside the old one and synced
  * before older ones are removed, so the newest valid manifest is always the current one.
  */
-import { equalBytes, type CodedError } from '@htkv/base';
+import { equalBytes, errorCode, type CodedError } from '@htkv/base';
 
 import { corrupt, foreignFile, ioFailure } from '../base/failure.ts';
 import { storeFileName } from '../format/file-names.ts';
@@ -81,7 +81,14 @@ function newestManifest(
   let damaged: CodedError | undefined;
   for (const generation of newestFirst) {
     const path = fileSystem.join(directory, storeFileName('manifest', generation));
-    const bytes = read?.(path) ?? readWhole(fileSystem, path);
+    let bytes: Uint8Array;
+    try {
+      bytes = read?.(path) ?? readWhole(fileSystem, path);
+    } catch (error) {
+      // Windows lists a replaced manifest, and refuses to open it, until a sync that outlasts closing has let go of it.
+      if (manifest !== undefined && errorCode(error) === 'EPERM') continue;
+      throw error;
+    }
     if (!accept(bytes)) continue;
     const reading = decodeGeneration(bytes, generation);
     if (reading.kind === 'damaged') {

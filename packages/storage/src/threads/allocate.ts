@@ -44,9 +44,10 @@ export function extended({ buffer }: Int32Array, length: number): Int32Array {
   return wordsOf(buffer);
 }
 
-/** The length that {@link extended} can reach. */
-export function lengthMax({ buffer }: Int32Array): number {
-  return Math.floor(buffer.maxByteLength / Int32Array.BYTES_PER_ELEMENT);
+/** The length that {@link extended} can reach. A view of a buffer that cannot grow may be only a part of it. */
+export function lengthMax({ buffer, length }: Int32Array): number {
+  const canGrow = 'growable' in buffer && buffer.growable;
+  return canGrow ? Math.floor(buffer.maxByteLength / Int32Array.BYTES_PER_ELEMENT) : length;
 }
 
 /** With a fixed length, since a view that follows the growth of its buffer is slow. */

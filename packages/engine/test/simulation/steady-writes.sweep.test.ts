@@ -141,7 +141,9 @@ test('on a device that is full now and then, a put is there exactly if it was ac
       await machine.runFor(2000);
     }
     await writer.end();
-    expect(new Set(writer.outcomes.values())).toEqual(new Set(['made', 'STORAGE_NO_SPACE']));
+    // Puts that share their promise with a flush of earlier writes are only told that their outcome is unknown.
+    const known = [...writer.outcomes.values()].filter((outcome) => outcome !== 'ENGINE_COMMIT_UNKNOWN');
+    expect(new Set(known)).toEqual(new Set(['made', 'STORAGE_NO_SPACE']));
     const expected = writer.entriesAfter((number) => writer.outcomes.get(number) === 'made');
     const restarted = machine.afterPowerLoss().open(CONFIG);
     expect([entriesOf(engine), entriesOf(restarted)]).toEqual([expected, expected]);

@@ -1,6 +1,6 @@
 /**
  * What hashes of passwords and envelopes cost on this machine and this Node, beside the building blocks that were not
- * chosen: the figures of `docs/crypto.md`.
+ * chosen: the figures of `docs/reference/crypto.md`.
  *
  * `pnpm bench:crypto [RUNS]`, nine runs of everything unless given; the best of them is printed for microseconds, the
  * median for milliseconds.

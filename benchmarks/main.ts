@@ -1,6 +1,6 @@
 /**
  * The benchmark: `pnpm bench [TABLE...] [--stores A,B] [--only A,B] [--keys N] [--rounds N] [--out FILE]`. It prints each
- * table and writes the results file. `docs/benchmarks.md` says what is measured and how.
+ * table and writes the results file. `docs/reference/benchmarks.md` says what is measured and how.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

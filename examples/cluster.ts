@@ -73,4 +73,6 @@ for (const [index, { url }] of nodes.entries()) {
   deepStrictEqual([count, orders], [String(ORDERS), numbers.map((order) => `order ${order}`)]);
   console.log(`node-${index + 1} has ${orders.length} orders, and the counter says ${count}.`);
 }
-console.log('\nNothing was lost, and nothing was written twice. docs/cluster.md shows how to run your own.');
+console.log(
+  '\nNothing was lost, and nothing was written twice. docs/operate/cluster.md shows how to run your own.',
+);

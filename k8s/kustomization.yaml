@@ -1,4 +1,4 @@
-# Needs Kubernetes 1.30, the Secret htkv, and an image built from the Dockerfile: see docs/cluster.md.
+# Needs Kubernetes 1.30, the Secret htkv, and an image built from the Dockerfile: see docs/operate/cluster.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -3,7 +3,7 @@ import { chartOf } from './chart.ts';
 import { amount, lossesOf, sizeOf, tableOf, times } from './markdown.ts';
 import { geometricMean, ratioOf, type Results, type Table } from './results.ts';
 
-const PAGES = ['README.md', 'docs/benchmarks.md', 'docs/operations.md'];
+const PAGES = ['README.md', 'docs/reference/benchmarks.md', 'docs/operate/sizing.md'];
 const PASSAGE = /(?<=<!-- measured: (\w+) -->\n)[^]*?(?=<!-- end -->)/g;
 
 /** The text of each file, by its path in the repository. `read` returns the present text of a page. */

@@ -28,7 +28,7 @@ test('the exit codes of the help are those of the code', async () => {
 });
 
 test('the page of the tool names every command and every exit code', async () => {
-  const page = readFileSync(join(packageDirectory, '../../docs/htkvctl.md'), 'utf8');
+  const page = readFileSync(join(packageDirectory, '../../docs/reference/htkvctl.md'), 'utf8');
   const { stdout } = await runCommand(['--help']);
   const list = stdout.slice(stdout.indexOf('\nCommands:\n'), stdout.indexOf('\nKeys and values'));
   const commands = Array.from(list.matchAll(/^ {2}([a-z-]+) /gm), ([, name]) => name);

@@ -1,4 +1,4 @@
-/** Proves that entries have the bytes of `docs/format.md`, and that any other bytes give an entry or a coded error. */
+/** Proves that entries have the bytes of `docs/internals/format.md`, and that any other bytes give an entry or a coded error. */
 import { readFileSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 
@@ -22,7 +22,7 @@ function codeOf(bytes: Uint8Array): string | undefined {
 }
 
 test('the example of the page is what a node writes and reads', () => {
-  const page = readFileSync(new URL('../../../docs/format.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/internals/format.md', import.meta.url), 'utf8');
   const example = /## Cluster log[^]*?```text\n([^]*?)```/.exec(page)![1]!.replaceAll(/#.*|\s/g, '');
   expect(toHex(encodeEntry(ENTRY))).toBe(example);
   expect(decodeEntry(Buffer.from(example, 'hex'))).toMatchObject(ENTRY);

@@ -1,5 +1,5 @@
 /**
- * Proves each row of the table of guarantees in `docs/cluster.md`, in its order, with three copies and the default times. The
+ * Proves each row of the table of guarantees in `docs/operate/cluster.md`, in its order, with three copies and the default times. The
  * clock is virtual, so the times that the table names are checked too. `nats` and `processes` repeat the rows on real servers.
  */
 import { leaveCluster, type ClusterKvStore } from '@htkv/cluster';

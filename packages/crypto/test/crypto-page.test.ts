@@ -1,5 +1,5 @@
 /**
- * Proves that `docs/format.md` is correct about the envelope, and `docs/crypto.md` about the forms of hashes
+ * Proves that `docs/internals/format.md` is correct about the envelope, and `docs/reference/crypto.md` about the forms of hashes
  * and their defaults, by comparing their tables with what the code makes.
  */
 
@@ -13,7 +13,7 @@ import { checkScryptCosts, encodeScrypt } from '../src/hash/scrypt-parameters.ts
 
 const read = (name: string): string =>
   readFileSync(new URL(`../../../docs/${name}`, import.meta.url), 'utf8');
-const formats = read('format.md');
+const formats = read('internals/format.md');
 const envelope = formats.slice(formats.indexOf('\n## Envelope\n'));
 
 /** The rows of the table whose first column has this heading, as their cells. */
@@ -47,7 +47,7 @@ test('the forms and defaults of the hashes are those of the code', () => {
     encodeArgon2({ ...ARGON2_DEFAULT, keyId: undefined, salt, tag: salt }),
     encodeScrypt({ ...checkScryptCosts({}), keyId: undefined, salt, tag: salt }),
   ].map((hash) => hash.replace(/\$A{22}\$A{22}$/, '$salt$tag'));
-  const forms = table(read('crypto.md'), 'hasher').map(([, form]) => form);
+  const forms = table(read('reference/crypto.md'), 'hasher').map(([, form]) => form);
   expect(forms.slice(0, 2)).toEqual([`\`${argon2}\``, `\`${scrypt}\``]);
 });
 

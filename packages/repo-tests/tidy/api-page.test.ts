@@ -1,12 +1,12 @@
 /**
- * Proves that `docs/api.md`, with the page for authors of replicas and tiers, names every call and every option that the
+ * Proves that `docs/reference/api.md`, with the page for authors of replicas and tiers, names every call and every option that the
  * declarations of the engine have, and the defaults of the configuration that are plain values.
  */
 
 import { expect, test } from 'vitest';
 import { read } from './repository.ts';
 
-const page = read('docs/api.md');
+const page = read('docs/reference/api.md');
 const bothPages = page + read('docs/internals/replicas-and-tiers.md');
 const named = new Set(
   Array.from(bothPages.matchAll(/`([^`\n]+)`/g), ([, code = '']) => code.match(/\w+/g) ?? []).flat(),

@@ -19,7 +19,7 @@ const sources = listFiles((path) => isSource(path) || isProgram(path));
 const typescript = parseJson(read('tsconfig.json')) as { references: { path: string }[] };
 
 const real: Workspace = {
-  drawing: parseDrawing(read('docs/architecture.md')),
+  drawing: parseDrawing(read('docs/internals/architecture.md')),
   sources: new Map(sources.map((path) => [path, read(path)])),
   packages: workspacePackages(),
   rootReferences: typescript.references

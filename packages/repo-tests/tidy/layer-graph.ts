@@ -1,5 +1,5 @@
 /**
- * The layer graph is the `layers` block of `docs/architecture.md`, one `a, b -> c, d` a line. {@link disagreements} says where
+ * The layer graph is the `layers` block of `docs/internals/architecture.md`, one `a, b -> c, d` a line. {@link disagreements} says where
  * the imports of the sources, the package.json files or the TypeScript references differ from it.
  */
 
@@ -19,7 +19,7 @@ export interface Workspace {
 
 export function parseDrawing(page: string): LayerGraph {
   const block = /```layers\n([\s\S]*?)```/.exec(page)?.[1];
-  if (block === undefined) throw new Error('expected a ```layers block in docs/architecture.md');
+  if (block === undefined) throw new Error('expected a ```layers block in docs/internals/architecture.md');
   const graph = new Map<string, Set<string>>();
   const arrowsOf = (label: string): Set<string> => {
     const known = graph.get(label) ?? new Set<string>();

@@ -66,8 +66,10 @@ test('every relative link leads to a file and a heading that exist', () => {
 test('a broken link is noticed', () => {
   const page = 'README.md';
   expect(brokenLinks(page, 'see [it](docs/nowhere.md)')).toEqual(['README.md: docs/nowhere.md']);
-  expect(brokenLinks(page, 'see [it](docs/architecture.md#nothing-of-the-kind)')).toHaveLength(1);
-  expect(brokenLinks(page, 'see [it](docs/architecture.md#reading-order), not `[code](x.md)`')).toEqual([]);
+  expect(brokenLinks(page, 'see [it](docs/internals/architecture.md#nothing-of-the-kind)')).toHaveLength(1);
+  expect(
+    brokenLinks(page, 'see [it](docs/internals/architecture.md#reading-order), not `[code](x.md)`'),
+  ).toEqual([]);
   expect(brokenLinks(page, 'see [it](../outside.md)')).toHaveLength(1);
 });
 

@@ -33,7 +33,7 @@ test('a log that drives engines imports the commands and the seam, and nothing e
 });
 
 test('and what it imports reaches no engine and no file', () => {
-  const drawing = parseDrawing(read('docs/architecture.md'));
+  const drawing = parseDrawing(read('docs/internals/architecture.md'));
   expect([...drawing.get('replication')!]).toEqual(['state']);
   expect([...drawing.get('state')!]).toEqual(['base']);
 });

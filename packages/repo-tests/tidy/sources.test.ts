@@ -32,7 +32,7 @@ test(`no source file is longer than ${linesMax} lines`, () => {
 });
 
 test('no source file names a package above its own', () => {
-  const drawing = parseDrawing(read('docs/architecture.md'));
+  const drawing = parseDrawing(read('docs/internals/architecture.md'));
   for (const { directory, label, manifest } of workspacePackages()) {
     const below = new Set([...reachable(drawing, label), label]);
     const above = [...drawing.keys()].filter((each) => !below.has(each) && !each.includes('/'));
@@ -85,9 +85,9 @@ test.each([folderOf, topFolderOf])('no folders of a package import each other, b
   );
 });
 
-test('the tables of folders in docs/architecture.md are complete, and in the order of their imports', () => {
+test('the tables of folders in docs/internals/architecture.md are complete, and in the order of their imports', () => {
   const graph = folderGraph(new Map(sources.map((path) => [path, read(path)])), topFolderOf);
-  const tables = [...read('docs/architecture.md').matchAll(/^### `(.+)`\n\n((?:\|.*\n)+)/gm)];
+  const tables = [...read('docs/internals/architecture.md').matchAll(/^### `(.+)`\n\n((?:\|.*\n)+)/gm)];
   expect(tables.length).toBeGreaterThanOrEqual(3);
   for (const [, src = '', table = ''] of tables) {
     const listed = Array.from(table.matchAll(/^\| `(.+?)` /gm), ([, name]) => `${src}/${name}`);

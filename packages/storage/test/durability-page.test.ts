@@ -1,12 +1,12 @@
 /**
- * Proves that every section of `docs/durability.md` has a row in `docs/internals/durability-tests.md`, and that every test
+ * Proves that every section of `docs/reference/durability.md` has a row in `docs/internals/durability-tests.md`, and that every test
  * which those rows name exists.
  */
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 const root = new URL('../../../', import.meta.url);
-const page = readFileSync(new URL('docs/durability.md', root), 'utf8');
+const page = readFileSync(new URL('docs/reference/durability.md', root), 'utf8');
 const table = readFileSync(new URL('docs/internals/durability-tests.md', root), 'utf8');
 const named = Array.from(table.matchAll(/`((?:storage|engine)\/test\/[\w/-]+)`/g), ([, path]) => path!);
 

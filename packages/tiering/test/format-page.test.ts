@@ -1,4 +1,4 @@
-/** Proves that the worked example of an object in `docs/format.md` is what the code writes, and that it reads it. */
+/** Proves that the worked example of an object in `docs/internals/format.md` is what the code writes, and that it reads it. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
@@ -7,7 +7,7 @@ import { readObject } from '../src/format/object-format.ts';
 import { PackedObject } from '../src/format/packed-object.ts';
 import { decodePlace, encodePointer } from '../src/format/pointer.ts';
 
-const page = readFileSync(new URL('../../../docs/format.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../docs/internals/format.md', import.meta.url), 'utf8');
 const section = page.slice(page.indexOf('## Cold object'));
 const PLACE_AT = 93;
 

@@ -1,5 +1,5 @@
 /**
- * Proves that the steps of "From one node to five" in docs/cluster.md work as they are written. They name ports, so they run in
+ * Proves that the steps of "From one node to five" in docs/operate/cluster.md work as they are written. They name ports, so they run in
  * network and process namespaces of their own.
  */
 import { execFile } from 'node:child_process';
@@ -18,7 +18,7 @@ test.runIf(NATS_SERVER !== undefined && process.platform === 'linux')(
   'five nodes hold what one was given, and lose one of them',
   async () => {
     const section = /^## From one node to five$[^]*?^## /m.exec(
-      readFileSync(join(root, 'docs/cluster.md'), 'utf8'),
+      readFileSync(join(root, 'docs/operate/cluster.md'), 'utf8'),
     )![0];
     const steps = Array.from(section.matchAll(/^```sh syntax\n([^]*?)^```$/gm), ([, lines]) => lines);
     const cwd = freshDirectory();

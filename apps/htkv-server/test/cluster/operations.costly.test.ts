@@ -1,4 +1,4 @@
-/** Proves with real processes the procedures of docs/cluster-operations.md, and that a node with a wrong master key stays out. */
+/** Proves with real processes the procedures of docs/operate/cluster-operations.md, and that a node with a wrong master key stays out. */
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';

@@ -24,7 +24,7 @@ test('every key of the key space is protected', () => {
 });
 
 test('the ranges are those of the page, in key order', () => {
-  const page = readFileSync(join(import.meta.dirname, '../../../../docs/format.md'), 'utf8');
+  const page = readFileSync(join(import.meta.dirname, '../../../../docs/internals/format.md'), 'utf8');
   const listed = Array.from(page.matchAll(/^\| `(auth\/[^`]+)` \|/gm), ([, key = '']) =>
     rangeOf(key.replace('<user id>', USER_ID).replace('<key id>', KEY_ID)),
   );

@@ -1,5 +1,5 @@
 /**
- * The records of the log, format 1: a barrier, a reset of the clock, a lease, or an entry with the commits of one node. `docs/format.md` has
+ * The records of the log, format 1: a barrier, a reset of the clock, a lease, or an entry with the commits of one node. `docs/internals/format.md` has
  * the bytes. The format number also covers the rules that decide outcomes, so a node stops at a number that
  * it does not know.
  */

@@ -1,4 +1,4 @@
-/** The system keys in which a replica keeps its part of the cluster's state. `docs/format.md` lists them. */
+/** The system keys in which a replica keeps its part of the cluster's state. `docs/internals/format.md` lists them. */
 import type { SingleInput } from '@htkv/engine';
 import { firstForm, joinBytes, startsWith } from '@htkv/state';
 import { REPLICA_KEYS } from '@htkv/store/internal';

@@ -1,6 +1,6 @@
 /**
  * Which nodes hold which values: a pure function of the member list, by rendezvous hashing. A new member takes its share from
- * the others, and nothing moves between those. Every release has to compute the same; `docs/format.md` has the rule.
+ * the others, and nothing moves between those. Every release has to compute the same; `docs/internals/format.md` has the rule.
  */
 import { crc32 } from 'node:zlib';
 

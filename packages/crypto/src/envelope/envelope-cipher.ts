@@ -8,7 +8,7 @@
  * None of the algorithms is key-committing: a ciphertext can be built that decrypts under two keys. So an envelope
  * also contains a commitment that is derived from the data key, and it is compared before anything is decrypted.
  *
- * The context is bound to the wrapped key and to the ciphertext. `docs/format.md` specifies the bytes and
+ * The context is bound to the wrapped key and to the ciphertext. `docs/internals/format.md` specifies the bytes and
  * derivations.
  */
 

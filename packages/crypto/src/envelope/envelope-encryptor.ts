@@ -3,7 +3,7 @@
  * master keys.
  *
  * Each envelope has a data key of its own, which is stored in the envelope, wrapped by a master key. The format is
- * specified in `docs/format.md`.
+ * specified in `docs/internals/format.md`.
  */
 
 /**

@@ -1,5 +1,5 @@
 /**
- * The bytes of an envelope, specified in `docs/format.md`: a header of fixed length, then the ciphertext.
+ * The bytes of an envelope, specified in `docs/internals/format.md`: a header of fixed length, then the ciphertext.
  *
  *   offset  bytes
  *        0      1  format version, 1

@@ -1,6 +1,6 @@
 /**
  * The damaged keys that a snapshot has left out. Their list ends the snapshot, so that a restore knows what is missing. It
- * has the form of system records whose keys begin with a byte that no system key begins with; see `docs/format.md`.
+ * has the form of system records whose keys begin with a byte that no system key begins with; see `docs/internals/format.md`.
  */
 import {
   CodedError,

@@ -44,7 +44,7 @@ export async function damageCopies(life: Life, earlier: DirectoryImage): Promise
     const { kind, name, start, end } = harm;
     const entry = entryOf(name);
     const isOpenEnded = isKilled && entry !== undefined && entry === segments.at(-1);
-    // That cannot be told from a torn write: `docs/durability.md` names it as the remaining risk.
+    // That cannot be told from a torn write: `docs/reference/durability.md` names it as the remaining risk.
     const takesProof = isOpenEnded && end > image.get(name)!.length - UNPROVEN_BYTES;
     if (takesProof && !['flipped bit', 'unreadable block', 'missing file'].includes(kind)) continue;
     // An empty store may be one manifest, without which the directory has no store.

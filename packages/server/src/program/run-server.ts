@@ -58,7 +58,7 @@ Environment:
   S3_BUCKET               a bucket to which unused values move
   BACKUP_URL              s3://bucket/prefix or a directory, to which all changes are shipped
   BACKUP_RESTORE          true fills an empty DATA_DIR from that backup
-  and more in docs/server.md, docs/buckets.md, docs/continuous-backup.md and docs/cluster.md
+  and more in docs/reference/configuration.md
 
 Exit codes: 0 it was stopped, 1 it failed, 2 a setting is wrong
 `;

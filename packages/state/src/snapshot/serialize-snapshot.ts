@@ -1,7 +1,7 @@
 /**
  * Writes a state as a portable snapshot: its records in key order, entries and tombstones merged, in blocks with
  * chained checksums. The format is independent of how a store keeps its records; the same state gives the same bytes.
- * `docs/format.md` describes it.
+ * `docs/internals/format.md` describes it.
  *
  * Memory: two blocks, and what the view holds for the current record.
  */

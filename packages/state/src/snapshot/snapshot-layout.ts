@@ -1,5 +1,5 @@
 /**
- * The layouts of the structures in a portable snapshot: fields of whole bytes without padding. `docs/format.md`
+ * The layouts of the structures in a portable snapshot: fields of whole bytes without padding. `docs/internals/format.md`
  * shows the same tables, and a test compares both.
  */
 

@@ -1,5 +1,5 @@
 /**
- * Proves that `docs/format.md` and the code say the same about portable snapshots, by reading the page: each structure has its table and
+ * Proves that `docs/internals/format.md` and the code say the same about portable snapshots, by reading the page: each structure has its table and
  * each table its structure, with the same fields, offsets and sizes; so have the kinds of records; and the worked
  * example is what is really written, and read.
  */
@@ -24,7 +24,7 @@ import {
 } from '../../src/snapshot/snapshot-layout.ts';
 import { restored, snapshotBytes } from './snapshot-bytes.ts';
 
-const formats = readFileSync(new URL('../../../../docs/format.md', import.meta.url), 'utf8');
+const formats = readFileSync(new URL('../../../../docs/internals/format.md', import.meta.url), 'utf8');
 const page = formats.slice(
   formats.indexOf('\n## Portable snapshot\n'),
   formats.indexOf('\n## Envelope\n') + 1,

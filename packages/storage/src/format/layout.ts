@@ -1,7 +1,7 @@
 /**
  * Declares the byte layout of fixed structures as data. Each structure of the format declares its fields
  * once: the codec takes its offsets from the declaration, and a test compares the declaration with the tables
- * of `docs/format.md`. All integers are little-endian; a `u64` never exceeds 2^53 - 1.
+ * of `docs/internals/format.md`. All integers are little-endian; a `u64` never exceeds 2^53 - 1.
  */
 import { assert } from '@htkv/base';
 

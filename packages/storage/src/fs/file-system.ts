@@ -3,7 +3,7 @@
  *
  * All calls but one are synchronous. One thread at a time writes the log, and has to wait for the disk
  * anyway; and a synchronous interface works in the same way on the main thread, in a worker and in a
- * simulation, where every call is a possible crash point. `docs/durability.md` lists everything that the
+ * simulation, where every call is a possible crash point. `docs/reference/durability.md` lists everything that the
  * store assumes of an implementation: bytes outside a written range never change; after `sync` returned, the
  * file's bytes and length are durable; after `syncDirectory` returned, the entries of that directory are
  * durable; `create` fails if the name exists.

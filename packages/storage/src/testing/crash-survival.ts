@@ -1,7 +1,7 @@
 /**
  * The persistence model of the simulated disk: decides which unsynced operations survive a power failure.
  *
- * Guaranteed, as in `docs/durability.md`: synced bytes and names stay, and bytes outside a written range
+ * Guaranteed, as in `docs/reference/durability.md`: synced bytes and names stay, and bytes outside a written range
  * never change. Everything else is random. Each write is split at 4 KiB pages and 512-byte sectors of the
  * file, and each piece arrives completely, partly or not at all, in any order. A file's growth is an
  * operation of its own, which may happen in full, halfway or not at all, whether or not the bytes arrived;

@@ -1,5 +1,5 @@
 /**
- * Proves that `docs/format.md` and the code say the same about stores, by reading the page: every structure that the code declares
+ * Proves that `docs/internals/format.md` and the code say the same about stores, by reading the page: every structure that the code declares
  * has its table there and every table its structure, with the same fields, offsets and sizes; so have the values of
  * kinds, types, flags and states; and the worked example is what a store really writes.
  */

@@ -1,5 +1,5 @@
 /**
- * The part of `docs/format.md` about stores as data: its tables under their headings, and the bytes of its worked example.
+ * The part of `docs/internals/format.md` about stores as data: its tables under their headings, and the bytes of its worked example.
  */
 import { readFileSync } from 'node:fs';
 
@@ -18,7 +18,7 @@ export interface PageFile {
 }
 
 export function readFormatPage(): string {
-  const page = readFileSync(new URL('../../../../docs/format.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../../docs/internals/format.md', import.meta.url), 'utf8');
   return page.slice(0, page.indexOf('\n## Portable snapshot\n') + 1);
 }
 

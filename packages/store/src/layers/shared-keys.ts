@@ -1,4 +1,4 @@
-/** The names and keys that one layer writes and another reads. All are stored, so none can change; `docs/format.md` has their values. */
+/** The names and keys that one layer writes and another reads. All are stored, so none can change; `docs/internals/format.md` has their values. */
 
 /** The system keys of a cold tier. */
 export const TIER_KEYS = {

@@ -1,6 +1,6 @@
 /**
  * An object of the cold tier: many values, in the order of their keys, and an index that has their keys, so
- * that an object can be checked, and read, without the store that wrote it. `docs/format.md` describes the
+ * that an object can be checked, and read, without the store that wrote it. `docs/internals/format.md` describes the
  * bytes.
  *
  * ```

@@ -1,6 +1,6 @@
 /**
  * A cluster beside three members of etcd, in turns on one machine: `npx -y pnpm@12 bench:cluster`. Needs Go, `nats-server`, and `etcd` on
- * the path or named by `ETCD`. With `--publish` it rewrites `results.json`, whose figures docs/operate/cluster.md shows.
+ * the path or named by `ETCD`. With `--publish` it rewrites `results.json`, whose figures docs/reference/cluster.md shows.
  * With `--leases` the nodes take read leases, and the file is `results-with-leases.json`.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

@@ -8,9 +8,9 @@ import { tableOf, type ClusterResults } from '../cluster/table.ts';
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 
 test.for(['results.json', 'results-with-leases.json'])(
-  'docs/operate/cluster.md has the table of %s',
+  'docs/reference/cluster.md has the table of %s',
   (file) => {
     const results = JSON.parse(read(`../cluster/${file}`)) as ClusterResults;
-    expect(read('../../docs/operate/cluster.md')).toContain(tableOf(results));
+    expect(read('../../docs/reference/cluster.md')).toContain(tableOf(results));
   },
 );

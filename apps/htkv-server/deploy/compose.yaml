@@ -7,7 +7,7 @@ services:
       context: ../../..
       dockerfile: apps/htkv-server/deploy/Dockerfile
     command: --master-key-file /run/secrets/master_key
-    # For continuous backup and the cold tier; taken from the shell, if it has them. docs/operate/buckets.md lists more.
+    # For continuous backup and the cold tier; taken from the shell, if it has them. docs/reference/configuration.md lists more.
     environment:
       - BACKUP_URL
       - BACKUP_INTERVAL

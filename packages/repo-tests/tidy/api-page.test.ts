@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import { read } from './repository.ts';
 
-const page = read('docs/reference/api.md');
+const page = read('docs/reference/api.md') + read('docs/reference/configuration.md');
 const bothPages = page + read('docs/internals/replicas-and-tiers.md');
 const named = new Set(
   Array.from(bothPages.matchAll(/`([^`\n]+)`/g), ([, code = '']) => code.match(/\w+/g) ?? []).flat(),

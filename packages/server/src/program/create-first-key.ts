@@ -42,7 +42,7 @@ async function createInCluster(
   const create = isAnother || (await hasData(ofNode)) ? undefined : settings.create;
   if (create === undefined && !isAnother)
     surroundings.stderr.write(
-      `${ofNode} has data, so init joins a log and creates none: see docs/operate/cluster.md\n`,
+      `${ofNode} has data, so init joins a log and creates none: see docs/operate/cluster-operations.md\n`,
     );
   const dataDir = await mkdtemp(join(tmpdir(), 'htkv-init-'));
   try {

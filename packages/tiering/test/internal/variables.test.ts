@@ -14,7 +14,7 @@ function optionsOf(env: Record<string, string>, flags: Record<string, string> = 
 }
 
 test('every option has a row in the page, with its variable and flag', () => {
-  const page = readFileSync(new URL('../../../../docs/operate/buckets.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../../docs/reference/configuration.md', import.meta.url), 'utf8');
   const ofEachProgram = ['migrationAgeMs', 'diskBytesMax'];
   expect(new Set([...TIER_VARIABLES.map(({ option }) => option), ...ofEachProgram])).toEqual(
     new Set([...S3_OPTION_NAMES, 'namespaces', ...Object.keys(checkSettings({}))]),

@@ -1,5 +1,5 @@
 /**
- * What a job costs, beside a queue in better-sqlite3: the figures of `docs/guide/queues.md`.
+ * What a job costs, beside a queue in better-sqlite3: the figures of `docs/reference/queues.md`.
  *
  * `pnpm bench:queue [ROUNDS]`, three rounds unless given; medians are printed. A job of 230 bytes is added, claimed and finished, each in
  * a commit of its own, by eight callers and with an empty handler. Each round has a new store.

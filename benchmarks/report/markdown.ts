@@ -11,7 +11,7 @@ import {
 } from './results.ts';
 
 /** The best figure of each row is bold. */
-export function tableOf(table: Table): string {
+export function tableOf(table: Pick<Table, 'rows' | 'comparesEach'>): string {
   const names = Object.keys(table.rows[0]!.figures);
   const rivals = table.comparesEach === true ? names.slice(1) : [];
   const variants = oursOf(table.rows[0]!).slice(1);

@@ -1,10 +1,22 @@
 /** What the repository shows of a run: the charts, and the passages of pages between `<!-- measured: NAME -->` and `<!-- end -->`. */
 import { chartOf } from './chart.ts';
-import { amount, lossesOf, sizeOf, tableOf, times } from './markdown.ts';
-import { geometricMean, ratioOf, type Results, type Table } from './results.ts';
+import { lossesOf, sizeOf, tableOf, times } from './markdown.ts';
+import { geometricMean, peersOf, ratioOf, type Results, type Row, type Table } from './results.ts';
 
 const PAGES = ['README.md', 'docs/reference/benchmarks.md', 'docs/operate/sizing.md'];
 const PASSAGE = /(?<=<!-- measured: (\w+) -->\n)[^]*?(?=<!-- end -->)/g;
+
+/** The rows of the README, with default settings: what the store does best, and what it does worst. */
+const SUMMARY: readonly (readonly [table: string, title: string, label: string])[] = [
+  ['applications', 'load', 'load'],
+  ['applications', 'C: only gets', 'gets'],
+  ['applications', 'A: 50 % updates', 'half gets, half updates'],
+  ['bytes', 'durable puts, 1,000 in flight', 'durable puts, 1,000 in flight'],
+  ['bytes', 'durable puts, one at a time', 'durable puts, one at a time'],
+  ['large', 'uniform gets', 'gets beyond the memory budget'],
+  ['large', 'scans of 50', 'scans beyond the memory budget'],
+  ['applications', 'opening after the load', 'opening'],
+];
 
 /** The text of each file, by its path in the repository. `read` returns the present text of a page. */
 export function publishedFiles(results: Results, read: (path: string) => string): Record<string, string> {
@@ -48,16 +60,18 @@ function gainOf({ rows }: Table): string {
 }
 
 function summaryOf({ machine, tables }: Results): string {
-  const { applications, large, bytes } = tables;
-  const keys = (table: Table): string => table.keys.toLocaleString('en');
-  const durable = (title: string): string =>
-    amount(bytes!.rows.find((row) => row.title.endsWith(title))!.figures['htkv']!, '/s');
+  const rows = SUMMARY.map(([name, title, label]): Row => {
+    const row = tables[name]?.rows.find((each) => each.title === title);
+    if (row === undefined) throw new RangeError(`expected a row "${title}" in the table ${name}`);
+    const figures = ['htkv', ...peersOf(row)].map((store) => [store, row.figures[store]!] as const);
+    const keys = tables[name]!.keys.toLocaleString('en');
+    return { title: `${label} (${keys} keys)`, unit: row.unit, figures: Object.fromEntries(figures) };
+  });
+  const mean = times(geometricMean(tables['applications']!)!);
   return [
-    `**Speed.** With ${keys(applications!)} text keys and JSON values, ${times(geometricMean(applications!)!)} the best of lmdb, classic-level and SQLite:`,
-    `the geometric mean of a load, YCSB A to F and a queue (${machine}).`,
-    `Durable puts run at ${durable('one at a time')} one at a time, and at ${durable('in flight')} with 1,000 in flight.\n`,
-    `* **${keys(applications!)} keys.** ${lossesOf(applications!)}`,
-    `* **${keys(large!)} keys.** ${lossesOf(large!)}`,
-    `* **Byte keys, and durable puts.** ${lossesOf(bytes!)}`,
+    tableOf({ rows }),
+    '',
+    `A ratio above 1 is a win. Over a load, YCSB A to F and a queue, the geometric mean is ${mean} the best peer of each.`,
+    `Measured on ${machine}.`,
   ].join('\n');
 }

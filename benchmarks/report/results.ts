@@ -68,7 +68,7 @@ export function ratioOf({ figures, unit }: Row, name: string, other: string): nu
 }
 
 /** The geometric mean of the ratios to the best peer; undefined if no row counts in it. */
-export function geometricMean({ rows }: Table): number | undefined {
+export function geometricMean({ rows }: Pick<Table, 'rows'>): number | undefined {
   const ratios = rows.flatMap((row) => (row.isInMean === true ? (compare(row)?.ratio ?? []) : []));
   if (ratios.length === 0) return undefined;
   return ratios.reduce((product, ratio) => product * ratio) ** (1 / ratios.length);

@@ -1,16 +1,16 @@
 /**
  * Gate: the repository installs from its git address and from the tarball of `pnpm pack`, in an empty project of somebody
- * who has nothing else, and what it gives works: the code of the README, the types, the binary, and all examples in the oldest
- * Node. With the argument `everywhere` they have to say the same in Bun and in Deno.
+ * who has nothing else, and what it gives works: the code of the README, the types, the binary, and the tutorial, the recipes and
+ * the examples in the oldest Node. With the argument `everywhere` they have to say the same in Bun and in Deno.
  */
 
 import { execFile } from 'node:child_process';
 import {
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
-  realpathSync,
   rmSync,
   symlinkSync,
   writeFileSync,
@@ -23,6 +23,7 @@ import { copySources } from './copy-sources.ts';
 import { installTools } from './install-tools.ts';
 import { nodeRuntimes } from './node-runtimes.ts';
 import { root, runCommand, runScript, runTool } from '../packages/repo-tests/runner/run-command.ts';
+import { readmeProgram, recipes, tutorialSteps } from '../packages/repo-tests/tidy/manual-programs.ts';
 import { read } from '../packages/repo-tests/tidy/repository.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'htkv-install-'));
@@ -65,12 +66,16 @@ function makeProject(name: string, manager: string, words: readonly string[]): s
   return project;
 }
 
-/** Runs the example of the README, `require`, and `htkvctl`, and compiles against the types of every entry point. */
+/** Runs the program of the README, `require`, and `htkvctl`, follows the links of `llms.txt`, and compiles against the types of every entry point. */
 function useProject(project: string): void {
   const inProject = { directory: project, environment: newcomer };
-  const example = /^```ts\n([\s\S]*?)^```$/m.exec(read('README.md'))![1]!;
-  writeFileSync(join(project, 'readme.ts'), example);
-  runCommand(node, ['--experimental-strip-types', 'readme.ts'], inProject);
+  writeFileSync(join(project, 'app.mjs'), readmeProgram());
+  runCommand(node, ['app.mjs'], inProject);
+  const installed = join(project, 'node_modules/hightower-kv');
+  for (const [, page = ''] of readFileSync(join(installed, 'llms.txt'), 'utf8').matchAll(/\]\((.+?)\)/g)) {
+    if (!existsSync(join(installed, page)))
+      throw new Error(`expected the package to have ${page} of llms.txt`);
+  }
   runCommand(
     node,
     ['--eval', `require('hightower-kv').SingleNodeEngine.openSync({ dataDir: 'kv' }).close()`],
@@ -108,25 +113,27 @@ async function compareRuntimes(project: string): Promise<void> {
     [`Node ${version}`]: [node, '--experimental-strip-types'],
     ...(process.argv[2] === 'everywhere' ? otherRuntimes() : {}),
   };
-  // Not every runtime has SQLite. The demos `start` and `cluster` run in a clone, and have tests of their own.
-  const examples = readdirSync(join(root, 'examples')).filter((name) =>
-    /^(?!start|cluster|cache).*\.ts$/.test(name),
-  );
-  // The library of schemas that an example uses, as its user would have installed it.
-  symlinkSync(
-    realpathSync(join(root, 'examples/node_modules/zod')),
-    join(project, 'node_modules/zod'),
-    'junction',
-  );
-  for (const name of examples) {
-    const text = readFileSync(join(root, 'examples', name), 'utf8');
-    writeFileSync(join(project, name), text.replaceAll(`'@htkv/`, `'hightower-kv/`));
-  }
+  // The demos `start` and `cluster` run in a clone, and have tests of their own.
+  const ofClone = readdirSync(join(root, 'examples'))
+    .filter((name) => /^(?!start|cluster).*\.ts$/.test(name))
+    .map((name) => ({ name, text: read(`examples/${name}`).replaceAll(`'@htkv/`, `'hightower-kv/`) }));
+  const examples: readonly { name: string; text: string; isOrdered?: boolean }[] = [
+    ...ofClone,
+    tutorialSteps().at(-1)!,
+    // Not every runtime has SQLite.
+    ...recipes().filter(({ text }) => !text.includes('node:sqlite')),
+  ];
+  for (const { name, text } of examples) writeFileSync(join(project, name), text);
   const said = await Promise.all(
     Object.entries(runtimes).map(async ([runtime, [program = '', ...words]]) => {
-      const outputs: string[] = [];
-      for (const name of examples) outputs.push(await runExample(project, program, [...words, name]));
-      return { runtime, output: outputs.join('\n') };
+      // The programs of the manual keep their stores in the current directory.
+      const directory = mkdtempSync(join(project, 'run-'));
+      const lines: string[] = [];
+      for (const { name, isOrdered = true } of examples) {
+        const printed = (await runExample(directory, program, [...words, join(project, name)])).split('\n');
+        lines.push(...(isOrdered ? printed : printed.toSorted()));
+      }
+      return { runtime, output: lines.join('\n') };
     }),
   );
   for (const { runtime, output } of said) {
@@ -146,8 +153,8 @@ function otherRuntimes(): Record<string, string[]> {
 }
 
 /** What an example prints, without what is random. */
-async function runExample(project: string, program: string, words: readonly string[]): Promise<string> {
-  const { stdout } = await promisify(execFile)(program, words, { cwd: project, env: newcomer });
+async function runExample(directory: string, program: string, words: readonly string[]): Promise<string> {
+  const { stdout } = await promisify(execFile)(program, words, { cwd: directory, env: newcomer });
   return stdout.replaceAll(/[0-9a-f]{16}|\/htkv-\S+|\d+ tried again/g, '...');
 }
 

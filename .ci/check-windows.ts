@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
 import { runCommand, runScript } from '../packages/repo-tests/runner/run-command.ts';
-import { read } from '../packages/repo-tests/tidy/repository.ts';
+import { readmeProgram } from '../packages/repo-tests/tidy/manual-programs.ts';
 import { copySources } from './copy-sources.ts';
 import { cloneForWindows, linkWorkspace } from './windows-checkout.ts';
 import { CAN_RUN_WINE, Wine } from './wine.ts';
@@ -78,12 +78,12 @@ async function usePackage(wine: Wine, clone: string): Promise<void> {
   mkdirSync(project);
   writeFileSync(join(project, 'package.json'), '{}');
   await wine.run([...NPM, 'install', wine.pathOf(globSync(join(clone, '*.tgz'))[0]!)], project);
-  writeFileSync(join(project, 'app.mjs'), /^```ts\n([\s\S]*?)^```$/m.exec(read('README.md'))![1]!);
+  writeFileSync(join(project, 'app.mjs'), readmeProgram());
   const commands: readonly (readonly [command: string, printed: RegExp])[] = [
-    ['node app.mjs', /^user:2 Grace/m],
+    ['node app.mjs', /name: 'Ada'/],
     [String.raw`node_modules\.bin\htkvctl backup -d kv-data .\all.backup`, /all\.backup/],
     [String.raw`node_modules\.bin\htkvctl restore .\all.backup restored`, /restored/],
-    [String.raw`node_modules\.bin\htkvctl get -d restored user:1`, /^Ada/],
+    [String.raw`node_modules\.bin\htkvctl get -d restored greeting`, /^hello/],
     [String.raw`node_modules\.bin\htkv-server --version`, /^\d+\.\d+\.\d+/],
   ];
   for (const [command, printed] of commands) {

@@ -46,6 +46,7 @@ for (const words of [
 ]) {
   console.log(`  npx -y pnpm@12 htkvctl ${words}`);
 }
+console.log('\n  The tutorial is docs/start.md, and the index of the manual docs/README.md');
 
 /** Runs an example as a person would, and prints what it says. */
 function runExample(file: string): void {

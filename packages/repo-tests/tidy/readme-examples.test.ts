@@ -4,6 +4,7 @@
  */
 
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { forWorkspace } from './manual-programs.ts';
 import { listFiles, read, workspacePackages } from './repository.ts';
 import { TrialWorkspace } from './trial-workspace.ts';
 
@@ -20,8 +21,7 @@ const examples = listFiles((path) =>
   /^(?:README\.md|docs\/.*\.md|(?:packages|apps)\/[^/]+\/README\.md)$/.test(path),
 ).flatMap((page) =>
   Array.from(read(page).matchAll(/^```ts\n([\s\S]*?)^```$/gm), ([, example = ''], index) => {
-    // The package of all packages is not built here. A gate installs it, and runs the example of the first page as it is.
-    const text = example.replace("'hightower-kv'", "'@htkv/engine'").replaceAll("'hightower-kv/", "'@htkv/");
+    const text = forWorkspace(example);
     const directory = homeOf(page, text);
     return {
       name: `${page}, example ${index + 1}`,
@@ -49,8 +49,8 @@ afterEach(() => {
 
 afterAll(() => trial[Symbol.dispose]());
 
-test('there are examples, and that of the first page is one of them', () => {
-  expect(examples.map(({ name }) => name)).toContain('README.md, example 1');
+test('there are examples, and the recipes are among them', () => {
+  expect(examples.map(({ name }) => name)).toContain('docs/recipes/shop.md, example 1');
   expect(examples.length).toBeGreaterThanOrEqual(5);
 });
 
@@ -66,7 +66,8 @@ test('all of them compile', () => {
   expect(trial.typescript('examples.json')).toEqual({ passed: true, output: '' });
 });
 
-test.for(examples)('$name runs', ({ path }) => {
+// The recipes run in `manual-programs.test.ts`, which also compares what they print.
+test.for(examples.filter(({ name }) => !name.startsWith('docs/recipes/')))('$name runs', ({ path }) => {
   const { passed, output } = trial.node(path);
   expect(output).not.toBe('');
   expect(passed, output).toBe(true);

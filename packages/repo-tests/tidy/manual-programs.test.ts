@@ -1,0 +1,76 @@
+/**
+ * Proves that the programs of the README, the tutorial and the recipes print what their pages show, in a project that has
+ * nothing but our packages, and that each can be run again on the store that it has left.
+ */
+
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { freshDirectory } from '@htkv/development/fresh-directory';
+import { expect, test } from 'vitest';
+
+import { blocksOf, forWorkspace, readmeProgram, recipes, tutorialSteps } from './manual-programs.ts';
+import { root } from './repository.ts';
+
+class Project {
+  readonly #directory = freshDirectory();
+
+  constructor() {
+    mkdirSync(join(this.#directory, 'node_modules'));
+    symlinkSync(join(root, 'packages'), join(this.#directory, 'node_modules/@htkv'), 'junction');
+  }
+
+  run({ name, text }: { readonly name: string; readonly text: string }): string {
+    writeFileSync(join(this.#directory, name), forWorkspace(text));
+    return this.node(name);
+  }
+
+  node(...words: string[]): string {
+    const options = ['--conditions=built', '--disable-warning=ExperimentalWarning'];
+    return execFileSync(process.execPath, [...options, ...words], {
+      cwd: this.#directory,
+      encoding: 'utf8',
+      stdio: 'pipe',
+      env: { ...process.env, FORCE_COLOR: '0', HTKV_CONFIG: '' },
+    });
+  }
+}
+
+test('the program of the README prints what its comments say, twice', () => {
+  const project = new Project();
+  const program = { name: 'app.mjs', text: readmeProgram() };
+  const prints = Array.from(program.text.matchAll(/^console\.log.* \/\/ (.*\n)/gm), ([, line]) => line).join(
+    '',
+  );
+  expect([project.run(program), project.run(program)]).toEqual([prints, prints]);
+});
+
+test('the tutorial prints what it shows after each step, its backup restores, and it runs again', () => {
+  const project = new Project();
+  const steps = tutorialSteps();
+  expect(steps).toHaveLength(blocksOf('docs/start.md', 'js').length);
+  // The page has the reader run the first step twice.
+  for (const [index, step] of [steps[0]!, ...steps].entries()) {
+    expect(project.run(step)).toBe(step.prints.replace('run 1', `run ${index + 1}`));
+  }
+
+  const commands = blocksOf('docs/start.md', 'sh syntax').join('').trim().split('\n');
+  const htkvctl = join(root, 'apps/htkvctl/dist/bin.js');
+  const printed = commands.map((line) =>
+    project.node(htkvctl, ...line.replace('npx htkvctl ', '').split(' ')),
+  );
+  expect(printed.at(-1)).toBe('The Tea Shop');
+
+  const whole = steps.at(-1)!;
+  expect(project.run(whole)).toBe(whole.prints.replace('run 1', 'run 8').replace('shop-7', 'shop-8'));
+});
+
+test.for(recipes())('the recipe $name prints what its page shows, and runs again', (recipe) => {
+  const project = new Project();
+  const lines = (text: string): string[] =>
+    recipe.isOrdered ? text.split('\n') : text.split('\n').toSorted();
+  expect(recipe.text).not.toMatch(/ from '(?!node:|hightower-kv\b)/);
+  expect(lines(project.run(recipe))).toEqual(lines(recipe.prints));
+  expect(project.run(recipe)).not.toBe('');
+});

@@ -1,0 +1,52 @@
+/** The programs that the README, the tutorial and the recipes tell a reader to save and run, read from their pages. */
+
+import { basename } from 'node:path';
+
+import { listFiles, read } from './repository.ts';
+
+export interface Program {
+  /** The file that the reader saves. */
+  readonly name: string;
+  readonly text: string;
+  /** What the page says it prints. */
+  readonly prints: string;
+  /** False where the page says that the lines come in some order. */
+  readonly isOrdered: boolean;
+}
+
+const LAST_LINE = 'await store.close();\n';
+
+export function readmeProgram(): string {
+  return blocksOf('README.md', 'js')[0]!;
+}
+
+/** The whole program after each step. A step goes above the last line, and adds to the output. */
+export function tutorialSteps(): Program[] {
+  const [first = '', ...steps] = blocksOf('docs/start.md', 'js');
+  const outputs = blocksOf('docs/start.md', 'text');
+  return outputs.map((_, index) => ({
+    name: 'shop.mjs',
+    text: first.replace(LAST_LINE, () => [...steps.slice(0, index), LAST_LINE].join('\n')),
+    prints: outputs.slice(0, index + 1).join(''),
+    isOrdered: true,
+  }));
+}
+
+export function recipes(): Program[] {
+  return listFiles((path) => path.startsWith('docs/recipes/')).map((page) => ({
+    name: `${basename(page, '.md')}.mts`,
+    text: blocksOf(page, 'ts')[0]!,
+    prints: blocksOf(page, 'text')[0]!,
+    isOrdered: !read(page).includes('in some order:'),
+  }));
+}
+
+export function blocksOf(page: string, language: string): string[] {
+  const blocks = read(page).matchAll(new RegExp(`^\`\`\`${language}\n([^]*?)^\`\`\`$`, 'gm'));
+  return Array.from(blocks, ([, text = '']) => text);
+}
+
+/** `hightower-kv` is not built in the workspace. The gate `install` runs the programs with it, unchanged. */
+export function forWorkspace(text: string): string {
+  return text.replaceAll("'hightower-kv'", "'@htkv/engine'").replaceAll("'hightower-kv/", "'@htkv/");
+}

@@ -1,9 +1,10 @@
 /** Proves that what an operator looks at is true: health, metrics, log lines and spans. */
 import { trace, type Span, type Tracer } from '@opentelemetry/api';
 import { Histogram, Registry } from '@prometheus-io/client';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { RequestDurations } from '../src/counts/request-durations.ts';
+import { logBackground } from '../src/observation/background-log.ts';
 import { request, sendJson } from './request.ts';
 import { served } from './served.ts';
 
@@ -58,6 +59,28 @@ test('a store that takes no writes is not ready, but alive', async () => {
     json: { code: 'ENGINE_CLOSED' },
   });
   expect((await request(`${server.url}/health/live`)).status).toBe(200);
+});
+
+test('failures of background tasks are counted, and logged once each', async () => {
+  await using server = await served();
+  const stats = server.engine.stats();
+  const lastFailure = { task: 'compaction', code: 'STORAGE_IO', message: 'EIO', at: 0 };
+  const log = { error: vi.fn<() => void>() };
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const stop = logBackground(server.engine, log);
+  vi.advanceTimersByTime(3000);
+  for (const failures of [1, 2]) {
+    vi.spyOn(server.engine, 'stats').mockReturnValue({ ...stats, background: { failures, lastFailure } });
+    vi.advanceTimersByTime(3000);
+  }
+  stop();
+  vi.useRealTimers();
+  const line = { task: 'compaction', code: 'STORAGE_IO', reason: 'EIO' };
+  expect(log.error.mock.calls).toEqual(
+    [1, 2].map((failures) => [{ ...line, failures }, 'a background task failed']),
+  );
+  expect((await request(`${server.url}/metrics`)).text).toContain('\nhtkv_background_failures_total 2\n');
 });
 
 test('a request is a span of the trace that its headers name', async () => {

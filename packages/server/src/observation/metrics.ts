@@ -63,7 +63,12 @@ const OF_DOUBT: readonly Figure<number | undefined>[] = [
   ],
 ];
 
-const OF_SCRUBS: readonly Figure<readonly EngineStats[]>[] = [
+const OF_BACKGROUND: readonly Figure<readonly EngineStats[]>[] = [
+  [
+    'htkv_background_failures_total',
+    'Steps of background tasks that failed',
+    (engines) => engines.reduce((sum, { background }) => sum + background.failures, 0),
+  ],
   [
     'htkv_scrub_last_pass_timestamp_seconds',
     'When the scrub last finished checking all files; 0 before that',
@@ -210,7 +215,7 @@ export class Metrics {
     const engines = engineStatsOf(this.#store);
     if (this.#store.stats !== undefined) this.#update(OF_ENGINE, engines[0]!);
     if (engines.length > 0) {
-      this.#update(OF_SCRUBS, engines);
+      this.#update(OF_BACKGROUND, engines);
       const served = { store: this.#store, namespaces: this.#namespaces };
       this.#update(OF_DAMAGE, findingsOf(served, engines));
       this.#update(OF_DOUBT, uncertainUpTo(served));

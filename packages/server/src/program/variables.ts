@@ -17,13 +17,13 @@ export function numberOf(env: Environment, name: string, least: number, most: nu
   throw wrong(name, `a whole number from ${least} to ${most}`, text);
 }
 
-/** The items of a comma-separated variable. */
 export function choiceOf(env: Environment, name: string, choices: readonly string[]): string | undefined {
   const text = env[name];
   if (text === undefined || choices.includes(text)) return text;
   throw wrong(name, `one of ${choices.join(', ')}`, text);
 }
 
+/** The items of a comma-separated variable. */
 export function listOf(
   env: Environment,
   name: string,

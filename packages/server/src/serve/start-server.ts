@@ -24,6 +24,7 @@ import type { ThreadPart } from '../counts/thread-part.ts';
 import { reloadCertificate } from '../http/certificate-files.ts';
 import { openSockets, unusedConnections } from '../http/connections.ts';
 import type { HttpServer } from '../http/schema-types.ts';
+import { logBackground } from '../observation/background-log.ts';
 import { logBackup } from '../observation/backup-log.ts';
 import { logDamage } from '../observation/store-damage.ts';
 import { logTier } from '../observation/tier-log.ts';
@@ -87,6 +88,7 @@ export async function startServer(
   if (store.tier !== undefined && thread.handOn === undefined)
     server.server.once('close', logTier(store.tier, server.log));
   if (thread.handOn === undefined) server.server.once('close', logDamage(options, server.log));
+  if (thread.handOn === undefined) server.server.once('close', logBackground(store, server.log));
   if (backup !== undefined) server.server.once('close', logBackup(backup, server.log));
   if (namespaces !== undefined) void logUnnamed(namespaces, server.log);
   if (cluster !== undefined && !isOpen && !access.isClosed)

@@ -1,6 +1,8 @@
 /** Proves the public calls on real directories: what a restore has, what is refused, and what a failure leaves. */
+import { randomBytes } from 'node:crypto';
 import { cpSync, existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { crc32 } from 'node:zlib';
 
 import { continuousBackup, listBackups, restoreBackup, restorePrefix, verifyBackup } from '@htkv/backup';
 import { freshDirectory } from '@htkv/development/fresh-directory';
@@ -228,6 +230,20 @@ test('a copy that keeps less does not prune the line of its idle original', asyn
   expect(await stateOf(await trial.restore({ line: idle.stats().line }))).toEqual(await stateOf(original));
 });
 
+test('a shorter keepMs counts at once for a store that starts again where it was', async () => {
+  await using trial = new Trial();
+  const engine = trial.open();
+  const at = trial.now;
+  await (await trial.start(engine)).close();
+  for (let start = 0; start < 5; start += 1) {
+    trial.now += 60_000;
+    await using backup = await trial.start(engine, { keepMs: 1000 });
+    await engine.put('key', String(start));
+    await backup.flush();
+  }
+  await expect(trial.restore({ at })).rejects.toMatchObject({ code: 'BACKUP_OUT_OF_RANGE' });
+});
+
 test('a copy that is out of date does not replace its original, until a restore chooses it', async () => {
   await using trial = new Trial();
   const dataDir = freshDirectory();
@@ -364,19 +380,27 @@ test('beyond historyBytes a snapshot follows, the list has the gap, and a damage
 
 test('changes and a snapshot of several objects each arrive whole, with a commit that is larger than a block', async () => {
   await using trial = new Trial();
+  const to = freshDirectory();
   const engine = trial.open({ memoryBudget: 2 ** 24 });
-  const fill = async (name: string): Promise<void> => {
-    for (let commit = 0; commit < 12; commit += 1) {
-      const length = commit === 3 ? 3000 : 800;
+  const fill = async (name: string, commits: number): Promise<void> => {
+    for (let commit = 0; commit < commits; commit += 1) {
+      const length = commit === 3 ? 300 : 80;
       await engine.putMany(
-        Array.from({ length }, (_, index) => [`${name}/${commit}/${index}`, String(index).padEnd(1000)]),
+        Array.from({ length }, (_, index) => [
+          `${name}/${commit}/${index}`,
+          randomBytes(2000).toString('hex').padEnd(10_000),
+        ]),
       );
     }
   };
-  await fill('snapshot');
-  await using backup = await trial.start(engine, { masterKey: KEY });
-  await fill('changes');
+  const digestOf = (store: SingleNodeEngine): number =>
+    [...store.entries()].reduce((sum, [key, value]) => crc32(value, crc32(key, sum)), 0);
+  await fill('snapshot', 12);
+  await using backup = await continuousBackup(engine, { to, masterKey: KEY, ...MANUAL });
+  await fill('changes', 55);
   await backup.flush();
-  expect([backup.stats().objects, trial.objects.objects.size]).toEqual([2, 5]);
-  expect((await stateOf(await trial.restore({ masterKey: KEY }))) === (await stateOf(engine))).toBe(true);
+  const { objects } = backup.stats();
+  expect(objects).toBeGreaterThan(1);
+  expect(await listBackups({ from: to })).toMatchObject([{ objects: objects + 3 }]);
+  expect(digestOf(await trial.restore({ from: to, masterKey: KEY }))).toBe(digestOf(engine));
 });

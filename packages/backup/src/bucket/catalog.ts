@@ -89,7 +89,7 @@ function branchesOf(line: string, objects: readonly StoredObject[]): Branch[] {
       steps.push(step);
       root = step.from;
     }
-    // What lay before a gap was pruned.
+    // What came before a gap was pruned.
     if (steps.at(-1)?.kind === 'gap' && !snapshots.has(root.id)) root = steps.pop()!.to;
     steps.reverse();
     const own = [root, ...steps.map(({ to }) => to)].flatMap(({ id }) => snapshots.get(id) ?? []);

@@ -26,16 +26,9 @@ export class DirectoryObjects implements ObjectStore {
     const partial = `${path}.${newToken()}.partial`;
     return this.#coded('write', name, async () => {
       try {
-        if (FOLDER.test(name)) {
-          await mkdir(dirname(path), { mode: 0o700 });
-          syncDirectory(this.location);
-        }
-      } catch (error) {
-        if (errorCode(error) !== 'EEXIST') throw error;
-      }
-      try {
-        await withFile(open(partial, 'wx', 0o600), async (file) => {
-          await file.writeFile(bytes);
+        await withFile(this.#create(partial), async (file) => {
+          // `writeFile` would wait for the event loop after each half MiB.
+          for (let done = 0; done < bytes.length;) done += (await file.write(bytes, done)).bytesWritten;
           await file.sync();
         });
         await retriedAsync(() => rename(partial, path));
@@ -101,6 +94,20 @@ export class DirectoryObjects implements ObjectStore {
       if (errorCode(error) !== 'ENOENT') throw error;
     }
     return undefined;
+  }
+
+  /** The first object of a line creates its folder. */
+  async #create(path: string): Promise<FileHandle> {
+    try {
+      return await open(path, 'wx', 0o600);
+    } catch (error) {
+      if (errorCode(error) !== 'ENOENT' || dirname(path) === this.location) throw error;
+    }
+    await mkdir(dirname(path), { mode: 0o700 }).catch((error: unknown) => {
+      if (errorCode(error) !== 'EEXIST') throw error;
+    });
+    syncDirectory(this.location);
+    return open(path, 'wx', 0o600);
   }
 
   async #coded<Result>(action: string, what: string, call: () => Promise<Result>): Promise<Result> {

@@ -1,4 +1,4 @@
-/** Opens the place of a backup: a bucket of S3, a directory, or an object store of the caller. */
+/** Opens the location of a backup: a bucket of S3, a directory, or an object store of the caller. */
 import { resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { makeDirectory } from '@htkv/engine/internal';
@@ -9,6 +9,7 @@ import type { ObjectStore, S3Options } from '@htkv/tiering';
 import { bucketFrom, openS3, Requests, S3_OPTION_NAMES, TIER_VARIABLES } from '@htkv/tiering/internal';
 
 import { objectMissing } from '../base/failure.ts';
+import { freeBuffer } from '../base/free-buffer.ts';
 import { checkKeys, piecesOf, type BackupKeys, type Piece } from '../format/piece.ts';
 import { catalogOf, type Catalog } from './catalog.ts';
 import { DirectoryObjects } from './directory-objects.ts';
@@ -53,10 +54,12 @@ export class Bucket {
     return catalogOf(listing);
   }
 
-  /** A name stands for its contents, so one that is taken was written by an earlier attempt. */
+  /** A name stands for its contents, so one that is taken was written by an earlier attempt. Once it resolves, `bytes` may be freed. */
   async put(name: string, bytes: Uint8Array): Promise<void> {
     try {
       await this.#requests.put(name, bytes);
+      // An object store of the caller may keep them.
+      if (this.#isOwn) freeBuffer(bytes);
     } catch (error) {
       if (errorCode(error) !== 'TIERING_PREFIX_TAKEN') throw error;
     }
@@ -132,9 +135,9 @@ function s3OptionsOf(url: string, settings: BucketSettings = {}): S3Options {
   if (bucket === undefined)
     throw new ArgumentRangeError('expected s3://bucket/prefix, without credentials or a query');
   const given = Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));
-  const place = { ...given, bucket, prefix: path === '' ? '' : `${path}/` };
+  const location = { ...given, bucket, prefix: path === '' ? '' : `${path}/` };
   if (settings.credentials !== undefined)
-    return { region: 'us-east-1', credentials: settings.credentials, ...place };
+    return { region: 'us-east-1', credentials: settings.credentials, ...location };
   const found = bucketFrom(
     {
       env: { ...process.env, S3_BUCKET: bucket },
@@ -143,7 +146,7 @@ function s3OptionsOf(url: string, settings: BucketSettings = {}): S3Options {
     },
     TIER_VARIABLES.filter(({ option }) => SETTING_NAMES.includes(option)),
   );
-  if (found !== undefined) return { ...found, ...place };
+  if (found !== undefined) return { ...found, ...location };
   const variables = 'AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or S3_CREDENTIALS=default-chain';
   throw new CodedError(
     'TIERING_DENIED',

@@ -8,12 +8,13 @@
  * ```
  */
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
-import { setImmediate } from 'node:timers/promises';
-import { promisify } from 'node:util';
-import { brotliCompress, brotliDecompress, constants, crc32 } from 'node:zlib';
+import { crc32 } from 'node:zlib';
 import { ArgumentTypeError, CodedError } from '@htkv/state';
 
 import { backupFailure, objectDamaged } from '../base/failure.ts';
+import { freeBuffer } from '../base/free-buffer.ts';
+import { TimeSlices } from '../base/time-slices.ts';
+import { compress, decompress } from './brotli.ts';
 
 /** A key of 32 bytes; or for a rotation, the key for new objects and those that older ones need. */
 export type BackupKeys =
@@ -56,7 +57,7 @@ export interface Piece {
   readonly blocks: readonly Block[];
 }
 
-/** What a block and an object hold before compression, unless one commit or value is larger. */
+/** What a block and a part of a snapshot hold before compression, unless one commit or value is larger. */
 export const BLOCK_BYTES: number = 1024 * 1024;
 export const OBJECT_BYTES: number = 8 * BLOCK_BYTES;
 
@@ -73,11 +74,6 @@ const BLOCKS_UNTRIED = 15;
 /** Smaller blocks say little about the next ones, and cost little to try. */
 const TELLING_BYTES = 64 * 1024;
 
-/** Its lowest quality shrinks JSON as much as DEFLATE does at level 1, in less than half the time. */
-const BROTLI = { [constants.BROTLI_PARAM_QUALITY]: 0, [constants.BROTLI_PARAM_LGWIN]: 18 };
-const compress = promisify(brotliCompress);
-const decompress = promisify(brotliDecompress);
-
 /** Copies of the keys, the one for writing first. Throws a `TypeError`. */
 export function checkKeys(given: BackupKeys | undefined): Uint8Array[] {
   if (given === undefined) return [];
@@ -93,13 +89,20 @@ export class PieceWriter {
   readonly #key: Uint8Array | undefined;
   #blocks: Promise<Block>[] = [];
   #untried = 0;
-  /** New buffers at the speed of a busy store would cause a full garbage collection every second. */
+  readonly #slices = realSlices();
+  /** The size of the last large block after compression, as a share of its size before. */
+  #ratio = 1;
   readonly #spares: Uint8Array<ArrayBuffer>[] = [];
   /** Of the blocks since the last piece, before compression. */
   bytes = 0;
 
   constructor(key: Uint8Array | undefined) {
     this.#key = key;
+  }
+
+  /** An estimate of {@link bytes} after compression. */
+  get storedBytes(): number {
+    return this.bytes * this.#ratio;
   }
 
   /** Memory for a block, with at least `bytes` of any contents. */
@@ -126,6 +129,7 @@ export class PieceWriter {
     const pending = this.#blocks;
     this.clear();
     const blocks = await Promise.all(pending);
+    this.#slices.begin();
     const salt = randomBytes(16).toString('hex');
     const secret = this.#key && deriveKey(this.#key, salt);
     const stored = { ...header, blocks: blocks.length, ...(secret && { salt, check: secret.check }) };
@@ -141,14 +145,17 @@ export class PieceWriter {
       at = piece.writeUInt8(Number(isCompressed), piece.writeUInt32LE(payload.length + tagBytes, at));
       const cipher =
         secret && createCipheriv('aes-256-gcm', secret.key, nonceOf(index, isCompressed)).setAAD(json);
-      for await (const slice of slicesOf(payload)) {
-        piece.set(cipher?.update(slice) ?? slice, at);
-        at += slice.length;
+      for await (const part of partsOf(payload, this.#slices)) {
+        const encrypted = cipher?.update(part);
+        piece.set(encrypted ?? part, at);
+        at += part.length;
+        if (encrypted !== undefined) freeBuffer(encrypted);
       }
-      if (!isCompressed) this.#release(payload);
+      if (isCompressed) freeBuffer(payload);
+      else this.#release(payload);
       cipher?.final();
       at += cipher?.getAuthTag().copy(piece, at) ?? 0;
-      at = piece.writeUInt32LE(await checksumOf(piece.subarray(start, at)), at);
+      at = piece.writeUInt32LE(await checksumOf(piece.subarray(start, at), this.#slices), at);
     }
     // An object store may count on `slice` to copy, which that of a `Buffer` does not.
     return new Uint8Array(piece.buffer, 0, at);
@@ -161,25 +168,25 @@ export class PieceWriter {
       this.#untried -= 1;
       return plain;
     }
-    // With space for the usual result, zlib does not wait for the event loop in between.
-    const payload = await compress(raw, { params: BROTLI, chunkSize: (raw.length >>> 1) + 1024 }).catch(
-      () => raw,
-    );
-    if (isTelling && payload.length > 0.9 * raw.length) this.#untried = BLOCKS_UNTRIED;
+    const payload = await compress(raw).catch(() => raw);
+    if (isTelling) this.#ratio = Math.min(1, payload.length / raw.length);
+    if (isTelling && this.#ratio > 0.9) this.#untried = BLOCKS_UNTRIED;
     if (payload.length >= raw.length) return plain;
     this.#release(raw);
     return { payload, isCompressed: true };
   }
 
   #release({ buffer }: Uint8Array): void {
-    if (buffer.byteLength === BUFFER_BYTES && this.#spares.length < SPARES_MAX)
-      this.#spares.push(new Uint8Array(buffer as ArrayBuffer));
+    const whole = new Uint8Array(buffer as ArrayBuffer);
+    if (whole.length === BUFFER_BYTES && this.#spares.length < SPARES_MAX) this.#spares.push(whole);
+    else freeBuffer(whole);
   }
 }
 
 /** The pieces of an object, at least one. Throws `BACKUP_DAMAGED` at the first that is not whole. */
 export async function* piecesOf(object: string, bytes: Uint8Array): AsyncGenerator<Piece, void, undefined> {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  const slices = realSlices();
   let at = 0;
   /** The payload of the next frame, whose length stands at `lengthAt` of the `headBytes` before it. */
   const take = async (headBytes: number, lengthAt: number): Promise<Buffer> => {
@@ -187,7 +194,7 @@ export async function* piecesOf(object: string, bytes: Uint8Array): AsyncGenerat
     const length = start + headBytes <= buffer.length ? buffer.readUInt32LE(start + lengthAt) : 0;
     const end = start + headBytes + length;
     if (end + 4 > buffer.length) throw objectDamaged(object, 'it ends too early');
-    if (buffer.readUInt32LE(end) !== (await checksumOf(buffer.subarray(start, end))))
+    if (buffer.readUInt32LE(end) !== (await checksumOf(buffer.subarray(start, end), slices)))
       throw objectDamaged(object, `the checksum at byte ${end} does not match`);
     at = end + 4;
     return buffer.subarray(start + headBytes, end);
@@ -242,6 +249,7 @@ export async function* blocksOf(
   keys: readonly Uint8Array[],
 ): AsyncGenerator<Uint8Array, void, undefined> {
   const key = keyOf(piece, keys);
+  const slices = realSlices();
   for (const [index, { payload, isCompressed }] of piece.blocks.entries()) {
     let raw = payload;
     try {
@@ -251,12 +259,11 @@ export async function* blocksOf(
         });
         decipher.setAAD(piece.headerBytes).setAuthTag(payload.subarray(-TAG_BYTES));
         const parts: Uint8Array[] = [];
-        for await (const slice of slicesOf(payload.subarray(0, -TAG_BYTES)))
-          parts.push(decipher.update(slice));
+        for await (const part of partsOf(payload.subarray(0, -TAG_BYTES), slices))
+          parts.push(decipher.update(part));
         raw = Buffer.concat([...parts, decipher.final()]);
       }
-      if (isCompressed)
-        raw = await decompress(raw, { chunkSize: Math.min(BLOCK_BYTES / 4, 8 * raw.length + 64) });
+      if (isCompressed) raw = await decompress(raw);
     } catch {
       throw objectDamaged(object, `block ${index} was changed after it was written`);
     }
@@ -276,17 +283,20 @@ function nonceOf(block: number, isCompressed: boolean): Uint8Array {
   return nonce;
 }
 
-async function checksumOf(bytes: Uint8Array): Promise<number> {
+async function checksumOf(bytes: Uint8Array, slices: TimeSlices): Promise<number> {
   let checksum = 0;
-  for await (const slice of slicesOf(bytes)) checksum = crc32(slice, checksum);
+  for await (const part of partsOf(bytes, slices)) checksum = crc32(part, checksum);
   return checksum;
 }
 
-/** About a millisecond of work at a time, with the event loop running after each large slice. */
-async function* slicesOf(bytes: Uint8Array): AsyncGenerator<Uint8Array, void, undefined> {
-  for (let start = 0; start < bytes.length; start += 2 * BLOCK_BYTES) {
-    const slice = bytes.subarray(start, start + 2 * BLOCK_BYTES);
-    yield slice;
-    if (slice.length >= TELLING_BYTES) await setImmediate();
+/** Less than a millisecond of work at a time. */
+async function* partsOf(bytes: Uint8Array, slices: TimeSlices): AsyncGenerator<Uint8Array, void, undefined> {
+  for (let start = 0; start < bytes.length; start += BLOCK_BYTES) {
+    if (bytes.length >= TELLING_BYTES && slices.isOver) await slices.next();
+    yield bytes.subarray(start, start + BLOCK_BYTES);
   }
+}
+
+function realSlices(): TimeSlices {
+  return new TimeSlices(() => performance.now(), setImmediate);
 }

@@ -5,7 +5,7 @@ import { parseLine } from '../format/names.ts';
 
 /**
  * The history that was the store's at `at`: of the lines that had begun by then, the last. Throws `BACKUP_NOT_FOUND`, and
- * `BACKUP_AMBIGUOUS` if another history went on after that one had begun, is its rival, or is that of an unrelated store.
+ * `BACKUP_AMBIGUOUS` if another history continued after that one had begun, is its rival, or is that of an unrelated store.
  */
 export function chooseBranch(
   catalog: Catalog,
@@ -21,7 +21,7 @@ export function chooseBranch(
       const object = missingSnapshot(catalog, part.line, part.to);
       throw backupFailure(
         'BACKUP_DAMAGED',
-        `the first snapshot was never finished, or its object ${object} is missing`,
+        `the first snapshot is not finished, or its object ${object} is missing`,
         { object },
       );
     }

@@ -34,7 +34,7 @@ export interface BackupLine {
   readonly bytes: number;
 }
 
-/** The lines, oldest first; none if the place is empty. Rejects with a code of `TIERING_*` if it cannot be read. Reads no object. */
+/** The lines, oldest first; none if the location is empty. Rejects with a code of `TIERING_*` if it cannot be read. Reads no object. */
 export async function listBackups(source: BackupSource): Promise<BackupLine[]> {
   checkKnownOptions(source, ['from', ...BUCKET_OPTION_NAMES], 'options');
   const bucket = await openBucket(source.from, source);

@@ -5,6 +5,7 @@ import { applyShipped } from '@htkv/engine/internal';
 import type { Mutation } from '@htkv/state';
 
 import { backupFailure, isLoss, objectDamaged, objectMissing, shownTime } from '../base/failure.ts';
+import { freeBuffer } from '../base/free-buffer.ts';
 import type { Branch, Step } from '../bucket/catalog.ts';
 import type { Bucket } from '../bucket/open-bucket.ts';
 import { commitsOf } from '../format/commits.ts';
@@ -144,6 +145,7 @@ export class Replay {
       }
     }
     applyShipped(engine, writes);
+    for (const block of blocks) freeBuffer(block);
     this.#signal?.throwIfAborted();
   }
 }

@@ -54,7 +54,7 @@ export const POINT_OPTION_NAMES: readonly string[] = [
 ];
 
 const ISO_TIME = /^(\d{4}-\d\d-(\d\d))[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:?\d\d)$/i;
-/** After a restore, sequences and versions go on so far above the last ones, plus more than any store writes in the time since. */
+/** After a restore, sequences and versions continue so far above the last ones, plus more than any store writes in the time since. */
 const SKIP_MIN = 2 ** 32;
 const SKIP_PER_MS = 2000;
 const SKIP_SINCE = Date.UTC(2026, 0);

@@ -11,6 +11,8 @@ import type { CommitTimes } from './commit-times.ts';
 const OWN_KEY = systemKey(BACKUP_KEYS.system, utf8(BACKUP_KEYS.record));
 /** An object is made in memory. A larger commit is covered by a snapshot instead. */
 const COMMIT_BYTES_MAX = 2 ** 30;
+/** A restore holds the changes of one object in memory. */
+const CHANGE_BYTES_MAX = 40 * BLOCK_BYTES;
 
 export interface PackerContext {
   readonly times: CommitTimes;
@@ -60,7 +62,8 @@ export class ChangePacker implements WriteSink {
     if (sequence > this.#extent.upTo) return false;
     if (commits.length >= BLOCK_BYTES && (this.#unknown.length === 0 || commits.length >= 2 * BLOCK_BYTES)) {
       this.endBlock();
-      this.isFull = pieces.bytes >= OBJECT_BYTES && !this.#extent.isWhole;
+      this.isFull =
+        (pieces.storedBytes >= 2 * OBJECT_BYTES || pieces.bytes >= CHANGE_BYTES_MAX) && !this.#extent.isWhole;
     }
     if (this.isFull) return false;
     times.seek(sequence);

@@ -1,6 +1,6 @@
 /**
  * When commits were made. The log only has the timestamps of writes, which a caller may choose, as an import does. So the
- * store's last sequence is noted at every interval, and a timestamp counts only if it lies between the two notes around it.
+ * store's last sequence is noted at every interval, and a timestamp counts only if it is between the two notes around it.
  */
 
 interface Sighting {

@@ -13,6 +13,7 @@ import {
   type Bucket,
   type BucketOptions,
 } from '../bucket/open-bucket.ts';
+import { OBJECT_BYTES } from '../format/piece.ts';
 import { Shipper, type Job } from './shipper.ts';
 
 export interface ContinuousBackupOptions extends BucketOptions {
@@ -49,7 +50,7 @@ export interface BackupStats {
 }
 
 export interface ContinuousBackup extends AsyncDisposable {
-  /** Resolves when all writes so far can be restored. Rejects with the reason if one attempt fails; shipping goes on. */
+  /** Resolves when all writes so far can be restored. Rejects with the reason if one attempt fails; shipping continues. */
   flush(): Promise<void>;
   stats(): BackupStats;
   /**
@@ -209,8 +210,21 @@ class RunningBackup implements ContinuousBackup {
       if (errorCode(error) === 'ENGINE_CLOSED') return this.#endWithEngine(error as Error);
     }
     this.#stopTimer = port.environment.whenever(intervalMs, () => this.#tick());
-    if (this.#round === undefined && this.#monotonic >= this.#retryAt)
-      this.#run(false).catch(() => undefined);
+    if (this.#monotonic >= this.#retryAt) this.#catchUp().catch(() => undefined);
+  }
+
+  /** One round, and more while each is large: a pause would save no request then, and only add to the lag. */
+  async #catchUp(): Promise<void> {
+    const { counts } = this.#shipper;
+    for (let isLarge = true; isLarge && this.#isFree;) {
+      const { bytes } = counts;
+      await this.#run(false);
+      isLarge = counts.bytes - bytes >= OBJECT_BYTES / 2;
+    }
+  }
+
+  get #isFree(): boolean {
+    return this.#round === undefined && this.#closing === undefined && !this.#isStopped;
   }
 
   #endWithEngine(cause: Error): void {

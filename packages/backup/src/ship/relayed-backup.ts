@@ -20,7 +20,7 @@ import {
   type ContinuousBackup,
   type ContinuousBackupOptions,
 } from './continuous-backup.ts';
-import { findPlace, type Note } from './find-place.ts';
+import { findClaim, type Note } from './find-claim.ts';
 
 type Failure = NonNullable<BackupStats['failure']>;
 
@@ -74,7 +74,7 @@ class RelayedBackup implements ContinuousBackup {
   /** The last figures of the process that ships, and when it was first missed since, by the monotonic clock. */
   #known = NO_STATS;
   #missedAt: number | undefined;
-  /** The line of another process that this one has found in its own place. */
+  /** The line of another process that this one has found in its own location. */
   #foundLine: string | undefined;
   /** Why this process cannot ship in its turn, or finds none that does. */
   #failure: Failure | undefined;
@@ -95,7 +95,7 @@ class RelayedBackup implements ContinuousBackup {
 
   async start(): Promise<void> {
     try {
-      await this.#checkPlace();
+      await this.#checkLocation();
       // The other nodes of a cluster serve whether or not the bucket responds, and so does this one.
       await this.#claim().catch((error: Error) => {
         if (this.#port.seat === undefined || !isPassing(error)) throw error;
@@ -144,7 +144,7 @@ class RelayedBackup implements ContinuousBackup {
   }
 
   /** Finds a wrong setting now, and not when the turn comes. */
-  async #checkPlace(): Promise<void> {
+  async #checkLocation(): Promise<void> {
     const { seat } = this.#port;
     const { to } = this.#options;
     const bucket = await openBucket(to, this.#options, seat && new ShippingPort(seat.replica).dataDir);
@@ -156,7 +156,7 @@ class RelayedBackup implements ContinuousBackup {
       const catalog = await bucket.catalog();
       const replica = new ShippingPort(seat.replica);
       const note = replica.record()?.note as Note | undefined;
-      findPlace(catalog, { note, logId: seat.logId, now: replica.now() }, bucket.location);
+      findClaim(catalog, { note, logId: seat.logId, now: replica.now() }, bucket.location);
     } catch (error) {
       if (!isPassing(error)) throw error;
     } finally {
@@ -229,7 +229,7 @@ class RelayedBackup implements ContinuousBackup {
     if (response === undefined) throw noShipper();
     const { refusal } = response;
     if (refusal !== undefined) throw new CodedError(refusal.code ?? 'BACKUP_INCOMPLETE', refusal.message);
-    // The nodes of a cluster check their places at the start, and need not all reach the bucket.
+    // The nodes of a cluster check their locations at the start, and need not all reach the bucket.
     if (this.#own === undefined && this.#port.seat === undefined) await this.#findLine(response.stats.line);
   }
 

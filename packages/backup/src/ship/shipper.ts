@@ -5,7 +5,7 @@
  * pack commits -> note the next state in the store -> upload -> that state is the tip
  * ```
  *
- * After any failure the next round finds its place again from a listing and the note, as after a crash: there is one way to
+ * After any failure the next round finds its claim again from a listing and the note, as after a crash: there is one way to
  * recover. Snapshots within a line, and upkeep, run beside the rounds.
  */
 import { statSync } from 'node:fs';
@@ -15,6 +15,7 @@ import { errorCode } from '@htkv/state';
 import { BACKUP_KEYS } from '@htkv/store/internal';
 
 import { backupFailure, isLoss, objectMissing } from '../base/failure.ts';
+import { TimeSlices } from '../base/time-slices.ts';
 import type { Branch, Catalog } from '../bucket/catalog.ts';
 import type { Bucket } from '../bucket/open-bucket.ts';
 import { CommitWriter } from '../format/commits.ts';
@@ -22,7 +23,8 @@ import { changesName, nextState, ORIGIN, parseState, type State } from '../forma
 import { hasWritingKey, keyOf, PieceWriter, type PieceHeader } from '../format/piece.ts';
 import { ChangePacker, type PackerContext } from './change-packer.ts';
 import { CommitTimes } from './commit-times.ts';
-import { findPlace, newPlace, type Note, type Place } from './find-place.ts';
+import { findClaim, isOvertaken, newClaim, type Note, type Claim } from './find-claim.ts';
+import { IDLE_LISTING_MS, keptFrom, retentionAfter, type Retention } from './retention.ts';
 import { AT_ONCE, SnapshotSchedule } from './snapshot-schedule.ts';
 import { TierWatch } from './tier-watch.ts';
 import { keepUp } from './upkeep.ts';
@@ -38,13 +40,12 @@ export interface ShipperContext {
   readonly seat: ClusterSeat | undefined;
   /** Gets the result of each run of a job beside the rounds: its error, or undefined. */
   readonly onResult: (job: Job, error: Error | undefined) => void;
-  /** Gets what an operator should know, although shipping goes on. */
+  /** Gets what an operator should know, although shipping continues. */
   readonly onNotice: (error: Error) => void;
 }
 
 const MINUTE_MS = 60_000;
 const SNAPSHOT_AGE_MAX_MS = 7 * 24 * 60 * MINUTE_MS;
-const SLICE_MS = 2;
 const LOST_HISTORY = new Set(['ENGINE_SEQUENCE_COMPACTED', 'BACKUP_GAP', 'STORAGE_CORRUPT']);
 
 export class Shipper {
@@ -57,10 +58,12 @@ export class Shipper {
   readonly #times = new CommitTimes();
   readonly #tier = new TierWatch();
   readonly #packing: PackerContext;
+  readonly #slices: TimeSlices;
   /** How long a listing is trusted, and so how long a state stays as it is after it was the tip. */
   readonly #settleMs: number;
   readonly #schedule: SnapshotSchedule;
   readonly #directory: string | undefined;
+  readonly #retention: Retention;
   #note: Note | undefined;
   /** The sequences of the last writes of the note. */
   #notesAhead: number[] = [];
@@ -68,11 +71,13 @@ export class Shipper {
   /** Whether the note in the store still names an upload that has ended. */
   #isNoteStale = false;
   /** Undefined until a listing has shown it, and after a failure. */
-  #place: Place | undefined;
+  #claim: Claim | undefined;
   #feed: ShippedFeed | undefined;
   #listed = { at: 0, monotonic: 0 };
   /** Whether the commits after the tip are not all in the log, so that a snapshot has to come first. */
   #isCutOff = true;
+  /** Whether a restore would take a later line for the successor of this one, until this has a new state. */
+  #isOvertaken = false;
   /** The first snapshot, between the start and the first round. */
   #base: PortableSnapshot | undefined;
   #snapshotPausedUntil = 0;
@@ -86,6 +91,7 @@ export class Shipper {
     this.#schedule = new SnapshotSchedule(
       Math.max(this.#settleMs, Math.min(keepMs / 4, SNAPSHOT_AGE_MAX_MS)),
     );
+    this.#slices = new TimeSlices(port.environment.monotonicTime, port.environment.soon);
     const pieces = new PieceWriter(bucket.keys[0]);
     this.#packing = {
       times: this.#times,
@@ -93,10 +99,17 @@ export class Shipper {
       pieces,
       onSystemWrite: (write) => this.#watchTier(write),
     };
-    this.#directory = statSync(port.dataDir, { bigint: true, throwIfNoEntry: false })?.ino.toString();
+    const directory = statSync(port.dataDir, { bigint: true, throwIfNoEntry: false });
+    this.#directory = directory?.ino.toString();
     const record = port.record();
     const note = record?.note as Note | undefined;
     this.#note = record?.isOwn === true && !port.isReplica ? note : note && { family: note.family };
+    // JSON has no infinity.
+    const own = {
+      mount: directory && `${port.boot}/${directory.dev}`,
+      keepMs: Math.min(keepMs, Number.MAX_SAFE_INTEGER),
+    };
+    this.#retention = retentionAfter(this.#note?.retention, own, port.now());
     if (this.#note?.line === undefined) return;
     this.#position = record!.heldAfter;
     this.#notesAhead = [record!.sequence];
@@ -160,15 +173,18 @@ export class Shipper {
   async round(isAwaited: boolean): Promise<void> {
     const { port } = this.#context;
     try {
+      const begunAt = port.now();
       const target = await port.sync();
       this.sight();
-      if (this.#place === undefined) await this.#look();
+      const idleMs = port.environment.monotonicTime() - this.#listed.monotonic;
+      if (this.#claim === undefined || idleMs >= IDLE_LISTING_MS) await this.#look();
       await this.#shipUpTo(target);
+      if (this.#isOvertaken) await this.#shipChanges(this.#position, begunAt);
       const isDue = this.#schedule.isDue(port.now()) && this.#snapshotting === undefined;
       if (isDue && (isAwaited || port.environment.monotonicTime() >= this.#snapshotPausedUntil))
         await this.#beginSnapshot();
     } catch (error) {
-      this.#place = undefined;
+      this.#claim = undefined;
       this.#feed = undefined;
       this.#dropBase();
       throw error;
@@ -187,7 +203,7 @@ export class Shipper {
 
   /** Lets go of the history that is shipped. It costs a write, which the next upload would have made anyway. */
   async settle(): Promise<void> {
-    if (this.#isNoteStale && this.#place !== undefined) await this.#save(this.#position, this.#note!);
+    if (this.#isNoteStale && this.#claim !== undefined) await this.#save(this.#position, this.#note!);
   }
 
   async #shipUpTo(target: number): Promise<void> {
@@ -202,12 +218,12 @@ export class Shipper {
     const { engine, bucket } = this.#context;
     const { pending } = this.#note!;
     if (pending === undefined && this.#position >= (time === undefined ? target : target + 1)) return false;
-    const place = this.#place!;
+    const claim = this.#claim!;
     // An upload that has failed may still arrive, so it is repeated under the same name.
     const repeated = pending && parseState(pending.state);
     const extent = {
       upTo: pending?.sequence ?? target,
-      earliest: place.state.time,
+      earliest: claim.state.time,
       latest: repeated?.time ?? Infinity,
     };
     const packer = new ChangePacker(this.#packing, { ...extent, isWhole: repeated !== undefined });
@@ -220,8 +236,8 @@ export class Shipper {
       return false;
     }
     if (this.#isListingOlder(this.#settleMs / 2) && !(await this.#look())) return true;
-    const to = repeated ?? nextState(place.state, hasMore ? latest : Math.max(latest, time ?? 0));
-    const name = changesName({ line: place.line, from: place.state, to });
+    const to = repeated ?? nextState(claim.state, hasMore ? latest : Math.max(latest, time ?? 0));
+    const name = changesName({ line: claim.line, from: claim.state, to });
     const [bytes] = await Promise.all([
       this.#packing.pieces.finish({
         name,
@@ -231,9 +247,10 @@ export class Shipper {
       }),
       this.#save(this.#position, { ...this.#note!, pending: { state: to.id, sequence, isSnapshot: false } }),
     ]);
+    const { length } = bytes;
     await bucket.put(name, bytes);
     this.counts.objects += 1;
-    this.counts.bytes += bytes.length;
+    this.counts.bytes += length;
     this.#advance(to, sequence);
     if (time === undefined && this.#snapshotting === undefined) this.#schedule.noteChanges(to);
     // A process that was paused for long may have uploaded after a state that is no longer there.
@@ -244,18 +261,14 @@ export class Shipper {
   /** False if the log no longer has the commits. */
   async #pack(packer: ChangePacker): Promise<boolean> {
     const { engine, port, onNotice } = this.#context;
-    const { monotonicTime, soon } = port.environment;
     // The engine does not hold a note that directly follows the position, so an idle store holds nothing.
     while (this.#notesAhead.includes(this.#position + 1)) this.#position += 1;
     if ((this.#feed?.position ?? Infinity) < engine.commitLog.oldestSequence - 1) this.#feed = undefined;
     this.#times.rewind(this.#position);
     try {
       const feed = (this.#feed ??= port.feed(this.#position));
-      for (let begun = monotonicTime(); feed.read(packer);) {
-        if (monotonicTime() - begun < SLICE_MS) continue;
-        await new Promise<void>((resolve) => soon(resolve));
-        begun = monotonicTime();
-      }
+      this.#slices.begin();
+      while (feed.read(packer)) if (this.#slices.isOver) await this.#slices.next();
       return true;
     } catch (error) {
       if (!LOST_HISTORY.has(errorCode(error) ?? '')) throw error;
@@ -268,7 +281,7 @@ export class Shipper {
 
   async #takeBase(): Promise<PortableSnapshot> {
     const { engine, port, seat } = this.#context;
-    const { family } = this.#place!;
+    const { family } = this.#claim!;
     // By this a restore of the cluster is known as its descendant.
     if (seat !== undefined && (port.record()?.note as Note | undefined)?.family !== family)
       await seat.store
@@ -287,7 +300,7 @@ export class Shipper {
   /** Ships the snapshot that begins a line, or ends a gap. */
   async #shipBase(): Promise<void> {
     const { bucket } = this.#context;
-    const { line, state: from } = this.#place!;
+    const { line, state: from } = this.#claim!;
     const snapshot = this.#base ?? (await this.#takeBase());
     this.#base = undefined;
     try {
@@ -315,10 +328,10 @@ export class Shipper {
       const { lastSequence, takenAt } = snapshot.position;
       this.sight();
       while (!this.#isCutOff && (await this.#shipChanges(lastSequence, takenAt)));
-      // A listing may have moved the store to another place meanwhile.
+      // A listing may have moved the store to another line meanwhile.
       if (this.#isCutOff || this.#position !== lastSequence) return;
-      const done = this.#uploadBeside(snapshot, this.#place!);
-      this.#snapshotting = { state: this.#place!.state, done };
+      const done = this.#uploadBeside(snapshot, this.#claim!);
+      this.#snapshotting = { state: this.#claim!.state, done };
       isUploading = true;
       done.catch((error: Error) => {
         this.#snapshotPausedUntil = port.environment.monotonicTime() + MINUTE_MS;
@@ -329,7 +342,7 @@ export class Shipper {
     }
   }
 
-  async #uploadBeside(snapshot: PortableSnapshot, { line, state }: Place): Promise<void> {
+  async #uploadBeside(snapshot: PortableSnapshot, { line, state }: Claim): Promise<void> {
     try {
       await uploadSnapshot(this.#context.bucket, snapshot, { line, from: state, to: state });
       if (line === this.line) this.#afterSnapshot(state);
@@ -346,9 +359,10 @@ export class Shipper {
   }
 
   #advance(state: State, sequence: number): void {
-    this.#place = { ...this.#place!, state };
+    this.#claim = { ...this.#claim!, state };
     this.#note = { ...this.#note!, state: state.id, pending: undefined };
     this.#isNoteStale = true;
+    this.#isOvertaken = false;
     this.#position = sequence;
   }
 
@@ -383,25 +397,30 @@ export class Shipper {
     const busy = { hasUpkeep: this.#upkeep !== undefined, uploading: this.#snapshotting?.state.id };
     const catalog = await bucket.catalog();
     const claimant = { note: this.#note, logId: seat?.logId, directory: this.#directory, now: port.now() };
-    let place = findPlace(catalog, claimant, bucket.location);
-    const isSame = place.line === this.#place?.line && place.state.id === this.#place.state.id;
+    let claim = findClaim(catalog, claimant, bucket.location);
+    const isSame = claim.line === this.#claim?.line && claim.state.id === this.#claim.state.id;
     if (!isSame) {
-      const tip = await this.#readTip(catalog, place);
-      if (tip === undefined && place.branch !== undefined) place = newPlace(catalog, place.family, claimant);
-      this.#moveTo(place, tip);
+      // At the start, the store may have been given another bucket.
+      const { line, state } = this.#listed.at === 0 ? {} : (this.#note ?? {});
+      if (state !== undefined && !catalog.objects.some((object) => object.line === line))
+        this.#context.onNotice(objectMissing(`${line}/*`));
+      const tip = await this.#readTip(catalog, claim);
+      if (tip === undefined && claim.branch !== undefined) claim = newClaim(catalog, claim.family, claimant);
+      this.#moveTo(claim, tip);
     }
     this.#listed = listed;
+    this.#isOvertaken = isOvertaken(catalog, claim, port.now());
     this.#context.onResult('tier', this.#tierObjection());
-    if (place.branch === undefined) return isSame;
+    if (claim.branch === undefined) return isSame;
     const isSettled = !busy.hasUpkeep && busy.uploading === undefined;
-    const lost = this.#schedule.noteListing(place.branch, port.now(), isSettled);
+    const lost = this.#schedule.noteListing(claim.branch, port.now(), isSettled);
     if (lost !== undefined) this.#context.onNotice(objectMissing(lost));
-    if (!busy.hasUpkeep) this.#beginUpkeep(catalog, place.branch, busy.uploading);
+    if (!busy.hasUpkeep) this.#beginUpkeep(catalog, claim.branch, busy.uploading);
     return isSame;
   }
 
   /** The header that leads to the tip; undefined if there is none, or it is lost. Rejects with `BACKUP_WRONG_KEY`. */
-  async #readTip({ objects }: Catalog, { branch }: Place): Promise<PieceHeader | undefined> {
+  async #readTip({ objects }: Catalog, { branch }: Claim): Promise<PieceHeader | undefined> {
     if (branch === undefined) return undefined;
     const { bucket, onNotice } = this.#context;
     const last = objects.find(({ kind, to }) => kind !== 'part' && to.id === branch.tip.id);
@@ -418,9 +437,9 @@ export class Shipper {
     }
   }
 
-  #moveTo(place: Place, tip: PieceHeader | undefined): void {
+  #moveTo(claim: Claim, tip: PieceHeader | undefined): void {
     const { engine, port } = this.#context;
-    const { family, line, state } = place;
+    const { family, line, state } = claim;
     const old = this.#note?.line === line ? this.#note : undefined;
     if (port.isReplica && tip !== undefined && tip.sequence > engine.commitLog.durableSequence)
       throw backupFailure(
@@ -438,28 +457,32 @@ export class Shipper {
       state: tip && state.id,
       pending,
       mark: old?.mark,
+      retention: this.#retention,
     };
     this.#isNoteStale = !this.#isCutOff && pending === undefined && old?.pending !== undefined;
-    // The store knows that only its notes lie between the tip and the position.
+    // The store knows that only its notes are between the tip and the position.
     if (!isUnmoved) this.#position = tip?.sequence ?? 0;
     if (port.isReplica && tip !== undefined) port.hold(this.#position);
     if (old === undefined) this.#schedule.reset();
     if (tip?.need !== undefined) this.#schedule.require(tip.need.index, tip.need.by);
-    this.#place = place;
+    this.#claim = claim;
     this.#feed = undefined;
   }
 
   #beginUpkeep(catalog: Catalog, branch: Branch, uploading: string | undefined): void {
-    const { port, bucket, keepMs, onResult } = this.#context;
+    const { port, bucket, onResult } = this.#context;
     const { mark } = this.#note!;
     if (mark !== undefined && Math.abs(this.#listed.at - mark.time) < this.#settleMs) return;
     this.#note = { ...this.#note!, mark: { index: branch.tip.index, time: port.now() } };
     if (mark === undefined) return;
-    const times = { keptFrom: port.now() - keepMs, systemTime: port.environment.systemTime() };
+    const times = {
+      keptFrom: keptFrom(this.#retention, port.now()),
+      systemTime: port.environment.systemTime(),
+    };
     const end = (error?: Error): void => {
       this.#upkeep = undefined;
       onResult('upkeep', error);
-      // The object may lie between the last snapshot and the tip.
+      // The object may be between the last snapshot and the tip.
       const lost = isLoss(error)
         ? branch.steps.find(({ name }) => name === error.details['object'])
         : undefined;
@@ -475,7 +498,7 @@ export class Shipper {
     const when = this.#tier.see(write, this.#schedule.last.time);
     if (when === undefined) return;
     this.#schedule.require(
-      this.#place!.state.index + 1,
+      this.#claim!.state.index + 1,
       when === 'at once' ? AT_ONCE : write.timestamp + this.#schedule.ageMaxMs,
     );
   }

@@ -22,7 +22,7 @@ export interface UpkeepTerms {
   readonly uploading: string | undefined;
 }
 
-/** Changes are merged within runs of so many states, the longest that lies before the horizon. */
+/** Changes are merged within runs of so many states, the longest that ends before the horizon. */
 const RUNS = [32 ** 4, 32 ** 3, 32 ** 2, 32];
 /** A restore that has not removed its lease by then has crashed. */
 const LEASE_MS = 86_400_000;
@@ -60,7 +60,7 @@ function firstKept({ snapshots }: Branch, { horizon, keptFrom }: UpkeepTerms): n
   return old.findLast(({ missing }) => missing === undefined)?.state.index ?? 0;
 }
 
-/** What lies before the state `cut`, and what a crash or a failure has left. Snapshots come first, then the oldest changes. */
+/** What comes before the state `cut`, and what a crash or a failure has left. Snapshots come first, then the oldest changes. */
 function unneeded(catalog: Catalog, branch: Branch, cut: number, terms: UpkeepTerms): StoredObject[] {
   const snapshots = branch.snapshots.filter(({ state }) => state.index >= cut);
   const steps = branch.steps.filter(({ from }) => from.index >= cut);
@@ -76,7 +76,7 @@ function unneeded(catalog: Catalog, branch: Branch, cut: number, terms: UpkeepTe
     );
 }
 
-/** The steps to merge. The state of a snapshot stays between two objects, so that what lies before it can be pruned. */
+/** The steps to merge. The state of a snapshot stays between two objects, so that what comes before it can be pruned. */
 function groupsOf(branch: Branch, cut: number, { horizon, uploading }: UpkeepTerms): Step[][] {
   const fixed = new Set([uploading, ...branch.snapshots.map(({ state }) => state.id)]);
   const groups: { readonly run: number; readonly steps: Step[]; bytes: number }[] = [];

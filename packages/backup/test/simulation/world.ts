@@ -14,6 +14,7 @@ interface Store {
   machine: SimulatedMachine;
   engine: SingleNodeEngine;
   backup: ContinuousBackup | undefined;
+  keepMs: number;
   /** Since when history may be lost with good reason; undefined if none may. */
   mayGapSince: number | undefined;
   /** What the last flush has promised. */
@@ -26,6 +27,7 @@ interface Promised {
   readonly line: string;
   readonly since: number;
   readonly at: number;
+  readonly keepMs: number;
 }
 
 type Event = readonly [weight: number, name: string, run: (store: Store) => unknown];
@@ -90,6 +92,7 @@ export class World implements Surroundings {
       machine,
       engine: machine.open(),
       backup: undefined,
+      keepMs: this.#keepMs,
       mayGapSince: undefined,
       promise: undefined,
     };
@@ -143,7 +146,7 @@ export class World implements Surroundings {
     try {
       store.backup ??= await continuousBackup(engine, {
         to: machine,
-        keepMs: this.#keepMs,
+        keepMs: store.keepMs,
         masterKey: this.#masterKey,
         onFailure,
       });
@@ -156,7 +159,7 @@ export class World implements Surroundings {
     const line = store.backup.stats().line!;
     if (!this.#mayHaveForked) assert.equal(line, store.promise?.line ?? line);
     const since = store.promise?.line === line ? store.promise.since : this.now;
-    store.promise = { commit, line, since, at: this.now };
+    store.promise = { commit, line, since, at: this.now, keepMs: store.keepMs };
     this.#promises.push(store.promise);
     if (store.mayGapSince !== undefined) this.#gaps.push([store.mayGapSince, this.now]);
     store.mayGapSince = undefined;
@@ -203,12 +206,13 @@ export class World implements Surroundings {
     await this.#expectRestored(line, commit);
   }
 
-  /** A snapshot of the volume runs beside the original. */
+  /** A snapshot of the volume runs beside the original, and may keep less. */
   async #copy(store: Store): Promise<void> {
     if (this.#stores.length > 1 || store.promise === undefined) return;
     this.#mayHaveForked = true;
     const copy = this.#add(new SimulatedMachine(this, store.machine.copyOfDisk()));
     copy.mayGapSince = store.mayGapSince;
+    copy.keepMs = this.random.pick([this.#keepMs, HOUR_MS]);
   }
 
   /** All stores are lost. One is restored, perhaps to an earlier time, and the next restore follows it. */
@@ -257,7 +261,7 @@ export class World implements Surroundings {
 
   /** A time at which `commit` of a promise was the last one. */
   #someTime(promise: Promised): { readonly commit: ModelCommit; readonly at: number } | undefined {
-    const from = Math.max(promise.since, this.now - this.#keepMs);
+    const from = Math.max(promise.since, this.now - promise.keepMs);
     if (from > promise.at) return undefined;
     const lineage = lineageOf(promise.commit);
     const edges = lineage.flatMap(({ time }) => [time, time - 1]).filter((time) => time >= from);

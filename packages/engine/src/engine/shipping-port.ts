@@ -1,7 +1,7 @@
 /** What a continuous backup and its restore need of an engine beyond the public calls. */
 import type { Mutation } from '@htkv/state';
 import type { LogFeed } from '@htkv/storage';
-import { holdHistory, readInto, type WriteSink } from '@htkv/storage/internal';
+import { holdHistory, processIdentity, readInto, type WriteSink } from '@htkv/storage/internal';
 
 import type { Environment } from '../base/environment.ts';
 import { feedFailure } from '../watch/log-source.ts';
@@ -43,6 +43,12 @@ export class ShippingPort {
   /** Also after the engine is closed. */
   get lastSequence(): number {
     return this.#feed.bounds().last;
+  }
+
+  /** Differs between machines, and on Linux between their boots. */
+  get boot(): string {
+    const { bootId, host } = processIdentity();
+    return bootId ?? host;
   }
 
   /** The engine's time. */

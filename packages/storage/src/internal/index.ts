@@ -38,3 +38,4 @@ export { shortageOf } from '../space/store-space.ts';
 export { makeDirectory, move, remove, syncDirectory } from '../fs/lock/node-directories.ts';
 export { retried, retriedAsync } from '../fs/retry.ts';
 export { fillDirectory } from '../fs/lock/node-fill-directory.ts';
+export { processIdentity } from '../fs/lock/node-process-identity.ts';

@@ -10,6 +10,7 @@ import { createHash } from 'node:crypto';
 import { backupFailure } from '../base/failure.ts';
 import type { Branch, Catalog } from '../bucket/catalog.ts';
 import { lineName, newToken, ORIGIN, parseLine, parseState, type State } from '../format/names.ts';
+import type { Retention } from './retention.ts';
 
 /** What a store keeps about its backup, in its shipping record. */
 export interface Note {
@@ -25,9 +26,10 @@ export interface Note {
     | undefined;
   /** The tip at the last upkeep, and when that was. */
   readonly mark?: { readonly index: number; readonly time: number } | undefined;
+  readonly retention?: Retention | undefined;
 }
 
-export interface Place {
+export interface Claim {
   readonly family: string;
   readonly line: string;
   readonly state: State;
@@ -47,19 +49,19 @@ export interface Claimant {
 const CLOCK_STEP_MS = 60_000;
 
 /** Throws `BACKUP_UNRELATED`. */
-export function findPlace(catalog: Catalog, claimant: Claimant, location: string): Place {
+export function findClaim(catalog: Catalog, claimant: Claimant, location: string): Claim {
   const { note, logId, directory, now } = claimant;
   const lines = [...new Set(catalog.objects.map(({ line }) => line))].sort();
   const ofCluster =
     logId === undefined ? undefined : lines.findLast((line) => line.endsWith(writerOf(logId)));
   const family = ofCluster === undefined ? (note?.family ?? newToken()) : parseLine(ofCluster).family;
   if (lines.length > 0 && !lines.some((line) => parseLine(line).family === family)) {
-    const advice = 'restore that backup first, or give this store a place of its own';
+    const advice = 'restore that backup first, or give this store a location of its own';
     throw backupFailure('BACKUP_UNRELATED', `${location} has the backup of another store: ${advice}`);
   }
   // A copy must not prune the line of its original, which may be idle for longer than the copy keeps anything.
   const isCopy = note?.directory !== undefined && note.directory !== directory;
-  if (isCopy) return newPlace(catalog, family, claimant);
+  if (isCopy) return newClaim(catalog, family, claimant);
   const line = logId === undefined ? note?.line : ofCluster;
   const [branch, fork] = catalog.branches.filter((each) => each.line === line);
   if (line !== undefined && branch === undefined && note?.state === undefined)
@@ -68,11 +70,11 @@ export function findPlace(catalog: Catalog, claimant: Claimant, location: string
     const isKnown = logId !== undefined || [note?.state, note?.pending?.state].includes(branch.tip.id);
     if (isKnown) return { family, line: branch.line, state: branch.tip, branch };
   }
-  return newPlace(catalog, family, claimant);
+  return newClaim(catalog, family, claimant);
 }
 
 /** The new line begins after all that the bucket has, whatever the clocks of other machines have said. */
-export function newPlace(catalog: Catalog, family: string, { note, logId, now }: Claimant): Place {
+export function newClaim(catalog: Catalog, family: string, { note, logId, now }: Claimant): Claim {
   const begin = catalog.objects.reduce(
     (time, { line, to }) => Math.max(time, to.time, parseLine(line).begin + 1),
     now,
@@ -82,7 +84,13 @@ export function newPlace(catalog: Catalog, family: string, { note, logId, now }:
   return { family, line: lineName({ begin, family, writer, rival }), state: ORIGIN, branch: undefined };
 }
 
-/** The begin of the newest line, if that has gone on after all that a store has shipped. A restored store has gone back on purpose. */
+/** Whether another line has begun after the tip, so that nothing shows a restore that both stores run. */
+export function isOvertaken({ branches }: Catalog, { line, state, branch }: Claim, now: number): boolean {
+  const begins = branches.filter((each) => each.line > line).map((each) => parseLine(each.line).begin);
+  return branch !== undefined && begins.some((begin) => state.time <= begin && begin < now);
+}
+
+/** The begin of the newest line, if that has continued after all that a store has shipped. A restored store has gone back on purpose. */
 function rivalOf({ branches }: Catalog, note: Note | undefined): number | undefined {
   if (note?.line === undefined) return undefined;
   const { time } = parseState(note.pending?.state ?? note.state ?? ORIGIN.id);

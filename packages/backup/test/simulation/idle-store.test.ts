@@ -1,0 +1,110 @@
+/** Proves, over simulated days, that a store which runs and is not written keeps its backup, whatever others do to the bucket. */
+import { continuousBackup, listBackups, verifyBackup, type ContinuousBackup } from '@htkv/backup';
+import type { SingleNodeEngine } from '@htkv/engine';
+import { SeededRandom } from '@htkv/storage/testing';
+import { expect, test } from 'vitest';
+
+import { runRestore } from '../../src/restore/restore-run.ts';
+import { SimulatedMachine, type Surroundings } from './simulated-machine.ts';
+
+const HOUR_MS = 3_600_000;
+const DAY_MS = 24 * HOUR_MS;
+
+interface Running {
+  readonly machine: SimulatedMachine;
+  readonly engine: SingleNodeEngine;
+  readonly backup: ContinuousBackup;
+}
+
+class Days implements Surroundings, AsyncDisposable {
+  readonly random = new SeededRandom('idle');
+  readonly objects = new Map<string, Uint8Array>();
+  readonly late: Surroundings['late'] = [];
+  readonly from = new SimulatedMachine(this);
+  readonly failures: Error[] = [];
+  now = Date.UTC(2026, 5);
+  readonly #stores: Running[] = [];
+
+  async start(keepMs: number, machine = new SimulatedMachine(this)): Promise<Running> {
+    const engine = machine.open();
+    const onFailure = (error: Error): void => void this.failures.push(error);
+    const backup = await continuousBackup(engine, { to: machine, keepMs, onFailure });
+    const store = { machine, engine, backup };
+    this.#stores.push(store);
+    await this.write(store);
+    return store;
+  }
+
+  /** Adds an entry, so the number of entries tells the states apart. */
+  async write({ engine, backup }: Running): Promise<void> {
+    this.now += 1000;
+    await engine.put(String(this.now), '');
+    await backup.flush();
+  }
+
+  /** Each store runs one round, as at any interval. */
+  async pass(milliseconds: number): Promise<void> {
+    this.now += milliseconds;
+    for (const { backup } of this.#stores) await backup.flush();
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    for (const { backup, engine } of this.#stores) await backup.close().finally(() => engine.close());
+  }
+}
+
+test.for([
+  { keepMs: HOUR_MS, keptMs: 2 * DAY_MS },
+  { keepMs: 5 * DAY_MS, keptMs: 5 * DAY_MS },
+])(
+  'a snapshot of the volume that keeps less leaves an original with keepMs $keepMs all that it needs',
+  async ({ keepMs, keptMs }) => {
+    await using days = new Days();
+    const { from } = days;
+    const original = await days.start(keepMs);
+    const [at, shared] = [days.now, original.backup.stats().line];
+    const copy = await days.start(1000, new SimulatedMachine(days, original.machine.copyOfDisk()));
+    expect(copy.backup.stats()).toMatchObject({ line: shared, snapshots: 0 });
+    const busyUntil = async (time: number): Promise<void> => {
+      while (days.now < time) {
+        await days.pass(3 * HOUR_MS);
+        await days.write(copy);
+      }
+    };
+
+    await busyUntil(at + keptMs - 4 * HOUR_MS);
+    expect(await verifyBackup({ from, at })).toMatchObject({ entries: 1 });
+    await expect(verifyBackup({ from })).rejects.toMatchObject({ code: 'BACKUP_AMBIGUOUS' });
+    await busyUntil(at + keptMs + DAY_MS);
+    await expect(verifyBackup({ from, at })).rejects.toMatchObject({ code: 'BACKUP_OUT_OF_RANGE' });
+    expect(await verifyBackup({ from, line: original.backup.stats().line })).toMatchObject({ entries: 1 });
+    expect(days.failures).toEqual([]);
+  },
+);
+
+test('after a trial has shipped beside an idle store, a restore asks within a day', async () => {
+  await using days = new Days();
+  const { from } = days;
+  const original = await days.start(7 * DAY_MS);
+  const machine = new SimulatedMachine(days);
+  await runRestore({ from }, { fresh: () => machine.config, environment: machine.environment });
+  await days.start(7 * DAY_MS, machine);
+  await days.pass(DAY_MS);
+  await expect(verifyBackup({ from })).rejects.toMatchObject({ code: 'BACKUP_AMBIGUOUS' });
+  expect(await verifyBackup({ from, line: original.backup.stats().line })).toMatchObject({ entries: 1 });
+});
+
+test('an idle store makes one request a day, and replaces a backup that was deleted', async () => {
+  await using days = new Days();
+  const { machine } = await days.start(7 * DAY_MS);
+  const requests: string[] = [];
+  machine.onRequest = (name) => requests.push(name);
+  for (let hour = 0; hour < 3 * 24; hour += 1) await days.pass(HOUR_MS);
+  // A listing ends with an empty page.
+  expect(requests).toEqual(Array.from({ length: 3 * 2 }, () => ''));
+  days.objects.clear();
+  await days.pass(DAY_MS);
+  expect(await listBackups({ from: days.from })).toHaveLength(1);
+  expect(await verifyBackup({ from: days.from })).toMatchObject({ entries: 1 });
+  expect(days.failures).toMatchObject([{ code: 'BACKUP_DAMAGED' }]);
+});

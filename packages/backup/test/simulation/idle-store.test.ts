@@ -49,7 +49,10 @@ class Days implements Surroundings, AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    for (const { backup, engine } of this.#stores) await backup.close().finally(() => engine.close());
+    for (const { backup, engine } of this.#stores) {
+      await backup.close();
+      await engine.close();
+    }
   }
 }
 

@@ -79,7 +79,7 @@ test('zsh and fish get every command and option', async () => {
   expect(zsh).toContain('then _htkvctl "$@"; else compdef _htkvctl htkvctl; fi\n');
   expect(zsh).toContain(`    'salvage:save what is left of a damaged store'\n`);
   expect(zsh).toMatch(/^_htkvctl_apikey_create\(\) \{$/m);
-  expect(zsh).toContain(`'--scope[what the key is for; may be repeated]:value: ' \\`);
+  expect(zsh).toContain(`'--scope[what the key may do; may be repeated]:value: ' \\`);
   expect(zsh).toContain(
     `'(--data-dir -d)-d[directory of the store; HTKV_DATA_DIR unless given]:value:_files -/' \\`,
   );

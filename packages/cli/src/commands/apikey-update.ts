@@ -19,7 +19,7 @@ interface UpdateCommandOptions extends JsonOption {
 export const UPDATE_EXAMPLE = `htkvctl apikey update --data-dir ./kv-data --master-key-file master.key --scope read:orders/ key-0123456789abcdef`;
 /** For the help of each command that takes scopes. */
 export const SCOPE_HELP: string =
-  'The scopes read, write and admin say what it may do in a store that is served; read:orders/ is for the keys that begin so, ' +
+  'The scopes read, write and admin say what it may do in a store that is served; read:orders/ is for the keys with that prefix, ' +
   'write@shop for a namespace.';
 
 export function describeUpdate(command: Command, context: CommandContext): void {
@@ -30,7 +30,7 @@ export function describeUpdate(command: Command, context: CommandContext): void 
         `code 3 if there is no such key. ${SCOPE_HELP}`,
     )
     .argument('<key-id>', 'as apikey list prints it')
-    .option('--label <label>', 'what people call the key')
+    .option('--label <label>', 'a name for the key')
     .option('--scope <scope>', 'instead of all scopes; may be repeated', gathered)
     .option('--expires <date>', 'until when it is valid, as 2027-01-01 or 90d, or never', expiryOrNever)
     .addOption(masterKeyOption())

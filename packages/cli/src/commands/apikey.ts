@@ -63,8 +63,8 @@ function describeCreate(create: Command, context: CommandContext): void {
       `Make an API key of a user and print its token, which is stored nowhere and never shown again. ${SCOPE_HELP}`,
     )
     .argument('<user>', 'name or id')
-    .option('--label <label>', 'what people call the key')
-    .option('--scope <scope>', 'what the key is for; may be repeated', gathered)
+    .option('--label <label>', 'a name for the key')
+    .option('--scope <scope>', 'what the key may do; may be repeated', gathered)
     .option('--expires <date>', 'until when it is valid, as 2027-01-01, 2027-01-01T12:00:00Z or 90d', expiry)
     .addOption(masterKeyOption())
     .addOption(jsonOption('key and token as one line of JSON'))
@@ -130,7 +130,7 @@ function describeRevoke(revoke: Command, context: CommandContext): void {
   revoke
     .summary('end an API key now')
     .description(
-      'End an API key now, or with --all every one of a user. Asks before; --yes says yes. Exit code 3 if there is no ' +
+      'End an API key now, or with --all every one of a user. Asks first, unless --yes is given. Exit code 3 if there is no ' +
         'such key or user.',
     )
     .argument('<key-id>', 'as apikey list prints it; with --all the name or id of a user')

@@ -26,8 +26,8 @@ const FROM = '--from s3://backups/shop';
 
 export const addBackups: CommandDefinition = (program, context) => {
   const backups = addCommand(program, 'backups', `htkvctl backups list ${FROM}`)
-    .summary('list and try what a continuous backup can restore')
-    .description('List and try what a continuous backup can restore. restore --from restores it.');
+    .summary('list and verify what a continuous backup can restore')
+    .description('List and verify what a continuous backup can restore. restore --from restores it.');
   const add = (name: string): Command =>
     addCommand(backups, name, `htkvctl backups ${name} ${FROM}`).addOption(
       fromOption('; BACKUP_URL unless given'),

@@ -41,8 +41,8 @@ export const addBench: CommandDefinition = (program, context) => {
     .summary('measure this machine and directory')
     .description(
       'Measure a new store in a directory of its own below DIR, which is removed afterwards; a store in ' +
-        'DIR is not touched. The first line is the disk alone: no durable store does single awaited puts ' +
-        'faster. Times are those of one call, in microseconds. What else the machine does meanwhile is ' +
+        'DIR is not touched. The first line is the disk alone, which is the limit for single awaited ' +
+        'puts. Times are those of one call, in microseconds. What else the machine does meanwhile is ' +
         'measured with it.',
     )
     .argument('[dir]', 'an existing directory on the disk to measure, instead of --data-dir')

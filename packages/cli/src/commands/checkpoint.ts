@@ -20,7 +20,7 @@ const EXAMPLE = 'htkvctl checkpoint ./kv-data';
 
 export const addCheckpoint: CommandDefinition = (program, context) => {
   addAnyStoreCommand(program, 'checkpoint', EXAMPLE)
-    .summary('save the index, so that the next opening is short')
+    .summary('save the index, so that the store opens quickly')
     .description(
       'Save the index of the store beside its log, so that the next opening reads only what comes after. Done when ' +
         'that is on disk. A store that is written takes checkpoints by itself.',

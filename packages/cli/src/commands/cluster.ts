@@ -83,7 +83,7 @@ export const addCluster: CommandDefinition = (program, context) => {
     .summary('make a plain store of the directory of a node')
     .description(
       'Make a plain store of the directory of a stopped node, or of a restored backup of a cluster. Values that the node lacks are ' +
-        'taken from the directories of other nodes; if one is missing even so, it stays a replica. This cannot be undone, so it asks before; --yes says yes.',
+        'taken from the directories of other nodes; if one is missing even so, it stays a replica. This cannot be undone, so it asks first, unless --yes is given.',
     )
     .argument('<dir>', 'directory of the node with the highest position')
     .argument('[others...]', 'directories of other stopped nodes, which are only read')

@@ -29,10 +29,10 @@ htkvctl compact --json ./kv-data | jq .bytesReclaimed`;
 
 export const addCompact: CommandDefinition = (program, context) => {
   addAnyStoreCommand(program, 'compact', EXAMPLE)
-    .summary('free the space of what is not needed any more')
+    .summary('free the space of replaced and deleted entries')
     .description(
-      'Copy what is still needed out of segments that hold garbage, remove those, and print what came of ' +
-        'it. Done when that and a new checkpoint are on disk. A segment in which something that is needed ' +
+      'Copy what is still needed out of segments that hold garbage, remove those, and print the ' +
+        'result. Done when that and a new checkpoint are on disk. A segment in which something that is needed ' +
         'cannot be read stays as it is, and is reported with file and byte; exit code 5 then.',
     )
     .argument('[dir]', 'directory of the store, instead of --data-dir')

@@ -51,7 +51,7 @@ export const addDelete: CommandDefinition = (program, context) => {
     .argument('[key]', 'text, or encoded with --hex or --base64')
     .option('-y, --yes', 'remove a range without asking')
     .addOption(allOption())
-    .option('--ignore-missing', 'a key that is not there is no failure')
+    .option('--ignore-missing', 'succeed if there is no such key')
     .option(
       '--if-version <version>',
       'only if the key has this version, as get --json prints it',

@@ -72,8 +72,8 @@ export const addExport: CommandDefinition = (program, context) => {
   addEncodingOptions(addBoundOptions(addAnyStoreCommand(program, 'export', EXAMPLE)), 'bounds and PREFIX')
     .summary('write entries to a file, or to standard output')
     .description(
-      'Write entries in the order of their keys, as import takes them: each with version and times, but ' +
-        'for CSV, which is for spreadsheets. Works beside a service that writes meanwhile; with --url, each entry is ' +
+      'Write entries in the order of their keys, as import takes them: each with version and times, except ' +
+        'in CSV, which is for spreadsheets. Works beside a service that writes meanwhile; with --url, each entry is ' +
         'as it was when it was read. Values in object storage are read from there, by the variables that ' +
         'the command tier takes. Namespaces are left out; backup has them. A value that is lost or damaged ' +
         'is skipped: its key is printed, and the command fails at its end.',

@@ -47,14 +47,14 @@ export const addImport: CommandDefinition = (program, context) => {
   addAnyStoreCommand(program, 'import', EXAMPLE)
     .summary('put the entries of a file')
     .description(
-      'Put the entries of FILE, or of standard input. Its form is recognised: JSON in lines, an array or an object, CSV ' +
+      'Put the entries of FILE, or of standard input. Its format is detected: JSON in lines, an array or an object, CSV ' +
         'with a header, CBOR, commands or the append-only file of Redis, what etcdctl, consul, Cloudflare KV, mdb_dump and ' +
         'ldb print, a LevelDB directory, or a running Redis as redis://HOST:PORT; compressed with gzip, too. Entries are on disk in the order of the file; after ' +
         'Ctrl-C their number is printed, to continue with --skip.',
     )
     .argument('[file]', "standard input, also as '-', unless given")
     .addOption(
-      new Option('--from <form>', 'the form of the file, instead of the one that is recognised').choices(
+      new Option('--from <form>', 'the format of the file, instead of the one that is detected').choices(
         SOURCE_FORMS,
       ),
     )
@@ -66,7 +66,7 @@ export const addImport: CommandDefinition = (program, context) => {
     .option('--charset <name>', 'encoding of the text, as windows-1252; UTF-8 and UTF-16 are recognised')
     .option('--key <name>', 'the member or column that is the key; the whole record is its value')
     .option('--value <name>', 'the member or column that is the value')
-    .option('--json-values', 'take values that are no text, such as numbers and objects, as JSON')
+    .option('--json-values', 'take values that are not text, such as numbers and objects, as JSON')
     .addOption(
       new Option('--existing <choice>', 'what to do where a key is there already')
         .choices(['replace', 'keep', 'fail'])

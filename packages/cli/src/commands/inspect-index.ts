@@ -19,7 +19,7 @@ export function describeInspectIndex(inspect: Command, context: CommandContext):
   addStoreCommand(inspect, 'index', EXAMPLE)
     .summary('print how large the index is, and how long it takes to build')
     .description(
-      'Open the store for reading, which builds the index from the log, and print what that came to.',
+      'Open the store for reading, which builds the index from the log, and print its size and the time that it took.',
     )
     .argument('[dir]', 'directory of the store, instead of --data-dir')
     .addOption(jsonOption('one line of JSON'))

@@ -41,12 +41,12 @@ htkvctl keys --data-dir ./kv-data --histogram`;
 
 export const addKeys: CommandDefinition = (program, context) => {
   addEncodingOptions(addRangeOptions(addAnyStoreCommand(program, 'keys', EXAMPLE)), 'keys, bounds and PREFIX')
-    .summary('print keys, or how they are spread')
+    .summary('print keys, or a histogram of their sizes and prefixes')
     .description(
       'Print keys in their order, one a line, as list does. With --histogram print instead how many bytes keys and ' +
-        'values have, and the most frequent beginnings up to the first of : / . | and NUL.',
+        'values have, and the most frequent prefixes up to the first of : / . | and NUL.',
     )
-    .option('--histogram', 'sizes and beginnings instead of the keys')
+    .option('--histogram', 'sizes and prefixes instead of the keys')
     .addOption(allOption())
     .addOption(jsonOption('one line of JSON for each key, or one for the whole histogram'))
     .action(async (options: KeysCommandOptions, command: Command) => {

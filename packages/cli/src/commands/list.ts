@@ -40,7 +40,7 @@ export const addList: CommandDefinition = (program, context) => {
   )
     .summary('print entries in the order of their keys')
     .description(
-      'Print entries in the order of their keys, one a line: key, tab, value. Bytes that are no visible text ' +
+      'Print entries in the order of their keys, one a line: key, tab, value. Bytes that are not visible text ' +
         'are printed as \\xNN, \\t, \\n, \\r or \\\\; --hex, --base64 and --json print them exactly.',
     )
     .option('-k, --keys-only', 'no values')

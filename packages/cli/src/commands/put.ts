@@ -37,18 +37,18 @@ export const addPut: CommandDefinition = (program, context) => {
   addEncodingOptions(addAnyStoreCommand(program, 'put', EXAMPLE), 'KEY and VALUE')
     .summary('set a key')
     .description(
-      'Set KEY to VALUE. Done when it is on disk. A store that is not there is created, unless something must be in ' +
-        'it. Exit code 6, and nothing changed, if a condition does not hold.',
+      'Set KEY to VALUE. Done when it is on disk. A store that is not there is created, unless a condition ' +
+        'needs the key. Exit code 6, and nothing changed, if a condition does not hold.',
     )
     .argument('<key>', 'text, or encoded with --hex or --base64')
     .argument('<value>', "as KEY; '-' reads standard input, '@FILE' a file, to the last byte")
     .option('--literal', "take VALUE as it stands, even '-' or '@name': for scripts")
     .addOption(
-      new Option('--ttl <time>', 'gone after that time, as 90s, 15m, 12h or 7d')
+      new Option('--ttl <time>', 'expires after that time, as 90s, 15m, 12h or 7d')
         .argParser(duration)
         .conflicts('expiresAt'),
     )
-    .option('--expires-at <date>', 'gone from then on, as 2027-01-01 or 2027-01-01T12:00:00Z', moment)
+    .option('--expires-at <date>', 'expires then, as 2027-01-01 or 2027-01-01T12:00:00Z', moment)
     .addOption(
       new Option('--if-absent', 'only if there is no such key').conflicts(['ifPresent', 'ifVersion']),
     )

@@ -30,9 +30,9 @@ const EXAMPLE = `htkvctl rewrap --data-dir ./kv-data --master-key-file new.key -
 
 export const addRewrap: CommandDefinition = (program, context) => {
   addAnyStoreCommand(program, 'rewrap', EXAMPLE)
-    .summary('bring users and API keys under another master key')
+    .summary('encrypt users and API keys with another master key')
     .description(
-      'Bring what is encrypted of users and API keys under the master key. After that the old one is not needed for this ' +
+      'Encrypt the secrets of users and API keys with the current master key. After that the old one is not needed for this ' +
         'store any more. Records that cannot be decrypted are named; then the exit code is 1, and all others are done. Where a ' +
         'master key is lost for good, --discard-lost deletes what only that key opens: metadata, and all API keys. ' +
         'Passwords stay valid. With --url the server uses the keys that it was started with.',

@@ -40,7 +40,7 @@ export const addScan: CommandDefinition = (program, context) => {
     addRangeOptions(addAnyStoreCommand(program, 'scan', EXAMPLE)),
     'keys and values, bounds and PREFIX too,',
   )
-    .summary('print a page of entries, and where the next one begins')
+    .summary('print a page of entries, and the cursor of the next')
     .description(
       `Print a page of entries, ${PAGE_ENTRIES} unless --limit says otherwise, as list does. If there are more, the ` +
         'next cursor is printed on standard error; --json prints it as a member of the page.',

@@ -53,7 +53,7 @@ export const addStats: CommandDefinition = (program, context) => {
     .summary('print the figures of a store, or watch them')
     .description(
       'Print the figures of a store, as its log says at the moment. With --watch again and again until Ctrl-C, with ' +
-        'what changed since; each time the whole log is read, so a large store wants a longer interval.',
+        'what changed since; each time the whole log is read, so a large store needs a longer interval.',
     )
     .argument('[dir]', 'directory of the store, or folder of namespaces or shards, instead of --data-dir')
     .option('-w, --watch', 'print them again and again')

@@ -92,7 +92,7 @@ export const addTier: CommandDefinition = (program, context) => {
       });
   };
   add('migrate', 'write', migrate)
-    .summary('move values that are old')
+    .summary('move old values to the bucket')
     .description('Move values to the bucket that were not written for some time. Done when they are there.')
     .addOption(
       new Option('--older-than <time>', 'how long they were not written')
@@ -116,7 +116,7 @@ export const addTier: CommandDefinition = (program, context) => {
     )
     .addOption(jsonOption('{"orphans":3}'));
   add('collect', 'write', collect)
-    .summary('remove objects that nothing needs')
+    .summary('remove unused objects')
     .description(
       'Remove objects that have been unused for --keep-garbage, and rewrite those that are mostly garbage. A server also does this by itself.',
     )

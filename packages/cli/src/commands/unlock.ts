@@ -21,7 +21,7 @@ const EXAMPLE = `htkvctl unlock ./kv-data`;
 
 export const addUnlock: CommandDefinition = (program, context) => {
   addStoreCommand(program, 'unlock', EXAMPLE)
-    .summary('say which process has a store open for writing, and free it if that one is lost')
+    .summary('say which process has a store open for writing, and remove the lock of a dead one')
     .description(
       'Say which process holds the lock of the store. If it runs, nothing is done (exit code 4); if it is ' +
         'gone, nothing has to be done. If it ran on another machine that shares the directory over a ' +

@@ -95,7 +95,7 @@ function describePasswd(passwd: Command, context: CommandContext): void {
 function describeDelete(remove: Command, context: CommandContext): void {
   remove
     .summary('delete a user')
-    .description('Delete a user with all API keys. Asks before; --yes says yes.')
+    .description('Delete a user with all API keys. Asks first, unless --yes is given.')
     .argument('<user>', 'name or id')
     .option('-y, --yes', 'do not ask')
     .addOption(masterKeyOption())

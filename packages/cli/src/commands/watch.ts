@@ -67,19 +67,19 @@ export const addWatch: CommandDefinition = (program, context) => {
     .description(
       'Print the changes of a store in the order in which they were made, one a line: sequence, set or delete, key, ' +
         'value, with tabs between. It begins with what is written from now on, or after --since, and continues until Ctrl-C, ' +
-        'or to the end with --once. It works beside a service that writes; each look reads the log again, so a large ' +
-        'store wants a longer interval.',
+        'or to the end with --once. It works beside a service that writes; each poll reads the log again, so a large ' +
+        'store needs a longer interval.',
     )
     .option('--key <key>', 'only changes of KEY')
     .option(
       '--since <sequence>',
-      `after this sequence, or after what compaction has removed: ${OLDEST}`,
+      `start after this sequence; with ${OLDEST}, at the oldest change that is left`,
       sinceWord,
     )
     .option('--expiry', 'also entries that reach their expiry time, as expire')
     .option('--once', 'end when everything that is there is printed')
     .option('-n, --limit <count>', 'end after so many', wholeNumber)
-    .addOption(intervalOption('time between two looks'))
+    .addOption(intervalOption('time between two polls'))
     .addOption(jsonOption('one line of JSON for each change'))
     .action(async (options: WatchCommandOptions, command: Command) => {
       const location = storeLocationOf(command, context);

@@ -67,8 +67,8 @@ export function addStoreCommand(program: Command, nameAndArguments: string, exam
 /** Adds the options that every command has. `switches.ts` evaluates them. */
 export function addSwitches(command: Command): Command {
   return command
-    .addOption(new Option('-q, --quiet', 'say nothing but what was asked for, and failures'))
-    .addOption(new Option('--no-color', 'no colours; so does NO_COLOR in the environment'));
+    .addOption(new Option('-q, --quiet', 'print only data and failures'))
+    .addOption(new Option('--no-color', 'no colours, as with NO_COLOR in the environment'));
 }
 
 /** `switches.ts` evaluates it. */

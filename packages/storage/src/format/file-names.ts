@@ -8,6 +8,8 @@ const SYSTEM_FILE =
 
 /** The lock file, which informs people and is not part of the format. */
 export const LOCK_FILE_NAME = 'LOCK';
+/** More than any holder writes. */
+export const LOCK_BYTES_MAX = 4096;
 
 /**
  * An empty file that only serves for a lock by the kernel. It is never removed, so that all processes lock

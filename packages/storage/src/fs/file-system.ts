@@ -88,6 +88,11 @@ export interface Files {
    * non-files.
    */
   open(path: string, access: 'read' | 'write'): File;
+  /**
+   * @internal As {@link File.read}, but past the cache of this machine. `offset` and the length of `target` are multiples of 4,096.
+   * `undefined` if the file system is local, has no direct reads, or fails.
+   */
+  readUncached?(path: string, target: Uint8Array, offset: number): number | undefined;
   /** Removes the name of a file; open handles stay valid. Durable after `syncDirectory`. */
   remove(path: string): void;
   /**

@@ -29,7 +29,7 @@ import { join } from 'node:path';
 
 import type { AskForRoom, DeviceRoom, File, Files } from './file-system.ts';
 import { inheritOwner } from './node-file-owner.ts';
-import { revalidate } from './node-mounts.ts';
+import { forgetMounts, readUncached, revalidate } from './node-mounts.ts';
 import { retried } from './retry.ts';
 import { checkFilePosition, systemError } from './system-error.ts';
 
@@ -44,6 +44,8 @@ export class NodeFiles implements Files {
   readonly room?: AskForRoom = spaceOf;
 
   list(path: string): string[] {
+    // Opening a store begins with this.
+    forgetMounts();
     return retried(() => readdirSync(path)).toSorted();
   }
 
@@ -68,6 +70,9 @@ export class NodeFiles implements Files {
     }
     return new NodeFile(path, descriptor);
   }
+
+  /** @internal */
+  readonly readUncached?: NonNullable<Files['readUncached']> = readUncached;
 
   remove(path: string): void {
     retried(() => unlinkSync(path));

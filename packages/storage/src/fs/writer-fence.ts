@@ -11,17 +11,16 @@
 import { errorCode } from '@htkv/base';
 
 import { OTHER_WRITER } from '../base/failure.ts';
-import { LOCK_FILE_NAME, parseStoreFileName } from '../format/file-names.ts';
+import { LOCK_BYTES_MAX, LOCK_FILE_NAME, parseStoreFileName } from '../format/file-names.ts';
 import type { File, Files, FileSystem, LockClaim } from './file-system.ts';
 
 const TRUSTED_MS = 10;
-/** More than any holder writes. */
-const LOCK_BYTES_MAX = 2048;
 /** The calls that change no file. */
 const UNFENCED = [
   'list',
   'join',
   'room',
+  'readUncached',
   'lock',
   'makeDirectory',
   'syncDescriptor',
@@ -100,9 +99,12 @@ class WriterFence {
   }
 
   #readLock(): string | undefined {
+    const path = this.#files.join(this.#directory, LOCK_FILE_NAME);
+    const count = this.#claim.isLocal ? undefined : this.#files.readUncached?.(path, this.#text, 0);
+    if (count !== undefined) return new TextDecoder().decode(this.#text.subarray(0, count));
     let file: File;
     try {
-      file = this.#files.open(this.#files.join(this.#directory, LOCK_FILE_NAME), 'read');
+      file = this.#files.open(path, 'read');
     } catch (error) {
       if (errorCode(error) === 'ENOENT') return undefined;
       throw error;

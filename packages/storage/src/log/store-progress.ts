@@ -114,8 +114,8 @@ export class StoreProgress {
   }
 
   /**
-   * Whether a durable commit should begin now: the write that ends a segment waits for all of it that is not durable. Only
-   * known while no other thread writes.
+   * Whether a durable commit should begin now. The write that ends a segment waits for its sync if the footer is due at once, as
+   * with few records or an `indexMemoryBudget`; an early commit leaves little to sync. Only known while no other thread writes.
    */
   get isSegmentEnding(): boolean {
     return !this.#session.isOpenToOthers && this.#log.isNearlyFull;

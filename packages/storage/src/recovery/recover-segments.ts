@@ -34,6 +34,7 @@ import {
 } from '../segment/group-scanner.ts';
 import type { SegmentContext } from '../segment/segment-context.ts';
 import type { Segment } from '../segment/segment.ts';
+import { refuseStaleFile } from '../segment/stale-cache.ts';
 import { rereadEnd } from '../segment/zeros-ahead.ts';
 import type { IndexBuilder } from './index-builder.ts';
 import type { RecoveredGroup, ScannedSegment, ToleratedDamage } from './tolerated-damage.ts';
@@ -367,6 +368,7 @@ function separatedValues(
 
 /** Whether the value of an unproven group was written. A bad sector in its file says nothing against that. */
 function wasWritten({ context, tolerated }: RecoverOptions, { pointer, bytes }: SeparatedValue): boolean {
+  refuseStaleFile(context.fileSystem, context.values.path(pointer.valueId), context.identity.claim);
   try {
     return context.values.exists(pointer, bytes);
   } catch (error) {

@@ -43,6 +43,7 @@ import {
 } from '../segment/directory-scan.ts';
 import { compactedSequenceOf, scanFinishedManifests, scanManifests } from '../segment/manifest-files.ts';
 import { HOW_TO_ENLARGE } from '../segment/segment-table.ts';
+import { refuseStaleLog } from '../segment/stale-cache.ts';
 import { Ballast } from '../space/ballast.ts';
 import { segmentBytesOn } from '../space/space-policy.ts';
 import { NO_ARRAY } from '../threads/allocate.ts';
@@ -58,7 +59,7 @@ import type { StoreOptions } from './store-options.ts';
 /**
  * Opens or creates the store of a directory. Throws `STORAGE_NOT_FOUND`, `STORAGE_EXISTS`, `STORAGE_LOCKED`,
  * `STORAGE_FOREIGN_FILE`, `STORAGE_INCOMPLETE`, `STORAGE_CORRUPT`, `STORAGE_FORMAT_UNSUPPORTED`,
- * `STORAGE_TOO_SMALL`, `STORAGE_NO_SPACE` or `STORAGE_IO`, and then releases what it had acquired. O(log).
+ * `STORAGE_STALE_CACHE`, `STORAGE_TOO_SMALL`, `STORAGE_NO_SPACE` or `STORAGE_IO`, and then releases what it had acquired. O(log).
  */
 export function openStore(options: StoreOptions): LogStore {
   try {
@@ -153,6 +154,7 @@ function openLocked(options: Attempt, lock: Lock): LogStore {
   const { fileSystem, directory } = options;
   const scan = scanDirectory(fileSystem, directory);
   if (scan === undefined) throw storeMissing(directory);
+  refuseStaleLog(fileSystem, directory, scan, lock.claim);
   try {
     return openScanned(options, scan, lock);
   } catch (error) {

@@ -126,19 +126,24 @@ test.for(['EINVAL', 'ENOTSUP'])('a directory is made where its sync fails with %
 });
 
 test.runIf(process.platform === 'linux').for([
-  { name: 'FUSE', type: 0x65735546, lookups: 1 },
-  { name: 'ext4', type: 0xef53, lookups: 0 },
-])('on $name, a file is looked up afresh $lookups times when it is opened', ({ type, lookups }) => {
+  { name: 'FUSE', type: 0x65735546, isAfresh: true },
+  { name: 'ext4', type: 0xef53, isAfresh: false },
+])('on $name, whether a file is looked up afresh is decided once: $isAfresh', ({ type, isAfresh }) => {
   const directory = freshDirectory();
   const path = join(directory, 'LOCK');
   const lock = nodeFileSystem.lock(directory);
+  const open = (): void => nodeFileSystem.open(path, 'read').close();
+  open();
+  // Another file system is mounted there, and the store is opened again.
   vi.mocked(fs.statfsSync).mockReturnValue(Object.assign(real.statfsSync(directory), { type }) as never);
-  for (const read of [() => nodeFileSystem.open(path, 'read').close(), () => lock.release()]) {
+  nodeFileSystem.list(directory);
+  vi.mocked(fs.statfsSync).mockClear();
+  for (let count = 0; count < 3; count += 1) open();
+  expect(fs.statfsSync).toHaveBeenCalledOnce();
+  for (const read of [open, () => lock.release()]) {
     vi.mocked(fs.linkSync).mockClear();
     read();
-    expect(vi.mocked(fs.linkSync).mock.calls).toEqual(
-      Array.from({ length: lookups }, () => [directory, path]),
-    );
+    expect(vi.mocked(fs.linkSync).mock.lastCall).toEqual(isAfresh ? [directory, path] : undefined);
   }
   expect(() => nodeFileSystem.open(path, 'read')).toThrow('ENOENT');
 });

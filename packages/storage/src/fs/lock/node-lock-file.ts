@@ -32,11 +32,11 @@ import {
 import { join } from 'node:path';
 
 import { ioFailure, isNoSpace } from '../../base/failure.ts';
-import { LOCK_FILE_NAME } from '../../format/file-names.ts';
+import { LOCK_BYTES_MAX, LOCK_FILE_NAME } from '../../format/file-names.ts';
 import { readWhole } from '../checked-io.ts';
-import type { FileSystem } from '../file-system.ts';
+import type { Files, FileSystem } from '../file-system.ts';
 import { inheritOwner } from '../node-file-owner.ts';
-import { revalidate } from '../node-mounts.ts';
+import { readUncached, revalidate } from '../node-mounts.ts';
 import { retried } from '../retry.ts';
 import { decodeLockHolder, encodeLockHolder, type LockHolder } from './lock-holder.ts';
 import { inodeOfDirectory, lockVerdictOf, type LockObserver, type LockVerdict } from './lock-verdict.ts';
@@ -232,18 +232,21 @@ export class LockFile {
   }
 
   #find(name: string): Found | undefined {
-    revalidate(join(this.#path, name));
+    const path = join(this.#path, name);
+    revalidate(path);
     let descriptor: number;
     try {
       const flags = constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0);
-      descriptor = retried(() => openSync(join(this.#path, name), flags));
+      descriptor = retried(() => openSync(path, flags));
     } catch (error) {
       if (errorCode(error) === 'ENOENT') return undefined;
       throw error;
     }
     try {
       const status = fstatSync(descriptor);
-      const holder = decodeLockHolder(readFileSync(descriptor, 'utf8'));
+      const holder = decodeLockHolder(
+        uncachedText({ readUncached }, path) ?? readFileSync(descriptor, 'utf8'),
+      );
       const identity = holder?.token ?? `${status.ino}-${Math.trunc(status.mtimeMs)}-${status.size}`;
       return { identity, holder, modifiedMs: status.mtimeMs };
     } finally {
@@ -325,11 +328,19 @@ export function readLockFile(
 ): { readonly holder: LockHolder | undefined } | undefined {
   const path = fileSystem.join(directory, LOCK_FILE_NAME);
   try {
-    return { holder: decodeLockHolder(new TextDecoder().decode(readWhole(fileSystem, path))) };
+    const text = uncachedText(fileSystem, path) ?? new TextDecoder().decode(readWhole(fileSystem, path));
+    return { holder: decodeLockHolder(text) };
   } catch (error) {
     if (errorCode(error) === 'ENOENT') return undefined;
     throw ioFailure(path, 'read', error);
   }
+}
+
+/** A mount may go on showing an earlier holder, who is gone, since the files of two holders often have the same size. */
+function uncachedText(files: Pick<Files, 'readUncached'>, path: string): string | undefined {
+  const bytes = new Uint8Array(LOCK_BYTES_MAX);
+  const count = files.readUncached?.(path, bytes, 0);
+  return count === undefined ? undefined : new TextDecoder().decode(bytes.subarray(0, count));
 }
 
 /** Whether the file was written for another directory, and was copied here. Throws `STORAGE_IO`. */

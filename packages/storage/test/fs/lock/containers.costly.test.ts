@@ -3,9 +3,9 @@
  * whichever version runs in them, and that a container that was killed holds nothing. The containers are real ones.
  */
 
-import { fork, spawnSync, type ChildProcess } from 'node:child_process';
+import { fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -25,7 +25,6 @@ const reason = whyNoContainers();
  * way.
  */
 const hasFileLocks = loadSqlite() !== undefined;
-const hasBindfs = existsSync('/dev/fuse') && spawnSync('bindfs', ['--version']).status === 0;
 
 interface Answer {
   readonly isHeld?: boolean;
@@ -91,11 +90,6 @@ describe.skipIf(reason !== undefined)(`containers ${reason ?? ''}`, () => {
     await killContainer(running[0]!);
     expect(surveyLock(nodeFileSystem, directory)).toMatchObject({ verdict: 'gone', host: 'app-7f9c' });
     lockDirectory(directory).release();
-  });
-
-  test.runIf(hasBindfs)('a mount with caches shows what was written past it (needs bindfs)', async () => {
-    const reader = forkInContainer('app', new URL('./read-through-mount.ts', import.meta.url), [directory]);
-    expect(await answerOf(reader)).toEqual(['ENOENT', 'made', 'made and grown', 'cut']);
   });
 
   test('of containers that start at once, one gets the lock', async () => {

@@ -16,8 +16,6 @@ const FEATURES = {
   'directory syncs': IS_POSIX,
   /** Windows says `ENOENT` for a path through a file. */
   ENOTDIR: IS_POSIX,
-  /** Windows discards a response that is followed by a reset, as when a server closes with a body unread. */
-  'early responses': IS_POSIX,
   /** Wine reports success and makes none. */
   'symbolic links': !IS_WINE,
   /** `/proc`, namespaces, abstract sockets and shared ports. */

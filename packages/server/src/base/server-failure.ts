@@ -60,6 +60,9 @@ const REFUSALS: Readonly<Record<number, string>> = {
   415: 'SERVER_MEDIA_TYPE',
 };
 
+/** A body that is refused as too large is read and discarded if it states a length up to this. */
+const DISCARDED_BYTES_MAX = 256 * 2 ** 20;
+
 export interface ErrorResponse {
   readonly status: number;
   readonly code: string;
@@ -106,8 +109,9 @@ export function sendFailure(error: unknown, request: FastifyRequest, reply: Fast
   // A namespace at its limit is the client's concern, and no failure of the server.
   const isQuota = status === 507 && code.startsWith('NAMESPACES_');
   const isExpected = code === 'SERVER_STOPPING' || status === 501 || hasLeft || isQuota;
-  // Fastify closes the connection if a body is refused, and a client that is still sending would not learn that it may try again.
-  if (code === 'SERVER_BUSY') void reply.removeHeader('connection');
+  // Fastify closes the connection if a body is refused, and a client that is still sending would only see a reset, above all on Windows.
+  const isDiscardable = status === 413 && Number(request.headers['content-length']) <= DISCARDED_BYTES_MAX;
+  if (code === 'SERVER_BUSY' || isDiscardable) void reply.removeHeader('connection');
   // These errors come in floods, so they are logged without a stack trace.
   if (code === 'SERVER_BUSY' || code === 'CLUSTER_UNAVAILABLE') request.log.warn({ reqId }, message);
   else if (isExpected) request.log.debug({ reqId }, message);

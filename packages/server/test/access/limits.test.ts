@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { request as secureRequest } from 'node:https';
 import { connect } from 'node:net';
 
-import { has } from '@htkv/development/platform';
 import { expect, test } from 'vitest';
 
 import { request } from '../request.ts';
@@ -46,7 +45,7 @@ test('a connection over the limit gets one response', async () => {
   await expect.poll(async () => (await request(`${server.url}/count`)).status).toBe(200);
 });
 
-test.runIf(has('early responses'))('bodies have a size, and share memory', async () => {
+test('bodies have a size, and share memory', async () => {
   await using server = await served({ limits: { bodyBytes: 1_000_000, memoryBytes: 500_000 } });
   const put = (bytes: number, isStreamed = false): ReturnType<typeof request> => {
     const body = new Uint8Array(bytes);
@@ -64,7 +63,9 @@ test.runIf(has('early responses'))('bodies have a size, and share memory', async
   expect((await put(400_000, true)).status).toBe(204);
   expect(await put(600_000)).toMatchObject(busy);
   expect(await put(600_000, true)).toMatchObject(busy);
-  expect(await put(1_100_000)).toMatchObject({ status: 413, json: { code: 'SERVER_BODY_TOO_LARGE' } });
+  const tooLarge = await put(1_100_000);
+  expect(tooLarge).toMatchObject({ status: 413, json: { code: 'SERVER_BODY_TOO_LARGE' } });
+  expect(tooLarge.headers.get('connection')).not.toBe('close');
   expect((await put(450_000)).status).toBe(204);
   expect((await request(`${server.url}/values/large`)).text).toHaveLength(450_000);
   await server.engine.put('larger', new Uint8Array(600_000));

@@ -74,3 +74,50 @@ test.for(recipes())('the recipe $name prints what its page shows, and runs again
   expect(lines(project.run(recipe))).toEqual(lines(recipe.prints));
   expect(project.run(recipe)).not.toBe('');
 });
+
+/** Each case replaces the demonstration of a recipe, which begins with the text `from`. */
+test.for([
+  {
+    name: 'cache-beside-a-database',
+    does: 'tells an empty title from a missing row',
+    from: 'for (let request',
+    text: `rename(1, ''); console.log([titleOf(1), titleOf(1), titleOf(3), titleOf(3)]); await store.close();`,
+    prints: `[ '', '', undefined, undefined ]`,
+  },
+  {
+    name: 'scheduled-jobs',
+    does: 'sleeps without a job, and with one that is due in a month',
+    from: 'await Promise.all([add',
+    text: `const sleeps = [];
+      function setTimeout(wake, ms) { sleeps.push(ms); return globalThis.setTimeout(wake, 0); }
+      await nextChance(); await add('later', 30 * 86_400_000); await nextChance();
+      console.log(sleeps); await store.close();`,
+    prints: '[ 1000, 1000 ]',
+  },
+  {
+    name: 'service-registration',
+    does: 'registers again after a loss, and keeps services apart',
+    from: 'const withdrawFirst',
+    text: `const withdrawals = [await register('api', 'a', 'one'), await register('api/v2', 'b', 'two')];
+      const changes = store.watch({ key: 'locks/api/a' });
+      await store.delete('locks/api/a');
+      for await (const _ of changes) if (store.has('locks/api/a')) break;
+      console.log(await addressesOf('api'));
+      for (const withdraw of withdrawals) await withdraw();
+      await store.close();`,
+    prints: `[ 'one' ]`,
+  },
+  {
+    name: 'tenants',
+    does: 'takes two first requests of a tenant at once',
+    from: 'for (const tenant of',
+    text: `const both = await Promise.all([tenantOf('new', 'free'), tenantOf('new', 'free')]);
+      console.log(both.map(({ name }) => name)); await storage.close();`,
+    prints: `[ 'new', 'new' ]`,
+  },
+])('the recipe $name $does', ({ name, from, text, prints }) => {
+  const recipe = recipes().find((each) => each.name === `${name}.mts`)!;
+  expect(recipe.text).toContain(from);
+  const program = { name: recipe.name, text: recipe.text.slice(0, recipe.text.indexOf(from)) + text };
+  expect(new Project().run(program)).toBe(`${prints}\n`);
+});

@@ -40,22 +40,34 @@ test('llms.txt is current', async () => {
   await expect(llmsText()).toMatchFileSnapshot(join(root, 'llms.txt'));
 });
 
-test('the package ships llms.txt, and every page that it names', () => {
-  const { files } = parseJson(read('package.json')) as { files: string[] };
+const { files } = parseJson(read('package.json')) as { files: string[] };
+
+function isShipped(path: string): boolean {
   // npm always adds the README.
-  const isShipped = (path: string): boolean =>
-    [...files, 'README.md'].some((file) => path === file || path.startsWith(`${file}/`));
+  return [...files, 'README.md'].some((file) => path === file || path.startsWith(`${file}/`));
+}
+
+function linksOf(path: string): { path: string; page: string }[] {
+  return Array.from(read(path).matchAll(/\]\((?!https?:)([^)#\s]+)/g), ([, target = '']) => ({
+    path,
+    page: posix.join(posix.dirname(path), target),
+  }));
+}
+
+test('the package ships llms.txt, and every page that it names', () => {
   expect(['llms.txt', ...listed].filter((path) => !isShipped(path))).toEqual([]);
+});
+
+test('the package ships every file that the tutorial, a guide, a recipe or a page for operators links to', () => {
+  const links = pages.filter((path) => /^docs\/(start|guide|recipes|operate)\b/.test(path)).flatMap(linksOf);
+  // These need an image that is built from the sources. Users also keep secrets beside them, which must never be packed.
+  const needsClone = /^(k8s|apps\/htkv-server\/deploy)(\/.*\.yaml)?$/;
+  expect(links.filter(({ page }) => !isShipped(page) && !needsClone.test(page))).toEqual([]);
 });
 
 test('no page links to a page that only forwards, and no source names one', () => {
   expect(forwarding).toContain('docs/api.md');
-  const links = listFiles((path) => path.endsWith('.md')).flatMap((path) =>
-    Array.from(read(path).matchAll(/\]\(([^)#\s]+)/g), ([, target = '']) => ({
-      path,
-      page: posix.join(posix.dirname(path), target),
-    })),
-  );
+  const links = listFiles((path) => path.endsWith('.md')).flatMap(linksOf);
   const mentions = listFiles(isSource).flatMap((path) =>
     Array.from(read(path).matchAll(/docs\/[\w-]+\.md/g), ([page]) => ({ path, page })),
   );

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 
 import { openQueue } from '@htkv/coordination';
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { KILLED_BY_ITSELF } from '@htkv/development/platform';
 import { until } from '@htkv/development/real-time';
 import { openShared } from '@htkv/shared-store';
 import { expect, onTestFinished, test } from 'vitest';
@@ -21,7 +22,7 @@ test('owners of the store are killed by a job, and all other jobs are done', asy
     return worker;
   };
   for (let attempt = 1; attempt <= 3; attempt += 1)
-    expect(await once(start(), 'exit')).toEqual([null, 'SIGKILL']);
+    expect(await once(start(), 'exit')).toEqual(KILLED_BY_ITSELF);
   start();
   await using store = await openShared(options);
   const queue = openQueue(store, 'jobs');

@@ -26,6 +26,9 @@ export function has(feature: keyof typeof FEATURES): boolean {
   return FEATURES[feature];
 }
 
+/** The exit code and signal of a process that has sent `SIGKILL` to itself. On Windows, only the sender learns of a signal. */
+export const KILLED_BY_ITSELF: readonly unknown[] = IS_POSIX ? [null, 'SIGKILL'] : [1, null];
+
 /** Sets `process.platform` until the end of the test. */
 export function pretendPlatform(platform: NodeJS.Platform): void {
   const original = Object.getOwnPropertyDescriptor(process, 'platform')!;

@@ -26,7 +26,7 @@ test.for([
   const lines = [`GET /count HTTP/${version}`, 'Host: localhost', 'Connection: close', headers].filter(
     Boolean,
   );
-  socket.end(`${lines.join('\r\n')}\r\n\r\n`);
+  socket.write(`${lines.join('\r\n')}\r\n\r\n`);
   expect(await text(socket)).toContain(`HTTP/1.1 ${status} `);
 });
 

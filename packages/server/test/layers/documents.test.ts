@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 
+import { KILLED_BY_ITSELF } from '@htkv/development/platform';
 import { until } from '@htkv/development/real-time';
 import { forSeeds, numberOf } from '@htkv/development/trials';
 import { prefixed, SingleNodeEngine, type KvStore } from '@htkv/engine';
@@ -114,8 +115,8 @@ test('they agree after their writers were killed', () =>
       seed,
       `${numberOf(seed) % 300}`,
     ];
-    const [, signal] = await once(spawn(process.execPath, program, { stdio: 'inherit' }), 'exit');
-    expect(signal).toBe('SIGKILL');
+    const end = await once(spawn(process.execPath, program, { stdio: 'inherit' }), 'exit');
+    expect(end).toEqual(KILLED_BY_ITSELF);
     await using engine = await SingleNodeEngine.open({ dataDir });
     await expectIndexesToAgree(engine);
   }));

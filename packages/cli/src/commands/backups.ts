@@ -64,18 +64,25 @@ export const addBackups: CommandDefinition = (program, context) => {
     .summary('restore without keeping the result')
     .description(
       'Restore one state in the temporary directory, check it, and remove it. The objects of a cold tier are looked for if its ' +
-        'variables are set. Exit code 5 if an object is missing or damaged, even if the state can be restored without it.',
+        'variables are set. Exit code 5 if an object is missing or damaged, even if the state can be restored without it, and if the ' +
+        'bucket of the tier cannot be read.',
     )
     .addOption(jsonOption(`{${REPORT_JSON}}`))
     .action(async (options: JsonOption, command: Command) => {
-      const restored = await tryState(context, pointOf(command, context), findTier(context.io.env, command));
-      const { entries, at, damaged } = restored.report;
+      const tier = findTier(context.io.env, command);
+      const restored = await tryState(context, pointOf(command, context), tier);
+      const { entries, at, damaged, hasValuesOutside } = restored.report;
+      const lacksTierCheck = hasValuesOutside && restored.damages === undefined;
+      const outcome = lacksTierCheck
+        ? 'restored and checked, except for the cold tier'
+        : 'restored and checked';
       if (options.json === true) await context.stdout.writeJson(reportJson(restored));
-      else
-        await say(context, `${counted(entries, 'entries')} as of ${at.toISOString()}, restored and checked`);
+      else await say(context, `${counted(entries, 'entries')} as of ${at.toISOString()}, ${outcome}`);
       requireNoneLost(damaged, 'missing or damaged');
       if ((restored.damages ?? 0) > 0)
         throw new CodedError('CLI_DAMAGE_FOUND', 'objects of the cold tier are missing or damaged');
+      if (lacksTierCheck && tier !== undefined)
+        throw new CodedError('CLI_DAMAGE_FOUND', 'objects of the cold tier cannot be read');
     });
 };
 

@@ -266,6 +266,30 @@ test('a copy that is out of date does not replace its original, until a restore 
   expect(await verifyBackup({ from: trial.objects })).toMatchObject({ entries: 1 });
 });
 
+test('a store reports rival lines once, as soon as a restore would ask', async () => {
+  await using trial = new Trial();
+  const dataDir = freshDirectory();
+  const copy = trial.open({ dataDir: await backUpAndCopy(trial, dataDir) });
+  const original = trial.open({ dataDir });
+  const ship = async (engine: typeof original): Promise<unknown[]> => {
+    const reported: unknown[] = [];
+    trial.now += 10;
+    await using backup = await trial.start(engine, { onFailure: (error) => reported.push(error) });
+    for (const pauseMs of [10, 600_000]) {
+      trial.now += pauseMs;
+      await engine.put('key', String(trial.now));
+      await backup.flush();
+    }
+    return reported;
+  };
+  // So far the copy is the successor.
+  expect(await ship(copy)).toEqual([]);
+  const reported = await ship(original);
+  const lines = (await listBackups({ from: trial.objects })).map(({ line }) => line).join(' ');
+  expect(reported).toMatchObject([{ code: 'BACKUP_AMBIGUOUS', details: { lines } }]);
+  await expect(trial.restore()).rejects.toMatchObject({ code: 'BACKUP_AMBIGUOUS', details: { lines } });
+});
+
 test('a store that has moved to another directory is followed', async () => {
   await using trial = new Trial();
   const moved = trial.open({ dataDir: await backUpAndCopy(trial, freshDirectory()) });

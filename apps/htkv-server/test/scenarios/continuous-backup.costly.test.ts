@@ -110,6 +110,15 @@ test('after a kill and the loss of the disk, users, namespaces, media types and 
 
   const verify = ['backups', 'verify', '--at', at];
   expect((await htkvctl(verify, { env })).stderr).toContain('all their objects are there');
+  const partly = expect.stringContaining('except for the cold tier');
+  expect(await htkvctl(verify, { env: { ...env, S3_BUCKET: '' } })).toMatchObject({
+    code: 0,
+    stderr: partly,
+  });
+  expect(await htkvctl(verify, { env: { ...env, S3_PREFIX: 'none/' } })).toMatchObject({
+    code: 5,
+    stderr: partly,
+  });
   bucket.objects.delete(bucket.find(cold)!);
   expect((await htkvctl(verify, { env })).code).toBe(5);
 });
@@ -192,6 +201,24 @@ test('an empty or unrelated directory is refused and stays as it is, also if the
   expect([await statusOf('/health'), await statusOf('/values/key')]).toEqual([503, 503]);
   pause.resolve();
   expect(await (await (await serving).send('GET /values/key')).text()).toBe('1');
+});
+
+test('a server warns of a rival line, and a start that cannot choose one names the way out', async () => {
+  const env = settings(await Bucket.start());
+  const original = await serve(env);
+  await original.shipped();
+  await original.stop('SIGTERM');
+  const trial = await serve({ ...env, ...RESTORE, DATA_DIR: freshDirectory() });
+  await trial.stop('SIGTERM');
+
+  const again = await serve(env);
+  await until(() => again.log().includes('(BACKUP_AMBIGUOUS)'));
+  await again.send('PUT /values/key', '1');
+  await again.stop('SIGTERM');
+  expect(await run([], { ...env, ...RESTORE, DATA_DIR: freshDirectory() })).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining(`htkvctl restore --from ${BACKUP_URL} --line`),
+  });
 });
 
 test('a failing bucket stops no write, and shows in the log, /health, /stats, /metrics and the exit code', async () => {

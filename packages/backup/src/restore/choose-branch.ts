@@ -3,6 +3,11 @@ import { backupFailure, shownTime } from '../base/failure.ts';
 import { missingSnapshot, type Branch, type Catalog } from '../bucket/catalog.ts';
 import { parseLine } from '../format/names.ts';
 
+interface LineEnd {
+  readonly line: string;
+  readonly tip: { readonly time: number };
+}
+
 /**
  * The history that was the store's at `at`: of the lines that had begun by then, the last. Throws `BACKUP_NOT_FOUND`, and
  * `BACKUP_AMBIGUOUS` if another history continued after that one had begun, is its rival, or is that of an unrelated store.
@@ -41,17 +46,27 @@ export function chooseBranch(
   });
 }
 
+/** The lines between which a restore of the last state has to choose, once `own` has been shipped. Empty if it need not. */
+export function rivalLines({ branches }: Catalog, own: LineEnd): string[] {
+  const ends = [...branches.filter(({ line }) => line !== own.line), own];
+  const last = ends.reduce((one, other) => (beginOf(other) >= beginOf(one) ? other : one));
+  const rivals = ends.filter((end) => end.line !== last.line && isRivalLine(end, last));
+  return rivals.length === 0 ? [] : [...new Set([...rivals, last].map(({ line }) => line))].sort();
+}
+
+function isRivalLine(earlier: LineEnd, later: LineEnd): boolean {
+  const [first, { begin, family, rival }] = [parseLine(earlier.line), parseLine(later.line)];
+  return (
+    earlier.tip.time > begin || first.begin === begin || first.begin === rival || first.family !== family
+  );
+}
+
 function ranBeside(earlier: Branch, later: Branch, at: number): boolean {
-  if (earlier.line !== later.line) {
-    const [first, { begin, family, rival }] = [parseLine(earlier.line), parseLine(later.line)];
-    return (
-      earlier.tip.time > begin || first.begin === begin || first.begin === rival || first.family !== family
-    );
-  }
+  if (earlier.line !== later.line) return isRivalLine(earlier, later);
   const shared = new Set(earlier.steps.map(({ name }) => name));
   return at >= (later.steps.find(({ name }) => !shared.has(name))?.from.time ?? 0);
 }
 
-function beginOf({ line }: Branch): number {
+function beginOf({ line }: LineEnd): number {
   return parseLine(line).begin;
 }

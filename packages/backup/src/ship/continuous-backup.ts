@@ -22,7 +22,7 @@ export interface ContinuousBackupOptions extends BucketOptions {
   readonly intervalMs?: number | undefined;
   /** How far back times stay restorable. Seven days unless given. */
   readonly keepMs?: number | undefined;
-  /** Gets each failure, and each gap or lost object. Unless given, a process warning is emitted, at most one a minute for each code. */
+  /** Gets each failure, and each gap, lost object or rival line. Unless given, a process warning is emitted, at most one a minute for each code. */
   readonly onFailure?: ((error: Error) => void) | undefined;
 }
 

@@ -21,6 +21,7 @@ import type { Bucket } from '../bucket/open-bucket.ts';
 import { CommitWriter } from '../format/commits.ts';
 import { changesName, nextState, ORIGIN, parseState, type State } from '../format/names.ts';
 import { hasWritingKey, keyOf, PieceWriter, type PieceHeader } from '../format/piece.ts';
+import { rivalLines } from '../restore/choose-branch.ts';
 import { ChangePacker, type PackerContext } from './change-packer.ts';
 import { CommitTimes } from './commit-times.ts';
 import { findClaim, isOvertaken, newClaim, type Note, type Claim } from './find-claim.ts';
@@ -78,6 +79,8 @@ export class Shipper {
   #isCutOff = true;
   /** Whether a restore would take a later line for the successor of this one, until this has a new state. */
   #isOvertaken = false;
+  /** The lines between which a restore has to choose, as they were last reported. */
+  #rivals = '';
   /** The first snapshot, between the start and the first round. */
   #base: PortableSnapshot | undefined;
   #snapshotPausedUntil = 0;
@@ -410,6 +413,7 @@ export class Shipper {
     }
     this.#listed = listed;
     this.#isOvertaken = isOvertaken(catalog, claim, port.now());
+    this.#reportRivals(catalog, claim);
     this.#context.onResult('tier', this.#tierObjection());
     if (claim.branch === undefined) return isSame;
     const isSettled = !busy.hasUpkeep && busy.uploading === undefined;
@@ -417,6 +421,18 @@ export class Shipper {
     if (lost !== undefined) this.#context.onNotice(objectMissing(lost));
     if (!busy.hasUpkeep) this.#beginUpkeep(catalog, claim.branch, busy.uploading);
     return isSame;
+  }
+
+  /** Otherwise the operator would learn of them from a restore, when the store is lost. */
+  #reportRivals(catalog: Catalog, { line, state }: Claim): void {
+    const { port, bucket, onNotice } = this.#context;
+    const time = this.#isOvertaken ? port.now() : state.time;
+    const lines = rivalLines(catalog, { line, tip: { time } }).join(' ');
+    if (lines !== '' && lines !== this.#rivals) {
+      const message = `several stores have written to ${bucket.location}, so a restore has to choose one of the lines ${lines}; that of this store is ${line}`;
+      onNotice(backupFailure('BACKUP_AMBIGUOUS', message, { lines }));
+    }
+    this.#rivals = lines;
   }
 
   /** The header that leads to the tip; undefined if there is none, or it is lost. Rejects with `BACKUP_WRONG_KEY`. */

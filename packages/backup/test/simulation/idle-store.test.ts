@@ -81,7 +81,8 @@ test.for([
     await busyUntil(at + keptMs + DAY_MS);
     await expect(verifyBackup({ from, at })).rejects.toMatchObject({ code: 'BACKUP_OUT_OF_RANGE' });
     expect(await verifyBackup({ from, line: original.backup.stats().line })).toMatchObject({ entries: 1 });
-    expect(days.failures).toEqual([]);
+    // Each of the two stores reports the other once.
+    expect(days.failures).toMatchObject([{ code: 'BACKUP_AMBIGUOUS' }, { code: 'BACKUP_AMBIGUOUS' }]);
   },
 );
 

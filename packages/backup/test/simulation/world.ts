@@ -140,7 +140,8 @@ export class World implements Surroundings {
       const isGap = errorCode(error) === 'BACKUP_GAP' && store.mayGapSince !== undefined;
       // Another store may change the line between the pages of a listing.
       const isRace = errorCode(error) === 'BACKUP_DAMAGED' && this.#mayHaveForked;
-      if (!machine.isDead && !isGap && !isRace && errorCode(error) !== 'TIERING_UNAVAILABLE')
+      const isRival = errorCode(error) === 'BACKUP_AMBIGUOUS' && this.#mayHaveForked;
+      if (!machine.isDead && !isGap && !isRace && !isRival && errorCode(error) !== 'TIERING_UNAVAILABLE')
         this.#unexpected.push(error);
     };
     try {

@@ -15,6 +15,9 @@ export interface BackupContext {
 /** How long the rest may take to ship. `docker stop` kills after ten seconds, of which requests may have taken five. */
 export const LAST_SHIPPING = { timeoutMs: 4000 } as const;
 
+/** What is reported although shipping continues, and so is not in `stats()`. */
+const NOTICES = new Set(['BACKUP_GAP', 'BACKUP_DAMAGED', 'BACKUP_AMBIGUOUS']);
+
 /**
  * Opens the store. A directory without one is filled from the backup, or gets a new store only if the backup is known to be
  * empty; so a start that is refused leaves it empty.
@@ -51,7 +54,7 @@ export async function startShipping(
   // The server's log has all other failures, from `stats()`.
   const onFailure = (error: Error): void => {
     const code = errorCode(error);
-    if (code === 'BACKUP_GAP' || code === 'BACKUP_DAMAGED') warn(`${error.message} (${code})`);
+    if (NOTICES.has(code ?? '')) warn(`${error.message} (${code})`);
   };
   return continuousBackup(store, { to, s3, intervalMs, keepMs, masterKey, onFailure });
 }
@@ -85,6 +88,9 @@ async function restore(
         'no values move to the cold tier until you run `htkvctl tier take-over`, once the original is gone',
       );
   } catch (error) {
+    if (errorCode(error) === 'BACKUP_AMBIGUOUS')
+      (error as Error).message +=
+        `; run \`htkvctl restore --from ${from} --line LINE ${dataDir}\`, and start again`;
     if (errorCode(error) !== 'BACKUP_NOT_FOUND') throw error;
     warn(`${dataDir} has no store, and ${from} no backup: a new store begins`);
   }

@@ -89,7 +89,7 @@ test.for([
     does: 'sleeps without a job, and with one that is due in a month',
     from: 'await Promise.all([add',
     text: `const sleeps = [];
-      function setTimeout(wake, ms) { sleeps.push(ms); return globalThis.setTimeout(wake, 0); }
+      const setTimeout = (wake, ms) => { sleeps.push(ms); setImmediate(wake); };
       await nextChance(); await add('later', 30 * 86_400_000); await nextChance();
       console.log(sleeps); await store.close();`,
     prints: '[ 1000, 1000 ]',

@@ -45,12 +45,8 @@ await runScript(async () => {
     console.log(`A patch of ${PATCHED} has moved ${moved.join(', ')}, and nothing else`);
     // A user who updates one package keeps the engine of before, and so has two copies of what was patched.
     const earlier = { '@htkv/engine': first.get('@htkv/engine')! };
-    for (const each of published.filter(({ manifest }) => moved.includes(manifest.name))) {
-      if (each.manifest.name === '@htkv/documents') {
-        await assert.rejects(useAlone(each, earlier), /update the @htkv packages together/);
-        await useAlone(each);
-      } else await useAlone(each, earlier);
-    }
+    for (const each of published.filter(({ manifest }) => moved.includes(manifest.name)))
+      await useAlone(each, earlier);
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -63,7 +63,6 @@ export const OBJECT_BYTES: number = 8 * BLOCK_BYTES;
 
 /** A buffer for a block, with space for the commit that fills it. */
 const BUFFER_BYTES = 1.25 * BLOCK_BYTES;
-const SPARES_MAX = 10;
 const MAGIC = Buffer.from('HTKVBKUP');
 const FORM = 1;
 const HEADER_START = MAGIC.length + 5;
@@ -157,6 +156,8 @@ export class PieceWriter {
       at += cipher?.getAuthTag().copy(piece, at) ?? 0;
       at = piece.writeUInt32LE(await checksumOf(piece.subarray(start, at), this.#slices), at);
     }
+    // The next piece is likely to be as large. Allocating its buffers anew would cause a full garbage collection.
+    for (const spare of this.#spares.splice(blocks.length)) freeBuffer(spare);
     // An object store may count on `slice` to copy, which that of a `Buffer` does not.
     return new Uint8Array(piece.buffer, 0, at);
   }
@@ -178,7 +179,7 @@ export class PieceWriter {
 
   #release({ buffer }: Uint8Array): void {
     const whole = new Uint8Array(buffer as ArrayBuffer);
-    if (whole.length === BUFFER_BYTES && this.#spares.length < SPARES_MAX) this.#spares.push(whole);
+    if (whole.length === BUFFER_BYTES) this.#spares.push(whole);
     else freeBuffer(whole);
   }
 }

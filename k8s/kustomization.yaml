@@ -13,6 +13,6 @@ configMapGenerator:
       - CLUSTER_USER=htkv
 images:
   - name: htkv-server
-    newTag: 0.3.0
+    newTag: 0.4.0
   - name: nats
     newTag: 2.15.3-alpine

@@ -8,7 +8,7 @@
  * packages, no compiler, and whichever Node there is. So rolldown runs this file, which it can on each, the names of the
  * packages are resolved here, and rolldown makes the types as well.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join, posix, relative } from 'node:path';
 import { cwd, env } from 'node:process';
 
@@ -61,6 +61,8 @@ if (env['npm_lifecycle_event'] !== 'prepare' || !isPrepared) {
   const entries = Object.fromEntries(paths.map((path) => [publishedName(path), path]));
   await make({ ...entries, ...programs }, 'es', 'js');
   await make(entries, 'cjs', 'cjs');
+  // All that the manifest's `files` name exists afterwards, also in a copy of the sources without the manual.
+  mkdirSync('docs', { recursive: true });
   console.log('hightower-kv is in dist. To work on it, use pnpm: npx -y pnpm@12 start');
 }
 

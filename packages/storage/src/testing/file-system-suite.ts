@@ -239,8 +239,10 @@ const directoryChecks: Record<string, Check> = {
     const path = fileSystem.join(directory, 'a');
     fileSystem.create(path).close();
     failsWith(['ENOTDIR'], () => fileSystem.list(path));
-    failsWith(['ENOTDIR'], () => fileSystem.create(fileSystem.join(path, 'b')));
-    failsWith(['ENOTDIR'], () => fileSystem.open(fileSystem.join(path, 'b'), 'read'));
+    // Windows takes a path through a file for a missing one.
+    const throughFile = process.platform === 'win32' ? ['ENOTDIR', 'ENOENT'] : ['ENOTDIR'];
+    failsWith(throughFile, () => fileSystem.create(fileSystem.join(path, 'b')));
+    failsWith(throughFile, () => fileSystem.open(fileSystem.join(path, 'b'), 'read'));
     failsWith(['EEXIST'], () => fileSystem.makeDirectory(path));
     failsWith(['EEXIST', 'ENOTDIR'], () => fileSystem.makeDirectory(fileSystem.join(path, 'b')));
   },

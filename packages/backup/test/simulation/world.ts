@@ -6,6 +6,7 @@ import type { SingleNodeEngine } from '@htkv/engine';
 import { errorCode } from '@htkv/state';
 import { SeededRandom } from '@htkv/storage/testing';
 
+import { parseName, type ObjectName } from '../../src/format/names.ts';
 import { runRestore } from '../../src/restore/restore-run.ts';
 import { lineageOf, Model, type ModelCommit } from './model.ts';
 import { SimulatedMachine, type Surroundings } from './simulated-machine.ts';
@@ -48,8 +49,9 @@ export class World implements Surroundings {
   readonly #gaps: (readonly [from: number, to: number])[] = [];
   readonly #unexpected: Error[] = [];
   #highestVersion = 0;
-  /** Whether two histories may have continued one state: after a copy, or a snapshot that arrived late. */
-  #mayHaveForked = false;
+  #hasCopyOrLateSnapshot = false;
+  /** The states from which changes lead that have arrived late. */
+  readonly #leftLate = new Set<string>();
 
   constructor(seed: string) {
     this.random = new SeededRandom(seed);
@@ -87,6 +89,14 @@ export class World implements Surroundings {
     await this.#finish();
   }
 
+  /** Whether two histories may have continued one state: a copy, or an upload that was given up for a snapshot and has arrived. */
+  get #mayHaveForked(): boolean {
+    const isBesideLate = ({ kind, from, to }: ObjectName): boolean =>
+      kind === 'snapshot' && from.id !== to.id && this.#leftLate.has(from.id);
+    const objects = [...this.objects.keys()].flatMap((name) => parseName(name) ?? []);
+    return this.#hasCopyOrLateSnapshot || objects.some(isBesideLate);
+  }
+
   #add(machine: SimulatedMachine): Store {
     const store = {
       machine,
@@ -104,7 +114,8 @@ export class World implements Surroundings {
     // No request is under way for minutes.
     while (this.late.length > 0 && (milliseconds > 5000 || this.random.chance(0.2))) {
       const [name, bytes] = this.late.shift()!;
-      this.#mayHaveForked ||= name.endsWith('.snapshot');
+      this.#hasCopyOrLateSnapshot ||= name.endsWith('.snapshot');
+      if (name.endsWith('.changes')) this.#leftLate.add(parseName(name)!.from.id);
       if (!this.objects.has(name)) this.objects.set(name, bytes);
     }
     this.now += milliseconds;
@@ -210,7 +221,7 @@ export class World implements Surroundings {
   /** A snapshot of the volume runs beside the original, and may keep less. */
   async #copy(store: Store): Promise<void> {
     if (this.#stores.length > 1 || store.promise === undefined) return;
-    this.#mayHaveForked = true;
+    this.#hasCopyOrLateSnapshot = true;
     const copy = this.#add(new SimulatedMachine(this, store.machine.copyOfDisk()));
     copy.mayGapSince = store.mayGapSince;
     copy.keepMs = this.random.pick([this.#keepMs, HOUR_MS]);
@@ -313,11 +324,15 @@ export class World implements Surroundings {
     if (time === undefined || this.#mayHaveForked) return;
     const machine = new SimulatedMachine(this);
     let reads = this.random.below(6);
+    let writing: Promise<void> | undefined;
     machine.onRequest = async (name) => {
       if (name.startsWith(promise.line) && reads-- === 0)
-        await this.#busy(store, 40, this.random.pick([10_000, HOUR_MS / 4]));
+        await (writing = this.#busy(store, 40, this.random.pick([10_000, HOUR_MS / 4])));
     };
     assert.equal((await this.#restore({ line: promise.line, at: time.at }, machine)).id, time.commit.id);
+    // The restore does not wait for an object that it has read ahead and does not need.
+    machine.onRequest = undefined;
+    await writing;
   }
 
   async #finish(): Promise<void> {

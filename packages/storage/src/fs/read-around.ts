@@ -27,6 +27,19 @@ export function readAround(file: Pick<File, 'read'>, target: Uint8Array, offset:
   }
 }
 
+/**
+ * Reads the start of a record, and as much more as fits `target`. Before a bad sector it reads only to the end of the first
+ * sector, since the record may end there. Returns the number of bytes read.
+ */
+export function readRecordStart(file: Pick<File, 'read'>, target: Uint8Array, offset: number): number {
+  try {
+    return file.read(target, offset);
+  } catch (error) {
+    if (!isBadSector(error)) throw error;
+    return file.read(target.subarray(0, SECTOR_BYTES - (offset % SECTOR_BYTES)), offset);
+  }
+}
+
 /** All bytes of a file, and zeros up to `bytesMin`. Throws the errors of the file system, except for bad sectors. */
 export function readWholeAround(
   files: Files,

@@ -13,6 +13,7 @@ import { corrupt, wrapFailure } from '../../base/failure.ts';
 import type { AddressSpace } from '../../format/address.ts';
 import { decodeBloomFilter, type BloomFilter } from '../../format/bloom-filter.ts';
 import { requireValid } from '../../format/file-header.ts';
+import { UNIT_BYTES } from '../../format/geometry.ts';
 import {
   checkRecord,
   decodeRecordHeader,
@@ -43,6 +44,7 @@ import {
   sparseLevelBytes,
   type SparseLevel,
 } from '../../format/sparse-index.ts';
+import { readRecordStart } from '../../fs/read-around.ts';
 
 /** Size of the first read of a record; most records need no second one. */
 const FIRST_READ_BYTES = 512;
@@ -170,15 +172,15 @@ export class SegmentLookup {
     const left = this.#bodyBytes - offset;
     if (left < RECORD_HEADER_BYTES) throw damaged(this.#source, offset, 'a record');
     const target = left < FIRST_READ_BYTES ? this.#first.subarray(0, left) : this.#first;
-    const first = readInto(target, this.#source, offset);
-    const bytes = itemBytes(new DataView(first.buffer), 0);
+    const read = reading(this.#source, () => readRecordStart(this.#source, target, offset));
+    const bytes = read < UNIT_BYTES ? 0 : itemBytes(new DataView(target.buffer), 0);
     if (bytes < RECORD_HEADER_BYTES || bytes > left) throw damaged(this.#source, offset, 'a record');
-    return bytes <= first.length ? first.subarray(0, bytes) : readExactly(this.#source, offset, bytes);
+    return bytes <= read ? target.subarray(0, bytes) : readExactly(this.#source, offset, bytes);
   }
 }
 
 function readFooter(source: RangedReads, seed: number, segmentId: number): SegmentFooter {
-  const offset = sizeOf(source) - SEGMENT_FOOTER_BYTES;
+  const offset = reading(source, () => source.size()) - SEGMENT_FOOTER_BYTES;
   const footer =
     offset < 0 ? undefined : decodeSegmentFooter(readExactly(source, offset, SEGMENT_FOOTER_BYTES), seed);
   if (footer?.segmentId === segmentId && sectionsFit(footer, offset)) return footer;
@@ -216,21 +218,17 @@ function readExactly(source: RangedReads, offset: number, bytes: number): Uint8A
 /** Fills `target` with bytes that must exist, and returns it. */
 function readInto(target: Uint8Array, source: RangedReads, offset: number): Uint8Array {
   const bytes = target.length;
-  let read: number;
-  try {
-    read = source.read(target, offset);
-  } catch (error) {
-    throw wrapFailure(source.path, 'read', error);
-  }
+  const read = reading(source, () => source.read(target, offset));
   if (read === bytes) return target;
   throw corrupt(source.path, offset, `${bytes} bytes`, `the end of the file after ${read}`);
 }
 
-function sizeOf(source: RangedReads): number {
+/** Runs a call of `source`, and gives its failure a code. */
+function reading({ path }: RangedReads, call: () => number): number {
   try {
-    return source.size();
+    return call();
   } catch (error) {
-    throw wrapFailure(source.path, 'read', error);
+    throw wrapFailure(path, 'read', error);
   }
 }
 

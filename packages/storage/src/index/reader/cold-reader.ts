@@ -3,10 +3,10 @@
  * its checksum. Where adjacent records are read one after the other, as by a range over records in key order, it reads
  * ahead.
  */
-import { corrupt, isBadSector, wrapFailure } from '../../base/failure.ts';
+import { corrupt, wrapFailure } from '../../base/failure.ts';
 import { newImage, type LogImage } from '../../format/page-walk.ts';
 import { checkRecord, isRecordHeader, itemBytes, RECORD_HEADER_BYTES } from '../../format/record.ts';
-import { SECTOR_BYTES } from '../../fs/read-around.ts';
+import { readRecordStart } from '../../fs/read-around.ts';
 import type { PageRing } from '../../segment/page-ring.ts';
 import type { Segment } from '../../segment/segment.ts';
 import type { ReadCache } from './read-cache.ts';
@@ -147,8 +147,8 @@ export class ColdReader {
     this.reads += 1;
     try {
       const left = pageEnd - offset;
-      let read = readStart(
-        segment,
+      let read = readRecordStart(
+        segment.file,
         left < FIRST_READ_BYTES ? this.#first.subarray(0, left) : this.#first,
         offset,
       );
@@ -167,15 +167,5 @@ export class ColdReader {
     } catch (error) {
       throw wrapFailure(segment.path, 'read', error);
     }
-  }
-}
-
-/** Reads the start of a record, and perhaps more: a bad sector after a short record must not fail it. */
-function readStart({ file }: Segment, target: Uint8Array, offset: number): number {
-  try {
-    return file.read(target, offset);
-  } catch (error) {
-    if (!isBadSector(error)) throw error;
-    return file.read(target.subarray(0, SECTOR_BYTES - (offset % SECTOR_BYTES)), offset);
   }
 }

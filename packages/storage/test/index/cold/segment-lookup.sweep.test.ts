@@ -9,7 +9,9 @@ import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { beforeAll, describe, expect, test } from 'vitest';
 
 import { decodeSegmentHeader } from '../../../src/format/segment-header.ts';
-import { decodeRecordHeader, recordKey } from '../../../src/format/record.ts';
+import { decodeRecordHeader, itemBytes, recordKey } from '../../../src/format/record.ts';
+import { SECTOR_BYTES } from '../../../src/fs/read-around.ts';
+import { systemError } from '../../../src/fs/system-error.ts';
 import { LookupKey } from '../../../src/index/hash/lookup-key.ts';
 import { SegmentLookup, type RangedReads } from '../../../src/index/cold/segment-lookup.ts';
 import { DIRECTORY, openTrialStore, type TrialOptions } from '../../trial-store.ts';
@@ -180,6 +182,23 @@ test('damage is an error that reports the offset, and never a wrong result', () 
     // What is right is older records of a key, padding and trailers, which a look-up does not need.
     expect(outcomes.refused).toBeGreaterThan(outcomes.right);
   }));
+
+test('a bad sector fails only the keys whose records it has a part of', () => {
+  const bytes = sealedSegment(40, { maxSegmentSize: 16_384 });
+  const hashOf = hashing(bytes);
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  for (const [name, start] of newestRecords(bytes)) {
+    const source = new CountedReads(bytes);
+    const lookup = SegmentLookup.open(source, ADDRESSES)!;
+    const bad = Math.ceil((start + itemBytes(view, start)) / SECTOR_BYTES) * SECTOR_BYTES;
+    const read = source.read.bind(source);
+    source.read = (target, offset) => {
+      if (offset === start && offset + target.length > bad) throw systemError('EIO', 'read', PATH);
+      return read(target, offset);
+    };
+    expect(ADDRESSES.offsetOf(lookup.find(hashOf(utf8(name)), utf8(name))), name).toBe(start);
+  }
+});
 
 test('a file that lost its end is refused', () => {
   const bytes = sealedSegment(12, { maxSegmentSize: 4096 });

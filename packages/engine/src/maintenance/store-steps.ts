@@ -37,7 +37,7 @@ export class StoreSteps {
         do await this.#committer.whenDone('disk');
         while ((commits += 1) < COMMITS_MAX && isWanted() && !isSynced(this.#store));
       } catch {
-        // The step fails too.
+        // The step fails too, or repeats what was rolled back and commits that itself.
       }
     }
     if (!isWanted() || this.#store.hasEnded) throw engineClosed();

@@ -161,6 +161,32 @@ describe('the ballast', () => {
   });
 });
 
+test.for([
+  { lostBy: 'the commit after the last copy', keys: 20 },
+  { lostBy: 'a commit between two steps', keys: 700 },
+])('without a ballast, a compaction ends whose copies are lost by $lostBy', async ({ keys }) => {
+  for (const freeBytes of [0, 500, 8000]) {
+    for (const hasOpenWrite of [false, true]) {
+      let writesLeft = Infinity;
+      // A pass that went on for ever gets space after a while, and so succeeds.
+      const onCall = (kind: string): void =>
+        void (kind === 'write' && (writesLeft -= 1) < 0 && leave(Infinity));
+      machine = new SimulatedMachine({ isManual: true, hasLanded: () => true, onCall });
+      await using engine = machine.open({ ballastBytes: 0 });
+      for (let index = 0; index < 1.5 * keys; index += 1) put(engine, `key ${index % keys}`, 8000);
+      while (machine.runner?.isUp !== true) await machine.runUntil(engine.put('key 0', new Uint8Array(8000)));
+      leave(freeBytes);
+      if (hasOpenWrite) engine.putSync('key 0', new Uint8Array(8000), { durability: 'memory' });
+      writesLeft = 100;
+      expect(await resultOf(machine.runUntil(engine.runCompactionNow()))).toBe('STORAGE_NO_SPACE');
+      leave(Infinity);
+      expect((await machine.runUntil(engine.runCompactionNow())).segmentsRemoved).toBeGreaterThan(0);
+      expect([engine.size, engine.get('key 0')?.length]).toEqual([keys, 8000]);
+      await resultOf(machine.runUntil(engine.flush()));
+    }
+  }
+});
+
 test('a full device is reported with its time, and writes are refused without being tried', () => {
   const engine = machine.open(SMALL);
   put(engine, 'a');

@@ -63,6 +63,8 @@ export class SegmentEvacuation {
   readonly unneededValues: number[] = [];
   /** When the grace period of the last tombstone that was copied ends. Part of a released type. */
   forgettableAt = 0;
+  /** @internal Whether a rollback has made it begin again. */
+  isRepeated = false;
   readonly #context: LogContext;
   /** Whether records are appended in the order of their keys. */
   readonly #isInKeyOrder: boolean;
@@ -136,6 +138,7 @@ export class SegmentEvacuation {
     const rollbacks = this.#context.control.get(Field.rollbacks);
     if (rollbacks !== this.#rollbacksSeen) {
       this.#rollbacksSeen = rollbacks;
+      this.isRepeated = true;
       this.#restart();
       // After a rollback, the list of obsolete values is invalid as well.
       this.unneededValues.length = 0;

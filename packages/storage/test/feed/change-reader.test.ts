@@ -3,6 +3,7 @@
  * without the copies of compaction; whole batches; over damage what comes before it, and never anything wrong or a gap.
  */
 import { errorCode } from '@htkv/base';
+import { codeOf } from '@htkv/development/results';
 import { HistoryCompacted, type LogStore, type RecordWrite, type StoredChange } from '@htkv/storage';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test } from 'vitest';
@@ -81,6 +82,22 @@ test('what is applied or written, and not durable, does not come', () => {
   expect(readAfter(store).changes.length).toBe(1);
   store.apply([set('b', 2)]);
   expect(readAfter(store).changes.length).toBe(1);
+});
+
+test('the position stays before sequences that were rolled back, since a crash frees them', () => {
+  const fileSystem = new MemoryFileSystem();
+  const store = openTrialStore({ fileSystem });
+  store.apply([set('a', 1)]);
+  store.commit(true);
+  fileSystem.capacity = fileSystem.usedBytes;
+  store.apply([set('b', 2, 1000)]);
+  expect(codeOf(() => store.commit(true))).toBe('STORAGE_NO_SPACE');
+  fileSystem.capacity = Infinity;
+  // This begins a segment after the rolled-back sequence.
+  store.apply([set('c', 3)]);
+  const reader = store.feed.open({ since: 0, keys: undefined, marksBatches: false });
+  while (!reader.isAtEnd) reader.read();
+  expect(reader.position).toBe(1);
 });
 
 test('batches are marked, to their last record, also when recovery has written them again', () => {

@@ -97,6 +97,21 @@ test('a key that compaction drops while the index is spilled does not come back'
   expect(listed(store, 0)).toEqual(SORTED);
 });
 
+test('settling is not done while a spill that it has begun is unfinished', () => {
+  const fileSystem = new MemoryFileSystem();
+  const store = open({ fileSystem });
+  write(store, 'set', KEYS);
+  while (!store.advanceOrder());
+  for (const run = store.beginCheckpoint(); !run.step(););
+  // These belong into many blocks of the saved index, which one step of settling loads together.
+  const added = KEYS.filter((_, index) => index % 100 === 0).map((key) => key.subarray(0, 8));
+  write(store, 'set', added);
+  while (!store.advanceOrder());
+  expect(checkpointFiles(fileSystem)).toBe(2);
+  while (!store.advanceOrder(true));
+  expect([checkpointFiles(fileSystem), store.advanceOrder()]).toEqual([3, true]);
+});
+
 test('a read-only store writes nothing, and takes more memory', () => {
   const written = new MemoryFileSystem();
   full(written);

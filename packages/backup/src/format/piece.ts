@@ -57,8 +57,9 @@ export interface Piece {
   readonly blocks: readonly Block[];
 }
 
-/** What a block and a part of a snapshot hold before compression, unless one commit or value is larger. */
+/** What a block holds before compression, unless one commit or value is larger. */
 export const BLOCK_BYTES: number = 1024 * 1024;
+/** What a part of a snapshot holds before compression. The sizes of shipped and merged changes, and of a restore's read-ahead, derive from it. */
 export const OBJECT_BYTES: number = 8 * BLOCK_BYTES;
 
 /** A buffer for a block, with space for the commit that fills it. */
@@ -156,7 +157,7 @@ export class PieceWriter {
       at += cipher?.getAuthTag().copy(piece, at) ?? 0;
       at = piece.writeUInt32LE(await checksumOf(piece.subarray(start, at), this.#slices), at);
     }
-    // The next piece is likely to be as large. Allocating its buffers anew would cause a full garbage collection.
+    // The next piece is likely to be as large. Allocating its buffers again would cause a full garbage collection.
     for (const spare of this.#spares.splice(blocks.length)) freeBuffer(spare);
     // An object store may count on `slice` to copy, which that of a `Buffer` does not.
     return new Uint8Array(piece.buffer, 0, at);

@@ -1,60 +1,10 @@
 /** Proves, over simulated days, that a store which runs and is not written keeps its backup, whatever others do to the bucket. */
-import { continuousBackup, listBackups, verifyBackup, type ContinuousBackup } from '@htkv/backup';
-import type { SingleNodeEngine } from '@htkv/engine';
-import { SeededRandom } from '@htkv/storage/testing';
+import { listBackups, verifyBackup } from '@htkv/backup';
 import { expect, test } from 'vitest';
 
 import { runRestore } from '../../src/restore/restore-run.ts';
-import { SimulatedMachine, type Surroundings } from './simulated-machine.ts';
-
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
-
-interface Running {
-  readonly machine: SimulatedMachine;
-  readonly engine: SingleNodeEngine;
-  readonly backup: ContinuousBackup;
-}
-
-class Days implements Surroundings, AsyncDisposable {
-  readonly random = new SeededRandom('idle');
-  readonly objects = new Map<string, Uint8Array>();
-  readonly late: Surroundings['late'] = [];
-  readonly from = new SimulatedMachine(this);
-  readonly failures: Error[] = [];
-  now = Date.UTC(2026, 5);
-  readonly #stores: Running[] = [];
-
-  async start(keepMs: number, machine = new SimulatedMachine(this)): Promise<Running> {
-    const engine = machine.open();
-    const onFailure = (error: Error): void => void this.failures.push(error);
-    const backup = await continuousBackup(engine, { to: machine, keepMs, onFailure });
-    const store = { machine, engine, backup };
-    this.#stores.push(store);
-    await this.write(store);
-    return store;
-  }
-
-  /** Adds an entry, so the number of entries tells the states apart. */
-  async write({ engine, backup }: Running): Promise<void> {
-    this.now += 1000;
-    await engine.put(String(this.now), '');
-    await backup.flush();
-  }
-
-  /** Each store runs one round, as at any interval. */
-  async pass(milliseconds: number): Promise<void> {
-    this.now += milliseconds;
-    for (const { backup } of this.#stores) await backup.flush();
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    for (const { backup, engine } of this.#stores) {
-      await backup.close();
-      await engine.close();
-    }
-  }
-}
+import { DAY_MS, Days, HOUR_MS } from './days.ts';
+import { SimulatedMachine } from './simulated-machine.ts';
 
 test.for([
   { keepMs: HOUR_MS, keptMs: 2 * DAY_MS },

@@ -84,6 +84,15 @@ describe.for([
     await second.close();
     expect(keysIn(dataDir)).toEqual(['first', 'second']);
   });
+
+  test('the error names the second writer also if that has replaced the only segment', async () => {
+    const dataDir = freshDirectory();
+    const first = open({ dataDir, ...config });
+    await first.put('first', '');
+    rmSync(join(dataDir, 'LOCK'));
+    await open({ dataDir }).put('second', '');
+    expect(await reasonOf(first.put('late', ''))).toMatch(STOPPED);
+  });
 });
 
 test('a write is not acknowledged if the second writer has come before its sync ended', async () => {

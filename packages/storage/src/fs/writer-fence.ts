@@ -45,8 +45,12 @@ export function fencedFiles<System extends Files>(
       fence.check();
       return new FencedFile(files.create(path), fence);
     },
-    open: (path, access) =>
-      access === 'read' ? files.open(path, access) : new FencedFile(files.open(path, access), fence),
+    open: (path, access) => {
+      if (access === 'read') return files.open(path, access);
+      // The other writer may have removed the file, which would hide the cause.
+      fence.check();
+      return new FencedFile(files.open(path, access), fence);
+    },
     remove: (path) => {
       fence.check();
       files.remove(path);

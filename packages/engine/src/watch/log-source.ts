@@ -69,7 +69,7 @@ export function feedFailure(error: unknown): unknown {
   const { since, oldest } = error;
   return new CodedError(
     'ENGINE_SEQUENCE_COMPACTED',
-    `changes after sequence ${since} were asked for, and compaction has removed some of those up to ${oldest}: ` +
+    `changes after sequence ${since} were asked for, and the log no longer has all of those up to ${oldest}: ` +
       `read the present state from a snapshot, and continue after its sequence`,
     { details: { since, oldest }, cause: error },
   );

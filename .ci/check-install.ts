@@ -30,6 +30,11 @@ const folder = mkdtempSync(join(tmpdir(), 'htkv-install-'));
 const { path: node, environment: ofNode, version } = nodeRuntimes()[0]!;
 /** Without the settings and the caches of the user who runs this. */
 const newcomer = { ...ofNode, HOME: join(folder, 'home'), TMPDIR: folder };
+/** The consoles of Bun and Deno lay out objects and arrays in their own ways. */
+const PRINT_AS_NODE = `import { format } from 'node:util';
+const { log } = console;
+console.log = (...values) => log('%s', format(...values));
+`;
 
 await runScript(async () => {
   try {
@@ -123,7 +128,8 @@ async function compareRuntimes(project: string): Promise<void> {
     // Not every runtime has SQLite.
     ...recipes().filter(({ text }) => !text.includes('node:sqlite')),
   ];
-  for (const { name, text } of examples) writeFileSync(join(project, name), text);
+  writeFileSync(join(project, 'print.js'), PRINT_AS_NODE);
+  for (const { name, text } of examples) writeFileSync(join(project, name), `import './print.js';\n${text}`);
   const said = await Promise.all(
     Object.entries(runtimes).map(async ([runtime, [program = '', ...words]]) => {
       // The programs of the manual keep their stores in the current directory.

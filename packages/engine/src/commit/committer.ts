@@ -196,13 +196,10 @@ export class Committer {
     this.#detectLosses();
     const { writtenSequence, durableSequence } = this.#store.progress;
     if (writtenSequence === this.#writtenSeen) return;
-    const waiters = this.#forDisk;
-    if (waiters !== undefined && durableSequence < writtenSequence) {
-      // Callers share a promise only while a full device would roll back the writes of all of them.
-      if (waiters.upTo > writtenSequence) return this.commitNow('disk');
-      this.#forDisk = waitersAfter(waiters);
-    }
-    this.#resolveWaiters();
+    // A full device would roll back the writes of only some of the callers that share this promise.
+    if (durableSequence < writtenSequence && (this.#forDisk?.upTo ?? 0) > writtenSequence)
+      this.commitNow('disk');
+    else this.#resolveWaiters();
   }
 
   /** Must be called when applying a write failed with `error`: the open group may have been lost with it. */
@@ -322,7 +319,11 @@ export class Committer {
     const { writtenSequence, durableSequence, isDirty } = this.#store.progress;
     this.#writtenSeen = writtenSequence;
     this.#forOs = this.#settle(this.#forOs, 'os');
-    this.#forDisk = this.#settle(this.#forDisk, 'disk');
+    const waiters = this.#settle(this.#forDisk, 'disk');
+    // No rollback reaches what is written, so the callers of later writes get another promise.
+    const areWritten =
+      waiters !== undefined && waiters.from <= waiters.upTo && waiters.upTo <= writtenSequence;
+    this.#forDisk = areWritten ? waitersAfter(waiters) : waiters;
     if (!isDirty) this.timers.stopInterval();
     if (durableSequence === writtenSequence || this.#store.poison !== undefined) return;
     // What is written still has to become durable, and no caller waits for that any more.

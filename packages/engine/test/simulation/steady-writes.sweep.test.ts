@@ -126,29 +126,34 @@ test('a power failure leaves the puts up to one that is not before the last ackn
 });
 
 test('on a device that is full now and then, a put is there exactly if it was acknowledged', async () => {
-  await forSeeds('steady writes and space', 10, async (seed) => {
-    const writer = new SteadyWriter(seed);
-    const { machine, engine } = writer;
-    const random = new SeededRandom(`${seed} space`);
-    await writer.run(20);
-    for (let segments = 0; segments < 4; segments += 1) {
-      // Until a segment has just ended, while callers wait for it and for the next one.
-      const lastPath = (): string | undefined => engine.stats().segments.at(-1)?.path;
-      for (const before = lastPath(); lastPath() === before;) await writer.run(1);
-      machine.faults.plan({ at: 1 + (random.word() % 4), kinds: ['write'], code: 'ENOSPC', isSticky: true });
-      await writer.run(10);
-      machine.faults.heal();
-      await machine.runFor(2000);
-    }
-    await writer.end();
-    // Puts that share their promise with a flush of earlier writes are only told that their outcome is unknown.
-    const known = [...writer.outcomes.values()].filter((outcome) => outcome !== 'ENGINE_COMMIT_UNKNOWN');
-    expect(new Set(known)).toEqual(new Set(['made', 'STORAGE_NO_SPACE']));
-    const expected = writer.entriesAfter((number) => writer.outcomes.get(number) === 'made');
-    const restarted = machine.afterPowerLoss().open(CONFIG);
-    expect([entriesOf(engine), entriesOf(restarted)]).toEqual([expected, expected]);
-    restarted.closeSync();
-    await machine.runUntil(engine.flush().catch(errorCode));
-    engine.closeSync();
-  });
+  await forSeeds('steady writes and space', 10, writeOnFullDevice);
 });
+
+test('that holds for the puts that a failing step of compaction has written', () =>
+  writeOnFullDevice('steady writes and space 6b71bd73c7a1-2026-12-29 134'));
+
+async function writeOnFullDevice(seed: string): Promise<void> {
+  const writer = new SteadyWriter(seed);
+  const { machine, engine } = writer;
+  const random = new SeededRandom(`${seed} space`);
+  await writer.run(20);
+  for (let segments = 0; segments < 4; segments += 1) {
+    // Until a segment has just ended, while callers wait for it and for the next one.
+    const lastPath = (): string | undefined => engine.stats().segments.at(-1)?.path;
+    for (const before = lastPath(); lastPath() === before;) await writer.run(1);
+    machine.faults.plan({ at: 1 + (random.word() % 4), kinds: ['write'], code: 'ENOSPC', isSticky: true });
+    await writer.run(10);
+    machine.faults.heal();
+    await machine.runFor(2000);
+  }
+  await writer.end();
+  // Puts that share their promise with a flush of earlier writes are only told that their outcome is unknown.
+  const known = [...writer.outcomes.values()].filter((outcome) => outcome !== 'ENGINE_COMMIT_UNKNOWN');
+  expect(new Set(known)).toEqual(new Set(['made', 'STORAGE_NO_SPACE']));
+  const expected = writer.entriesAfter((number) => writer.outcomes.get(number) === 'made');
+  const restarted = machine.afterPowerLoss().open(CONFIG);
+  expect([entriesOf(engine), entriesOf(restarted)]).toEqual([expected, expected]);
+  restarted.closeSync();
+  await machine.runUntil(engine.flush().catch(errorCode));
+  engine.closeSync();
+}

@@ -79,6 +79,9 @@ export function stillFull(path: string): CodedError {
   });
 }
 
+/** The codes with which opening a removed file fails. Windows may keep its name, and refuse it, until its last handle is closed. */
+export const REMOVED_FILE_CODES: readonly (string | undefined)[] = ['ENOENT', 'EPERM'];
+
 /** Stands for a code of the system where another writer has taken the directory; see `fs/writer-fence.ts`. */
 export const OTHER_WRITER = 'EOTHERWRITER';
 

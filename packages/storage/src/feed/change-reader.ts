@@ -8,7 +8,7 @@
  */
 import { assert, CodedError, errorCode } from '@htkv/base';
 
-import { corrupt } from '../base/failure.ts';
+import { corrupt, REMOVED_FILE_CODES } from '../base/failure.ts';
 import { commitTrailerLayout, decodeCommitTrailer } from '../format/commit-trailer.ts';
 import { PageWalk, type LogImage } from '../format/page-walk.ts';
 import {
@@ -271,7 +271,7 @@ export class ChangeReader {
       this.#context.session.run(() => {
         this.#requireHistory();
         // The record may have been copied, and its value file removed once the copy was replaced.
-        const isGone = error instanceof CodedError && errorCode(error.cause) === 'ENOENT';
+        const isGone = error instanceof CodedError && REMOVED_FILE_CODES.includes(errorCode(error.cause));
         if (!isGone || this.#context.index.isNewestOfKey(header.keyHash, address)) return;
         throw new HistoryCompacted(Math.max(this.#since, this.#position), header.sequence);
       });

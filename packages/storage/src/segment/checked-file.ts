@@ -5,7 +5,7 @@
 import { errorCode, type CodedError } from '@htkv/base';
 
 import { crc32 } from '../base/crc32.ts';
-import { corrupt } from '../base/failure.ts';
+import { corrupt, REMOVED_FILE_CODES } from '../base/failure.ts';
 import { requireValid, type Reading } from '../format/file-header.ts';
 import type { StoreDirectory } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
@@ -22,9 +22,9 @@ const SLICE_BYTES = 1024 * 1024;
 const A_FILE = 'a file';
 const NO_FILE = 'no file';
 
-/** Whether the damage is a missing file. */
+/** Whether the damage is a file that may have been removed. */
 export function isMissing({ expected, actual }: Damage): boolean {
-  return expected === A_FILE && actual === NO_FILE;
+  return expected === A_FILE && REMOVED_FILE_CODES.some((code) => actual === reasonFor(code));
 }
 
 type ReadFile = Pick<File, 'path' | 'size' | 'read' | 'close'>;
@@ -65,7 +65,7 @@ export class CheckedFile {
     try {
       return new CheckedFile(fileSystem.open(path, 'read'), found);
     } catch (error) {
-      found(damageAt(path, 0, A_FILE, reasonOf(error)));
+      found(damageAt(path, 0, A_FILE, reasonFor(errorCode(error))));
       return undefined;
     }
   }
@@ -76,7 +76,7 @@ export class CheckedFile {
     try {
       return this.#file.size();
     } catch (error) {
-      this.damaged(0, A_FILE, reasonOf(error));
+      this.damaged(0, A_FILE, reasonFor(errorCode(error)));
       return 0;
     }
   }
@@ -90,7 +90,7 @@ export class CheckedFile {
       if (read === target.length) return target;
       this.damaged(offset + read, `${target.length - read} more bytes`, 'the end of the file');
     } catch (error) {
-      this.damaged(offset, `${target.length} bytes`, reasonOf(error));
+      this.damaged(offset, `${target.length} bytes`, reasonFor(errorCode(error)));
     }
     return undefined;
   }
@@ -135,8 +135,7 @@ export class CheckedFile {
   }
 }
 
-function reasonOf(error: unknown): string {
-  const code = errorCode(error) ?? 'an unknown failure';
+function reasonFor(code = 'an unknown failure'): string {
   return code === 'ENOENT' ? NO_FILE : `one that cannot be read: ${code}`;
 }
 

@@ -7,6 +7,7 @@
  */
 import { CodedError, equalBytes, errorCode } from '@htkv/base';
 
+import { REMOVED_FILE_CODES } from '../base/failure.ts';
 import { storeFileName } from '../format/file-names.ts';
 import type { File, Files, LockClaim } from '../fs/file-system.ts';
 import type { DirectoryScan } from './directory-scan.ts';
@@ -47,7 +48,7 @@ function isStale(files: Files, path: string): boolean {
     return endDiffers(files, file);
   } catch (error) {
     // Recovery reports these, or gets past them.
-    if (['ENOENT', 'EIO'].includes(errorCode(error) ?? '')) return false;
+    if ([...REMOVED_FILE_CODES, 'EIO'].includes(errorCode(error))) return false;
     throw error;
   } finally {
     file?.close();

@@ -119,14 +119,19 @@ test('a value in a file of its own is checked, and named', () => {
   expect(checked(store).findings).toMatchObject([{ path: VALUE, offset: 0, actual: 'no file' }]);
 });
 
-test('a value that only a replaced record points to may be gone', () => {
-  const memory = new MemoryFileSystem();
-  const store = filledStore(memory);
-  memory.remove(VALUE);
-  expect(checked(store).findings).toHaveLength(1);
-  store.apply([{ type: 'set', key: utf8('large'), value: new Uint8Array(9), version: 5000, timestamp: 1 }]);
-  expect(checked(store).findings).toEqual([]);
-});
+test.for(['linux', 'windows'] as const)(
+  'a value that only a replaced record points to may be gone, on %s',
+  (system) => {
+    const memory = new MemoryFileSystem(1, system);
+    const store = filledStore(memory);
+    // Windows keeps the name of a removed file while it is open.
+    memory.open(VALUE, 'read');
+    memory.remove(VALUE);
+    expect(checked(store).findings).toHaveLength(1);
+    store.apply([{ type: 'set', key: utf8('large'), value: new Uint8Array(9), version: 5000, timestamp: 1 }]);
+    expect(checked(store).findings).toEqual([]);
+  },
+);
 
 test('a checkpoint is checked to its last byte, and damage to it concerns no key', () => {
   const memory = new MemoryFileSystem();

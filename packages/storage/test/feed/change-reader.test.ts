@@ -176,22 +176,27 @@ test('a request for what compaction has removed fails with the oldest available 
   }
 });
 
-test('a value file that compaction has removed, of a record that is left, is reported as a gap', () => {
-  const memory = new MemoryFileSystem();
-  const store = openTrialStore({ fileSystem: memory });
-  store.apply([set('large', 1, 100_000)]);
-  store.apply([set('large', 2, 100_000)]);
-  store.commit(true);
-  const valueFiles = memory.list(DIRECTORY).filter((name) => name.startsWith('value'));
-  expect(valueFiles.length).toBe(2);
-  expect(readAfter(store).changes.length).toBe(2);
-  memory.remove(`${DIRECTORY}/${valueFiles[0]!}`);
-  expect(readAfter(store).failure).toMatchObject({ since: 0, oldest: 1 });
-  expect(readAfter(store, 1).changes.length).toBe(1);
-  // The value of the newest record is needed: that it is not there is damage.
-  memory.remove(`${DIRECTORY}/${valueFiles[1]!}`);
-  expect(errorCode(readAfter(store, 1).failure)).toBe('STORAGE_CORRUPT');
-});
+test.for(['linux', 'windows'] as const)(
+  'a removed value file of a record that is left is reported as a gap, on %s',
+  (system) => {
+    const memory = new MemoryFileSystem(1, system);
+    const store = openTrialStore({ fileSystem: memory });
+    store.apply([set('large', 1, 100_000)]);
+    store.apply([set('large', 2, 100_000)]);
+    store.commit(true);
+    const valueFiles = memory.list(DIRECTORY).filter((name) => name.startsWith('value'));
+    expect(valueFiles.length).toBe(2);
+    expect(readAfter(store).changes.length).toBe(2);
+    // Windows keeps the name of a removed file while it is open.
+    memory.open(`${DIRECTORY}/${valueFiles[0]!}`, 'read');
+    memory.remove(`${DIRECTORY}/${valueFiles[0]!}`);
+    expect(readAfter(store).failure).toMatchObject({ since: 0, oldest: 1 });
+    expect(readAfter(store, 1).changes.length).toBe(1);
+    // The value of the newest record is needed: that it is not there is damage.
+    memory.remove(`${DIRECTORY}/${valueFiles[1]!}`);
+    expect(errorCode(readAfter(store, 1).failure)).toBe('STORAGE_CORRUPT');
+  },
+);
 
 describe('damage', () => {
   // With 16,384 slots, padding precedes most records.

@@ -2,9 +2,9 @@
  * Finds files that no manifest and no record refers to. Most are leftovers of an interrupted step; but some
  * prove that a manifest was lost, and then the store is refused.
  */
-import { equalBytes } from '@htkv/base';
+import { equalBytes, errorCode } from '@htkv/base';
 
-import { corrupt, foreignFile } from '../base/failure.ts';
+import { corrupt, foreignFile, REMOVED_FILE_CODES } from '../base/failure.ts';
 import { CHECKPOINT_HEADER_BYTES } from '../format/checkpoint.ts';
 import { decodeFileHeader, FileKind } from '../format/file-header.ts';
 import { storeFileName } from '../format/file-names.ts';
@@ -39,26 +39,27 @@ export function findOrphans(search: OrphanSearch): string[] {
   const { scan, manifest, recovered } = search;
   const names: string[] = [];
   if (manifest === undefined) return names;
+  const add = (kind: 'segment' | 'value' | 'checkpoint', id: number): void => {
+    try {
+      if (kind === 'segment') validateUnlistedSegment(search, manifest, id);
+      else validateUnused(search, manifest, kind, id);
+      names.push(storeFileName(kind, id));
+    } catch (error) {
+      // A sync that has outlasted the last engine may still hold a file that it removed. A newer segment has to be read.
+      const isNewer = kind === 'segment' && id >= manifest.nextSegmentId;
+      if (isNewer || !REMOVED_FILE_CODES.includes(errorCode(error))) throw error;
+    }
+  };
   const listed = new Set(manifest.segments.map((segment) => segment.segmentId));
-  for (const segmentId of scan.segments) {
-    if (listed.has(segmentId)) continue;
-    validateUnlistedSegment(search, manifest, segmentId);
-    names.push(storeFileName('segment', segmentId));
-  }
+  for (const segmentId of scan.segments) if (!listed.has(segmentId)) add('segment', segmentId);
   for (const valueId of scan.values) {
     // Records before the checkpoint were not read, so their values are kept until the whole log is read
     // again.
-    if (recovered.valueIds.has(valueId) || valueId < recovered.valuesKeptBelow) continue;
-    validateUnused(search, manifest, 'value', valueId);
-    names.push(storeFileName('value', valueId));
+    if (!recovered.valueIds.has(valueId) && valueId >= recovered.valuesKeptBelow) add('value', valueId);
   }
   const inUse = [search.checkpointId, manifest.checkpointId];
   const kept = new Set([...inUse, ...inUse.map(orderFileId)]);
-  for (const checkpointId of scan.checkpoints) {
-    if (kept.has(checkpointId)) continue;
-    validateUnused(search, manifest, 'checkpoint', checkpointId);
-    names.push(storeFileName('checkpoint', checkpointId));
-  }
+  for (const checkpointId of scan.checkpoints) if (!kept.has(checkpointId)) add('checkpoint', checkpointId);
   return names;
 }
 

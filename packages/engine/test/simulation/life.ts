@@ -225,7 +225,11 @@ export class Life {
   /** Follows the store after a call that may have lost writes that were not acknowledged. */
   rewind(): void {
     const lost = this.ledger.rewindTo((key) => this.read(key), this.ledger.acknowledged.os, true);
-    for (const write of lost) write.isLost = true;
+    // The deletion of a key that was absent, and still is, has written nothing that could be lost.
+    const isVoid = (write: Write): boolean =>
+      write.changes.every(([key, entry]) => entry === undefined && this.ledger.get(key) === undefined) &&
+      write.undo.every(([, entry]) => entry === undefined);
+    for (const write of lost) if (!isVoid(write)) write.isLost = true;
   }
 
   #openWriter(): SingleNodeEngine {

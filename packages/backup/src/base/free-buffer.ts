@@ -1,7 +1,9 @@
 /** Memory that is given back at once. Left to the garbage collector, it causes several full collections of the program's heap each second. */
 
+/** Smaller buffers are left to the garbage collector. */
+const FREED_BYTES_MIN = 64 * 1024;
+
 /** Frees the buffer of `bytes`, which nothing else may use, if they are all of it. */
 export function freeBuffer({ buffer, length }: Uint8Array): void {
-  // A smaller one may be Node's pool.
-  if (length === buffer.byteLength && length > Buffer.poolSize) (buffer as ArrayBuffer).transfer(0);
+  if (length === buffer.byteLength && length >= FREED_BYTES_MIN) (buffer as ArrayBuffer).transfer(0);
 }

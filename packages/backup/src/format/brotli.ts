@@ -11,18 +11,22 @@ const CHUNK_BYTES_MAX = 2 ** 21;
 
 export function compress(raw: Uint8Array): Promise<Uint8Array> {
   // With space for the usual result, zlib does not wait for the event loop in between.
-  return through(createBrotliCompress({ params: PARAMETERS, chunkSize: (raw.length >>> 1) + 1024 }), raw);
+  const chunkSize = (raw.length >>> 1) + 1024;
+  return through(createBrotliCompress({ params: PARAMETERS, chunkSize }), chunkSize, raw);
 }
 
 export function decompress(payload: Uint8Array): Promise<Uint8Array> {
   const chunkSize = Math.min(CHUNK_BYTES_MAX, 8 * payload.length + 64);
-  return through(createBrotliDecompress({ chunkSize }), payload);
+  return through(createBrotliDecompress({ chunkSize }), chunkSize, payload);
 }
 
-async function through(stream: Transform, bytes: Uint8Array): Promise<Uint8Array> {
+async function through(stream: Transform, chunkSize: number, bytes: Uint8Array): Promise<Uint8Array> {
   const chunks: Buffer[] = [];
   await finished(stream.on('data', (chunk: Buffer) => chunks.push(chunk)).end(bytes));
   const result = Buffer.concat(chunks);
-  for (const buffer of new Set(chunks.map((chunk) => chunk.buffer))) freeBuffer(new Uint8Array(buffer));
+  for (const buffer of new Set(chunks.map((chunk) => chunk.buffer))) {
+    // A buffer of another size is not the stream's own: small chunks lie in Node's pool.
+    if (buffer.byteLength === chunkSize) freeBuffer(new Uint8Array(buffer));
+  }
   return result;
 }

@@ -266,7 +266,9 @@ export async function* blocksOf(
         raw = Buffer.concat([...parts, decipher.final()]);
       }
       if (isCompressed) raw = await decompress(raw);
-    } catch {
+    } catch (error) {
+      // A failed allocation says nothing about the object.
+      if (error instanceof RangeError) throw error;
       throw objectDamaged(object, `block ${index} was changed after it was written`);
     }
     yield new Uint8Array(raw.buffer, raw.byteOffset, raw.length);

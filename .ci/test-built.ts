@@ -1,7 +1,7 @@
 /**
  * Gate: what is built does what its sources do. Runs the tests of what bundling can break on `dist`, on Node 22: entry points, classes
  * of errors across packages, the code of worker threads, the files of the console, and the programs. On the newest Node it runs those
- * of streams, which change between versions.
+ * of streams and buffers, which change between versions.
  *
  * With the argument `everywhere` it runs all tests on every supported Node, each on `dist` unless it imports a source by its path: such
  * a test would otherwise change one copy of a module, and run another.
@@ -23,7 +23,8 @@ const BREAKABLE = [
   'sharding/test/threads/threads',
 ];
 
-const OF_STREAMS = [
+const OF_STREAMS_AND_BUFFERS = [
+  'backup/test/{backup,piece}',
   'client/test/connection/connection',
   'server/test/{access/request-bodies,routes/batches,routes/transfers}',
 ];
@@ -58,5 +59,5 @@ await runScript(() => {
     return;
   }
   runTests(runtimes[0]!, ['--mode=built', ...BREAKABLE.flatMap(testFilesOf)], environment);
-  runTests(runtimes.at(-1)!, ['--mode=built', ...OF_STREAMS.flatMap(testFilesOf)], environment);
+  runTests(runtimes.at(-1)!, ['--mode=built', ...OF_STREAMS_AND_BUFFERS.flatMap(testFilesOf)], environment);
 });

@@ -16,6 +16,7 @@ import { jsonEntry } from '../print/json-entry.ts';
 import { buildStore } from '../store/build-store.ts';
 import { logSizeFor, logSizeOf, logSizeOption, type LogSizeOption } from '../store/log-size.ts';
 import { mendAccess, mendAfterLoss } from '../store/mend-after-loss.ts';
+import { counted } from '../terminal/counted.ts';
 import { interrupted } from '../terminal/failure.ts';
 import { pathOf } from '../terminal/file-argument.ts';
 import { interruptible } from '../terminal/interruption.ts';
@@ -62,7 +63,8 @@ export const addSalvage: CommandDefinition = (program, context) => {
       if (options.json === true) await context.stdout.writeJson(count);
       else {
         await context.stdout.flush();
-        await say(context, `${count.writes} writes saved, ${count.entries} entries; ${count.losses} losses`);
+        const saved = `${counted(count.writes, 'writes saved')}, ${counted(count.entries, 'entries')}`;
+        await say(context, `${saved}; ${counted(count.losses, 'losses')}`);
       }
     });
 };
@@ -87,7 +89,7 @@ async function salvage(
   const progress = progressOf(context);
   const onProgress = async (doneBytes: number, totalBytes: number, saved: number): Promise<void> => {
     if (signal.aborted) throw interrupted();
-    await progress.at(doneBytes, totalBytes, `${saved} writes saved`);
+    await progress.at(doneBytes, totalBytes, counted(saved, 'writes saved'));
   };
   let report: SalvageReport;
   try {
@@ -104,7 +106,10 @@ async function salvage(
   if (losses.length > 0) {
     if (writes === 0 || options.strict === true) {
       const reason = writes === 0 ? 'nothing could be saved' : '--strict allows no loss';
-      throw new CodedError('CLI_DAMAGE_FOUND', `${reason}, so no store was made; ${losses.length} losses`);
+      throw new CodedError(
+        'CLI_DAMAGE_FOUND',
+        `${reason}, so no store was made; ${counted(losses.length, 'losses')}`,
+      );
     }
     const keys = losses.flatMap((loss) => loss.keys.filter(({ fate }) => fate !== 'split'));
     for (const line of await mendAfterLoss(engine, { keys, ...doubt })) warnings.push(line);

@@ -4,5 +4,9 @@
  */
 export function counted(count: number | string, things: string): string {
   const isOne = count === 1 || count === '1';
-  return `${count} ${isOne ? things.replace(/^entries\b/, 'entry').replace(/^(\w+)s\b/, '$1') : things}`;
+  return `${count} ${isOne ? things.replace(/^\w+/, singular) : things}`;
+}
+
+function singular(noun: string): string {
+  return noun === 'entries' ? 'entry' : noun.replace(/(?<=ss)es$|s$/, '');
 }

@@ -78,7 +78,7 @@ test('a zeroed first block costs only its own keys, which the checkpoint of clos
   writeFileSync(segmentOf(dataDir), readFileSync(segmentOf(dataDir)).fill(0, 0, 2048));
   const { stdout, stderr } = await runCommand(['salvage', dataDir, freshDirectory()]);
   expect(stdout.match(/lost key .*/g)).toEqual(['lost key order/1000', 'lost key order/1001']);
-  expect(stderr).toMatch(/^note: .*\n4198 writes saved, 4198 entries; 1 losses\n$/);
+  expect(stderr).toMatch(/^note: .*\n4198 writes saved, 4198 entries; 1 loss\n$/);
 });
 
 test('tokens end if the log of a killed store ends in the middle of a commit, which may have been a revocation', async () => {

@@ -32,7 +32,9 @@ export async function damageCopies(life: Life, earlier: DirectoryImage): Promise
   });
   if (!hasEnded || life.hasCrashed) return;
   const image = imageOf(machine.disk);
-  const { segments } = surveyStore(machine.disk, DIRECTORY).manifest!;
+  const { segments, clean } = surveyStore(machine.disk, DIRECTORY).manifest!;
+  // Closing has given up on a stalled commit thread: as after a kill, but without the write that proves the last group.
+  if (!isKilled && !clean && life.mayBePoisoned) return;
   const entryOf = (name: string): (typeof segments)[number] | undefined =>
     segments.find(({ segmentId }) => name === `segment-${String(segmentId).padStart(16, '0')}`);
   const keys = new Set([...ledger.keys(), ...keysInLog(machine.disk)]);

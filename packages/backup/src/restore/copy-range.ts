@@ -1,9 +1,11 @@
 /** Copies one range of a restored state into a store that is in use. */
 import { Buffer } from 'node:buffer';
 import type { KvStore, SingleInput } from '@htkv/engine';
-import { firstForm } from '@htkv/state';
+import { firstForm, joinBytes } from '@htkv/state';
 import type { BytesLike } from '@htkv/store';
 import { AUTH_KEY_RANGES, clockOf, MEDIA_TYPE_KEYS } from '@htkv/store/internal';
+
+import { scopeOf } from './scope.ts';
 
 export interface CopiedEntry {
   readonly key: Uint8Array;
@@ -35,6 +37,7 @@ export async function copyRange(
   { prefix, deleteOthers, signal, put = (group) => putEntries(target, group) }: CopyOptions,
 ): Promise<{ readonly written: number; readonly deleted: number }> {
   const now = clockOf(target);
+  const isOfAuth = authKeysOf(target);
   const types = source.system(MEDIA_TYPE_KEYS.system);
   const isLive = (entry: { readonly expiresAt?: number | undefined } | undefined): boolean =>
     entry !== undefined && (entry.expiresAt ?? Infinity) > now();
@@ -64,7 +67,17 @@ export async function copyRange(
   return { written, deleted };
 }
 
-function isOfAuth(key: Uint8Array): boolean {
+/** Recognises the records of users and API keys of `target`, and of each store of which it is a view. */
+function authKeysOf(target: KvStore): (key: Uint8Array) => boolean {
+  const prefixes: Uint8Array[] = [new Uint8Array()];
+  for (const step of scopeOf(target).toReversed()) {
+    if (step.kind === 'prefix') prefixes.push(joinBytes(step.bytes, prefixes.at(-1)!));
+    else if (step.kind !== 'tier') break;
+  }
+  return (key) => prefixes.some((prefix) => isAuthKey(joinBytes(prefix, key)));
+}
+
+function isAuthKey(key: Uint8Array): boolean {
   return AUTH_RANGES.some(([gte, lt]) => gte.compare(key) <= 0 && lt.compare(key) > 0);
 }
 

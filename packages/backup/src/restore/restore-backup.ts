@@ -2,16 +2,18 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { SingleNodeEngine, type KvStore } from '@htkv/engine';
-import { fillDirectory, remove } from '@htkv/engine/internal';
+import { prefixed, SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { fillDirectory, remove, type KeySpace } from '@htkv/engine/internal';
 import { ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
 import { checkKnownOptions, keyBytes, type BytesLike } from '@htkv/store';
-import { hasMembers, shown } from '@htkv/store/internal';
+import { hasMembers, shown, wholeOf } from '@htkv/store/internal';
 import { TieredStore, type TieringOptions } from '@htkv/tiering';
 
 import { backupFailure } from '../base/failure.ts';
+import { chooseSource } from './choose-source.ts';
 import { copyRange } from './copy-range.ts';
 import { POINT_OPTION_NAMES, runRestore, type RestorePoint, type RestoreReport } from './restore-run.ts';
+import { openScope } from './scope.ts';
 
 export interface RestoreOptions extends RestorePoint {
   /** A directory that is empty, or not there yet. */
@@ -24,6 +26,11 @@ export interface PrefixOptions extends RestorePoint {
   readonly prefix: BytesLike;
   /** Also deletes the keys of the range that the restored state does not have. False unless given. */
   readonly deleteOthers?: boolean | undefined;
+  /**
+   * For a target that is a prefixed view or a namespace: `'own'` restores its own keys, and `'root'` copies the keys of the
+   * backed-up store into it. Default: chosen from the contents of the backup; `BACKUP_AMBIGUOUS` if both are possible.
+   */
+  readonly source?: 'own' | 'root' | undefined;
   /** The bucket of the store's cold tier, if values of the range were offloaded. */
   readonly tier?: TieringOptions | undefined;
 }
@@ -79,31 +86,42 @@ export async function verifyBackup(point: RestorePoint): Promise<RestoreReport> 
 export async function restorePrefix(store: KvStore, options: PrefixOptions): Promise<PrefixReport> {
   if (!hasMembers<KvStore>(store, 'commit'))
     throw new ArgumentTypeError(`expected a store, got ${shown(store)}`);
-  checkKnownOptions(options, [...POINT_OPTION_NAMES, 'prefix', 'deleteOthers', 'tier'], 'options');
-  const { tier, deleteOthers = false } = options;
+  checkKnownOptions(options, [...POINT_OPTION_NAMES, 'prefix', 'deleteOthers', 'source', 'tier'], 'options');
+  const { tier, source, deleteOthers = false } = options;
   if (typeof deleteOthers !== 'boolean')
     throw new ArgumentTypeError(`expected deleteOthers to be a boolean, got ${shown(deleteOthers)}`);
+  if (source !== undefined && source !== 'own' && source !== 'root')
+    throw new ArgumentTypeError(`source must be 'own' or 'root', got ${shown(source)}`);
   const range = { ...options, prefix: keyBytes(options.prefix) };
   return withRestored(options, async (engine, report) => {
+    const scope = await chooseSource(engine, store, range);
     if (tier === undefined) {
-      for await (const [, { outside }] of report.hasValuesOutside
-        ? engine.heads({ prefix: range.prefix })
-        : []) {
-        if (outside === true)
-          throw new CodedError(
-            'STORAGE_VALUE_OUTSIDE',
-            'values of the range are in a cold tier: give its bucket',
-          );
-      }
-      return { ...report, ...(await copyRange(engine, store, range)) };
+      const keys = await openScope(engine, scope);
+      if (report.hasValuesOutside) await requireLocalValues(prefixed(keys, range.prefix));
+      return { ...report, ...(await copyRange(keys, store, range)) };
     }
-    const tiered = await TieredStore.open(engine, { ...tier, intervalMs: 0, returnAtRead: 0 });
+    // A tier over a view keeps its records in that view.
+    const depth = scope.findIndex(({ kind }) => kind === 'tier') + 1;
+    const below = await openScope(engine, scope.slice(0, depth));
+    const tiered = await TieredStore.open(below, { ...tier, intervalMs: 0, returnAtRead: 0 });
     try {
-      return { ...report, ...(await copyRange(tiered, store, range)) };
+      return { ...report, ...(await copyRange(await openScope(tiered, scope.slice(depth)), store, range)) };
     } finally {
       await tiered.close();
     }
   });
+}
+
+/** `view` is a prefixed view of an engine, or of its system keys. */
+async function requireLocalValues(view: KvStore): Promise<void> {
+  const { store, keys } = wholeOf(view);
+  for await (const [, { outside }] of (store as KeySpace).heads({ prefix: keys.bytes })) {
+    if (outside === true)
+      throw new CodedError(
+        'STORAGE_VALUE_OUTSIDE',
+        'values of the range are in a cold tier: give its bucket',
+      );
+  }
 }
 
 /** Calls `use` with the restored store, read-only and at its own time, and removes that afterwards. */

@@ -29,7 +29,13 @@ import {
   type StoreWatch,
   type WatchOptions,
 } from '@htkv/store';
-import { durabilityOf, GatheredReads, setCommand, withOwnBytes } from '@htkv/store/internal';
+import {
+  durabilityOf,
+  GatheredReads,
+  setCommand,
+  withOwnBytes,
+  type NamespacedStore,
+} from '@htkv/store/internal';
 
 import { Connection } from '../connection/connection.ts';
 import {
@@ -122,6 +128,12 @@ export class HttpStore extends BaseStore {
     const readsLocally = consistency === 'local';
     const onCertainty = (upTo: number | undefined): void => this.#noteCertainty(upTo);
     this.#connection = new Connection(url, { token, timeoutMs, fetch: send, readsLocally, onCertainty });
+  }
+
+  /** @internal */
+  get namespaceScope(): NamespacedStore['namespaceScope'] {
+    const name = /\/ns\/([^/]+)\/+$/.exec(new URL(this.#connection.url).pathname)?.[1];
+    return name === undefined ? undefined : { name: decodeURIComponent(name) };
   }
 
   /** Keeps `supports` as the last response has said. */

@@ -23,6 +23,8 @@ export type TierCalls = { readonly [Call in keyof OffloadedKeys]?: OffloadedKeys
 /** The keys of one namespace, without its limits. */
 export interface Space extends TierCalls {
   readonly store: KvStore;
+  /** The store that contains all namespaces; undefined in a folder of engines. */
+  readonly parent?: KvStore | undefined;
   /** The same store, in a folder of engines. */
   readonly sharded?: ShardedStore | undefined;
   /** Whether a commit has taken effect when its call has returned the promise. */

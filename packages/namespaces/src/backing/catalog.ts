@@ -11,8 +11,8 @@ import type {
   StoreWatch,
   SyncStore,
 } from '@htkv/engine';
-import { CodedError, firstForm, joinBytes, startsWith } from '@htkv/state';
-import { NAMESPACE_KEYS } from '@htkv/store/internal';
+import { CodedError, joinBytes, startsWith } from '@htkv/state';
+import { NAMESPACE_COUNTED_FORM, NAMESPACE_KEYS, namespaceJsonOf } from '@htkv/store/internal';
 
 import { isDamage, orDamage, warnOfDamage } from '../base/damage.ts';
 import type { NamespaceConfig, NamespaceStats } from '../base/namespace-config.ts';
@@ -40,8 +40,6 @@ const LOADING = 'loading';
 const DELETING = 'deleting';
 /** Like no mark, but with a version on which a change can depend. */
 const KEPT = 'kept';
-/** Versions that keep totals in memory refuse this form, so they cannot write past the totals in the store. */
-const COUNTED_FORM = Uint8Array.of(0xff, 0x48, 0x54, 0x4b, 0x56, 3);
 
 /** A byte order mark is part of a name. */
 const text = new TextDecoder('utf-8', { ignoreBOM: true });
@@ -339,7 +337,7 @@ export function conditionOf({ name, version }: Listed): { readonly key: string; 
 
 export function commandOf({ name, id, config, stats }: CatalogEntry): SingleInput {
   const json = new TextEncoder().encode(JSON.stringify({ id, config, stats }));
-  return { type: 'set', key: NAMES + name, value: joinBytes(COUNTED_FORM, json) };
+  return { type: 'set', key: NAMES + name, value: joinBytes(NAMESPACE_COUNTED_FORM, json) };
 }
 
 function markOf(id: string, state: string): SingleInput {
@@ -347,10 +345,8 @@ function markOf(id: string, state: string): SingleInput {
 }
 
 function listedOf(name: string, { value, version }: Pick<Entry, 'value' | 'version'>): Listed {
-  const isFirstForm = !startsWith(value, COUNTED_FORM);
-  const json = isFirstForm
-    ? firstForm(value, 'the settings of a namespace')
-    : value.subarray(COUNTED_FORM.length);
+  const isFirstForm = !startsWith(value, NAMESPACE_COUNTED_FORM);
+  const json = namespaceJsonOf(value);
   try {
     const { id, config, stats } = JSON.parse(text.decode(json)) as CatalogEntry;
     return { name, id, config, stats, version, isFirstForm };

@@ -17,10 +17,12 @@ import { clearData, dataOf, SYSTEM_NAME } from './key-layout.ts';
 export class OpenStore implements Backing {
   readonly isSharded = false;
   readonly catalog: NamespaceCatalog;
+  readonly #parent: KvStore;
   readonly #store: KvStore;
   readonly #isImmediate: boolean;
 
   constructor(store: KvStore) {
+    this.#parent = store;
     this.#store = store.system(SYSTEM_NAME);
     if (!this.#store.supports.systemKeys) throw noSystemKeys();
     const { store: base } = wholeOf(dataOf(this.#store, ''));
@@ -41,6 +43,7 @@ export class OpenStore implements Backing {
     const view = prefixed(base, keys.bytes);
     return {
       store,
+      parent: this.#parent,
       isImmediate: this.#isImmediate,
       isInCluster: isReplicatedKeys(base),
       now: clockOf(base),

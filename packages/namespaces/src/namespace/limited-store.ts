@@ -29,6 +29,7 @@ import {
   hasMembers,
   mayBeRefused,
   NAMESPACE_KEYS,
+  type NamespacedStore,
   type OffloadedHeader,
   type SizedEntry,
 } from '@htkv/store/internal';
@@ -64,19 +65,25 @@ export function plannedCommitOf(store: KvStore): PlannedCommit | undefined {
 /** Always refused, so it makes an all-or-nothing commit a dry run. The owner of a shared store knows one by this key. */
 const NEVER: SingleInput = { type: 'delete', key: NAMESPACE_KEYS.dryRun, ifPresent: true, system: TOTALS };
 
-export class LimitedStore extends BaseStore implements Pick<TierCalls, 'coldHead'> {
+export class LimitedStore extends BaseStore implements Pick<TierCalls, 'coldHead'>, NamespacedStore {
   /** Over a cold tier: what is known of an offloaded value without a request. */
   readonly coldHead: ((key: string | Uint8Array) => OffloadedHeader | undefined) | undefined;
   /** Only over a cluster, which takes no receipts. */
   readonly commitPlanned: PlannedCommit | undefined;
+  readonly #name: string;
   readonly #context: LimitedContext;
 
-  constructor(context: LimitedContext) {
+  constructor(name: string, context: LimitedContext) {
     super();
+    this.#name = name;
     this.#context = context;
     const { coldHead, isInCluster = false } = context.space;
     this.commitPlanned = isInCluster ? (...all) => this.#commit(...all) : undefined;
     this.coldHead = coldHead && ((key) => coldHead(keyBytes(key)));
+  }
+
+  get namespaceScope(): NamespacedStore['namespaceScope'] {
+    return { name: this.#name, parent: this.#context.space.parent };
   }
 
   get supports(): StoreSupport {

@@ -64,7 +64,7 @@ export class Namespace {
     this.#context = context as NamespaceContext;
     this.#store = this.#context.space.store;
     this.#ledger = this.#context.ledger;
-    this.#limited = new LimitedStore(this.#context);
+    this.#limited = new LimitedStore(name, this.#context);
   }
 
   /** The same keys for whatever works on any store, with versions, conditions and ranges. Its writes keep the limits. */

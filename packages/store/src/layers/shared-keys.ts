@@ -1,4 +1,5 @@
 /** The names and keys that one layer writes and another reads. All are stored, so none can change; `docs/internals/format.md` has their values. */
+import { firstForm, startsWith } from '@htkv/state';
 
 /** The system keys of a cold tier. */
 export const TIER_KEYS = {
@@ -20,6 +21,16 @@ export const NAMESPACE_KEYS = {
   /** A key that never exists. A commit that ends by deleting it if present is a dry run. */
   dryRun: 'never',
 } as const;
+
+/** Begins a catalog entry. Versions that keep totals in memory refuse this form, so they cannot write past the totals in the store. */
+export const NAMESPACE_COUNTED_FORM: Uint8Array = Uint8Array.of(0xff, 0x48, 0x54, 0x4b, 0x56, 3);
+
+/** The JSON of a catalog entry, which includes the `id` of the namespace. */
+export function namespaceJsonOf(entry: Uint8Array): Uint8Array {
+  return startsWith(entry, NAMESPACE_COUNTED_FORM)
+    ? entry.subarray(NAMESPACE_COUNTED_FORM.length)
+    : firstForm(entry, 'the settings of a namespace');
+}
 
 /** The system keys of a shard. */
 export const SHARD_KEYS = {

@@ -1,0 +1,30 @@
+/** Proves that `restorePrefix` through a client restores the keys of the namespace or view that the client addresses. */
+import { continuousBackup, restorePrefix } from '@htkv/backup';
+import { HttpStore } from '@htkv/client';
+import { freshDirectory } from '@htkv/development/fresh-directory';
+import { prefixed, SingleNodeEngine } from '@htkv/engine';
+import { StorageManager } from '@htkv/namespaces';
+import { serveStore } from '@htkv/server';
+import { expect, test } from 'vitest';
+
+test('clients of the root, of a namespace and of a view each get their own keys', async () => {
+  await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory(), memoryBudget: 2 ** 20 });
+  await using namespaces = await StorageManager.open({ store: engine });
+  await namespaces.createNamespace('a tenant');
+  await using server = await serveStore({ store: engine, namespaces, port: 0 });
+  await using root = new HttpStore(server.url);
+  await using tenant = new HttpStore(new URL('ns/a tenant', server.url));
+  const view = prefixed(root, 'view/');
+  const targets = [root, tenant, prefixed(tenant, 'view/'), view];
+  for (const [index, target] of targets.entries()) await target.put(`order/${index}`, '');
+  const options = { from: freshDirectory(), prefix: 'order/', deleteOthers: true };
+  await (await continuousBackup(engine, { to: options.from })).close();
+
+  await expect(restorePrefix(view, options)).rejects.toMatchObject({ code: 'BACKUP_AMBIGUOUS' });
+  for (const [index, target] of targets.entries()) {
+    await target.delete(`order/${index}`);
+    const source = target === view ? 'own' : undefined;
+    expect(await restorePrefix(target, { ...options, source })).toMatchObject({ written: 1, deleted: 0 });
+    expect(await target.has(`order/${index}`)).toBe(true);
+  }
+});

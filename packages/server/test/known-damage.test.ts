@@ -11,7 +11,8 @@ import { TieredStore } from '@htkv/tiering';
 import { MemoryObjects } from '@htkv/tiering/testing';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 
-import { logDamage } from '../src/observation/store-damage.ts';
+import { storeEngines } from '../src/base/store-engines.ts';
+import { damageCheck } from '../src/observation/store-damage.ts';
 import { logUnnamed } from '../src/routes/namespace-routes.ts';
 import { servedNode } from './cluster/served-cluster.ts';
 import { freshDirectory } from './fresh-directory.ts';
@@ -89,13 +90,13 @@ test('a node of a cluster reports the damage of its replica', async () => {
 test('the log has each finding once, and its end', async () => {
   const store = openEngine();
   const log = { error: vi.fn<() => void>(), info: vi.fn<() => void>() };
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
-  const stop = logDamage({ store }, log);
+  const check = damageCheck({ engines: await storeEngines(store) }, log);
   await damage(store);
-  vi.advanceTimersByTime(5000);
+  await check();
+  await check();
   await mend(store);
-  vi.advanceTimersByTime(5000);
-  stop();
+  await check();
+  await check();
   expect(log.error.mock.calls).toMatchObject([
     [{ code: 'STORAGE_CORRUPT', affectedKeys: 1 }, 'a file of the store is damaged'],
   ]);

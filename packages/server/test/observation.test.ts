@@ -1,10 +1,14 @@
 /** Proves that what an operator looks at is true: health, metrics, log lines and spans. */
 import { trace, type Span, type Tracer } from '@opentelemetry/api';
 import { Histogram, Registry } from '@prometheus-io/client';
+import { prefixed } from '@htkv/engine';
+import { serveStore } from '@htkv/server';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { RequestDurations } from '../src/counts/request-durations.ts';
-import { logBackground } from '../src/observation/background-log.ts';
+import { storeEngines } from '../src/base/store-engines.ts';
+import { backgroundCheck } from '../src/observation/background-log.ts';
+import { poll } from '../src/observation/poll.ts';
 import { request, sendJson } from './request.ts';
 import { served } from './served.ts';
 
@@ -68,11 +72,11 @@ test('failures of background tasks are counted, and logged once each', async () 
   const log = { error: vi.fn<() => void>() };
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   onTestFinished(() => void vi.useRealTimers());
-  const stop = logBackground(server.engine, log);
-  vi.advanceTimersByTime(3000);
+  const stop = poll('tasks', backgroundCheck(await storeEngines(server.engine), log), console);
+  await vi.advanceTimersByTimeAsync(3000);
   for (const failures of [1, 2]) {
     vi.spyOn(server.engine, 'stats').mockReturnValue({ ...stats, background: { failures, lastFailure } });
-    vi.advanceTimersByTime(3000);
+    await vi.advanceTimersByTimeAsync(3000);
   }
   stop();
   vi.useRealTimers();
@@ -81,6 +85,41 @@ test('failures of background tasks are counted, and logged once each', async () 
     [1, 2].map((failures) => [{ ...line, failures }, 'a background task failed']),
   );
   expect((await request(`${server.url}/metrics`)).text).toContain('\nhtkv_background_failures_total 2\n');
+});
+
+test('a periodic check that throws or rejects is logged once and repeated, and one that hangs is not', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const log = { warn: vi.fn<() => void>() };
+  const check = vi
+    .fn<() => Promise<void>>(() => new Promise(() => {}))
+    .mockImplementationOnce(() => {
+      throw new TypeError('thrown');
+    })
+    .mockRejectedValueOnce(new Error('again'))
+    .mockResolvedValueOnce()
+    .mockRejectedValueOnce(new Error('rejected'));
+  const stop = poll('the store', check, log);
+  await vi.advanceTimersByTimeAsync(10_000);
+  stop();
+  expect(check).toHaveBeenCalledTimes(5);
+  expect(log.warn.mock.calls).toMatchObject(
+    ['TypeError: thrown', 'Error: rejected'].map((reason) => [{ reason }, expect.any(String)]),
+  );
+});
+
+test.for<[string, unknown]>([
+  ['returns other figures', () => ({ hits: 1 })],
+  ['resolves with other figures', async () => ({ size: 1 })],
+  ['rejects', () => Promise.reject(new Error('no figures'))],
+  ['is not a function', { hits: 1 }],
+])('a store whose stats %s is served without statistics', async ([, stats]) => {
+  await using below = await served();
+  const store = Object.assign(prefixed(below.engine, 'app/'), { stats });
+  await using server = await serveStore({ store, port: 0, logLevel: 'silent' });
+  const paths = ['/health', '/metrics', '/console/session', '/stats'];
+  const responses = await Promise.all(paths.map((path) => request(server.url + path)));
+  expect(responses.map(({ status }) => status)).toEqual([200, 200, 200, 501]);
 });
 
 test('a request is a span of the trace that its headers name', async () => {

@@ -1,4 +1,6 @@
 /** A wrong `durability` fails each write, which some libraries only report as an event. Reads work, so it cannot be refused. */
+import { warn } from './warn.ts';
+
 const DURABILITIES: ReadonlySet<unknown> = new Set([undefined, 'memory', 'os', 'disk']);
 
 export function warnOfDurability(durability: unknown, adapter: string): void {
@@ -6,8 +8,5 @@ export function warnOfDurability(durability: unknown, adapter: string): void {
   const code = 'HTKV_WRONG_DURABILITY';
   const given = typeof durability === 'string' ? JSON.stringify(durability) : `a ${typeof durability}`;
   const message = `the writes of ${adapter} will fail: expected durability to be memory, os or disk, got ${given}`;
-  // Browsers have only a console.
-  const { process: runtime, console: log } = globalThis as Partial<typeof globalThis>;
-  if (runtime?.emitWarning === undefined) log?.warn(`[${code}] ${message}`);
-  else runtime.emitWarning(message, { code });
+  warn(code, message);
 }

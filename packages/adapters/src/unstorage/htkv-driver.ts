@@ -5,6 +5,7 @@ import { argumentTypeError } from '../base/argument-type-error.ts';
 import { decodeText, getText, getTexts } from '../base/decode-text.ts';
 import { storeTtl } from '../base/store-ttl.ts';
 import { warnOfDurability } from '../base/warn-of-durability.ts';
+import { warn } from '../base/warn.ts';
 import {
   checkCallOptions,
   checkDriverOptions,
@@ -176,7 +177,7 @@ async function keysOf(store: KvStore, base: string, maxDepth = Number.POSITIVE_I
 
 /**
  * Reports the changes of all writers, each once it is on disk. The watch stays in `watches` until it is
- * ended. unstorage has no way to report an error, so an error that ends the watch is an unhandled rejection.
+ * ended. unstorage has no way to report an error, so a failure is a warning with the code of its cause.
  */
 function watch(
   source: StoreSource,
@@ -188,13 +189,26 @@ function watch(
     watches.delete(end);
     await changes?.return();
   };
-  const report = async (all: StoreWatch): Promise<void> => {
-    for await (const { type, key } of all) watcher(type === 'set' ? 'update' : 'remove', decodeText(key));
+  const report = async (store: KvStore): Promise<void> => {
+    if (!watches.has(end)) return;
+    try {
+      for await (const { type, key } of (changes = store.watch()))
+        watcher(type === 'set' ? 'update' : 'remove', decodeText(key));
+    } catch (error) {
+      const code = (error as { readonly code?: unknown } | undefined)?.code;
+      // The errors of stores have codes, so this one is a bug in the watcher.
+      if (typeof code !== 'string') throw error;
+      if (code !== 'ENGINE_SEQUENCE_COMPACTED')
+        return warn(
+          code,
+          `the unstorage watch has ended; call unwatch() and watch() to restart it: ${String(error)}`,
+        );
+      warn(code, 'the unstorage watch missed changes that compaction removed; reload any cached items');
+      void report(store);
+    }
   };
   watches.add(end);
-  source.whenOpen((store) => {
-    if (watches.has(end)) void report((changes = store.watch()));
-  });
+  source.whenOpen((store) => void report(store));
   return end;
 }
 

@@ -2,6 +2,7 @@
 import { symlinkSync } from 'node:fs';
 import { relative } from 'node:path';
 
+import { stallWatches } from '@htkv/development/failing-watches';
 import { systemTime } from '@htkv/development/real-time';
 import byDefault, { htkvDriver } from '@htkv/adapters/unstorage';
 import { SingleNodeEngine } from '@htkv/engine';
@@ -29,6 +30,19 @@ test('items are values of JSON', async () => {
   await storage.removeItem('a:text');
   expect(await storage.getItem('a:text')).toBeNull();
   expect(engine.getString('b:list')).toBe('[1,{"two":2}]');
+});
+
+test.for(['ENGINE_SEQUENCE_COMPACTED', 'STORAGE_IO'])('a watch that fails with %s warns', async (code) => {
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  const fail = stallWatches(engine, code);
+  const keys: string[] = [];
+  await storage.watch((_, key) => keys.push(key));
+  onTestFinished(() => storage.unwatch());
+  void fail();
+  await expect.poll(() => warn.mock.calls).toEqual([[expect.any(String), { code }]]);
+  await engine.put('later', '1');
+  await expect.poll(() => keys).toEqual(code === 'STORAGE_IO' ? [] : ['later']);
 });
 
 test('several items at once', async () => {

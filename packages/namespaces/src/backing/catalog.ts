@@ -8,11 +8,17 @@ import type {
   Entry,
   KvStore,
   SingleInput,
-  StoreWatch,
   SyncStore,
+  WatchOptions,
 } from '@htkv/engine';
 import { CodedError, joinBytes, startsWith } from '@htkv/state';
-import { NAMESPACE_COUNTED_FORM, NAMESPACE_KEYS, namespaceJsonOf } from '@htkv/store/internal';
+import {
+  NAMESPACE_COUNTED_FORM,
+  NAMESPACE_KEYS,
+  namespaceJsonOf,
+  ResumingWatch,
+  type WatchListener,
+} from '@htkv/store/internal';
 
 import { isDamage, orDamage, warnOfDamage } from '../base/damage.ts';
 import type { NamespaceConfig, NamespaceStats } from '../base/namespace-config.ts';
@@ -57,9 +63,7 @@ export class NamespaceCatalog {
   #damaged = new Map<string, Error>();
   #wasRead = false;
   /** The watches that {@link close} ends. */
-  readonly #watches = new Set<StoreWatch>();
-  #isFollowing = false;
-  #isClosed = false;
+  readonly #watches = new Set<ResumingWatch>();
 
   /** `local` reads what other storages have written; `'exclusive'` if there are none. */
   constructor(store: KvStore, local: LocalCatalog | 'exclusive' | undefined) {
@@ -70,7 +74,6 @@ export class NamespaceCatalog {
 
   /** The names, as far as they are known without waiting. */
   get names(): string[] {
-    this.follow();
     const keys = this.#local?.keys({ prefix: NAMES }).toArray();
     if (keys === undefined) return [...this.#known.keys(), ...this.#damaged.keys()];
     return keys.map((key) => text.decode(key).slice(NAMES.length));
@@ -78,7 +81,6 @@ export class NamespaceCatalog {
 
   /** The entry, as far as it is known without waiting. */
   peek(name: string): Listed | undefined {
-    this.follow();
     if (this.#local === undefined) return this.#recall(name);
     // Such a name would be encoded like another one, or not at all.
     if (typeof name !== 'string' || !name.isWellFormed()) return undefined;
@@ -117,35 +119,35 @@ export class NamespaceCatalog {
     for (const damage of this.#damaged.values()) throw damage;
   }
 
-  /** Over a store without synchronous reads, keeps what is known up to date with other storages. After a failure, the next call begins again. */
+  /** Over a store without synchronous reads, keeps what is known up to date with other storages. */
   follow(): void {
-    if (this.#isFollowing || this.#isClosed || this.#isExclusive || this.#local !== undefined) return;
-    if (!this.#store.supports.watch) return;
-    const watch = this.#store.watch({ prefix: NAMES, persistent: false });
-    this.#isFollowing = true;
-    this.#during(watch, async () => {
-      if (this.#wasRead) await this.readAll();
-      for await (const { key } of watch) await this.read(text.decode(key).slice(NAMES.length));
-    })
-      .catch(() => undefined)
-      .finally(() => (this.#isFollowing = false));
+    if (this.#isExclusive || this.#local !== undefined || !this.#store.supports.watch) return;
+    this.#watch(
+      { prefix: NAMES },
+      {
+        onChange: ({ key }) => this.read(text.decode(key).slice(NAMES.length)),
+        onGap: () => this.readAll(),
+      },
+    );
   }
 
   /** Calls `end` once the name no longer has this id, the catalog is closed, or the returned function is called. */
   onUnnamed({ name, id }: CatalogEntry, end: () => void): () => void {
     // A folder closes the shards of such a namespace, which ends their watches.
     if (this.#isExclusive) return () => undefined;
-    const watch = this.#store.watch({ key: NAMES + name, persistent: false });
-    // A failure of the store ends the namespace's own watch too, with its error.
-    this.#during(watch, async () => {
-      for await (const change of watch) if (change.type !== 'set' || listedOf(name, change).id !== id) break;
-    }).then(end, () => undefined);
-    return () => void watch.return();
+    const watch: ResumingWatch = this.#watch(
+      { key: NAMES + name },
+      {
+        onChange: (change) => (change.type !== 'set' || listedOf(name, change).id !== id) && watch.stop(),
+        onGap: async () => (await this.readLocally(name))?.id !== id && watch.stop(),
+      },
+    );
+    void watch.ended.then(end);
+    return () => watch.stop();
   }
 
   close(): void {
-    this.#isClosed = true;
-    for (const watch of this.#watches) void watch.return();
+    for (const watch of this.#watches) watch.stop();
   }
 
   /**
@@ -294,14 +296,11 @@ export class NamespaceCatalog {
     return found;
   }
 
-  async #during(watch: StoreWatch, use: () => Promise<void>): Promise<void> {
+  #watch(keys: WatchOptions, listener: WatchListener): ResumingWatch {
+    const watch = new ResumingWatch(this.#store, keys, listener);
     this.#watches.add(watch);
-    try {
-      await use();
-    } finally {
-      this.#watches.delete(watch);
-      await watch.return();
-    }
+    void watch.ended.then(() => this.#watches.delete(watch));
+    return watch;
   }
 
   async #write(

@@ -2,10 +2,12 @@
 import type { AuthService } from '@htkv/auth';
 import type { ContinuousBackup } from '@htkv/backup';
 import type { ClusterStore } from '@htkv/cluster';
+import type { KvStore } from '@htkv/engine';
 import type { StorageManager } from '@htkv/namespaces';
 import type { TieredStore } from '@htkv/tiering';
 
 import type { ServedStore } from './served-store.ts';
+import type { StoreEngines } from './store-engines.ts';
 
 export const DEFAULT_HOST = '127.0.0.1';
 export const DEFAULT_PORT = 8080;
@@ -28,7 +30,7 @@ export interface ServerLimits {
 
 export interface ServerOptions {
   /** The server never closes it. A `ClusterStore` makes the server a node of that cluster. */
-  readonly store: ServedStore | ClusterStore;
+  readonly store: KvStore | ServedStore | ClusterStore;
   /** The cold tier that is open over `store`, if that is a `ClusterStore`; the server never closes it. Any other tier is passed as `store`. */
   readonly tiered?: TieredStore | undefined;
   /** The continuous backup of `store`, which the log, `/health`, `/stats` and `/metrics` report. The server never closes it. */
@@ -73,6 +75,7 @@ export interface ServerOptions {
 /** The options with the store as the routes use it. */
 export interface ResolvedOptions extends ServerOptions {
   readonly store: ServedStore;
+  readonly engines: StoreEngines;
   readonly cluster: ClusterStore | undefined;
 }
 

@@ -5,23 +5,24 @@ import { findingsOf } from '../observation/store-damage.ts';
 
 /** `server` has to identify callers. The response is the `Session` of the page. */
 export function addSessionRoute(server: HttpServer, context: ServerContext): void {
-  const { namespaces, cluster } = context;
+  const { engines, namespaces, cluster } = context;
   server.route({
     method: 'GET',
     url: '/console/session',
     schema: { hide: true },
-    handler: ({ exchange: { caller } }, reply) => {
+    handler: async ({ exchange: { caller } }, reply) => {
       const grants = [undefined, ...(namespaces?.listNamespaces() ?? [])].map((namespace) => ({
         namespace,
         read: outermost(caller.prefixesFor('read', namespace)),
         write: outermost(caller.prefixesFor('write', namespace)),
       }));
+      const findings = findingsOf(await engines.stats(), namespaces);
       return reply.header('cache-control', 'no-store').send({
         keyId: caller.keyId,
         scopes: caller.scopes,
         hasNamespaces: namespaces !== undefined,
         isNode: cluster !== undefined,
-        ...(findingsOf(context).length > 0 && { isDamaged: true }),
+        ...(findings.length > 0 && { isDamaged: true }),
         grants: grants.filter(({ read }) => read.length > 0),
       });
     },

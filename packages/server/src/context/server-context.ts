@@ -9,6 +9,7 @@ import type { Quota } from '../access/quota.ts';
 import type { RequestBodies } from '../access/request-bodies.ts';
 import type { ServedStore } from '../base/served-store.ts';
 import type { ServerOptions } from '../base/server-options.ts';
+import type { StoreEngines } from '../base/store-engines.ts';
 import type { ThreadPart } from '../counts/thread-part.ts';
 import type { TierCount } from '../counts/tier-count.ts';
 import type { UserData } from '../data/user-data.ts';
@@ -16,6 +17,7 @@ import type { Clock } from '../wire/expiry.ts';
 
 export interface ServerContext {
   readonly store: ServedStore;
+  readonly engines: StoreEngines;
   /** Undefined unless the server is a node; then `store` reads its replica. */
   readonly cluster: ClusterStore | undefined;
   readonly namespaces: StorageManager | undefined;

@@ -2,22 +2,13 @@
 import type { EngineStats } from '@htkv/engine';
 import type { FastifyBaseLogger } from 'fastify';
 
-import type { ServedStore } from '../base/served-store.ts';
-import { engineStatsOf } from './store-damage.ts';
+import type { StoreEngines } from '../base/store-engines.ts';
+import type { Check } from './poll.ts';
 
-const INTERVAL_MS = 1000;
-
-/** Starts logging, and returns a function that stops it. */
-export function logBackground(store: ServedStore, log: Pick<FastifyBaseLogger, 'error'>): () => void {
+export function backgroundCheck(engines: StoreEngines, log: Pick<FastifyBaseLogger, 'error'>): Check {
   let before: readonly EngineStats['background'][] = [];
-  const look = (): void => {
-    let now: typeof before;
-    try {
-      now = engineStatsOf(store).map(({ background }) => background);
-    } catch {
-      // The store was closed before the server, which every request reports.
-      return;
-    }
+  return async () => {
+    const now = (await engines.stats()).map(({ background }) => background);
     for (const [index, { failures, lastFailure }] of now.entries()) {
       if (lastFailure === undefined || failures === before[index]?.failures) continue;
       const { task, code, message } = lastFailure;
@@ -25,6 +16,4 @@ export function logBackground(store: ServedStore, log: Pick<FastifyBaseLogger, '
     }
     before = now;
   };
-  const timer = setInterval(look, INTERVAL_MS).unref();
-  return () => clearInterval(timer);
 }

@@ -2,15 +2,14 @@
 import type { ContinuousBackup } from '@htkv/backup';
 import type { FastifyBaseLogger } from 'fastify';
 
-const INTERVAL_MS = 1000;
+import type { Check } from './poll.ts';
 
-/** Starts logging, and returns a function that stops it. */
-export function logBackup(
+export function backupCheck(
   backup: Pick<ContinuousBackup, 'stats'>,
   log: Pick<FastifyBaseLogger, 'warn' | 'info'>,
-): () => void {
+): Check {
   let before = { failures: 0, hasFailed: false };
-  const look = (): void => {
+  return () => {
     const { failures, failure, lagMs, lastSuccessAt } = backup.stats();
     const figures = { failures, lagMs, lastSuccessAt };
     if (failure !== undefined && (failures !== before.failures || !before.hasFailed))
@@ -18,6 +17,4 @@ export function logBackup(
     if (failure === undefined && before.hasFailed) log.info(figures, 'the continuous backup works again');
     before = { failures, hasFailed: failure !== undefined };
   };
-  const timer = setInterval(look, INTERVAL_MS).unref();
-  return () => clearInterval(timer);
 }

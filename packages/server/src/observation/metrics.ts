@@ -10,7 +10,7 @@ import type { ServerContext } from '../context/server-context.ts';
 import { RequestDurations } from '../counts/request-durations.ts';
 import type { SharedCounts } from '../counts/shared-counts.ts';
 import type { ThreadPart } from '../counts/thread-part.ts';
-import { engineStatsOf, findingsOf, uncertainUpTo } from './store-damage.ts';
+import { findingsOf, uncertainUpTo } from './store-damage.ts';
 
 type Figure<Source> = readonly [name: string, help: string, value: (source: Source) => number];
 
@@ -185,6 +185,7 @@ const OF_SERVER: readonly Figure<SharedCounts>[] = [
 export class Metrics {
   readonly #registry = new Registry();
   readonly #store: ServedStore;
+  readonly #engines: ServerContext['engines'];
   readonly #cluster: ClusterStore | undefined;
   readonly #namespaces: ServerContext['namespaces'];
   readonly #backup: ServerContext['backup'];
@@ -192,14 +193,16 @@ export class Metrics {
 
   constructor({
     store,
+    engines,
     cluster,
     namespaces,
     backup,
     thread,
-  }: Pick<ServerContext, 'store' | 'cluster' | 'namespaces' | 'backup' | 'thread'>) {
+  }: Pick<ServerContext, 'store' | 'engines' | 'cluster' | 'namespaces' | 'backup' | 'thread'>) {
     this.#backup = backup;
     this.#namespaces = namespaces;
     this.#store = store;
+    this.#engines = engines;
     this.#cluster = cluster;
     this.#thread = thread;
     collectDefaultMetrics({ register: this.#registry });
@@ -212,13 +215,12 @@ export class Metrics {
   async text(): Promise<string> {
     const { counts, durations, otherDurations } = this.#thread;
     this.#update(OF_SERVER, counts);
-    const engines = engineStatsOf(this.#store);
-    if (this.#store.stats !== undefined) this.#update(OF_ENGINE, engines[0]!);
+    const engines = await this.#engines.stats();
     if (engines.length > 0) {
+      if (this.#engines.extent === 'one') this.#update(OF_ENGINE, engines[0]!);
       this.#update(OF_BACKGROUND, engines);
-      const served = { store: this.#store, namespaces: this.#namespaces };
-      this.#update(OF_DAMAGE, findingsOf(served, engines));
-      this.#update(OF_DOUBT, uncertainUpTo(served));
+      this.#update(OF_DAMAGE, findingsOf(engines, this.#namespaces));
+      this.#update(OF_DOUBT, uncertainUpTo({ store: this.#store, namespaces: this.#namespaces }));
     }
     if (this.#store.tier !== undefined) this.#update(OF_TIER, this.#store.tier.stats());
     if (this.#backup !== undefined) this.#update(OF_BACKUP, this.#backup.stats());

@@ -2,16 +2,15 @@
 import type { TierJobs } from '@htkv/tiering';
 import type { FastifyBaseLogger } from 'fastify';
 
-const INTERVAL_MS = 1000;
+import type { Check } from './poll.ts';
 
-/** Starts logging, and returns a function that stops it. */
-export function logTier(
+export function tierCheck(
   tier: Pick<TierJobs, 'stats'>,
   log: Pick<FastifyBaseLogger, 'error' | 'info'>,
-): () => void {
+): Check {
   // A job may have failed before the server listened.
   let before = { failures: 0, hasFailed: false, moved: 0 };
-  const look = (): void => {
+  return () => {
     const { failures, failure, moved, lastSuccessAt, values, valueBytes, objects, objectBytes } =
       tier.stats();
     const figures = { failures, lastSuccessAt, values, valueBytes, objects, objectBytes };
@@ -27,6 +26,4 @@ export function logTier(
     }
     before = { failures, hasFailed: failure !== undefined, moved: moved.values };
   };
-  const timer = setInterval(look, INTERVAL_MS).unref();
-  return () => clearInterval(timer);
 }

@@ -4,7 +4,7 @@ import type { ContinuousBackup } from '@htkv/backup';
 import type { ClusterStore } from '@htkv/cluster';
 import { errorCode, type RangeOptions, type SingleNodeEngine } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
-import { AUTH_KEYS } from '@htkv/store/internal';
+import { AUTH_KEYS, ResumingWatch } from '@htkv/store/internal';
 import type { TieredStore } from '@htkv/tiering';
 
 import { checkMasterKey, masterKeyNeeded } from '../access/master-key-check.ts';
@@ -103,12 +103,11 @@ function hasKey(replica: SingleNodeEngine, range: KeyRange): boolean {
 /** Resolves when the replica has a key in the range, or is closed. */
 async function awaitKey(replica: SingleNodeEngine, range: KeyRange): Promise<void> {
   if (hasKey(replica, range)) return;
-  const changes = replica.watch(range);
-  try {
-    await changes.next();
-  } finally {
-    await changes.return();
-  }
+  const watch: ResumingWatch = new ResumingWatch(replica, range, {
+    onChange: () => watch.stop(),
+    onGap: () => hasKey(replica, range) && watch.stop(),
+  });
+  await watch.ended;
 }
 
 function rethrow(failure: Error | void): void {

@@ -1,4 +1,5 @@
 /** Maintenance. */
+import { storesBelow } from '@htkv/store/internal';
 import { Type } from 'typebox';
 
 import { HttpFailure, notSupported } from '../base/http-failure.ts';
@@ -44,7 +45,7 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
       response: { 200: NoBody, '5xx': FailureSchema },
     },
     handler: async (_request, reply) => {
-      await store.flush?.().catch(failAs('FLUSH_ERROR'));
+      await flush(store).catch(failAs('FLUSH_ERROR'));
       return reply.send(undefined);
     },
   });
@@ -90,6 +91,14 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
     },
     handler: async () => (await store.checkpoint?.()) ?? refuse('checkpoints'),
   });
+}
+
+async function flush(store: ServerContext['store']): Promise<void> {
+  if (store.flush !== undefined) return store.flush();
+  const below = storesBelow(store);
+  if (below.length > 0) await Promise.all(below.map(flush));
+  // A durable commit also makes all earlier writes durable.
+  else if (store.supports.writes) await store.commit([], { durability: 'disk' });
 }
 
 /** TieredKV has one code for every failure of a route; the message names the cause. */

@@ -1,6 +1,7 @@
 /** `GET /values/<key>?wait=`: waits until a value differs from the one that the client has. */
 import { setTimeout as delay } from 'node:timers/promises';
 
+import { ResumingWatch } from '@htkv/store/internal';
 import type { FastifyRequest } from 'fastify';
 
 import type { ServerContext } from '../context/server-context.ts';
@@ -27,35 +28,34 @@ export async function awaitChange(
   data.requireKey('read', key);
   const over = new AbortController();
   const end = (): void => over.abort();
+  let round: AbortController | undefined;
+  const wake = (): void => round?.abort();
   // Start the watch before the first read, so that no change is missed between the two.
-  const watch = data.canWatch ? data.watch({ key }) : undefined;
-  exchange.onEnd(() => void watch?.return());
+  const watch = data.canWatch ? new ResumingWatch(data, { key }, { onChange: wake, onGap: wake }) : undefined;
+  void watch?.ended.then(end);
+  exchange.onEnd(() => watch?.stop());
   exchange.onEnd(watches.takeFor(exchange));
   exchange.onEnd(end);
   exchange.onEnd(onStop(end));
   exchange.response.setTimeout(seconds * 1000 + SILENCE_MS);
   access.follow(request, { check: () => data.requireKey('read', key), fail: end });
   const endsAt = performance.now() + seconds * 1000;
-  let changed: Promise<unknown> | undefined;
   while (!over.signal.aborted && performance.now() < endsAt) {
+    round = new AbortController();
     const header = await headerOf(data, key);
     const isKnown =
       headers['if-none-match'] === undefined
         ? header === undefined
         : evaluateRead(headers, header?.version) === 'notModified';
     if (!isKnown) break;
-    changed ??= (watch?.next() ?? delay(POLL_MS, { done: false })).then(({ done }) => {
-      changed = undefined;
-      return done === true && end();
-    });
     // An expiry writes nothing to the log, so wake up at the expiry time too.
-    const leftMs = Math.min(endsAt - performance.now(), (header?.expiresAt ?? Infinity) - clock.now());
-    const round = new AbortController();
+    const leftMs = Math.min(
+      endsAt - performance.now(),
+      (header?.expiresAt ?? Infinity) - clock.now(),
+      watch === undefined ? POLL_MS : Infinity,
+    );
     const signal = AbortSignal.any([round.signal, over.signal]);
-    await Promise.race([
-      changed,
-      delay(Math.max(1, leftMs), undefined, { signal }).catch(() => undefined),
-    ]).finally(() => round.abort());
+    await delay(Math.max(1, leftMs), undefined, { signal }).catch(() => undefined);
   }
   await access.identify(request);
 }

@@ -1,6 +1,7 @@
 /** Health checks. They need no token, because process supervisors have none. */
 import type { BackupStats } from '@htkv/backup';
 import type { ClusterStats } from '@htkv/cluster';
+import type { EngineStats } from '@htkv/engine';
 import { TIER_KEYS } from '@htkv/store/internal';
 import { Type } from 'typebox';
 
@@ -9,7 +10,7 @@ import { HttpFailure } from '../base/http-failure.ts';
 import type { ServedStore } from '../base/served-store.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
-import { engineStatsOf, findingsOf, uncertainUpTo } from '../observation/store-damage.ts';
+import { findingsOf, uncertainUpTo } from '../observation/store-damage.ts';
 import { FailureSchema } from './route-schemas.ts';
 
 const BackupHealth = Type.Object(
@@ -57,11 +58,12 @@ export function addHealthRoutes(
   server: HttpServer,
   {
     store,
+    engines,
     cluster,
     namespaces,
     backup,
     version,
-  }: Pick<ServerContext, 'namespaces' | 'store' | 'cluster' | 'backup' | 'version'>,
+  }: Pick<ServerContext, 'namespaces' | 'store' | 'engines' | 'cluster' | 'backup' | 'version'>,
 ): void {
   server.route({
     method: 'GET',
@@ -95,14 +97,17 @@ export function addHealthRoutes(
           const reason = `this node lacks ${cluster.stats().valuesMissing} values of its shards`;
           throw new HttpFailure(503, 'SERVER_NOT_READY', reason);
         }
-        const engines = engineStatsOf(store);
-        const reason = store.stats && engines[0]!.readOnlyReason;
-        if (reason === 'noSpace' || reason === 'poisoned')
-          throw new HttpFailure(503, 'SERVER_NOT_READY', `the store takes no writes: ${reason}`);
+        const stats = await engines.stats();
+        const reasons = stats.map(({ readOnlyReason }) => readOnlyReason);
+        if (reasons.length > 0 && reasons.every((reason) => reason === 'noSpace' || reason === 'poisoned'))
+          throw new HttpFailure(503, 'SERVER_NOT_READY', `the store takes no writes: ${reasons[0]}`);
         // Still 200: all servers share the bucket, and they serve everything else while it is down.
-        const failure = store.tier === undefined ? await missingTier(store) : store.tier.stats().failure;
+        const failure =
+          store.tier === undefined
+            ? await missingTier(store, engines.extent === 'one' ? stats : [])
+            : store.tier.stats().failure;
         // Likewise: all other keys are served, and a restart mends nothing.
-        const damage = findingsOf({ store, namespaces }, engines).length;
+        const damage = findingsOf(stats, namespaces).length;
         const problems = {
           ...(failure !== undefined && { tier: failure.code ?? 'INTERNAL_ERROR' }),
           ...(damage > 0 && { damage }),
@@ -147,8 +152,11 @@ function problemsOf({ copiesMissing, membersAbsent, membersDiffering, clockAhead
 }
 
 /** A failure if the store has offloaded values, and the server no bucket. A tier that was retired has left no claim. */
-async function missingTier(store: ServedStore): Promise<{ code: string } | undefined> {
-  if (store.stats?.().hasValuesOutside !== true) return undefined;
+async function missingTier(
+  store: ServedStore,
+  stats: readonly EngineStats[],
+): Promise<{ code: string } | undefined> {
+  if (!stats.some(({ hasValuesOutside }) => hasValuesOutside)) return undefined;
   const hasClaim = (
     await store.system(TIER_KEYS.system).hasMany([TIER_KEYS.claims, TIER_KEYS.owner])
   ).includes(true);

@@ -10,7 +10,7 @@ import { notSupported } from '../base/http-failure.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { Metrics } from '../observation/metrics.ts';
-import { engineStatsOf, findingsOf, isPart } from '../observation/store-damage.ts';
+import { findingsOf } from '../observation/store-damage.ts';
 import { FailureSchema } from './route-schemas.ts';
 
 const Time = Type.Optional(Type.Integer({ description: 'In milliseconds since the epoch.' }));
@@ -102,15 +102,15 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
     },
     handler: async ({ exchange }) => {
       exchange.caller.requireRole('read');
-      const engines = engineStatsOf(store);
-      if (engines.length === 0 || isPart(store)) throw notSupported('statistics');
+      const engines = await context.engines.stats();
+      if (engines.length === 0 || context.engines.extent === 'other') throw notSupported('statistics');
       const sum = (figure: (stats: EngineStats) => number): number =>
         engines.reduce((total, stats) => total + figure(stats), 0);
       const size = sum((stats) => stats.size);
       const logBytes = sum((stats) => stats.logBytes);
       const diskBytes = logBytes + sum((stats) => stats.valueBytes);
       const residentBytes = sum((stats) => stats.residentBytes + stats.readCache.bytes);
-      const findings = findingsOf(context, engines);
+      const findings = findingsOf(engines, context.namespaces);
       const residentShare = logBytes === 0 ? 0 : Math.min(1, residentBytes / logBytes);
       return {
         memory_entries: Math.round(size * residentShare),

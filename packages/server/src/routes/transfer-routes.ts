@@ -231,14 +231,15 @@ async function drain(chunks: AsyncIterator<Uint8Array>): Promise<void> {
  * Whether the store has offloaded values. Both checks are needed: a node also has stubs, and a backup
  * restored with its values still has object records.
  */
-async function hasTierPointers(store: ServerContext['store']): Promise<boolean> {
+async function hasTierPointers({ store, engines }: ServerContext): Promise<boolean> {
   return (
-    store.stats?.().hasValuesOutside === true &&
+    (await engines.stats()).some(({ hasValuesOutside }) => hasValuesOutside) &&
     (await store.system(TIER_KEYS.system).count({ prefix: TIER_KEYS.objects, limit: 1 })) > 0
   );
 }
 
-export function addBackupRoute(server: HttpServer, { store, access, cluster }: ServerContext): void {
+export function addBackupRoute(server: HttpServer, context: ServerContext): void {
+  const { store, access, cluster } = context;
   server.route({
     method: 'GET',
     url: '/admin/backup',
@@ -259,7 +260,7 @@ export function addBackupRoute(server: HttpServer, { store, access, cluster }: S
       if (skipDamaged && cluster !== undefined)
         throw invalidRequest('expected no skipDamaged in a cluster: back up through another node');
       const isFull = withValues && store.takeFullSnapshot !== undefined;
-      if (withValues && !isFull && (await hasTierPointers(store)))
+      if (withValues && !isFull && (await hasTierPointers(context)))
         throw notSupported('settings for the bucket that has its values');
       const snapshot = await (isFull
         ? store.takeFullSnapshot?.({ skipDamaged })

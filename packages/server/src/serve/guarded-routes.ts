@@ -109,6 +109,7 @@ export async function addGuardedRoutes(
     store,
     cluster,
     namespaces,
+    engines: options.engines,
     backup: options.backup,
     uncertainUpToVersion: uncertainUpTo(options),
     clock: cluster ?? Date,

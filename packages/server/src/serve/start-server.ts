@@ -18,16 +18,18 @@ import {
   type ResolvedOptions,
   type ServerOptions,
 } from '../base/server-options.ts';
+import { storeEngines } from '../base/store-engines.ts';
 import { isCluster, NodeStore, tierCallsOf } from '../cluster/node-store.ts';
 import { addConsoleRoutes } from '../console/console-routes.ts';
 import type { ThreadPart } from '../counts/thread-part.ts';
 import { reloadCertificate } from '../http/certificate-files.ts';
 import { openSockets, unusedConnections } from '../http/connections.ts';
 import type { HttpServer } from '../http/schema-types.ts';
-import { logBackground } from '../observation/background-log.ts';
-import { logBackup } from '../observation/backup-log.ts';
-import { logDamage } from '../observation/store-damage.ts';
-import { logTier } from '../observation/tier-log.ts';
+import { backgroundCheck } from '../observation/background-log.ts';
+import { backupCheck } from '../observation/backup-log.ts';
+import { poll } from '../observation/poll.ts';
+import { damageCheck } from '../observation/store-damage.ts';
+import { tierCheck } from '../observation/tier-log.ts';
 import { addHealthRoutes } from '../routes/health-routes.ts';
 import { logUnnamed } from '../routes/namespace-routes.ts';
 import { describeRoutes } from './description.ts';
@@ -54,8 +56,8 @@ export async function startServer(
   thread: ThreadPart,
   placeholder?: AsyncDisposable,
 ): Promise<ThreadServer> {
-  const options = resolved(settings);
-  const { store, cluster, auth, namespaces, backup, isOpen = false, origins = [], tls } = options;
+  const options = await resolved(settings);
+  const { store, engines, cluster, auth, namespaces, backup, isOpen = false, origins = [], tls } = options;
   const { host = DEFAULT_HOST, port = DEFAULT_PORT, version = PACKAGE_VERSION } = options;
   const limits: CheckedLimits = { ...DEFAULT_LIMITS, ...given(options.limits ?? {}) };
   const access = new AccessControl({ store, cluster, auth, isOpen, origins, counts: thread.counts });
@@ -73,7 +75,7 @@ export async function startServer(
     await server.register(cors, { origin: [...origins], methods: [...METHODS], exposedHeaders: '*' });
   }
   await server.register(async (scope) =>
-    addHealthRoutes(scope as HttpServer, { store, cluster, namespaces, backup, version }),
+    addHealthRoutes(scope as HttpServer, { store, engines, cluster, namespaces, backup, version }),
   );
   await server.register(async (scope) => addConsoleRoutes(scope as HttpServer));
   await server.register(async (scope) =>
@@ -85,14 +87,10 @@ export async function startServer(
   await server.listen(listenOptions);
   reloadCertificate(server, tls);
   // Only the main thread runs jobs.
-  if (store.tier !== undefined && thread.handOn === undefined)
-    server.server.once('close', logTier(store.tier, server.log));
-  if (thread.handOn === undefined) server.server.once('close', logDamage(options, server.log));
-  if (thread.handOn === undefined) server.server.once('close', logBackground(store, server.log));
-  if (backup !== undefined) server.server.once('close', logBackup(backup, server.log));
+  if (thread.handOn === undefined) startChecks(server, options);
   if (namespaces !== undefined) void logUnnamed(namespaces, server.log);
   if (cluster !== undefined && !isOpen && !access.isClosed)
-    server.server.once('close', closeAtFirstKey(cluster, access, since));
+    server.server.once('close', closeAtFirstKey(cluster.replica, access, since, server.log));
 
   const close = (): Promise<void> => stop(server, unused, open);
   const { address, family, port: taken } = server.server.address() as AddressInfo;
@@ -106,20 +104,29 @@ export async function startServer(
   };
 }
 
-function resolved(options: ServerOptions): ResolvedOptions {
+function startChecks({ server, log }: HttpServer, options: ResolvedOptions): void {
+  const { store, engines, backup } = options;
+  const checks = {
+    'the store for damage': damageCheck(options, log),
+    'the background tasks': backgroundCheck(engines, log),
+    ...(store.tier && { 'the cold tier': tierCheck(store.tier, log) }),
+    ...(backup && { 'the continuous backup': backupCheck(backup, log) }),
+  };
+  for (const [subject, check] of Object.entries(checks)) server.once('close', poll(subject, check, log));
+}
+
+async function resolved(options: ServerOptions): Promise<ResolvedOptions> {
   const { store, tiered } = options;
   if (!isCluster(store)) {
-    if (tiered === undefined) return { ...options, store, cluster: undefined };
+    if (tiered === undefined)
+      return { ...options, store, engines: await storeEngines(store), cluster: undefined };
     throw new CodedError(
       'SERVER_CONFIG',
       'expected tiered only beside a cluster: pass any other tier as store',
     );
   }
-  return {
-    ...options,
-    store: Object.assign(new NodeStore(store), tiered && tierCallsOf(tiered)),
-    cluster: store,
-  };
+  const node = Object.assign(new NodeStore(store), tiered && tierCallsOf(tiered));
+  return { ...options, store: node, engines: await storeEngines(node), cluster: store };
 }
 
 /**

@@ -1,0 +1,43 @@
+/**
+ * The statistics of the engines that hold a served store's keys. This is the only caller of the store's `stats()`, because the
+ * name says nothing about the result: an engine returns its statistics, a shared store a promise of them, and an HTTP client or
+ * an application's own store something else.
+ */
+import { errorCode, type EngineStats, type KvStore } from '@htkv/engine';
+import { enginesBelow, isEngine } from '@htkv/engine/internal';
+import { hasMembers, isPrefixedView, storesBelow } from '@htkv/store/internal';
+
+export interface StoreEngines {
+  /** `'one'` or `'several'` if these engines hold exactly the store's keys, so that their sizes are those of the store. */
+  readonly extent: 'one' | 'several' | 'other';
+  /** One item per engine. Empty if none can be reached. */
+  stats(): Promise<EngineStats[]>;
+}
+
+/** Calls `stats()` once to see what it returns. */
+export async function storeEngines(store: KvStore): Promise<StoreEngines> {
+  if ((await ownStats(store).catch(() => [])).length > 0)
+    return { extent: 'one', stats: () => ownStats(store) };
+  return { extent: isMadeOfEngines(store) ? 'several' : 'other', stats: async () => statsBelow(store) };
+}
+
+/** Covers only the engines in this process. */
+export function statsBelow(layer: object): EngineStats[] {
+  return enginesBelow(layer).map((engine) => engine.stats());
+}
+
+function isMadeOfEngines(store: KvStore): boolean {
+  const below = storesBelow(store);
+  return isEngine(store) || (!isPrefixedView(store) && below.length > 0 && below.every(isMadeOfEngines));
+}
+
+async function ownStats(store: KvStore): Promise<EngineStats[]> {
+  try {
+    const stats = await (store as { stats?: () => unknown }).stats?.();
+    return hasMembers<EngineStats>(stats, 'logBytes', 'segments', 'scrub') ? [stats] : [];
+  } catch (error) {
+    // A process of an earlier release has taken over a shared store.
+    if (errorCode(error) === 'ENGINE_UNSUPPORTED') return [];
+    throw error;
+  }
+}

@@ -51,7 +51,8 @@ export class Bucket {
   async catalog(): Promise<Catalog> {
     const listing: (readonly [name: string, bytes: number])[] = [];
     for await (const object of this.#requests.list()) listing.push(object);
-    return catalogOf(listing);
+    // Directory buckets of S3 list in no particular order.
+    return catalogOf(listing.sort(([one], [other]) => (one < other ? -1 : 1)));
   }
 
   /** A name stands for its contents, so one that is taken was written by an earlier attempt. Once it resolves, `bytes` may be freed. */

@@ -5,6 +5,7 @@
 import { errorCode } from '@htkv/state';
 
 import { tierClosed } from '../base/failure.ts';
+import { LIST_PAGE, listAll, type ListedObject, type PagedObjectStore } from './listing.ts';
 import type { ObjectStore } from './object-store.ts';
 
 const READS_MAX = 24;
@@ -19,7 +20,7 @@ export interface Timeouts {
 }
 
 export class Requests {
-  readonly #objects: ObjectStore;
+  readonly #objects: PagedObjectStore;
   readonly #timeouts: Timeouts;
   readonly #underWay = new Set<AbortController>();
   #isClosed = false;
@@ -84,15 +85,15 @@ export class Requests {
     return this.#write(0, (signal) => this.#objects.remove(name, signal));
   }
 
-  /** Names and lengths of all objects; none if the object store cannot list them. */
-  async *list(): AsyncGenerator<readonly [name: string, bytes: number], void, undefined> {
-    const objects = this.#objects;
-    for (let after = ''; objects.list !== undefined;) {
-      const page = await this.#run(this.#timeouts.readTimeoutMs, 0, (signal) => objects.list!(after, signal));
-      if (page.length === 0) return;
-      yield* page;
-      after = page.at(-1)![0];
-    }
+  /** Names and lengths of all objects, in any order; none if the object store cannot list them. */
+  list(): AsyncGenerator<ListedObject, void, undefined> {
+    const store = this.#objects;
+    return listAll((cursor) =>
+      this.#run(this.#timeouts.readTimeoutMs, 0, async (signal) => {
+        if (store[LIST_PAGE] !== undefined) return store[LIST_PAGE](cursor, signal);
+        return { objects: store.list === undefined ? [] : await store.list(cursor.after, signal) };
+      }),
+    );
   }
 
   /** Ends all requests, and refuses new ones. */

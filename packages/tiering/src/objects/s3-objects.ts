@@ -11,6 +11,7 @@ import { errorCode } from '@htkv/state';
 
 import { tieringFailure } from '../base/failure.ts';
 import { Slices } from '../base/slices.ts';
+import { LIST_PAGE, type Cursor, type Page, type PagedObjectStore } from './listing.ts';
 import type { ObjectStore } from './object-store.ts';
 import type { Timeouts } from './requests.ts';
 import { ATTEMPTS_MAX, newClient } from './s3-client.ts';
@@ -36,7 +37,7 @@ export async function openS3(options: S3Options, timeouts: Timeouts): Promise<Ob
   }
 }
 
-class S3Objects implements ObjectStore {
+class S3Objects implements PagedObjectStore {
   readonly location: string;
   readonly #s3: typeof Client;
   /** Reads and writes use separate clients, each with its own sockets and time-out. */
@@ -119,33 +120,28 @@ class S3Objects implements ObjectStore {
     );
   }
 
-  list(after: string, signal: AbortSignal): Promise<(readonly [name: string, bytes: number])[]> {
+  [LIST_PAGE]({ after, token }: Cursor, signal: AbortSignal): Promise<Page> {
     return withCode('list', 'the objects', signal, async () => {
       const Prefix = this.#prefix;
       const start = after === '' ? {} : { StartAfter: Prefix + after };
-      for (let token: string | undefined; ;) {
-        const input = { Bucket: this.#bucket, Prefix, ...start, ContinuationToken: token };
-        const command = new this.#s3.ListObjectsV2Command(input);
-        command.middlewareStack.add(
-          (next) => async (given) => {
-            const result = await next(given);
-            const { headers } = result.response as { headers: Record<string, string | undefined> };
-            // The client would take the page of a proxy for an empty listing.
-            if (headers['content-type']?.includes('html') === true || headers['content-length'] === '0')
-              throw new Error('the response is no listing');
-            return result;
-          },
-          { step: 'build' },
-        );
-        const page = await this.#reading.send(command, { abortSignal: signal });
-        const { Contents = [], IsTruncated } = page;
-        if (Contents.length > 0)
-          return Contents.map(({ Key = '', Size = 0 }) => [Key.slice(Prefix.length), Size] as const);
-        if (IsTruncated !== true) return [];
-        // With versioning, a page that has only deleted objects is empty, and not the last.
-        token = page.NextContinuationToken;
-        if (token === undefined) throw new Error('the listing breaks off');
-      }
+      const input = { Bucket: this.#bucket, Prefix, ...start, ContinuationToken: token };
+      const command = new this.#s3.ListObjectsV2Command(input);
+      command.middlewareStack.add(
+        (next) => async (given) => {
+          const result = await next(given);
+          const { headers } = result.response as { headers: Record<string, string | undefined> };
+          // The client would take the page of a proxy for an empty listing.
+          if (headers['content-type']?.includes('html') === true || headers['content-length'] === '0')
+            throw new Error('the response is no listing');
+          return result;
+        },
+        { step: 'build' },
+      );
+      const page = await this.#reading.send(command, { abortSignal: signal });
+      const objects = (page.Contents ?? []).map(
+        ({ Key = '', Size = 0 }) => [Key.slice(Prefix.length), Size] as const,
+      );
+      return { objects, isTruncated: page.IsTruncated, token: page.NextContinuationToken };
     });
   }
 

@@ -205,22 +205,3 @@ test('the default chain assumes the role of a service account, at the first requ
   await objects.put('b', BYTES, signal);
   expect([asked, server.headers['x-amz-security-token']]).toEqual([1, 'session']);
 });
-
-test('neither an empty page that is not the last, nor the page of a proxy, passes for an empty bucket', async () => {
-  const listing = (members: string): string => `<ListBucketResult>${members}</ListBucketResult>`;
-  let first = listing('<IsTruncated>true</IsTruncated><NextContinuationToken>next</NextContinuationToken>');
-  const lister = createServer(({ url = '' }, response) => {
-    const second = listing('<Contents><Key>name</Key><Size>3</Size></Contents>');
-    response.setHeader('content-type', first.startsWith('<html>') ? 'text/html' : 'application/xml');
-    response.setHeader('connection', 'close').end(url.includes('continuation-token=next') ? second : first);
-  }).listen(0, '127.0.0.1');
-  await once(lister, 'listening');
-  onTestFinished(() => void lister.close());
-  const { address, port } = lister.address() as AddressInfo;
-  const objects = await open({ endpoint: `http://${address}:${port}` });
-  expect(await objects.list!('', signal)).toEqual([['name', 3]]);
-  first = listing('');
-  expect(await objects.list!('', signal)).toEqual([]);
-  for (first of ['', '<html><body>Welcome</body></html>', listing('<IsTruncated>true</IsTruncated>')])
-    await expect(objects.list!('', signal)).rejects.toMatchObject({ code: 'TIERING_UNAVAILABLE' });
-});

@@ -7,33 +7,21 @@
  * previous group, forms one group. Only callers whose writes were lost are rejected: what a full segment made
  * durable as a side effect is resolved at once, and a failure concerns only younger writes.
  *
- * If the store has a commit thread, a commit runs in the background while the next group collects. A caller that
- * cannot wait for the event loop commits on its own thread, and so does a lone awaited write while the disk is quick.
+ * `commit-policy.ts` decides when a group is committed, and on which thread.
  */
 import type { Durability } from '@htkv/replication';
 import { errorCode } from '@htkv/state';
 import type { LogStore } from '@htkv/storage';
-import {
-  beginCommit,
-  commitSmall,
-  isListed,
-  type CommitCaller,
-  type CommitStart,
-} from '@htkv/storage/internal';
+import { commitSmall, hasOpenValues, isListed, postCommit, threadReadiness } from '@htkv/storage/internal';
 
 import type { Environment } from '../base/environment.ts';
 import { commitFailure, commitUnknown, writesRolledBack } from '../base/failure.ts';
 import type { CheckedConfig } from '../config/store-config.ts';
+import { planCommit, type CommitState, type CommitTrigger } from './commit-policy.ts';
 import { CommitTimers } from './commit-timers.ts';
-import { InlineSyncs } from './inline-syncs.ts';
 import { LostWrites } from './lost-writes.ts';
+import { SyncTimes } from './sync-times.ts';
 import { joined, newWaiters, waitersAfter, type Waiters } from './waiters.ts';
-
-/** Appended bytes above which a group is written to the operating system, even if no caller waits for it. */
-const OPEN_BYTES_MAX = 4 * 1024 * 1024;
-
-/** Open bytes at which the commit thread is started at once, before the first commit is due. */
-const BUSY_BYTES = 256 * 1024;
 
 const DONE = Promise.resolve();
 
@@ -47,7 +35,7 @@ export class Committer {
   #running: RunningCommit | undefined;
   #isScheduled = false;
   readonly timers: CommitTimers;
-  readonly inline: InlineSyncs;
+  readonly inline: SyncTimes;
   /** Up to this sequence it is known whether a caller waits for a write. */
   #accountedSequence: number;
   /** The last write that no caller waits for. Invariant: at most `#accountedSequence`. */
@@ -69,7 +57,7 @@ export class Committer {
     config: Pick<CheckedConfig, 'fsyncIntervalMs' | 'inlineSync'>,
   ) {
     const { fsyncIntervalMs, inlineSync } = config;
-    this.inline = new InlineSyncs(environment, inlineSync);
+    this.inline = new SyncTimes(() => environment.monotonicTime(), inlineSync);
     this.#store = store;
     this.#environment = environment;
     this.#fsyncIntervalMs = fsyncIntervalMs;
@@ -77,7 +65,7 @@ export class Committer {
     this.#writtenSeen = store.progress.writtenSequence;
     this.lost = new LostWrites(store.progress, environment.soon);
     this.timers = new CommitTimers(store, environment, fsyncIntervalMs, {
-      onDue: () => this.#commitForWaiters('disk'),
+      onDue: () => this.#commitFromEventLoop('interval'),
       running: () => this.#running,
       onUnknown: (error) => this.#rejectRunning(error),
     });
@@ -160,16 +148,12 @@ export class Committer {
     if (this.#running !== undefined && level === 'memory') this.#store.pollBackground();
     if (!this.#store.progress.isDirty) return;
     this.timers.startInterval(now);
+    // Only the commit thread keeps the interval if the caller now blocks the event loop.
+    if (!this.#isEnding) this.#store.expectCommits();
     const waited = now - this.timers.undurableSince;
     // If the clock was set back, commit now rather than wait until it has caught up.
     const isDue = waited >= this.#fsyncIntervalMs || waited < 0;
-    const { openGroupBytes, isSegmentEnding } = this.#store.progress;
-    if (level === 'os' || this.#isEnding) this.commitNow(isDue ? 'disk' : 'os');
-    else if (isDue) this.#commitAsync('disk');
-    else if (openGroupBytes > BUSY_BYTES && isSegmentEnding) this.#commitAsync('disk');
-    else if (openGroupBytes > OPEN_BYTES_MAX) this.#commitAsync('os');
-    // The commit thread is not up yet. Commit small groups often on this thread, about 3 ms each.
-    else if (openGroupBytes > BUSY_BYTES && !this.#store.expectCommits()) this.#commitAsync('disk');
+    this.#commit(this.#isEnding ? 'os' : level, isDue);
   }
 
   /**
@@ -178,7 +162,7 @@ export class Committer {
    */
   boundCopies(): void {
     if (this.#running !== undefined) this.#store.pollBackground();
-    if (this.#store.progress.openGroupBytes > OPEN_BYTES_MAX) this.#commitAsync('os');
+    this.#commit('copies');
   }
 
   /** Records the last sequence that nothing awaits. Must be called before others are applied. */
@@ -213,16 +197,7 @@ export class Committer {
 
   /** Commits on this thread, to the disk if any caller waits for that, so all get the same error, which this throws. */
   commitNow(level: 'os' | 'disk'): void {
-    this.#commit((store) => store.commit(level === 'disk' || this.#forDisk !== undefined));
-  }
-
-  #commit(commit: (store: LogStore) => void): void {
-    try {
-      commit(this.#store);
-    } catch (error) {
-      throw this.#failed(error);
-    }
-    this.#resolveWaiters();
+    this.#commit(level);
   }
 
   /** Makes writes that a thread left undurable when it died durable within the interval, as this thread's own. */
@@ -243,45 +218,65 @@ export class Committer {
     this.timers.close();
   }
 
-  /**
-   * Commits in the background if possible, else on the calling thread. Throws what {@link commitNow} throws.
-   *
-   * While a commit is running, no other begins. But if only the event loop reports its end, a caller that may not
-   * return to it would wait for ever, and so commits on its own thread.
-   */
-  #commitAsync(level: 'os' | 'disk', caller: CommitCaller = 'mayNotReturn'): void {
-    if (this.#running !== undefined) {
-      if (this.#running.needsLoop && caller === 'mayNotReturn') this.commitNow(level);
-      return;
-    }
-    const [forDisk, forOs] = [this.#forDisk, this.#forOs];
-    const isDurable = level === 'disk' || forDisk !== undefined;
-    const beganAt = this.#environment.systemTime();
-    this.#running = { forDisk, forOs, beganAt, needsLoop: false };
-    const syncBeganAt = caller === 'awaitsOneWrite' ? this.#environment.monotonicTime() : undefined;
-    const onCommitted = (error: Error | undefined): void => {
-      if (syncBeganAt !== undefined) this.inline.noteSync(syncBeganAt);
-      this.#applyResult(error);
-    };
-    let start: CommitStart;
+  /** Commits as the policy decides. Throws what {@link commitNow} throws. */
+  #commit(trigger: CommitTrigger, isDue = false): void {
+    const state = this.#state(isDue);
+    const plan = planCommit(trigger, state);
+    if (plan === undefined) return;
+    const { route, durable } = plan;
+    const isTimed = trigger === 'waiters' && durable && state.isSmall;
+    const beganAt = isTimed ? this.#environment.monotonicTime() : 0;
+    const onEnd = (): void => void (isTimed && this.inline.record(route, beganAt, state.isLoneWrite));
     try {
-      start = beginCommit(this.#store, isDurable, onCommitted, caller);
+      if (route === 'thread' && this.#post(durable, onEnd)) return;
+      if (route === 'inline') commitSmall(this.#store);
+      else this.#store.commit(durable);
     } catch (error) {
-      this.#running = undefined;
       throw this.#failed(error);
     }
-    if (start === 'declined') {
-      this.#running = undefined;
-      this.commitNow(level);
-    } else if (start === 'otherJobRunning') {
-      // Another thread's writes are being committed; these come next.
-      this.#running = { forDisk: undefined, forOs: undefined, beganAt, needsLoop: false };
-    } else {
-      this.#running = { forDisk, forOs, beganAt, needsLoop: start === 'syncing' };
+    onEnd();
+    this.#resolveWaiters();
+  }
+
+  #state(isDue: boolean): CommitState {
+    const store = this.#store;
+    const { progress } = store;
+    const waiters = this.#forDisk;
+    const isOneWrite =
+      waiters !== undefined && waiters.from === waiters.upTo && waiters.earlier === undefined;
+    return {
+      thread: threadReadiness(store),
+      isCommitting: this.#running !== undefined,
+      isDue,
+      hasDiskWaiters: waiters !== undefined,
+      isLoneWrite: isOneWrite && this.#forOs === undefined && !this.timers.isIntervalRunning,
+      openBytes: progress.openGroupBytes,
+      isSmall: progress.isQuicklyWritten,
+      hasValueFiles: hasOpenValues(store),
+      needsManifest: !isListed(store),
+      isSegmentEnding: progress.isSegmentEnding,
+      mayBlock: this.inline.mayBlock,
+    };
+  }
+
+  /** Hands the open group and its waiters to the commit thread. Returns false if there is no job for it. */
+  #post(durable: boolean, onEnd: () => void): boolean {
+    const beganAt = this.#environment.systemTime();
+    const start = postCommit(this.#store, durable, (error) => {
+      onEnd();
+      this.#applyResult(error);
+    });
+    if (start === 'declined') return false;
+    if (start === 'posted') {
+      this.#running = { forDisk: this.#forDisk, forOs: this.#forOs, beganAt };
       this.#forDisk = undefined;
       this.#forOs = undefined;
+    } else {
+      // Another thread's writes are being committed; these come next.
+      this.#running = { forDisk: undefined, forOs: undefined, beganAt };
     }
     this.timers.watchRunning();
+    return true;
   }
 
   /** Applies the result of a background commit. */
@@ -403,40 +398,16 @@ export class Committer {
     this.#isScheduled = true;
     this.#environment.soon(() => {
       this.#isScheduled = false;
-      if (this.#isLoneWrite) return this.#commitLoneWrite();
-      if (this.#forOs !== undefined || this.#forDisk !== undefined) this.#commitForWaiters('os');
+      if (this.#forOs !== undefined || this.#forDisk !== undefined) this.#commitFromEventLoop('waiters');
       this.timers.scheduleThreadStart();
     });
   }
 
-  #commitForWaiters(level: 'os' | 'disk'): void {
-    const isAlone = this.#forDisk === undefined && this.#running === undefined;
+  #commitFromEventLoop(trigger: 'waiters' | 'interval'): void {
     try {
-      const isQuick = this.#store.progress.isQuicklyWritten && isListed(this.#store);
-      if (level === 'os' && isAlone && isQuick) this.commitNow('os');
-      else this.#commitAsync(level, 'returnsToLoop');
+      this.#commit(trigger);
     } catch {
       // The waiting callers were rejected.
-    }
-  }
-
-  /** Whether one small write waits for the disk, and may be synced inline. Writes that wait together share a sync instead. */
-  get #isLoneWrite(): boolean {
-    const waiters = this.#forDisk;
-    if (waiters === undefined || !this.inline.isAllowed) return false;
-    if (waiters.from !== waiters.upTo || waiters.earlier !== undefined) return false;
-    const isAlone =
-      this.#forOs === undefined && this.#running === undefined && !this.timers.isIntervalRunning;
-    return isAlone && this.#store.progress.isQuicklyWritten;
-  }
-
-  #commitLoneWrite(): void {
-    try {
-      // The first commit of a segment takes several syncs.
-      if (isListed(this.#store) && this.inline.tryCommit(() => this.#commit(commitSmall))) return;
-      this.#commitAsync('disk', 'awaitsOneWrite');
-    } catch {
-      // The waiting caller was rejected.
     }
   }
 
@@ -456,6 +427,4 @@ interface RunningCommit {
   readonly forOs: Waiters | undefined;
   /** When it began: writes that it does not cover are younger. */
   readonly beganAt: number;
-  /** Whether only the event loop reports its end. */
-  readonly needsLoop: boolean;
 }

@@ -10,7 +10,7 @@ import { SeededRandom, type FileCallKind } from '@htkv/storage/testing';
 import { LateSyncFileSystem } from '../late-sync-file-system.ts';
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 
-export type Route = 'caller' | 'inline' | 'pool' | 'thread' | 'overdue';
+export type Route = 'caller' | 'inline' | 'thread' | 'overdue';
 
 export interface Setting {
   readonly name: string;
@@ -18,7 +18,7 @@ export interface Setting {
   readonly config?: StoreConfig;
   /** Duration of a sync. Default: 2. */
   readonly syncMs?: number;
-  /** Default: `running`. */
+  /** Default: `running`. A thread that is `starting` comes up with its first job. */
   readonly thread?: 'running' | 'starting' | 'failed';
   /** Makes a write, and resolves when it is durable. Default: an awaited put. */
   readonly write?: (store: RoutedStore, key: string) => Promise<unknown>;
@@ -33,12 +33,13 @@ export class RoutedStore {
   readonly routes: Route[] = [];
   /** Called before each write or sync of a segment. */
   onLogCall: ((kind: FileCallKind) => void) | undefined;
-  /** Stands for Node's thread pool. */
-  readonly #pool: LateSyncFileSystem;
+  /** Called while a write waits for another thread. */
+  betweenTurns: (() => void) | undefined;
   readonly #setting: Setting;
   #work: CommitWork | undefined;
   #onDone: (() => void) | undefined;
   #job: 'thread' | 'overdue' | undefined;
+  #hasWorked = false;
   #clockMs = 0;
 
   constructor(setting: Setting) {
@@ -47,8 +48,9 @@ export class RoutedStore {
       isManual: true,
       onCall: (kind, path) => this.#observe(kind, path),
     });
-    this.#pool = new LateSyncFileSystem(this.machine.faults, new SeededRandom('pool'), () => Infinity);
-    this.#pool.lock = (path) => {
+    // No sync on its thread pool ever ends, as if the application kept the pool busy.
+    const fileSystem = new LateSyncFileSystem(this.machine.faults, new SeededRandom('pool'), () => 0);
+    fileSystem.lock = (path) => {
       this.#writeLock(TOKEN);
       return { ...this.machine.faults.lock(path), claim: { token: TOKEN, isLocal: false } };
     };
@@ -56,7 +58,7 @@ export class RoutedStore {
       { dataDir: DIRECTORY, memoryBudget: 2 ** 22, ballastBytes: 0, ...setting.config },
       {
         ...this.machine.environment,
-        fileSystem: this.#pool,
+        fileSystem,
         monotonicTime: () => this.#clockMs,
         startCommitThread: (memory, onDone) => this.#startThread(memory, onDone),
       },
@@ -75,14 +77,10 @@ export class RoutedStore {
       await this.machine.turn();
       if (outcome.value !== undefined) return outcome.value;
       this.betweenTurns?.();
-      this.#pool.step();
       if (this.#runJob()) this.#onDone?.();
     }
     return 'hangs';
   }
-
-  /** Called while a write waits for another thread. */
-  betweenTurns: (() => void) | undefined;
 
   /** Lets time pass in which only the commit thread runs. */
   blockEventLoop(milliseconds: number): void {
@@ -115,8 +113,11 @@ export class RoutedStore {
     const clock = { now: (): number => this.#clockMs, pause: nothing };
     if (thread !== 'failed') this.#work = new CommitWork(memory, this.machine.faults, clock, nothing);
     this.#onDone = onDone;
+    const hasWorked = (): boolean => this.#hasWorked;
     return {
-      isUp: thread === 'running',
+      get isUp() {
+        return thread === 'running' || hasWorked();
+      },
       failure: thread === 'failed' ? 'threads are not permitted' : undefined,
       wait: () => void this.#runJob(),
       begin: nothing,
@@ -130,6 +131,7 @@ export class RoutedStore {
     const work = this.#work;
     const job = work?.cell.isPosted === true ? 'thread' : 'overdue';
     if (work?.begin() !== true) return false;
+    this.#hasWorked = true;
     this.#job = job;
     work.end(work.perform());
     this.#job = undefined;
@@ -142,7 +144,6 @@ function routeOnStack(): Route {
   Error.stackTraceLimit = 40;
   const stack = new Error('a write to the log').stack!;
   Error.stackTraceLimit = stackTraceLimit;
-  if (stack.includes('AsyncCommit')) return 'pool';
   return stack.includes('commitSmall') ? 'inline' : 'caller';
 }
 

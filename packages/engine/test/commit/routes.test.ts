@@ -12,7 +12,9 @@ const SETTINGS: readonly Setting[] = [
     write: async ({ engine }, key) => engine.putSync(key, 'value', { durability: 'disk' }),
   },
   { name: 'an awaited put on a fast disk', route: 'inline', syncMs: 0.1 },
-  { name: 'an awaited put on a slow disk', route: 'pool' },
+  { name: 'an awaited put on a slow disk', route: 'thread' },
+  { name: 'an awaited put while the thread starts', route: 'caller', thread: 'starting' },
+  { name: 'an awaited put after the thread has failed', route: 'caller', thread: 'failed' },
   { name: 'an awaited put without inlineSync', route: 'thread', syncMs: 0.1, config: { inlineSync: false } },
   {
     name: 'concurrent puts',
@@ -90,4 +92,21 @@ describe.for(SETTINGS)('$name takes the route $route', (setting) => {
     expect(resultOfSync(() => store.engine.closeSync())).toBeUndefined();
     expect(durableKeys('key')).toEqual(['earlier', 'key']);
   });
+});
+
+test.for([
+  { name: 'without inlineSync', config: { inlineSync: false }, routes: ['thread', 'thread'] },
+  { name: 'after one slow commit', syncMs: 20, routes: ['caller', 'thread'] },
+])('$name, a put waits for the thread to start', async ({ routes, ...setting }) => {
+  const store = new RoutedStore({ ...setting, route: 'thread', thread: 'starting' });
+  for (const route of routes)
+    expect([await store.write('key'), store.routes.at(-1)]).toEqual(['durable', route]);
+});
+
+test.for([0, 20])('the interval holds in a blocked event loop after %i inline puts', async (puts) => {
+  const store = new RoutedStore({ name: 'a fast disk', route: 'overdue', syncMs: 0.1 });
+  for (let count = 0; count < puts; count += 1) await store.write('earlier');
+  store.engine.putSync('key', 'value');
+  store.blockEventLoop(30);
+  expect([store.routes.at(-1), store.machine.afterPowerLoss().open().has('key')]).toEqual(['overdue', true]);
 });

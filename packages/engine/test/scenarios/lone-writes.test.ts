@@ -57,13 +57,13 @@ class TimedStore {
 }
 
 describe('a lone awaited write', () => {
-  test('is synced inline once syncs have been quick, is durable, and needs no commit thread', async () => {
+  test('is synced inline once syncs have been quick, is durable, and starts the commit thread', async () => {
     const store = new TimedStore();
     expect(await store.inlineOf(3)).toBe(0);
     await store.inlineOf(17);
     expect(await store.inlineOf(20)).toBe(20);
     expect(store.machine.afterPowerLoss().open().size).toBe(40);
-    expect(store.engine.stats().commitThread.state).toBe('idle');
+    expect(store.engine.stats().commitThread.state).toBe('running');
   });
 
   test('is never on a disk whose syncs take a millisecond', async () => {

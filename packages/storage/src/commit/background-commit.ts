@@ -13,36 +13,28 @@ import { handleEvent } from '../threads/poison.ts';
 import { Field } from '../threads/store-fields.ts';
 import { applyResult, CommitJobCell, postJob, type JobContext } from './commit-job.ts';
 import type { CommitRunner } from './commit-runner.ts';
-import { AsyncCommit, type OnCommitted } from './async-commit.ts';
+
+/** Called when a commit has ended, with the error if it failed. */
+export type OnCommitted = (failure: Error | undefined) => void;
 
 /** How a commit in the background has begun. Unless it is `declined`, its callback is called once, when it has ended. */
 export type CommitStart =
-  /** Nothing was begun: there is nothing to write, this thread already waits for a commit, or the caller has to commit by itself. */
+  /** Nothing was begun: there is nothing to write, this thread already waits for a commit, or there is no commit thread. */
   | 'declined'
   /** The commit thread writes the group. */
   | 'posted'
   /** The commit thread is busy with the job of another thread, which lacks this thread's writes. The callback reports the end of that job. */
-  | 'otherJobRunning'
-  /** There is no commit thread yet. The group is written, and the system syncs it; only the event loop reports the end. */
-  | 'syncing';
+  | 'otherJobRunning';
 
-/** What the caller of a commit in the background does next. */
-export type CommitCaller =
-  /** It may keep computing, so only the commit thread can do the commit. */
-  | 'mayNotReturn'
-  /** It returns to its event loop, which can report the end of a sync. */
-  | 'returnsToLoop'
-  /** It does so for a single awaited write. A program that has only those never needs the commit thread. */
-  | 'awaitsOneWrite';
+/** `starting` includes a thread that the next job will start; `unavailable` one that has failed or missed a job. */
+export type ThreadReadiness = 'running' | 'starting' | 'unavailable';
 
-/** Starting a thread takes longer than a few commits. */
-const COMMITS_BEFORE_RUNNER = 2;
-/** And longer than preloading a shorter log. */
+/** Starting a thread takes longer than preloading a shorter log. */
 const PRELOAD_BYTES_MIN = 32 * 1024 * 1024;
 
 export interface CommitThreadStats {
   /**
-   * `idle` until there is enough to write to make a thread worthwhile; `off` if the options of the store
+   * `idle` until the first write; `off` if the options of the store
    * exclude it; `failed` if it cannot run. Without a commit thread, the writing threads commit by themselves.
    */
   readonly state: 'off' | 'idle' | 'starting' | 'running' | 'failed';
@@ -73,7 +65,8 @@ export class BackgroundCommit {
   #waiting: Waiting | undefined;
   /** Whether a failed job is being handled; this thread's waiter is notified once the outcome is known. */
   #isHandlingFailure = false;
-  readonly #async: AsyncCommit;
+  /** Whether the runner was ever given a job. If it is not up after that, no further job waits for it. */
+  #hasPosted = false;
 
   /** Without `start`, the calling thread does all commits. */
   constructor(context: LogContext, start: StartRunner | undefined) {
@@ -89,7 +82,6 @@ export class BackgroundCommit {
       cell: this.cell,
     };
     this.#start = start;
-    this.#async = new AsyncCommit(context);
     if (start === undefined) return;
     context.log.background = this;
     context.log.finishWriting = () => this.#finishWriting();
@@ -97,7 +89,7 @@ export class BackgroundCommit {
 
   /** Whether {@link applyEnded} may have to notify this thread. */
   get isWaiting(): boolean {
-    return this.#waiting !== undefined || this.#async.hasEnded;
+    return this.#waiting !== undefined;
   }
 
   /** Starts the runner if necessary; false while it is starting. */
@@ -120,6 +112,12 @@ export class BackgroundCommit {
     return (this.#runner = this.#start(() => void handleEvent(poison, () => this.poll(false))));
   }
 
+  get readiness(): ThreadReadiness {
+    if (this.#runner?.isUp === true) return 'running';
+    const canStart = this.#start !== undefined && this.#runner?.failure === undefined;
+    return canStart && !this.#hasPosted ? 'starting' : 'unavailable';
+  }
+
   get stats(): CommitThreadStats {
     const failure = this.#runner?.failure;
     if (this.#runner === undefined) return { state: this.#start === undefined ? 'off' : 'idle', failure };
@@ -131,15 +129,10 @@ export class BackgroundCommit {
    * Begins to write the open group, and to sync it if `durable`. `onCommitted` gets the error if that fails, after the result
    * was applied.
    */
-  begin(durable: boolean, onCommitted: OnCommitted, caller: CommitCaller): CommitStart {
-    if (this.#start === undefined) return 'declined';
-    const needsNoThread = caller === 'awaitsOneWrite' && this.#runner === undefined;
-    const runner = needsNoThread ? undefined : this.#available();
-    if (this.#waiting !== undefined) return 'declined';
-    if (runner === undefined) {
-      const isSyncing = caller !== 'mayNotReturn' && durable && this.#async.begin(onCommitted);
-      return isSyncing ? 'syncing' : 'declined';
-    }
+  post(durable: boolean, onCommitted: OnCommitted): CommitStart {
+    const runner = this.#started();
+    if (runner === undefined || runner.failure !== undefined || this.#waiting !== undefined)
+      return 'declined';
     // Called before the job is posted or looked at, since it may end at once.
     runner.begin();
     const isOwn = this.cell.isIdle;
@@ -149,22 +142,13 @@ export class BackgroundCommit {
       runner.rest();
       return 'declined';
     }
+    this.#hasPosted = true;
     this.#waiting = { job: this.#control.get(Field.jobsBegun), lastSequence, onCommitted };
     return isOwn ? 'posted' : 'otherJobRunning';
   }
 
-  /** The runner, if it will do a job that is posted now; it is started if commits come often. */
-  #available(): CommitRunner | undefined {
-    const { hasOpenValues } = this.#log;
-    if (this.#control.get(Field.commits) < COMMITS_BEFORE_RUNNER && !hasOpenValues) return undefined;
-    const runner = this.#started()!;
-    // A group with separate values takes longer than starting the runner, which will find the job.
-    return runner.isUp || (hasOpenValues && runner.failure === undefined) ? runner : undefined;
-  }
-
   /** Applies the result of a job that has ended, if there is one, and notifies this thread's waiter. */
   applyEnded(): void {
-    this.#async.applyEnded();
     this.#notify(this.cell.isDone ? this.#applyResult() : undefined);
   }
 
@@ -180,11 +164,8 @@ export class BackgroundCommit {
     if (failure !== undefined) throw failure;
   }
 
-  /**
-   * As {@link finish}, but leaves a job of the active segment running if it has only its sync left. False if a sync
-   * without the commit thread is running: a later sync through a new file handle might miss its error.
-   */
-  #finishWriting(): boolean {
+  /** As {@link finish}, but leaves a job of the active segment running if it has only its sync left. */
+  #finishWriting(): void {
     const { cell } = this;
     const job = cell.isPosted ? cell.job() : undefined;
     if (job === undefined || job.segmentId !== this.#segments.active?.segmentId) this.finish();
@@ -194,7 +175,6 @@ export class BackgroundCommit {
       if (chain === undefined) this.finish();
       else this.#log.groups.finish(job.group, chain);
     }
-    return !this.#async.isRunning;
   }
 
   /**
@@ -222,7 +202,6 @@ export class BackgroundCommit {
 
   /** Notifies this thread's waiters; the store was already committed synchronously, if that was possible. */
   abandon(): void {
-    this.#async.close();
     this.#endWait(this.#context.poison.failure ?? storeEnded());
   }
 

@@ -21,7 +21,7 @@ export interface CommitMemory extends StoreMemory {
 export interface CommitRunner {
   /** Whether a job that is posted now will be done. */
   readonly isUp: boolean;
-  /** Why no job will be done any more; undefined as long as one may be. */
+  /** Why the runner cannot start; undefined while it runs or is expected to. */
   readonly failure?: string | undefined;
   /**
    * Called before this thread posts a job, or waits for another thread's; `onDone` is called when the job has

@@ -13,45 +13,48 @@
 import { crc32 } from '../base/crc32.ts';
 import { ioFailure } from '../base/failure.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
-import { openFile, pathOf, readFile, writeFile, type StoreDirectory } from '../fs/checked-io.ts';
+import {
+  openFile,
+  pathOf,
+  readFile,
+  syncDirectory,
+  syncFile,
+  writeFile,
+  type StoreDirectory,
+} from '../fs/checked-io.ts';
 import type { File, Files } from '../fs/file-system.ts';
-import type { StepSyncs, Task } from '../fs/stepped-task.ts';
 import { systemError } from '../fs/system-error.ts';
 
 /**
- * `file` is the segment's file, open for writing, and may be closed after the first step. `chain` is the
+ * `file` is the segment's file, open for writing. `chain` is the
  * checksum of its header if that is new, and `generation` that of the manifest. `unsyncedId` is the previous segment
  * if it has ended without a sync. Throws `STORAGE_NO_SPACE` or
  * `STORAGE_IO`.
  */
-export function* listSegment(
+export function listSegment(
   store: StoreDirectory<Files>,
-  syncs: StepSyncs,
   file: File,
   chain: number | undefined,
   generation: number,
   unsyncedId = 0,
-): Task {
+): void {
   if (unsyncedId !== 0) {
     const previous = openFile(store.fileSystem, pathOf(store, 'segment', unsyncedId), 'write');
     try {
-      syncs.file(previous);
+      syncFile(previous);
     } finally {
       previous.close();
     }
   }
   if (chain !== undefined) {
     writeHeaderAgain(file, chain);
-    syncs.file(file);
-    yield;
+    syncFile(file);
   }
-  syncs.directory(store.fileSystem, store.directory);
-  yield;
+  syncDirectory(store.fileSystem, store.directory);
   const manifest = openFile(store.fileSystem, pathOf(store, 'manifest', generation), 'write');
   try {
     completeManifest(manifest);
-    syncs.file(manifest);
-    yield;
+    syncFile(manifest);
   } finally {
     manifest.close();
   }

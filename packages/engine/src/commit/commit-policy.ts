@@ -1,0 +1,81 @@
+/**
+ * The commit policy: whether the open group is committed now, how far, and on which thread. `docs/internals/hybrid-log.md` has
+ * the same rules as a table. The commit thread also commits by itself when a blocked event loop misses the interval.
+ *
+ * No route uses Node's thread pool, where a commit would queue behind the application's work.
+ */
+import type { Durability } from '@htkv/replication';
+import type { ThreadReadiness } from '@htkv/storage/internal';
+
+/** Appended bytes above which a group is written to the operating system, even if no caller waits for it. */
+const OPEN_BYTES_MAX = 4 * 1024 * 1024;
+/** Committing this many bytes takes about 3 ms. */
+const BUSY_BYTES = 256 * 1024;
+
+export type CommitTrigger =
+  /** A synchronous call has to reach this level before it returns. The event loop may not run afterwards. */
+  | Durability
+  /** Compaction has appended copies. */
+  | 'copies'
+  /** The event loop has finished a turn in which writes were awaited. */
+  | 'waiters'
+  /** The timer for `fsyncIntervalMs` has fired. */
+  | 'interval';
+
+export interface CommitState {
+  readonly thread: ThreadReadiness;
+  /** Whether this thread already waits for a job of the commit thread. */
+  readonly isCommitting: boolean;
+  /** Whether the oldest undurable write is older than `fsyncIntervalMs`. */
+  readonly isDue: boolean;
+  readonly hasDiskWaiters: boolean;
+  /** Whether the only undurable write is an awaited one. */
+  readonly isLoneWrite: boolean;
+  readonly openBytes: number;
+  /** Whether writing the group takes less time than waking another thread. */
+  readonly isSmall: boolean;
+  readonly hasValueFiles: boolean;
+  /** Whether a manifest has to be synced before the group can be written. */
+  readonly needsManifest: boolean;
+  readonly isSegmentEnding: boolean;
+  /** When an awaited write may block the event loop with a sync; see `sync-times.ts`. */
+  readonly mayBlock: 'always' | 'untilThreadRuns' | 'never';
+}
+
+export interface CommitPlan {
+  /** `caller` and `inline` both run on the calling thread; `inline` also preallocates the log for the commits that follow. */
+  readonly route: 'caller' | 'inline' | 'thread';
+  readonly durable: boolean;
+}
+
+/** Returns undefined if nothing is to be committed now. */
+export function planCommit(trigger: CommitTrigger, state: CommitState): CommitPlan | undefined {
+  const level = levelFor(trigger, state);
+  if (level === 'memory') return undefined;
+  // All callers that wait for the group get the same outcome.
+  const durable = level === 'disk' || state.hasDiskWaiters;
+  if (trigger === 'disk' || trigger === 'os') return { route: 'caller', durable };
+  return state.isCommitting ? undefined : { route: routeFor(trigger, durable, state), durable };
+}
+
+function levelFor(trigger: CommitTrigger, state: CommitState): Durability {
+  if (trigger === 'disk' || trigger === 'interval' || state.isDue) return 'disk';
+  if (trigger === 'os' || trigger === 'waiters') return 'os';
+  // In both cases a sync blocks the writer, so it is kept short.
+  const syncsEarly = trigger === 'memory' && (state.isSegmentEnding || state.thread === 'starting');
+  if (syncsEarly && state.openBytes > BUSY_BYTES) return 'disk';
+  return state.openBytes > OPEN_BYTES_MAX ? 'os' : 'memory';
+}
+
+function routeFor(trigger: CommitTrigger, durable: boolean, state: CommitState): CommitPlan['route'] {
+  const { thread, isSmall, mayBlock } = state;
+  if (thread === 'unavailable') return 'caller';
+  if (trigger === 'waiters' && isSmall && !state.needsManifest) {
+    if (!durable) return 'caller';
+    if (state.isLoneWrite && mayBlock === 'always') return 'inline';
+  }
+  if (thread === 'running' || state.hasValueFiles) return 'thread';
+  // A job would wait some tens of milliseconds for the thread to start.
+  if (trigger === 'memory' || trigger === 'copies') return 'caller';
+  return isSmall && mayBlock !== 'never' ? 'caller' : 'thread';
+}

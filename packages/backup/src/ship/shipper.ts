@@ -20,10 +20,11 @@ import type { Branch, Catalog } from '../bucket/catalog.ts';
 import type { Bucket } from '../bucket/open-bucket.ts';
 import { CommitWriter } from '../format/commits.ts';
 import { changesName, nextState, ORIGIN, parseState, type State } from '../format/names.ts';
-import { hasWritingKey, keyOf, PieceWriter, type PieceHeader } from '../format/piece.ts';
+import { hasWritingKey, PieceWriter, type PieceHeader } from '../format/piece.ts';
 import { rivalLines } from '../restore/choose-branch.ts';
 import { ChangePacker, type PackerContext } from './change-packer.ts';
 import { CommitTimes } from './commit-times.ts';
+import { requireCurrentKey, requireKey } from './current-key.ts';
 import { findClaim, isOvertaken, newClaim, type Note, type Claim } from './find-claim.ts';
 import { IDLE_LISTING_MS, keptFrom, retentionAfter, type Retention } from './retention.ts';
 import { AT_ONCE, SnapshotSchedule } from './snapshot-schedule.ts';
@@ -408,6 +409,7 @@ export class Shipper {
       if (state !== undefined && !catalog.objects.some((object) => object.line === line))
         this.#context.onNotice(objectMissing(`${line}/*`));
       const tip = await this.#readTip(catalog, claim);
+      if (tip === undefined) await requireCurrentKey(bucket, catalog, claim.family);
       if (tip === undefined && claim.branch !== undefined) claim = newClaim(catalog, claim.family, claimant);
       this.#moveTo(claim, tip);
     }
@@ -442,7 +444,7 @@ export class Shipper {
     const last = objects.find(({ kind, to }) => kind !== 'part' && to.id === branch.tip.id);
     try {
       const piece = await bucket.lastPiece(last!);
-      keyOf(piece, bucket.keys);
+      requireKey(bucket, piece);
       // After a rotation, the last state must not need the old key for long.
       if (hasWritingKey(piece, bucket.keys)) return piece.header;
       return { ...piece.header, need: { index: branch.tip.index + 1, by: AT_ONCE } };

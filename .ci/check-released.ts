@@ -21,7 +21,9 @@ const SECOND_RELEASE = [
   'api/surface.mjs',
   'api/openapi.mjs',
 ];
-const THIRD_RELEASE = [
+/** From the third release on, each has the same checks. */
+const LATER_RELEASES = ['f87adfe', '21aa9dc'];
+const LATER_CHECKS = [
   'data/check.mjs',
   'api/requests-and-commands.mjs',
   'api/program.mjs',
@@ -38,7 +40,7 @@ await runScript(async () => {
   const checks = [
     ['api/commands.mjs'],
     ...SECOND_RELEASE.map((script) => [`5900646/${script}`]),
-    ...THIRD_RELEASE.map((script) => [`f87adfe/${script}`]),
+    ...LATER_RELEASES.flatMap((commit) => LATER_CHECKS.map((script) => [`${commit}/${script}`])),
     ...dealt.map((names) => ['golden/check.mjs', ...names]),
     ['golden/check.mjs', 'files', 'vectors', 'lock'],
     ['behaviours/check.mjs'],

@@ -5,11 +5,13 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 
 import { createArgon2AesGcmAuth, type AuthService } from '@htkv/auth';
 import { mayHaveHadUsers } from '@htkv/auth/internal';
 import { harmOneFile, randomOf, type DirectoryImage, type Random } from '@htkv/development/damage';
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { noteCoverage } from '@htkv/development/long-run';
 import { forSeeds } from '@htkv/development/trials';
 import { indexed } from '@htkv/documents';
 import { encoded, nodeEnvironment, prefixed, SingleNodeEngine, type StoreConfig } from '@htkv/engine';
@@ -111,7 +113,9 @@ async function expectNobodyLetIn(engine: SingleNodeEngine, { revoked }: History)
 }
 
 function expectReported(engine: SingleNodeEngine, { model }: History, report: string): void {
-  if (/keys cannot be read|writes of unknown keys/.test(report)) return;
+  const hasUnnamedLosses = /keys cannot be read|writes of unknown keys/.test(report);
+  noteCoverage('key comparisons skipped for unnamed losses', Number(hasUnnamedLosses), 1);
+  if (hasUnnamedLosses) return;
   for (const [key, value] of model) if (engine.getString(key) !== value) expect(report).toContain(key);
 }
 
@@ -178,6 +182,7 @@ test('no way out of damage lets anyone in, or leaves totals or indexes wrong', a
       const { files, ...harm } = harmOneFile(random, history.image, history.earlier);
       const dataDir = freshDirectory();
       for (const [name, bytes] of files) writeFileSync(join(dataDir, name), bytes);
+      noteCoverage('harms without effect', Number(isDeepStrictEqual(imageOf(dataDir), history.image)), 1);
       await tryEveryWayOut(dataDir, history).catch((error: unknown) => {
         throw new Error(`${String(error)}; after ${JSON.stringify(harm)}`, { cause: error });
       });

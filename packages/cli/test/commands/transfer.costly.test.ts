@@ -1,7 +1,6 @@
 /**
  * Proves that what export writes import takes, in both forms and to the last byte, with versions where asked;
- * that a wrong line is reported by its number and nothing after it is put; and that both can resume where
- * they were interrupted.
+ * and that both can resume where they were interrupted.
  */
 import { appendFileSync, existsSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -127,43 +126,6 @@ test('an expiry time goes along', async () => {
   expect(JSON.parse((await runCommand(['get', '-d', target, 'soon', '--json'])).stdout)).toMatchObject({
     expiresAt,
   });
-});
-
-test.for<{ line: string; says: RegExp }>([
-  { line: 'no json', says: /expected a line of JSON in UTF-8 at line 2/ },
-  { line: '[1]', says: /expected an object with key and value at line 2/ },
-  { line: '{"key":"a"}', says: /expected value to be there at line 2/ },
-  { line: '{"key":1,"value":"x"}', says: /expected key to be there at line 2/ },
-  { line: '{"key":"zz","value":"x","encoding":"hex"}', says: /expected key as hex digits at line 2/ },
-  { line: '{"key":"a","value":"x","encoding":"rot13"}', says: /expected encoding to be/ },
-  {
-    line: '{"key":"a","value":"x","version":0}',
-    says: /expected version to be a whole number from 1 at line 2/,
-  },
-  {
-    line: '{"key":"a","value":"x","expiresAt":-1}',
-    says: /expected expiresAt to be a whole number at line 2/,
-  },
-])('$line is reported with its position, and earlier entries are imported', async ({ line, says }) => {
-  const target = join(freshDirectory(), 'target');
-  const stdin = [`{"key":"first","value":"1"}\n${line}\n{"key":"third","value":"3"}\n`];
-  const { code, stdout, stderr } = await runCommand(['import', '-d', target, '--keep-versions'], { stdin });
-  expect({ code, stdout }).toEqual({ code: 1, stdout: '' });
-  expect(stderr).toMatch(says);
-  expect(stderr).toMatch(/ \(CLI_INPUT\)\n$/);
-  expect((await runCommand(['has', '-d', target, 'third'])).code).toBe(3);
-});
-
-test.for<{ bytes: number[]; says: RegExp }>([
-  { bytes: [0x1c], says: /expected an entry of CBOR at byte 0/ },
-  { bytes: [0x01], says: /expected an object with key and value at entry 1/ },
-  { bytes: [0xa1, 0x63, 0x6b], says: /expected a whole entry of CBOR at byte 0/ },
-])('$bytes are no entries', async ({ bytes, says }) => {
-  const target = join(freshDirectory(), 'target');
-  const stdin = [Uint8Array.from(bytes)];
-  const completed = await runCommand(['import', '-d', target, '-f', 'cbor'], { stdin });
-  expect(completed).toMatchObject({ code: 1, stdout: '' });
-  expect(completed.stderr).toMatch(says);
 });
 
 test('an import that failed resumes after what is on disk', async () => {

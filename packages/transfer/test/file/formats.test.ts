@@ -1,27 +1,14 @@
 /**
- * Proves that an import takes the files that people bring, whichever program has saved them, and that each entry is what
- * the other store had; and that a file which cannot be understood is refused with its kind and a way out.
+ * Proves that each supported format is detected and parsed, whichever program saved the file, and that the error
+ * for an unusable file says what is wrong and what to do.
  */
 import { Buffer } from 'node:buffer';
-import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
-import { freshDirectory } from '@htkv/development/fresh-directory';
+import { decoderOf } from '@htkv/transfer/internal';
 import { expect, test } from 'vitest';
 
-import { runCommand, type Completed } from '../captured-io.ts';
-
-interface Imported extends Completed {
-  /** The entries as `list` shows them. */
-  readonly entries: string;
-}
-
-async function importOf(content: Uint8Array | string, ...words: string[]): Promise<Imported> {
-  const dataDir = join(freshDirectory(), 'store');
-  const completed = await runCommand(['import', '-d', dataDir, ...words], { stdin: [content] });
-  const { stdout } = await runCommand(['list', '-d', dataDir]);
-  return { ...completed, entries: stdout };
-}
+import { parse, parseMalformed } from './parse-file.ts';
 
 const TWO = 'a\t1\nb\tzwei\n';
 const utf16 = (text: string): Buffer => Buffer.from(text, 'utf16le');
@@ -103,9 +90,9 @@ test.for<[form: string, content: Uint8Array | string]>([
   ['ldb scan --hex, saved with blanks', '0x61 ==> 0x31 \r\n0x62 ==> 0x7A776569 \r\n  \r\n'],
   ['ldb scan --hex', '0x61 ==> 0x31\n0x62 ==> 0x7A776569\n'],
 ])('%s', async ([, content]) => {
-  const { code, stderr, entries } = await importOf(content);
-  expect({ code, entries }).toEqual({ code: 0, entries: TWO });
-  expect(stderr).toMatch(/^(?:read as .*\n)?2 entries imported\n(?:\d+ .* left out.*\n)*$/);
+  const { listing, report } = await parse(content);
+  expect(listing).toBe(TWO);
+  expect(report).toMatch(/^(?:read as .*\n)?(?:\d+ .* left out.*\n)*$/);
 });
 
 test.for<[kind: RegExp, content: Uint8Array | string]>([
@@ -152,40 +139,60 @@ test.for<[kind: RegExp, content: Uint8Array | string]>([
   [/expected one database at line 3, found a second one/, 'SET a 1\nSELECT 0\nSELECT 1\n'],
   [/expected SET with .* needs quotes/, 'SET a two words\n'],
 ])('%s is reported', async ([kind, content]) => {
-  const { code, stdout, stderr, entries } = await importOf(content);
-  expect({ code, stdout, entries }).toEqual({ code: 1, stdout: '', entries: '' });
-  expect(stderr).toMatch(kind);
-  expect(stderr).toMatch(/ \(CLI_INPUT\)\n$/);
+  expect((await parseMalformed(content)).report).toMatch(kind);
+});
+
+test.for<{ line: string; says: RegExp }>([
+  { line: 'no json', says: /expected a line of JSON in UTF-8 at line 2/ },
+  { line: '[1]', says: /expected an object with key and value at line 2/ },
+  { line: '{"key":"a"}', says: /expected value to be there at line 2/ },
+  { line: '{"key":1,"value":"x"}', says: /expected key to be there at line 2/ },
+  { line: '{"key":"zz","value":"x","encoding":"hex"}', says: /expected key as hex digits at line 2/ },
+  { line: '{"key":"a","value":"x","encoding":"rot13"}', says: /expected encoding to be/ },
+  {
+    line: '{"key":"a","value":"x","version":0}',
+    says: /expected version to be a whole number from 1 at line 2/,
+  },
+  {
+    line: '{"key":"a","value":"x","expiresAt":-1}',
+    says: /expected expiresAt to be a whole number at line 2/,
+  },
+])('$line is reported with its position, after the earlier entries', async ({ line, says }) => {
+  const content = `{"key":"first","value":"1"}\n${line}\n{"key":"third","value":"3"}\n`;
+  const { listing, report } = await parseMalformed(content, { keepsVersions: true });
+  expect(report).toMatch(says);
+  expect(listing).toBe('first\t1\n');
+});
+
+test.for<{ bytes: number[]; says: RegExp }>([
+  { bytes: [0x1c], says: /expected an entry of CBOR at byte 0/ },
+  { bytes: [0x01], says: /expected an object with key and value at entry 1/ },
+  { bytes: [0xa1, 0x63, 0x6b], says: /expected a whole entry of CBOR at byte 0/ },
+])('$bytes are no entries', async ({ bytes, says }) => {
+  expect((await parseMalformed(Uint8Array.from(bytes), { form: 'cbor' })).report).toMatch(says);
 });
 
 test('what has no meaning here is counted, and what would change an entry is understood', async () => {
   const cloudflare = `[{"key":"a","value":"aGk=","base64":true,"expiration_ttl":600,"metadata":{"x":1}}]`;
-  const { stderr, entries } = await importOf(cloudflare);
-  expect(stderr).toContain(
-    '1 entry imported\n1 entry without their member metadata, which has no meaning here\n',
+  const { report, listing } = await parse(cloudflare);
+  expect(report).toContain('1 entries without their member metadata, which has no meaning here\n');
+  expect(listing).toBe('a\thi\n');
+  expect((await parse('{"key":"a","value":"1","_id":7}\n')).report).toMatch(
+    /^1 entries without their member _id/m,
   );
-  expect(entries).toBe('a\thi\n');
-  expect((await importOf('{"key":"a","value":"1","_id":7}\n')).stderr).toMatch(
-    /^1 entry without their member _id/m,
-  );
-  expect((await importOf('key,value,note\na,1,x\nb,2,\n')).stderr).toMatch(
+  expect((await parse('key,value,note\na,1,x\nb,2,\n')).report).toMatch(
     /^2 entries without their column note/m,
   );
-  const redis = await importOf(
+  const redis = await parse(
     'SET a 1 EX 600\nSET b 2\nEXPIREAT b 4102444800\nHSET h f v\nRPUSH l 1 2\nDEL l\n',
   );
-  expect(redis.stderr).toContain('2 entries imported\n1 key not imported, with a hash as the value\n');
-  const expired = await importOf('{"key":"a","value":"1","expiresAt":1600000000000}\n');
-  expect(expired).toMatchObject({
-    stderr: '0 entries imported\n1 entry had expired already\n',
-    entries: '',
-  });
-  const foreign = await importOf('{"key":"auth/user/usr-42","value":"Anna"}\n');
-  expect(foreign.stderr).toMatch(/^1 entry with a key that is reserved for users and API keys/m);
+  expect(redis.listing).toBe('a\t1\nb\t2\n');
+  expect(redis.report).toContain('1 keys not imported, with a hash as the value\n');
+  const expired = await parse('{"key":"a","value":"1","expiresAt":1600000000000}\n');
+  expect(expired.report).toBe('1 entries had expired already\n');
 });
 
 test('expiry times of other stores are kept', async () => {
-  const dataDir = join(freshDirectory(), 'store');
   const files = [
     '{"key":"a","value":"1","expiration":4102444800}',
     '{"key":"b","value":"1","expires_at":4102444800000}',
@@ -193,13 +200,8 @@ test('expiry times of other stores are kept', async () => {
     'key;value;expiresAt\nd;1;2100-01-01\n',
     'SET e 1 EXAT 4102444800\n',
   ];
-  for (const file of files) await runCommand(['import', '-d', dataDir, '-q'], { stdin: [file] });
-  const { stdout } = await runCommand(['export', '-d', dataDir]);
-  const expiryTimes = stdout
-    .trimEnd()
-    .split('\n')
-    .map((line) => (JSON.parse(line) as { expiresAt: number }).expiresAt);
-  expect(expiryTimes).toEqual(files.map(() => 4_102_444_800_000));
+  for (const file of files)
+    expect((await parse(file)).entries, file).toMatchObject([{ expiresAt: 4_102_444_800_000 }]);
 });
 
 test('dates are read as spreadsheets, databases and people write them', async () => {
@@ -216,35 +218,33 @@ test('dates are read as spreadsheets, databases and people write them', async ()
     '1/31/2100',
   ];
   const table = `key,value,Expires at\n${dates.map((date, index) => `${index},1,${date}\n`).join('')}`;
-  const dataDir = join(freshDirectory(), 'store');
-  expect(await runCommand(['import', '-d', dataDir], { stdin: [table] })).toMatchObject({ code: 0 });
-  const { stdout } = await runCommand(['export', '-d', dataDir]);
-  expect(stdout.match(/"expiresAt":\d+/g)).toEqual(dates.map(() => `"expiresAt":${Date.UTC(2100, 0, 31)}`));
+  expect((await parse(table)).entries).toMatchObject(dates.map(() => ({ expiresAt: Date.UTC(2100, 0, 31) })));
 });
 
 test('quotes and blanks within the cells of a table are kept', async () => {
   const table = 'key,value\r\na,5" pipe\r\nb, "x" \r\nc,"1, 2\r\n3"\r\n';
-  expect((await importOf(table)).entries).toBe('a\t5" pipe\nb\t "x" \nc\t1, 2\\r\\n3\n');
+  expect((await parse(table)).listing).toBe('a\t5" pipe\nb\t "x" \nc\t1, 2\r\n3\n');
 });
 
 test('an encoding can be named, and a form', async () => {
   const latin = Buffer.from('key;value\na;Zoë\n', 'latin1');
-  expect(await importOf(latin, '--charset', 'windows-1252')).toMatchObject({ entries: 'a\tZoë\n' });
-  expect(await importOf(latin, '--charset', 'klingon')).toMatchObject({ code: 2 });
+  expect(await parse(latin, { decoder: decoderOf('windows-1252') })).toMatchObject({ listing: 'a\tZoë\n' });
+  expect(decoderOf('klingon')).toBeUndefined();
   const plain = '{"key":"YQ==","value":"MQ=="}';
-  expect(await importOf(plain)).toMatchObject({ entries: 'YQ==\tMQ==\n' });
-  expect(await importOf(plain, '--from', 'etcd')).toMatchObject({ entries: 'a\t1\n' });
+  expect(await parse(plain)).toMatchObject({ listing: 'YQ==\tMQ==\n' });
+  expect(await parse(plain, { form: 'etcd' })).toMatchObject({ listing: 'a\t1\n' });
   const flags = '{"key":"a","value":"text","flags":1}';
-  expect(await importOf(flags, '--from', 'json')).toMatchObject({ entries: 'a\ttext\n' });
+  expect(await parse(flags, { form: 'json' })).toMatchObject({ listing: 'a\ttext\n' });
 });
 
 test('values that are no text are taken as JSON where that is asked for, to the last digit', async () => {
   const lines = '{"key":"a","value":{"n":12345678901234567890,"f":1.0}}\n{"key":"b","value":true}\n';
-  expect(await importOf(lines, '--json-values')).toMatchObject({
-    code: 0,
-    entries: 'a\t{"n":12345678901234567890,"f":1.0}\nb\ttrue\n',
+  expect(await parse(lines, { keepsJson: true })).toMatchObject({
+    listing: 'a\t{"n":12345678901234567890,"f":1.0}\nb\ttrue\n',
   });
-  expect(await importOf('{"a":1.50,"b":"x"}', '--json-values')).toMatchObject({ entries: 'a\t1.50\nb\tx\n' });
+  expect(await parse('{"a":1.50,"b":"x"}', { keepsJson: true })).toMatchObject({
+    listing: 'a\t1.50\nb\tx\n',
+  });
 });
 
 test('chunks may end anywhere', async () => {
@@ -254,13 +254,7 @@ test('chunks may end anywhere', async () => {
     'key;value\na;1\nb;"zwei"\n',
     '*3\r\n$3\r\nSET\r\n$1\r\na\r\n$1\r\n1\r\n',
   ]) {
-    const whole = await importOf(content);
-    const dataDir = join(freshDirectory(), 'store');
-    const stdin = Array.from(Buffer.from(content), (byte) => Uint8Array.of(byte));
-    expect(await runCommand(['import', '-d', dataDir], { stdin })).toMatchObject({
-      code: 0,
-      stderr: whole.stderr,
-    });
-    expect((await runCommand(['list', '-d', dataDir])).stdout).toBe(whole.entries);
+    const chunks = Array.from(Buffer.from(content), (byte) => Uint8Array.of(byte));
+    expect(await parse(chunks)).toEqual(await parse(content));
   }
 });

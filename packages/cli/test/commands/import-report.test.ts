@@ -1,0 +1,90 @@
+/**
+ * Proves that `import` passes its options to the parsers, stores what they return, and prints their notes and
+ * errors. The formats themselves are tested in `@htkv/transfer`.
+ */
+import { Buffer } from 'node:buffer';
+
+import { expect, test } from 'vitest';
+
+import { runCommand, type Completed } from '../captured-io.ts';
+import { storeOf } from '../store-of.ts';
+
+const LATIN = Buffer.from('key;value\na;Zoë\n', 'latin1');
+const EXPIRED = '{"key":"a","value":"1","expiresAt":1600000000000}';
+
+async function importOf(
+  content: Uint8Array | string,
+  words: string[],
+): Promise<Completed & { readonly listing: string }> {
+  const dataDir = await storeOf([]);
+  const completed = await runCommand(['import', '-d', dataDir, ...words], { stdin: [content] });
+  return { ...completed, listing: (await runCommand(['list', '-d', dataDir])).stdout };
+}
+
+test.for<[words: string[], stderr: RegExp, content: Uint8Array | string, listing: string]>([
+  [['--charset', 'windows-1252'], /^1 entry imported\n$/, LATIN, 'a\tZoë\n'],
+  [['--from', 'etcd'], /^1 entry imported\n$/, '{"key":"YQ==","value":"MQ=="}', 'a\t1\n'],
+  [['--json-values'], /^1 entry imported\n$/, '{"key":"a","value":1.50}', 'a\t1.50\n'],
+  [
+    ['--key', 'id', '--value', 'name'],
+    /\n1 entry with the same key/,
+    'id,name\n1,a\n2,b\n1,c\n',
+    '1\tc\n2\tb\n',
+  ],
+  [
+    [],
+    /^read as redis; --from .*\n1 entry imported\n1 line left out as comments/,
+    '# one\nSET a 1\n',
+    'a\t1\n',
+  ],
+  [[], /\n1 row above/, 'Title,\nkey,value\na,1\n', 'a\t1\n'],
+  [[], /^0 entries imported\n1 entry had expired already\n$/, EXPIRED, ''],
+  [['--dry-run'], /^0 entries to import\n1 entry had expired/, EXPIRED, ''],
+])('an import with %j prints %s', async ([words, stderr, content, listing]) => {
+  expect(await importOf(content, words)).toMatchObject({
+    code: 0,
+    stderr: expect.stringMatching(stderr),
+    listing,
+  });
+});
+
+test.for<[words: string[], stderr: RegExp, content: Uint8Array | string]>([
+  [[], /--charset/, LATIN],
+  [[], /--json-values/, '{"key":"a","value":1}'],
+  [['--key', 'id'], /--key and --value .* not for the form redis/, 'SET a 1\n'],
+  [['-f', 'cbor'], /expected an entry of CBOR at byte 0/, Uint8Array.of(0x1c)],
+  [
+    ['--keep-versions'],
+    /version .* at line 2/,
+    '{"key":"a","value":"1"}\n{"key":"b","value":"2","version":0}\n{"key":"c","value":"3"}\n',
+  ],
+  [
+    [],
+    /^read as consul[^]*--from consul or --from json/,
+    `${'{"key":"a","flags":0,"value":"MQ=="}\n'.repeat(100)}{"key":"b","value":"text"}`,
+  ],
+])('an import with %j fails with %s, and stores nothing', async ([words, stderr, content]) => {
+  const imported = await importOf(content, words);
+  expect(imported).toMatchObject({ code: 1, stdout: '', stderr: expect.stringMatching(stderr), listing: '' });
+  expect(imported.stderr).toMatch(/ \(CLI_INPUT\)\n$/);
+});
+
+test('an unknown charset is a usage error', async () => {
+  expect(await importOf(LATIN, ['--charset', 'klingon'])).toMatchObject({ code: 2 });
+});
+
+test('keys that are reserved for users are reported', async () => {
+  const { stderr } = await importOf('{"key":"auth/user/usr-42","value":"Anna"}\n', []);
+  expect(stderr).toMatch(/^1 entry with a key that is reserved for users and API keys/m);
+});
+
+test('an entry that a guess would expire is not imported, and removes nothing', async () => {
+  const dataDir = await storeOf([['a', 'mine']]);
+  const stdin = ['[{"key":"a","value":"1","expiration":1600000000},{"key":"b","value":"2"}]'];
+  for (const words of [['--dry-run'], []]) {
+    const { stdout, stderr } = await runCommand(['import', '-d', dataDir, '--json', ...words], { stdin });
+    expect(JSON.parse(stdout)).toMatchObject({ entries: 1 });
+    expect(stderr).toMatch(/^read as cloudflare.*\n1 entry not imported: .* has passed\n$/);
+  }
+  expect((await runCommand(['list', '-d', dataDir])).stdout).toBe('a\tmine\nb\t2\n');
+});

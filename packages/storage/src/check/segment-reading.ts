@@ -27,7 +27,7 @@ import {
 import { readWhole } from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { findTrailers, scanGroups, type CommittedGroup, type ScanEnd } from '../segment/group-scanner.ts';
-import { rereadEnd } from '../segment/zeros-ahead.ts';
+import { rereadEnd } from '../segment/preallocation.ts';
 
 /** A record in its segment. Key and value are borrowed from the bytes of the segment. */
 export interface PlacedRecord {

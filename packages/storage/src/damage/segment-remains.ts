@@ -23,7 +23,7 @@ import {
 } from '../format/segment-header.ts';
 import { pathOf, type StoreDirectory } from '../fs/checked-io.ts';
 import { readWholeAround, type ReadAround } from '../fs/read-around.ts';
-import { rereadEnd } from '../segment/zeros-ahead.ts';
+import { lengthBeforeFiller, rereadEnd } from '../segment/preallocation.ts';
 import { LookupKey } from '../index/hash/lookup-key.ts';
 import { findItems, type FoundItems, type FoundTrailer, type Gap } from './find-items.ts';
 import { recoverSeed } from './recover-seed.ts';
@@ -130,7 +130,7 @@ export function readRemains(store: StoreDirectory, manifest: Manifest, entry: Ma
     damages.push({ path, offset: end, expected, actual, stretch: UNBOUNDED });
   }
   const image = imageOf(file.bytes.subarray(0, end));
-  const tornBytes = Math.max(0, searched.length - end);
+  const tornBytes = lengthBeforeFiller(searched, end) - end;
   return {
     path,
     header,

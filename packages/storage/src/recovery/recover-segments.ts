@@ -35,7 +35,7 @@ import {
 import type { SegmentContext } from '../segment/segment-context.ts';
 import type { Segment } from '../segment/segment.ts';
 import { refuseStaleFile } from '../segment/stale-cache.ts';
-import { rereadEnd } from '../segment/zeros-ahead.ts';
+import { rereadEnd } from '../segment/preallocation.ts';
 import type { IndexBuilder } from './index-builder.ts';
 import type { RecoveredGroup, ScannedSegment, ToleratedDamage } from './tolerated-damage.ts';
 

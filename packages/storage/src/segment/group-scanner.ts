@@ -10,7 +10,7 @@ import { PageWalk } from '../format/page-walk.ts';
 import { isRecordHeader, itemBytes, RecordFlag, RecordType } from '../format/record.ts';
 import { decodeSegmentFooter, SEGMENT_FOOTER_BYTES } from '../format/segment-footer.ts';
 import type { Segment } from './segment.ts';
-import { lengthBeforeZeros } from './zeros-ahead.ts';
+import { lengthBeforeFiller } from './preallocation.ts';
 
 /** A valid group, as offsets into its segment. */
 export interface CommittedGroup {
@@ -76,7 +76,7 @@ export function scanGroups(
       return stop('bad', 'a record', `an item of type ${type}`);
     }
   }
-  if (walk.at + UNIT_BYTES <= bytes.length) {
+  if (walk.at + UNIT_BYTES <= lengthBeforeFiller(bytes, walk.at)) {
     const length = itemBytes(view, walk.at);
     if (length === 0) return stop('bad', 'a record', 'bytes that were never written');
     return stop('bad', `${length} bytes of a record`, 'the end of the file');
@@ -195,5 +195,5 @@ export function validateTail(
   // A valid footer is not a torn write. But it does not seal the segment either: the page cache may contain a
   // footer that is not on disk.
   const isFooterWhole = footer !== undefined && footer.bodyBytes === end.end;
-  return { provenBytes, tornBytes: isFooterWhole ? 0 : lengthBeforeZeros(bytes, end.end) - end.end };
+  return { provenBytes, tornBytes: isFooterWhole ? 0 : lengthBeforeFiller(bytes, end.end) - end.end };
 }

@@ -11,7 +11,7 @@ import { REMOVED_FILE_CODES } from '../base/failure.ts';
 import { storeFileName } from '../format/file-names.ts';
 import type { File, Files, LockClaim } from '../fs/file-system.ts';
 import type { DirectoryScan } from './directory-scan.ts';
-import { ZEROS_BYTES_MAX } from './zeros-ahead.ts';
+import { FILLER_BYTES_MAX } from './preallocation.ts';
 
 const BLOCK_BYTES = 4096;
 /** FUSE splits longer reads at offsets that are not aligned. */
@@ -60,7 +60,7 @@ function endDiffers(files: Files, file: File): boolean {
   const [cached, direct] = [new Uint8Array(READ_BYTES), new Uint8Array(READ_BYTES)];
   // FUSE only reads beyond the size that it has cached if the read begins before that.
   const lastBlock = Math.floor((size - 1) / BLOCK_BYTES) * BLOCK_BYTES;
-  const first = Math.max(0, size - ZEROS_BYTES_MAX);
+  const first = Math.max(0, size - FILLER_BYTES_MAX);
   for (let start = lastBlock; start + READ_BYTES > first; start -= READ_BYTES) {
     const offset = Math.max(0, start);
     const shown = cached.subarray(0, file.read(cached, offset));

@@ -2,7 +2,8 @@
  * Opens a store for the duration of a command. The store is always closed, and a write only counts as done if closing
  * succeeds, too.
  */
-import { CodedError, SingleNodeEngine, type StoreConfig } from '@htkv/engine';
+import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
+import { isMissingFile } from '@htkv/engine/internal';
 
 import { toleratesDamage } from './damage-tolerance.ts';
 
@@ -12,7 +13,7 @@ const ATTEMPTS_MAX = 10;
 /**
  * Runs `use` on the store in `dataDir`, opened read-only: nothing is created, changed or locked.
  *
- * A service may concurrently remove the file of a value that only this opening still refers to. That is no damage:
+ * A service may concurrently remove a file that only this opening still refers to. That is no damage:
  * the store is opened again in its current state, and `use` runs again, so it must print nothing before its last read of a
  * value; other commands use `holdStore`. If a file
  * is missing that the store still needs, opening it again reports that, or `use` meets it again.
@@ -34,19 +35,12 @@ export async function readStore<Result>(
         return use(engine);
       });
     } catch (error) {
-      if (!isOpen || sequences.size === ATTEMPTS_MAX || !isFileGone(error)) throw error;
+      if (!isOpen || sequences.size === ATTEMPTS_MAX || !isMissingFile(error)) throw error;
       const { path } = error.details;
       if (missingPaths.has(path)) throw error;
       missingPaths.add(path);
     }
   }
-}
-
-/** Whether {@link readStore} opens the store again after this error. */
-function isFileGone(error: unknown): error is CodedError {
-  return (
-    error instanceof CodedError && error.code === 'STORAGE_CORRUPT' && error.details['actual'] === 'no file'
-  );
 }
 
 /** Runs `use` on the store in `dataDir`, opened for writing. */

@@ -49,11 +49,6 @@ export function commitUnknown(cause: unknown): CodedError {
   );
 }
 
-/** Writes of this thread were rolled back when another one found the disk full. */
-export function writesRolledBack(): CodedError {
-  return new CodedError('STORAGE_NO_SPACE', 'no space left for the commit group: the write is not committed');
-}
-
 /**
  * The error for callers that wait for a commit group, from what writing or syncing it has thrown. A store that
  * this has not poisoned has rolled the group back.

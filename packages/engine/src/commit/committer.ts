@@ -12,10 +12,17 @@
 import type { Durability } from '@htkv/replication';
 import { errorCode } from '@htkv/state';
 import type { LogStore } from '@htkv/storage';
-import { commitSmall, hasOpenValues, isListed, postCommit, threadReadiness } from '@htkv/storage/internal';
+import {
+  commitSmall,
+  hasOpenValues,
+  isListed,
+  postCommit,
+  rollbackFailure,
+  threadReadiness,
+} from '@htkv/storage/internal';
 
 import type { Environment } from '../base/environment.ts';
-import { commitFailure, commitUnknown, writesRolledBack } from '../base/failure.ts';
+import { commitFailure, commitUnknown } from '../base/failure.ts';
 import type { CheckedConfig } from '../config/store-config.ts';
 import { planCommit, type CommitState, type CommitTrigger } from './commit-policy.ts';
 import { CommitTimers } from './commit-timers.ts';
@@ -331,7 +338,7 @@ export class Committer {
    */
   #detectLosses(): void {
     const { poison } = this.#store;
-    if (this.lost.hasNew) this.#fail(writesRolledBack());
+    if (this.lost.hasNew) this.#fail(rollbackFailure(this.#store));
     else if (poison !== undefined && (this.#forDisk ?? this.#forOs) !== undefined) {
       this.#fail(commitUnknown(poison));
     }
@@ -355,7 +362,8 @@ export class Committer {
     const isSafe = upTo <= (isForDisk ? progress.durableSequence : progress.writtenSequence);
     if (isSafe) waiters.resolve();
     else if (failure === undefined) return waiters;
-    else waiters.reject(failure);
+    // `STORAGE_IO` means that a write was not made. These are in the file, which could not be opened for the sync.
+    else waiters.reject(errorCode(failure) === 'STORAGE_IO' ? commitUnknown(failure) : failure);
     return undefined;
   }
 

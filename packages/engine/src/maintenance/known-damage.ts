@@ -37,13 +37,14 @@ interface Entry {
   readonly hadFile: boolean;
 }
 
-type Found = Omit<VerifyFinding, 'affectedKeys'> & { readonly affectedKeys?: number };
+type Found = Omit<VerifyFinding, 'affectedKeys'> & {
+  readonly affectedKeys?: number;
+  readonly kind?: 'missing';
+};
 type Finder = DamageFinding['foundBy'];
 
 const FINDINGS_MAX = 100;
 const FINDINGS_PER_FILE_MAX = 10;
-/** A check reports every file that it cannot open. These reasons are the state of the process, not of the file. */
-const SHORTAGE = /: (EMFILE|ENFILE|ENOMEM)$/;
 
 export class KnownDamage {
   /** Called after this thread has changed the findings. */
@@ -89,10 +90,9 @@ export class KnownDamage {
     for (const { finding } of kept) this.#warn(finding);
   }
 
-  note({ path, offset, expected, actual, affectedKeys }: Found, foundBy: Finder): void {
-    if (SHORTAGE.test(actual)) return;
+  note({ kind, path, offset, expected, actual, affectedKeys }: Found, foundBy: Finder): void {
     // The writer of the store removes files that an engine which only reads still refers to.
-    if (this.#isReadOnly && foundBy !== 'opening' && actual === 'no file') return;
+    if (this.#isReadOnly && foundBy !== 'opening' && kind === 'missing') return;
     const foundAt = this.#environment.systemTime();
     const finding = { path, offset, expected, actual, affectedKeys, foundBy, foundAt };
     const hadFile = this.#checks.hasFile(path);
@@ -129,13 +129,11 @@ export class KnownDamage {
 
   /** Drops what was not found since the check began. What opening has left out of the log, no check can find. */
   endCheck(round: number, { findings }: VerifyReport, foundBy: Finder): void {
-    // A check that could not open every file proves nothing.
-    if (!findings.some(({ actual }) => SHORTAGE.test(actual)))
-      this.#drop((entry) => entry.round < round && entry.finding.foundBy !== 'opening');
+    this.#drop((entry) => entry.round < round && entry.finding.foundBy !== 'opening');
     this.dropRemoved();
     for (const finding of findings) {
       const isListed = this.state.entries.some((entry) => isSame(entry.finding, finding));
-      if (isListed || this.#checks.hasFile(finding.path)) this.note(finding, foundBy);
+      if (isListed || (!this.#isReadOnly && this.#checks.hasFile(finding.path))) this.note(finding, foundBy);
     }
   }
 

@@ -84,14 +84,33 @@ export const REMOVED_FILE_CODES: readonly (string | undefined)[] = ['ENOENT', 'E
 
 /** Stands for a code of the system where another writer has taken the directory; see `fs/writer-fence.ts`. */
 export const OTHER_WRITER = 'EOTHERWRITER';
+/** The same where the directory, or the files in it, were replaced by others. */
+export const STORE_REPLACED = 'EREPLACED';
+
+const LOST_DIRECTORY: ReadonlyMap<string | undefined, string> = new Map([
+  [OTHER_WRITER, 'another process has opened the store for writing, so this one has stopped'],
+  [STORE_REPLACED, 'the data directory was replaced while the store was open; open the store again'],
+]);
+
+/** Whether a read has failed because its file does not exist, or no longer. */
+export function isMissingFile(error: unknown): error is CodedError {
+  return error instanceof CodedError && REMOVED_FILE_CODES.includes(errorCode(error.cause));
+}
+
+/**
+ * Whether an error, or its cause, says that the process lacked a descriptor or memory to open a file. That is temporary, and says
+ * nothing about the file: no caller may remember it as damage.
+ */
+export function isShortage(error: unknown): boolean {
+  if (error instanceof CodedError) return isShortage(error.cause);
+  if (errorCode(error) === 'ENOMEM') return isSystemCall(error, 'open') || isSystemCall(error, 'scandir');
+  return errorCode(error) === 'EMFILE' || errorCode(error) === 'ENFILE';
+}
 
 /** The operating system failed to read, write or sync. */
 export function ioFailure(path: string, operation: string, cause: unknown): CodedError {
   const code = errorCode(cause);
-  const reason =
-    code === OTHER_WRITER
-      ? 'another process has opened the store for writing, so this one has stopped'
-      : (code ?? String(cause));
+  const reason = LOST_DIRECTORY.get(code) ?? code ?? String(cause);
   return new CodedError('STORAGE_IO', `cannot ${operation} ${path}: ${reason}`, {
     details: { path, operation },
     cause,
@@ -129,7 +148,10 @@ function errnoOf(error: unknown): number | undefined {
 /** Wraps an error of the file system; one that is already a `CodedError` passes unchanged. */
 export function wrapFailure(path: string, operation: string, error: unknown): CodedError {
   if (error instanceof CodedError) return error;
-  return isNoSpace(error) ? noSpace(path, error) : ioFailure(path, operation, error);
+  if (isNoSpace(error)) return noSpace(path, error);
+  // Files are opened on first use, so any operation can fail for lack of a descriptor before it has begun.
+  const isUnopened = isShortage(error) && operation !== 'create' && !isSystemCall(error, 'write');
+  return ioFailure(path, isUnopened ? 'open' : operation, error);
 }
 
 /**
@@ -137,7 +159,7 @@ export function wrapFailure(path: string, operation: string, error: unknown): Co
  * not be opened although it exists.
  */
 export function isBeforeWriting({ code, details, cause }: CodedError): boolean {
-  if (code !== 'STORAGE_IO' || errorCode(cause) === OTHER_WRITER) return false;
+  if (code !== 'STORAGE_IO' || LOST_DIRECTORY.has(errorCode(cause))) return false;
   return (
     details['operation'] === 'create' || (details['operation'] === 'open' && errorCode(cause) !== 'ENOENT')
   );

@@ -18,7 +18,7 @@ export interface StoreIdentity {
   readonly ballastBytes: number;
   /** @internal */
   readonly tolerateDamage?: boolean | undefined;
-  /** @internal The token of its lock, and whether the file system is local. */
+  /** @internal The `LockClaim` of its writer. */
   readonly claim?: { readonly token: string; readonly isLocal: boolean } | undefined;
 }
 

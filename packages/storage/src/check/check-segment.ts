@@ -84,14 +84,15 @@ export function* checkSegment(
   seen: SegmentExtentSeen,
 ): Generator<number, number, undefined> {
   const path = pathOf(checkContext, 'segment', seen.segmentId);
+  let isOpen = false;
   const file = CheckedFile.open(checkContext.fileSystem, path, (damage) => {
     // Without the file, none of its records can be read.
-    const isAll = damage.offset === 0 && damage.expected === 'a file';
     checkContext.found(
-      isAll ? { ...damage, ...addressesOf(checkContext, seen, SEGMENT_HEADER_BYTES, seen.bytes) } : damage,
+      isOpen ? damage : { ...damage, ...addressesOf(checkContext, seen, SEGMENT_HEADER_BYTES, seen.bytes) },
     );
   });
   if (file === undefined) return 0;
+  isOpen = true;
   try {
     const header = file.read(new Uint8Array(SEGMENT_HEADER_BYTES), 0);
     const seed = header && seedOf(header, checkContext.storeId, seen, file);

@@ -7,7 +7,7 @@ import { LOCK_FILE_NAME } from '../format/file-names.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { probeLock } from '../fs/lock/directory-lock.ts';
 import { lockVerdictOf, type LockVerdict } from '../fs/lock/lock-verdict.ts';
-import { readLockFile } from '../fs/lock/node-lock-file.ts';
+import { isCopiedFile, readLockFile } from '../fs/lock/node-lock-file.ts';
 import { isProcessAlive } from '../fs/lock/node-process-identity.ts';
 
 export interface LockSurvey {
@@ -32,7 +32,9 @@ export function surveyLock(fileSystem: FileSystem, directory: string): LockSurve
   const { isBusy, observer } = probeLock(directory);
   if (found === undefined && !isBusy) return undefined;
   const holder = found?.holder;
-  const verdict = holder === undefined ? 'unknown' : lockVerdictOf(holder, observer, isProcessAlive);
+  const isCopy = isCopiedFile(path, holder);
+  const verdict =
+    holder === undefined ? 'unknown' : lockVerdictOf(holder, { ...observer, isCopy }, isProcessAlive);
   // If the kernel reports that the lock is taken, a holder that has ended is the previous one.
   const named = isBusy && verdict === 'gone' ? undefined : holder;
   return {

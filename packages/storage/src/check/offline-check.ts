@@ -5,16 +5,20 @@
  */
 import { CodedError } from '@htkv/base';
 
+import { isShortage } from '../base/failure.ts';
 import { finished } from '../base/steps.ts';
+import { recoverManifest } from '../damage/recover-manifest.ts';
 import { readRemains, type LogDamage } from '../damage/segment-remains.ts';
 import { AddressSpace } from '../format/address.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { SegmentState, type ManifestEntry } from '../format/manifest.ts';
 import { recordKey } from '../format/record.ts';
 import { chainStart } from '../format/segment-header.ts';
+import type { StoreDirectory } from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { OrderReader } from '../index/ordered/order-reader.ts';
 import { damageAt, damageOf, isMissing, type CheckContext, type Damage } from '../segment/checked-file.ts';
+import { needsManifest } from '../segment/directory-scan.ts';
 import { validateTail, type ScanEnd } from '../segment/group-scanner.ts';
 import { checkCheckpoint, checkSavedOrder } from './check-checkpoint.ts';
 import {
@@ -27,7 +31,7 @@ import {
 } from './check-segment.ts';
 import { MissingValues } from './missing-values.ts';
 import { readSegment } from './segment-reading.ts';
-import { surveyStore } from './store-survey.ts';
+import { scanOf, surveyStore, type SurveyedFile } from './store-survey.ts';
 
 /**
  * `damage`: the store has lost data, or refuses to open. `note`: no acknowledged write is affected, for
@@ -85,9 +89,11 @@ export function* checkStore(
     return { path, doneBytes: totals.bytes, totalBytes, findings: found };
   };
 
-  if (damagedManifest !== undefined) reportAs('damage')(damageOf(damagedManifest, directory));
+  const isLeftover = damagedManifest !== undefined && isInterruptedManifest({ fileSystem, directory }, files);
+  if (damagedManifest !== undefined)
+    reportAs(isLeftover ? 'note' : 'damage')(damageOf(damagedManifest, directory));
   if (manifest === undefined) {
-    reportAs('damage')(damageAt(directory, 0, 'a valid manifest', 'none'));
+    if (!isLeftover) reportAs('damage')(damageAt(directory, 0, 'a valid manifest', 'none'));
     yield step(directory, 0);
     return totals;
   }
@@ -126,6 +132,13 @@ export function* checkStore(
     yield step(path, bytes);
   }
   return totals;
+}
+
+/** Whether the invalid newest manifest is one that a crash interrupted: nothing in the directory depends on it. */
+function isInterruptedManifest(store: StoreDirectory, files: readonly SurveyedFile[]): boolean {
+  const scan = scanOf(files);
+  if (!needsManifest(scan)) return true;
+  return unlessDamaged(() => recoverManifest(store, scan).damage === undefined) === true;
 }
 
 /** Adds what each damage of a segment has cost to the last finding that begins at or before it, or else as a finding. */
@@ -221,7 +234,8 @@ function unlessDamaged<Result>(read: () => Result): Result | undefined {
   try {
     return read();
   } catch (error) {
-    if (!(error instanceof CodedError) || error.code === 'STORAGE_FORMAT_UNSUPPORTED') throw error;
+    if (!(error instanceof CodedError) || error.code === 'STORAGE_FORMAT_UNSUPPORTED' || isShortage(error))
+      throw error;
     return undefined;
   }
 }

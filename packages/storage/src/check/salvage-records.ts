@@ -10,7 +10,7 @@ import { decodeRecordHeader, recordKey, recordPointer, RecordType, recordValue }
 import { pathOf, type StoreDirectory } from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { ValueFiles } from '../segment/value-files.ts';
-import { surveyStore, type SurveyedFile } from './store-survey.ts';
+import { scanOf, surveyStore, type SurveyedFile } from './store-survey.ts';
 
 /** A write that was found. Key and value are owned by the caller. */
 export interface SalvagedWrite {
@@ -66,10 +66,7 @@ export class LogSalvage {
   constructor(store: StoreDirectory) {
     const { fileSystem, directory } = store;
     const { files } = surveyStore(fileSystem, directory);
-    const idsOf = (wanted: string): number[] =>
-      files.flatMap(({ kind, id }) => (kind === wanted ? [id!] : []));
-    const scan = { manifests: idsOf('manifest'), segments: new Set(idsOf('segment')) };
-    const { manifest, damage } = recoverManifest(store, scan);
+    const { manifest, damage } = recoverManifest(store, scanOf(files));
     const { identity, lastSequence, highestVersion, clockHighWater } = manifest;
     this.#store = store;
     this.#files = files;

@@ -9,6 +9,7 @@ import { parseStoreFileName, storeFileName, type StoreFileName } from '../format
 import { SegmentState, type Manifest } from '../format/manifest.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { readWholeAround } from '../fs/read-around.ts';
+import type { DirectoryScan } from '../segment/directory-scan.ts';
 import { scanManifests } from '../segment/manifest-files.ts';
 
 export interface SurveyedFile {
@@ -73,6 +74,19 @@ function listFiles(fileSystem: FileSystem, directory: string): SurveyedFile[] {
     if (bytes === undefined) return [];
     return [{ name, path, kind: parsed.kind, id: 'id' in parsed ? parsed.id : undefined, bytes }];
   });
+}
+
+/** The surveyed files by kind. */
+export function scanOf(files: readonly SurveyedFile[]): DirectoryScan {
+  const idsOf = (wanted: SurveyedFile['kind']): number[] =>
+    files.flatMap(({ kind, id }) => (kind === wanted ? [id!] : []));
+  return {
+    manifests: idsOf('manifest'),
+    segments: new Set(idsOf('segment')),
+    values: new Set(idsOf('value')),
+    checkpoints: new Set(idsOf('checkpoint')),
+    hasBallast: files.some(({ kind }) => kind === 'ballast'),
+  };
 }
 
 function sizeOf(fileSystem: FileSystem, path: string): number | undefined {

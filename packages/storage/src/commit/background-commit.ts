@@ -3,7 +3,7 @@
  * applies the results to the log, whichever thread posted the job. Except for `close`, callers hold the
  * writer lock.
  */
-import { ioFailure, noSpace, storeEnded } from '../base/failure.ts';
+import { ioFailure, storeEnded } from '../base/failure.ts';
 import { systemError } from '../fs/system-error.ts';
 import type { HybridLog } from '../log/hybrid-log.ts';
 import type { LogContext } from '../log/log-context.ts';
@@ -256,6 +256,6 @@ export class BackgroundCommit {
     const poison = this.#context.poison.failure;
     if (poison !== undefined) return poison;
     if (waiting.lastSequence <= this.#control.get(Field.writtenSequence)) return undefined;
-    return noSpace(this.#segments.last?.path ?? '', undefined);
+    return this.#context.guard.rollbackFailure();
   }
 }

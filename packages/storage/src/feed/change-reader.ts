@@ -6,9 +6,9 @@
  * A batch is returned as a whole, by one call of {@link ChangeReader.read}. Between two calls, compaction may
  * remove what should come next: then the reader throws, and never skips anything.
  */
-import { assert, CodedError, errorCode } from '@htkv/base';
+import { assert } from '@htkv/base';
 
-import { corrupt, REMOVED_FILE_CODES } from '../base/failure.ts';
+import { corrupt, isMissingFile } from '../base/failure.ts';
 import { commitTrailerLayout, decodeCommitTrailer } from '../format/commit-trailer.ts';
 import { PageWalk, type LogImage } from '../format/page-walk.ts';
 import {
@@ -271,8 +271,7 @@ export class ChangeReader {
       this.#context.session.run(() => {
         this.#requireHistory();
         // The record may have been copied, and its value file removed once the copy was replaced.
-        const isGone = error instanceof CodedError && REMOVED_FILE_CODES.includes(errorCode(error.cause));
-        if (!isGone || this.#context.index.isNewestOfKey(header.keyHash, address)) return;
+        if (!isMissingFile(error) || this.#context.index.isNewestOfKey(header.keyHash, address)) return;
         throw new HistoryCompacted(Math.max(this.#since, this.#position), header.sequence);
       });
       throw error;

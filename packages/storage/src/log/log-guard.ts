@@ -10,7 +10,15 @@
  */
 import { CodedError, errorCode, InvariantError } from '@htkv/base';
 
-import { ioFailure, isBeforeWriting, isNoSpaceFailure, storeEnded, wrapFailure } from '../base/failure.ts';
+import {
+  ioFailure,
+  isBeforeWriting,
+  isNoSpaceFailure,
+  noSpace,
+  STORE_REPLACED,
+  storeEnded,
+  wrapFailure,
+} from '../base/failure.ts';
 import { SegmentState } from '../format/manifest.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import type { LogLocation } from '../index/walk/log-walk.ts';
@@ -170,23 +178,28 @@ export class LogGuard {
   }
 
   /**
-   * Ends writing if the active segment's file was removed, and returns the failure. In a removed directory, every write
+   * Ends writing if the active segment's file was removed or replaced, and returns the failure. In a removed directory, every write
    * and sync succeeds until a new file is needed, and all of it is lost with the process. The caller holds the writer lock.
    */
   missingFile(): CodedError | undefined {
     const { segments, fileSystem, poison } = this.#context;
     const { active } = segments;
     if (active === undefined) return undefined;
+    let cause: unknown;
     try {
-      fileSystem.open(active.path, 'read').close();
-      return undefined;
+      const file = fileSystem.open(active.path, 'read');
+      const found = file.identify?.();
+      file.close();
+      if (found === undefined || found === (active.file.identify?.() ?? found)) return undefined;
+      cause = Object.assign(new Error('another file has taken its name'), { code: STORE_REPLACED });
     } catch (error) {
       // Any other failure to open the file says nothing about the written data.
       if (errorCode(error) !== 'ENOENT') return undefined;
-      const failure = ioFailure(active.path, 'find', error);
-      poison.set(failure);
-      return failure;
+      cause = error;
     }
+    const failure = ioFailure(active.path, 'find', cause);
+    poison.set(failure);
+    return failure;
   }
 
   /** Handles the failure of a step that writes, and returns the error to throw. */
@@ -203,6 +216,14 @@ export class LogGuard {
       this.#context.poison.set(failure);
     }
     return error instanceof InvariantError ? error : failure;
+  }
+
+  /** @internal The error for the writes of the last rollback, for callers that did not see its cause. */
+  rollbackFailure(): CodedError {
+    const path = this.#context.directory;
+    if (this.#control.peek(Field.isRollbackForFile) === 0) return noSpace(path, undefined);
+    const message = `cannot open a file in ${path}: the write is not committed; check the limit on open files, and retry`;
+    return new CodedError('STORAGE_IO', message, { details: { path, operation: 'open' } });
   }
 
   /** Completes a rollback that a thread had begun before it died. */
@@ -223,7 +244,7 @@ export class LogGuard {
     }
     const { seqlock, segments, poison } = this.#context;
     try {
-      this.#undoOpenGroup();
+      this.#undoOpenGroup(isInFile);
       seqlock.end();
       this.#context.values.discard(
         this.#log.groups.firstUnwrittenValue,
@@ -237,7 +258,7 @@ export class LogGuard {
   }
 
   /** Restores the index to the versions before the open group; readers see all of the group or none of it. */
-  #undoOpenGroup(): void {
+  #undoOpenGroup(isInFile: boolean): void {
     const { index, seqlock } = this.#context;
     const { control } = this.#context;
     const writtenSequence = control.get(Field.writtenSequence);
@@ -246,6 +267,7 @@ export class LogGuard {
       control.stage(Field.rolledBackSequence, control.get(Field.lastSequence));
       control.stage(Field.rolledBackAfter, writtenSequence);
       control.stage(Field.rollbacks, control.get(Field.rollbacks) + 1);
+      control.stage(Field.isRollbackForFile, isInFile ? 0 : 1);
       control.stage(Field.isRollingBack, 1);
       control.publish();
     }

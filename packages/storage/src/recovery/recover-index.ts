@@ -5,6 +5,7 @@
  */
 import { CodedError } from '@htkv/base';
 
+import { isShortage } from '../base/failure.ts';
 import type { AddressSpace } from '../format/address.ts';
 import type { LogPosition } from '../format/checkpoint.ts';
 import type { Manifest } from '../format/manifest.ts';
@@ -187,7 +188,7 @@ const REFUSALS: ReadonlySet<string> = new Set([
 
 /** Why a checkpoint was not used. If the log itself is damaged, reading it will report that again. */
 function refusalOf(error: unknown): string {
-  if (error instanceof CodedError && REFUSALS.has(error.code)) return error.message;
+  if (error instanceof CodedError && REFUSALS.has(error.code) && !isShortage(error)) return error.message;
   throw error;
 }
 

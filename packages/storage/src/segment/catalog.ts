@@ -202,9 +202,11 @@ export class Catalog {
     } catch (error) {
       file.close();
       const { last } = segments;
-      if (last?.segmentId === segmentId) segments.remove(last);
-      // After any other failure, the manifest may be on disk and list the segment.
-      if (isRefusal(error)) removeQuietly(fileSystem, path);
+      const wasAdded = last?.segmentId === segmentId;
+      if (wasAdded) segments.remove(last);
+      // After any other failure, or one to sync its name, the manifest may be on disk and list the segment.
+      if (isRefusal(error) && !(wasAdded && error.details['path'] === directory))
+        removeQuietly(fileSystem, path);
       throw error;
     }
   }

@@ -5,7 +5,7 @@
 import { errorCode, type CodedError } from '@htkv/base';
 
 import { crc32 } from '../base/crc32.ts';
-import { corrupt, REMOVED_FILE_CODES } from '../base/failure.ts';
+import { corrupt, isMissingFile, isShortage, wrapFailure } from '../base/failure.ts';
 import { requireValid, type Reading } from '../format/file-header.ts';
 import type { StoreDirectory } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
@@ -19,12 +19,9 @@ export interface CheckContext extends StoreDirectory {
 /** Maximum number of bytes read at a time. */
 const SLICE_BYTES = 1024 * 1024;
 
-const A_FILE = 'a file';
-const NO_FILE = 'no file';
-
 /** Whether the damage is a file that may have been removed. */
-export function isMissing({ expected, actual }: Damage): boolean {
-  return expected === A_FILE && REMOVED_FILE_CODES.some((code) => actual === reasonFor(code));
+export function isMissing({ kind }: Damage): boolean {
+  return kind === 'missing';
 }
 
 type ReadFile = Pick<File, 'path' | 'size' | 'read' | 'close'>;
@@ -56,7 +53,7 @@ export class CheckedFile {
     return new CheckedFile({ path, size: () => offset + bytes.length, read, close: () => undefined });
   }
 
-  /** Opens a file that must exist, with a handle of its own, so that other code can close or remove it meanwhile. If that fails, it reports damage and returns undefined. */
+  /** Opens a file that must exist, with a handle of its own, so that other code can close or remove it meanwhile. If that fails, it reports damage and returns undefined; a shortage of descriptors is thrown. */
   static open(
     fileSystem: FileSystem,
     path: string,
@@ -65,7 +62,9 @@ export class CheckedFile {
     try {
       return new CheckedFile(fileSystem.open(path, 'read'), found);
     } catch (error) {
-      found(damageAt(path, 0, A_FILE, reasonFor(errorCode(error))));
+      const failure = wrapFailure(path, 'open', error);
+      if (isShortage(error)) throw failure;
+      found({ ...damageOf(failure, path), expected: 'a file', actual: reasonFor(errorCode(error)) });
       return undefined;
     }
   }
@@ -76,7 +75,7 @@ export class CheckedFile {
     try {
       return this.#file.size();
     } catch (error) {
-      this.damaged(0, A_FILE, reasonFor(errorCode(error)));
+      this.damaged(0, 'a file', reasonFor(errorCode(error)));
       return 0;
     }
   }
@@ -136,11 +135,13 @@ export class CheckedFile {
 }
 
 function reasonFor(code = 'an unknown failure'): string {
-  return code === 'ENOENT' ? NO_FILE : `one that cannot be read: ${code}`;
+  return code === 'ENOENT' ? 'no file' : `one that cannot be read: ${code}`;
 }
 
 /** Damage as found, before the affected keys are known. */
 export interface Damage {
+  /** `missing`: the file does not exist. Code decides by this; `expected` and `actual` are only for people. */
+  readonly kind?: 'missing';
   readonly path: string;
   readonly offset: number;
   readonly expected: string;
@@ -156,12 +157,14 @@ export function damageAt(path: string, offset: number, expected: string, actual:
 }
 
 /** The damage that an error describes; `path` is used if the error names no file. */
-export function damageOf({ details, message }: CodedError, path: string): Damage {
+export function damageOf(error: CodedError, path: string): Damage {
+  const { details, message } = error;
   const { offset, expected, actual } = details;
-  return damageAt(
+  const damage = damageAt(
     typeof details['path'] === 'string' ? details['path'] : path,
     typeof offset === 'number' ? offset : 0,
     typeof expected === 'string' ? expected : 'a file that can be read',
     typeof actual === 'string' ? actual : message,
   );
+  return isMissingFile(error) ? { ...damage, kind: 'missing' } : damage;
 }

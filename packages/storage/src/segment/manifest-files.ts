@@ -4,13 +4,15 @@
  */
 import { equalBytes, errorCode, type CodedError } from '@htkv/base';
 
-import { corrupt, foreignFile, ioFailure } from '../base/failure.ts';
+import { corrupt, foreignFile } from '../base/failure.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { decodeManifest, encodeManifest, type Manifest, type ManifestReading } from '../format/manifest.ts';
 import {
   createFile,
   readWhole,
   removeQuietly,
+  syncDirectory,
+  syncDirectoryAsync,
   syncFile,
   syncFileAsync,
   writeFile,
@@ -113,14 +115,13 @@ function decodeGeneration(bytes: Uint8Array, generation: number): ManifestReadin
   };
 }
 
-/** Writes and syncs a new generation. Throws `STORAGE_NO_SPACE` or `STORAGE_IO`. */
+/**
+ * Writes and syncs a new generation. Throws `STORAGE_NO_SPACE` or `STORAGE_IO`. If only the directory cannot be opened, the manifest
+ * is complete, and a crash may leave it or the previous one: the files that either lists have to stay.
+ */
 export function publishManifest(fileSystem: FileSystem, directory: string, manifest: Manifest): void {
   writeManifest(fileSystem, directory, manifest, syncFile);
-  try {
-    fileSystem.syncDirectory(directory);
-  } catch (error) {
-    throw directoryNotSynced(directory, error);
-  }
+  syncDirectory(fileSystem, directory);
 }
 
 /**
@@ -142,20 +143,7 @@ async function syncDirectoryAfter(
   sync: Promise<void> | undefined,
 ): Promise<void> {
   await sync;
-  try {
-    if (fileSystem.syncDirectorySoon === undefined) fileSystem.syncDirectory(directory);
-    else await fileSystem.syncDirectorySoon(directory);
-  } catch (error) {
-    throw directoryNotSynced(directory, error);
-  }
-}
-
-/**
- * Always a failed sync, never an error that can be rolled back: the manifest is complete, and after a crash
- * it or the previous one may be found.
- */
-function directoryNotSynced(directory: string, error: unknown): CodedError {
-  return ioFailure(directory, 'sync', error);
+  await syncDirectoryAsync(fileSystem, directory);
 }
 
 /** Creates and writes the file of a new generation, and returns what `sync` returns. */

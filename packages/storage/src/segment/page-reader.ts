@@ -4,7 +4,7 @@
  */
 import { assert, CodedError } from '@htkv/base';
 
-import { corrupt, wrapFailure } from '../base/failure.ts';
+import { corrupt, isShortage, wrapFailure } from '../base/failure.ts';
 import { decodeCommitTrailer } from '../format/commit-trailer.ts';
 import type { ItemSource } from '../format/damaged-item.ts';
 import { newImage, PageWalk, type LogImage } from '../format/page-walk.ts';
@@ -69,13 +69,13 @@ export class PageReader {
     throw failure ?? corrupt(segment.path, start + filled, 'a record', 'the end of the file');
   }
 
-  /** Loads a page for a caller that can do without it; false if it cannot be read in full. */
+  /** Loads a page for a caller that can do without it; false if it cannot be read in full. Throws for a shortage. */
   tryLoad(segment: Segment, offset: number): boolean {
     try {
       return this.load(segment, offset) === 0;
     } catch (error) {
       // A reader that needs the data reports the error.
-      if (error instanceof CodedError) return false;
+      if (error instanceof CodedError && !isShortage(error)) return false;
       throw error;
     }
   }

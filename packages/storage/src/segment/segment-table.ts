@@ -11,6 +11,7 @@ import { Field } from '../threads/store-fields.ts';
 import type { SegmentHeader } from '../format/segment-header.ts';
 import { SegmentState } from '../format/manifest.ts';
 import type { Files } from '../fs/file-system.ts';
+import type { LentFiles } from './lent-files.ts';
 import { Segment } from './segment.ts';
 
 /**
@@ -36,6 +37,8 @@ export function segmentsFull({ inOrder, addresses: { slotCount } }: SegmentTable
 
 export class SegmentTable {
   readonly addresses: AddressSpace;
+  /** @internal Undefined in the commit thread, and if the file system has no descriptors. */
+  lent: LentFiles | undefined;
   readonly #fileSystem: Files;
   readonly #directory: string;
   readonly #control: ControlMemory;
@@ -76,9 +79,10 @@ export class SegmentTable {
   #scan(): Segment[] {
     const found: Segment[] = [];
     for (let slot = 0; slot < this.addresses.slotCount; slot += 1) {
-      const segment = this.find(slot);
+      const segment = this.#current(slot);
       if (segment !== undefined) found.push(segment);
     }
+    this.#closeComplete();
     return found.sort((one, other) => one.segmentId - other.segmentId);
   }
 
@@ -114,10 +118,10 @@ export class SegmentTable {
     assert(Segment.idIn(block) === 0, 'a slot holds one segment');
     this.#refresh();
     Segment.describe(block, header, chain, seed);
-    const segment = new Segment(this.#fileSystem, this.#directory, slot, block);
+    const segment = this.#find(slot)!;
     this.#inOrder.push(segment);
-    this.#bySlot[slot] = segment;
     this.#changed();
+    this.#closeComplete();
     return segment;
   }
 
@@ -154,6 +158,29 @@ export class SegmentTable {
 
   /** The segment in a slot; undefined if the slot is free. Any thread may call it at any time. */
   find(slot: number): Segment | undefined {
+    const known = this.#bySlot[slot];
+    if (known?.isPresent === true) return known;
+    // Another thread has changed the table. Listing it closes the files of all removed segments.
+    this.list();
+    return this.#current(slot);
+  }
+
+  /**
+   * @internal Closes the files of segments that another thread has removed, and opens those that attached threads read, or the
+   * `newest` ones. Takes no lock.
+   */
+  updateFiles(newest = 0): void {
+    const segments = this.list();
+    for (const [index, segment] of segments.entries()) {
+      try {
+        if (index >= segments.length - newest || this.lent?.isWanted(segment) === true) void segment.file;
+      } catch {
+        // A thread that reads the segment opens it itself, and reports the error.
+      }
+    }
+  }
+
+  #current(slot: number): Segment | undefined {
     const known = this.#bySlot[slot];
     if (known?.isPresent === true) return known;
     known?.close();
@@ -199,6 +226,7 @@ export class SegmentTable {
     const block = this.#control.segmentBlock(slot);
     if (Segment.idIn(block) === 0) return undefined;
     const segment = new Segment(this.#fileSystem, this.#directory, slot, block);
+    segment.lent = this.lent;
     this.#bySlot[slot] = segment;
     return segment;
   }
@@ -214,5 +242,9 @@ export class SegmentTable {
     if (version === this.#version) return;
     this.#version = version;
     this.#inOrder = this.#scan();
+  }
+
+  #closeComplete(): void {
+    if (this.lent?.isBorrower === true) for (const segment of this.#inOrder) segment.closeIfComplete();
   }
 }

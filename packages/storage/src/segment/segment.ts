@@ -2,8 +2,8 @@
  * A segment of the log: its position, how much of it belongs to the log, and this thread's open file. If the
  * segment is not active, anything in the file past `bytes` is not part of the log.
  *
- * All threads share the numbers, in the segment's block of the control memory. Each thread opens the file for
- * itself, because a file is closed when the thread that opened it ends.
+ * All threads share the numbers, in the segment's block of the control memory. Each thread that writes opens the
+ * file for itself, because a file is closed when the thread that opened it ends. For reads, see `lent-files.ts`.
  */
 import { assert } from '@htkv/base';
 
@@ -13,6 +13,7 @@ import { SegmentState, type ManifestEntry } from '../format/manifest.ts';
 import { SEGMENT_HEADER_BYTES, segmentSeed, type SegmentHeader } from '../format/segment-header.ts';
 import { openFile } from '../fs/checked-io.ts';
 import type { File, Files } from '../fs/file-system.ts';
+import { readOnlyFile, type LentFiles } from './lent-files.ts';
 
 /** Fields of a segment's control block. */
 const Field = {
@@ -63,6 +64,8 @@ export class Segment {
   /** By the store's clock, in milliseconds since the epoch. The writes of earlier segments are older. */
   readonly createdAt: number;
   readonly path: string;
+  /** @internal */
+  lent: LentFiles | undefined;
   readonly #fileSystem: Files;
   readonly #block: ControlBlock;
   #file: File | undefined;
@@ -242,29 +245,45 @@ export class Segment {
   /** The open file; opened for reading on first use. */
   get file(): File {
     assert(!this.#isClosed, 'a closed segment is not read');
-    this.#file ??=
-      this.#block.peek(Field.isFileLost) === 1
-        ? emptyFile(this.path)
-        : this.#fileSystem.open(this.path, 'read');
-    return this.#file;
+    if (this.#file === undefined) this.#use(this.#openForReading(), false);
+    return this.#file!;
+  }
+
+  #openForReading(): File {
+    if (this.#block.peek(Field.isFileLost) === 1)
+      return readOnlyFile(
+        this.path,
+        () => 0,
+        () => 0,
+      );
+    return this.lent?.isBorrower === true ? this.lent.borrow(this) : this.#fileSystem.open(this.path, 'read');
+  }
+
+  #use(file: File | undefined, isWritable: boolean): void {
+    if (file === this.#file) return;
+    this.lent?.lend(this, file);
+    this.#file?.close();
+    this.#file = file;
+    this.#isWritable = isWritable;
+  }
+
+  /** @internal Closes the file that this thread has written through, once the segment is complete. Needs no lock. */
+  closeIfComplete(): void {
+    const block = this.#block;
+    if (!this.#isWritable || block.peek(Field.state) === SegmentState.active) return;
+    if (block.peek(Field.durableBytes) === block.peek(Field.bytes)) this.#use(undefined, false);
   }
 
   /** The file, open for writing. Throws `STORAGE_IO` if it cannot be opened. */
   get writableFile(): File {
-    if (!this.#isWritable) {
-      const file = openFile(this.#fileSystem, this.path, 'write');
-      this.#file?.close();
-      this.#file = file;
-      this.#isWritable = true;
-    }
+    if (!this.#isWritable) this.#use(openFile(this.#fileSystem, this.path, 'write'), true);
     return this.#file!;
   }
 
   /** Takes over the file that the segment was created with. */
   adopt(file: File): void {
     assert(this.#file === undefined, 'a segment has one open file');
-    this.#file = file;
-    this.#isWritable = true;
+    this.#use(file, true);
   }
 
   /** The manifest entry of the segment; everything that it covers is durable. */
@@ -290,20 +309,6 @@ export class Segment {
 
   close(): void {
     this.#isClosed = true;
-    this.#file?.close();
-    this.#file = undefined;
+    this.#use(undefined, false);
   }
-}
-
-function emptyFile(path: string): File {
-  const refuse = (): void => assert(false, 'a lost file is not written');
-  return {
-    path,
-    size: () => 0,
-    read: () => 0,
-    write: refuse,
-    sync: refuse,
-    truncate: refuse,
-    close: () => undefined,
-  };
 }

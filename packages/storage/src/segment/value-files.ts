@@ -6,7 +6,7 @@
 import { equalBytes, errorCode } from '@htkv/base';
 
 import { crc32 } from '../base/crc32.ts';
-import { corrupt, wrapFailure } from '../base/failure.ts';
+import { corrupt, isShortage, wrapFailure } from '../base/failure.ts';
 import type { FileIdentity } from '../format/file-header.ts';
 import { storeFileName } from '../format/file-names.ts';
 import type { ValuePointer } from '../format/record.ts';
@@ -184,7 +184,7 @@ export class ValueFiles {
     }
   }
 
-  /** The header of a value's file; undefined if the file does not exist or cannot be read. */
+  /** The header of a value's file; undefined if the file does not exist or cannot be read. Throws for a shortage. */
   header(valueId: number): ValueHeader | undefined {
     let file: File | undefined;
     try {
@@ -192,7 +192,8 @@ export class ValueFiles {
       const bytes = new Uint8Array(VALUE_HEADER_BYTES);
       const reading = decodeValueHeader(bytes.subarray(0, file.read(bytes, 0)));
       return reading.kind === 'ok' ? reading.header : undefined;
-    } catch {
+    } catch (error) {
+      if (isShortage(error)) throw wrapFailure(this.path(valueId), 'open', error);
       return undefined;
     } finally {
       file?.close();

@@ -32,7 +32,7 @@ export function repairFiles(
     // An older manifest may come back, so the files stay until the next one is published.
     context.catalog.orphans = orphans.splice(0);
   }
-  removeOrphans(options.fileSystem, options.directory, orphans);
+  removeOrphans(context.fileSystem, context.directory, orphans);
   if (options.ballastBytes > 0 || scan.hasBallast) context.space.adopt(scan.hasBallast);
   return 'repaired';
 }

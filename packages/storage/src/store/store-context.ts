@@ -6,12 +6,12 @@ import { indexContext } from '../index/index-context.ts';
 import type { MemoryGrowth, StoreMemory } from '../index/store-memory.ts';
 import { logContext, type LogContext } from '../log/log-context.ts';
 import { Catalog } from '../segment/catalog.ts';
+import { LentFiles } from '../segment/lent-files.ts';
 import { PageRing } from '../segment/page-ring.ts';
 import { SegmentTable } from '../segment/segment-table.ts';
 import { ValueFiles } from '../segment/value-files.ts';
 import { wholeArray } from '../threads/allocate.ts';
-import { controlMemoryOf } from '../threads/shared-memory.ts';
-import { Field } from '../threads/store-fields.ts';
+import { controlMemoryOf, generationsOf } from '../threads/shared-memory.ts';
 import { threadContext, type ThreadRole } from '../threads/thread-context.ts';
 import type { ThreadSurroundings } from './store-options.ts';
 
@@ -46,8 +46,10 @@ export function storeContext(access: StoreAccess): StoreContext {
   } = access;
   const { directory, storeId, pageLog2, claim } = identity;
   const shared = controlMemoryOf(memory, pageLog2);
-  const fileSystem = fencedFiles(given, directory, claim, () => shared.block.peek(Field.nextGeneration));
+  const fileSystem = fencedFiles(given, directory, claim, generationsOf(shared));
   const segments = new SegmentTable(fileSystem, directory, shared);
+  if (fileSystem.readDescriptor !== undefined)
+    segments.lent = new LentFiles(shared.lentFiles, fileSystem, role.isAttached);
   const ring = new PageRing(memory.ring, wholeArray(memory.pageTable), pageLog2, shared);
   ring.isShared = role.isAttached;
   const setup = { identity, fileSystem, directory, storeId, now, randomBytes };

@@ -13,6 +13,9 @@ import { handleEvent, retryUntil } from '../threads/poison.ts';
 import { requireThreadMessages, watchThreads } from '../threads/registration.ts';
 import type { StoreContext } from './store-context.ts';
 
+/** Older segments are opened for the attached threads once they read them. */
+const SEGMENTS_LENT_AT_ONCE = 32;
+
 /** The stores that this process shares now. */
 const sharing = new Set<StoreSharing>();
 
@@ -50,6 +53,7 @@ export class StoreSharing {
       this.#stopWatching = watchThreads({ store: identity.name, slots, claims: false, onGone });
       sharing.add(this);
       ring.isShared = true;
+      this.#context.segments.updateFiles(SEGMENTS_LENT_AT_ONCE);
       this.#context.session.share();
       background.start();
     }

@@ -165,6 +165,8 @@ export const Field = {
   heldSequence: 73,
   /** `highestVersion` as of `writtenSequence`. */
   writtenVersion: 74,
+  /** 1 if the last rollback was for a file that could not be opened, 0 if it was for lack of space. */
+  isRollbackForFile: 75,
 } as const;
 
 /**
@@ -176,4 +178,4 @@ export const InstallState = { none: 0, underWay: 1, ending: 2 } as const;
 export const RECORD_FIELDS = 16;
 
 /** Number of fields in the block. */
-export const STORE_FIELDS = 75;
+export const STORE_FIELDS = 76;

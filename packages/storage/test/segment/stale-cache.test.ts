@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 
 import type { Lock } from '../../src/fs/file-system.ts';
 import { NodeFileSystem } from '../../src/fs/lock/node-file-system.ts';
-import { ZEROS_BYTES_MAX } from '../../src/segment/zeros-ahead.ts';
+import { FILLER_BYTES_MAX } from '../../src/segment/preallocation.ts';
 import type { LogStore } from '../../src/store/log-store.ts';
 import { openTrialStore } from '../trial-store.ts';
 
@@ -63,7 +63,7 @@ const CHANGES = {
   'a longer size': (path: string) => writeFileSync(path, 'more', { flag: 'a' }),
   'old zeros': (path: string) => {
     const bytes = readFileSync(path);
-    const start = bytes.length - ZEROS_BYTES_MAX;
+    const start = bytes.length - FILLER_BYTES_MAX;
     writeFileSync(path, bytes.fill(0, start, start + 64));
   },
 };

@@ -18,9 +18,16 @@ import { randomBytes } from 'node:crypto';
 
 import { wrapFailure } from '../../base/failure.ts';
 import type { Lock } from '../file-system.ts';
+import { identify } from '../node-files.ts';
 import type { LockHolder } from './lock-holder.ts';
 import type { LockObserver } from './lock-verdict.ts';
-import { directoryPlace, findDirectoryPlace, type DirectoryPlace } from './node-directory-place.ts';
+import {
+  directoryPlace,
+  findDirectoryPlace,
+  pinDirectory,
+  resolveLinks,
+  type DirectoryPlace,
+} from './node-directory-place.ts';
 import { acquireFileLock, probeFileLock, type FileLock } from './node-file-lock.ts';
 import { acquireFlock, acquireKernelLock, probeKernelLock, type KernelLock } from './node-kernel-lock.ts';
 import { LockFile, type LivenessCheck } from './node-lock-file.ts';
@@ -51,9 +58,10 @@ export const machineContext: LockContext = {
  * the directory, `EROFS`, `EACCES`, ...
  */
 export function lockDirectory(path: string, context: LockContext = machineContext): Lock {
-  const { name, isLocal } = context.place(path);
-  const kernelLock = context.acquireKernelLock(name, path);
-  const fileLock = kernelLock === 'busy' ? 'busy' : context.acquireFileLock(path);
+  const realPath = resolveLinks(path);
+  const { name, isLocal } = context.place(realPath);
+  const kernelLock = context.acquireKernelLock(name, realPath);
+  const fileLock = kernelLock === 'busy' ? 'busy' : context.acquireFileLock(realPath);
   const holder: LockHolder = {
     ...context.identity(),
     since: new Date().toISOString(),
@@ -62,13 +70,16 @@ export function lockDirectory(path: string, context: LockContext = machineContex
     kernelLock: typeof kernelLock === 'object' ? name : undefined,
     lockedFile: typeof fileLock === 'object' ? fileLock.inode : undefined,
   };
-  const lockFile = new LockFile(path, holder, isLocal, context.isAlive);
+  const lockFile = new LockFile(realPath, holder, isLocal, context.isAlive, path);
+  let unpin: (() => void) | undefined;
   const releaseKernelLocks = (): void => {
+    unpin?.();
     if (typeof fileLock === 'object') fileLock.release();
     if (typeof kernelLock === 'object') kernelLock.release();
   };
   try {
     if (fileLock === 'busy') throw lockFile.refusal();
+    unpin = pinDirectory(realPath);
     lockFile.acquire();
   } catch (error) {
     releaseKernelLocks();
@@ -78,7 +89,7 @@ export function lockDirectory(path: string, context: LockContext = machineContex
   const cancelNote = isLocal && process.platform === 'linux' ? undefined : noteAtExit(lockFile);
   let isHeld = true;
   return {
-    claim: { token: holder.token, isLocal },
+    claim: { token: holder.token, isLocal, directory: { path, realPath, identity: identify(realPath) } },
     release: () => {
       if (!isHeld) return;
       isHeld = false;

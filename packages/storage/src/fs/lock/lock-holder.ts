@@ -19,6 +19,8 @@ export interface LockHolder extends ProcessIdentity {
   readonly kernelLock: string | undefined;
   /** Inode of the file that the holder has locked; `undefined` if it could lock none. */
   readonly lockedFile: string | undefined;
+  /** Inode and creation time of this file itself, which tell it from a copy. Versions up to 0.4.0 do not record them. */
+  readonly file?: string | undefined;
   /** Whether the holder has reached the directory through a local file system. Versions up to 0.3.0 do not say. */
   readonly isLocal?: boolean | undefined;
   /** Set when the holder's program exits without having released the lock, except on a local disk of Linux. */
@@ -71,6 +73,7 @@ export function decodeLockHolder(text: string): LockHolder | undefined {
     directory: textOrNothing(fields['directory']) ?? kernelLock,
     kernelLock,
     lockedFile: textOrNothing(fields['lockedFile']),
+    file: textOrNothing(fields['file']),
     isLocal: typeof isLocal === 'boolean' ? isLocal : undefined,
     isExiting: isExiting === true ? true : undefined,
   };

@@ -23,6 +23,7 @@
  * without a start time, by the holder of the kernel lock, now ours   | gone
  * by a process that is visible from here and runs                    | held
  * by the holder of the locked file that is ours now, if it is local  | gone
+ * as another file, of which this is a copy, if it is local           | gone
  * on a Mac that was renamed, by the holder of the lock, now ours     | gone
  * by the holder of a locked file, who has noted that it exits        | gone
  * otherwise, in another container or on another host                 | unknown
@@ -46,6 +47,8 @@ export interface LockObserver extends ProcessIdentity {
   readonly lockedFile: string | undefined;
   /** Whether a process keeps its locked file when it copies the directory, as on Windows. */
   readonly keepsFileLocks?: boolean;
+  /** Whether the file is a copy of the one that the holder wrote, as after a restore into the same directory. */
+  readonly isCopy?: boolean;
 }
 
 /** `'unknown'`: the holder is on another machine, or in a container that is not visible from here. */
@@ -90,6 +93,7 @@ export function lockVerdictOf(
   if (!isVisible) {
     if (hasMachineLock && isLocal && observer.keepsFileLocks !== true) return 'gone';
     const haveFiles = holder.lockedFile !== undefined && observer.lockedFile !== undefined;
+    if (haveFiles && isLocal && observer.isCopy === true) return 'gone';
     return (hasFile && isLocal) || (haveFiles && holder.isExiting === true) ? 'gone' : 'unknown';
   }
   if (!isAlive(holder.pid, holder.startTime)) return 'gone';

@@ -1,7 +1,8 @@
 /** Identifies the directory that a path leads to, whether other machines can use it as well, and whether its device is full. */
 
-import { realpathSync, statfsSync, statSync } from 'node:fs';
+import { closeSync, openSync, realpathSync, statSync } from 'node:fs';
 
+import { spaceOf } from '../node-files.ts';
 import { hasLocalType } from '../node-mounts.ts';
 
 export interface DirectoryPlace {
@@ -30,12 +31,26 @@ export function directoryPlace(path: string): DirectoryPlace {
 
 /** False if that is not known. */
 export function isNearlyFull(path: string): boolean {
+  return (spaceOf(path)?.freeBytes ?? Infinity) < NEARLY_FULL_BYTES;
+}
+
+/** `path` without symbolic links; unchanged if they cannot be resolved. */
+export function resolveLinks(path: string): string {
   try {
-    const { blocks, bavail, bsize } = statfsSync(path);
-    return blocks > 0 && bavail * bsize < NEARLY_FULL_BYTES;
+    return realpathSync(path);
   } catch {
-    return false;
+    return path;
   }
+}
+
+/**
+ * Keeps a directory open, so that the system neither renumbers its inode nor gives that number to a new directory. Returns the
+ * function that closes it. Windows needs none of this: it does not rename a directory with open files.
+ */
+export function pinDirectory(path: string): (() => void) | undefined {
+  if (process.platform === 'win32') return undefined;
+  const descriptor = openSync(path, 'r');
+  return () => closeSync(descriptor);
 }
 
 function isLocal(path: string, device: bigint): boolean {

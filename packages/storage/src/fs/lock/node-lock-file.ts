@@ -26,10 +26,12 @@ import {
   readdirSync,
   readFileSync,
   renameSync,
+  statSync,
   unlinkSync,
   writeFileSync,
+  type BigIntStats,
 } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 
 import { ioFailure, isNoSpace } from '../../base/failure.ts';
 import { LOCK_BYTES_MAX, LOCK_FILE_NAME } from '../../format/file-names.ts';
@@ -57,6 +59,7 @@ interface Found {
   readonly identity: string;
   readonly holder: LockHolder | undefined;
   readonly modifiedMs: number;
+  readonly isCopy: boolean;
 }
 
 /**
@@ -65,13 +68,21 @@ interface Found {
  */
 export class LockFile {
   readonly #path: string;
+  readonly #shownPath: string;
   #holder: LockHolder;
   readonly #observer: LockObserver;
   readonly #isAlive: LivenessCheck;
   #temporaryCount = 0;
 
-  /** `holder` is the content to write. */
-  constructor(path: string, holder: LockHolder, isLocal: boolean, isAlive: LivenessCheck) {
+  /** `holder` is the content to write. Errors name the directory by `shownPath`. */
+  constructor(
+    path: string,
+    holder: LockHolder,
+    isLocal: boolean,
+    isAlive: LivenessCheck,
+    shownPath: string = path,
+  ) {
+    this.#shownPath = shownPath;
     this.#path = path;
     this.#holder = { ...holder, isLocal };
     this.#observer = { ...holder, isLocal, keepsFileLocks: process.platform === 'win32' };
@@ -225,7 +236,10 @@ export class LockFile {
     const descriptor = retried(() => openSync(path, 'wx', 0o600));
     try {
       inheritOwner(path, descriptor);
-      writeFileSync(descriptor, encodeLockHolder(this.#holder));
+      writeFileSync(
+        descriptor,
+        encodeLockHolder({ ...this.#holder, file: stampOf(fstatSync(descriptor, { bigint: true })) }),
+      );
     } finally {
       closeSync(descriptor);
     }
@@ -248,7 +262,7 @@ export class LockFile {
         uncachedText({ readUncached }, path) ?? readFileSync(descriptor, 'utf8'),
       );
       const identity = holder?.token ?? `${status.ino}-${Math.trunc(status.mtimeMs)}-${status.size}`;
-      return { identity, holder, modifiedMs: status.mtimeMs };
+      return { identity, holder, modifiedMs: status.mtimeMs, isCopy: isCopiedFile(path, holder) };
     } finally {
       closeSync(descriptor);
     }
@@ -266,8 +280,8 @@ export class LockFile {
     }
   }
 
-  #verdictOn({ holder, modifiedMs }: Found): LockVerdict {
-    if (holder !== undefined) return lockVerdictOf(holder, this.#observer, this.#isAlive);
+  #verdictOn({ holder, modifiedMs, isCopy }: Found): LockVerdict {
+    if (holder !== undefined) return lockVerdictOf(holder, { ...this.#observer, isCopy }, this.#isAlive);
     // The content is incomplete: its writer died, or is writing right now, if that is possible despite our
     // kernel locks.
     const { kernelLock, lockedFile, isLocal } = this.#observer;
@@ -276,7 +290,8 @@ export class LockFile {
   }
 
   #refusal(holder: LockHolder | undefined, verdict: LockVerdict): CodedError {
-    return lockRefusal(this.#path, join(this.#path, LOCK_FILE_NAME), { holder, verdict, self: this.#holder });
+    const path = this.#shownPath;
+    return lockRefusal(path, join(path, LOCK_FILE_NAME), { holder, verdict, self: this.#holder });
   }
 }
 
@@ -341,6 +356,23 @@ function uncachedText(files: Pick<Files, 'readUncached'>, path: string): string 
   const bytes = new Uint8Array(LOCK_BYTES_MAX);
   const count = files.readUncached?.(path, bytes, 0);
   return count === undefined ? undefined : new TextDecoder().decode(bytes.subarray(0, count));
+}
+
+/** The inode and creation time of a file, which no copy has both of. */
+function stampOf({ ino, birthtimeNs }: BigIntStats): string {
+  return `${ino}-${birthtimeNs}`;
+}
+
+/** Whether the lock file at `path` is a copy of the one that `holder` wrote. False if that is unknown. */
+export function isCopiedFile(path: string, holder: LockHolder | undefined): boolean {
+  if (holder?.file === undefined) return false;
+  const [file, directory] = [path, dirname(path)].map((each) =>
+    statSync(each, { bigint: true, throwIfNoEntry: false }),
+  );
+  if (file === undefined || directory === undefined) return false;
+  // Where the system has no creation times, Node reports the time of the last change instead.
+  const hasCreationTimes = directory.birthtimeNs !== directory.ctimeNs;
+  return hasCreationTimes ? holder.file !== stampOf(file) : !holder.file.startsWith(`${file.ino}-`);
 }
 
 /** Whether the file was written for another directory, and was copied here. Throws `STORAGE_IO`. */

@@ -6,6 +6,7 @@
  * Only the thread that opened the store does this. It reads the segment while holding the writer lock, since
  * pages may be evicted, and writes the file without it.
  */
+import { isShortage, wrapFailure } from '../../base/failure.ts';
 import type { Steps } from '../../base/steps.ts';
 import { COMMIT_TRAILER_BYTES, decodeCommitTrailer } from '../../format/commit-trailer.ts';
 import { UNIT_BYTES } from '../../format/geometry.ts';
@@ -122,7 +123,8 @@ export class SegmentSealing {
       writeFile(file, bytes.subarray(done, done + BYTES_PER_STEP), offset + done);
       this.#task.syncs.file(file);
       return true;
-    } catch {
+    } catch (error) {
+      if (isShortage(error)) throw wrapFailure(path, 'open', error);
       // The segment stays without a footer, but the space may be needed.
       if (file !== undefined) truncateQuietly(file, offset);
       return false;

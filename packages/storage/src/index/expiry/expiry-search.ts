@@ -5,6 +5,7 @@
  */
 import { CodedError } from '@htkv/base';
 
+import { isShortage } from '../../base/failure.ts';
 import { COMMIT_TRAILER_BYTES } from '../../format/commit-trailer.ts';
 import { UNIT_BYTES } from '../../format/geometry.ts';
 import { PageWalk } from '../../format/page-walk.ts';
@@ -47,6 +48,10 @@ export class ExpirySearch {
       this.#page.load(segment, start);
       if (!this.#visit(part)) this.#visitDamaged(part);
     } catch (error) {
+      if (isShortage(error)) {
+        this.#left.push(part);
+        throw error;
+      }
       // The keys of the page count as live, and a reader that needs one reports the error.
       if (!(error instanceof CodedError)) throw error;
     }

@@ -1,6 +1,7 @@
 /** Loads a saved ordered index: the inner nodes at once, and each block of leaves when it is needed. */
 import { CodedError } from '@htkv/base';
 
+import { isShortage } from '../../base/failure.ts';
 import { ORDER_BLOCKS } from '../../format/order.ts';
 import { BulkLoad } from './key-tree/bulk-load.ts';
 import { firstKeyAt } from './key-tree/key-entries.ts';
@@ -168,7 +169,7 @@ export class OrderLoader implements SavedBlocks {
 
   #fail(error: unknown): void {
     this.#abandon();
-    this.isLost = error instanceof CodedError && error.code !== 'STORAGE_ORDER_FULL';
+    this.isLost = error instanceof CodedError && error.code !== 'STORAGE_ORDER_FULL' && !isShortage(error);
   }
 
   #treeOf(blocks: SavedOrder['blocks'], from: number, end: number): number {

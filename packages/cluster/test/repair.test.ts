@@ -253,6 +253,7 @@ describe('damage', () => {
     const again = await cluster.open('c');
     await expect(again.put('c', 'new')).rejects.toMatchObject({ code: 'CLUSTER_OUTCOME_UNKNOWN' });
     expect(cluster.warnings.at(-1)).toContain('start the other nodes');
+    expect(again.stats().logProblem).toContain('damaged key');
     return again;
   }
 

@@ -1,6 +1,7 @@
 /** What a node learns from its regular roll call: whether it has diverged, whether space is short, and which nodes and copies are missing. */
 import { clusterFailure, NeedsRefill } from '../base/failure.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
+import { hasMissed } from '../replica/system-records.ts';
 import type { Members } from './members.ts';
 import { rollCall, type Digest, type NodeReport } from './roll-call.ts';
 import { shortageOf } from './space.ts';
@@ -33,12 +34,23 @@ export class Monitor {
     this.#replaceAfterMs = replaceAfterMs;
   }
 
-  /** Stops the node if two others had other outcomes than it. With one other, either of the two may be wrong. */
+  /** Stops the node if it has missed a loss, or two others had other outcomes. With one other, either may be wrong. */
   async compare(expected: readonly string[] = this.#members.list.nodes): Promise<NodeReport[]> {
     const { log, replica, tasks } = this.#node;
     const { index, chain } = replica.mark;
     const reports = await rollCall(log, index, expected);
-    const others = reports.filter((report) => (report.chain ?? chain) !== chain).map(({ node }) => node);
+    const witness = reports.find(({ lastLoss }) => hasMissed(replica.mark, lastLoss));
+    if (witness !== undefined) {
+      // With the same outcomes only its mark differs, so the others may still repair their keys from it.
+      const code = witness.chain === chain ? 'STORAGE_CORRUPT' : 'CLUSTER_DIVERGED';
+      tasks.stop(
+        new NeedsRefill(code, 'this replica has evaluated a write using keys that the members had lost'),
+      );
+    }
+    const others = reports
+      .filter((report) => !hasMissed(report, replica.mark.lastLoss))
+      .filter((report) => (report.chain ?? chain) !== chain)
+      .map(({ node }) => node);
     if (others.length >= 2) {
       const advice = 'empty its directory, and it refills';
       tasks.stop(

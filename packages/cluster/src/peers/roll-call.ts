@@ -2,6 +2,7 @@
 import { decodeJson, encodeJson } from '../log/json-message.ts';
 import type { Log } from '../log/log.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
+import type { Loss } from '../replica/system-records.ts';
 
 /** A checksum of a replica's contents at a record of the log. */
 export interface Digest {
@@ -25,6 +26,8 @@ export interface ReportDetails {
   readonly knowsClockReset?: true | undefined;
   readonly knowsLeases?: true | undefined;
   readonly digest?: Digest | undefined;
+  /** The damage for which the node's next record waits. Nodes of 0.4.0 do not report it. */
+  readonly blockedBy?: Loss | undefined;
 }
 
 export interface NodeReport extends ReportDetails {
@@ -32,6 +35,7 @@ export interface NodeReport extends ReportDetails {
   /** The log index of the node's last mark, which is on disk. */
   readonly index: number;
   readonly position: number;
+  readonly lastLoss?: Loss | undefined;
   /** The node's chain at the index of the question, if it knows that. */
   readonly chain?: number | undefined;
 }
@@ -51,12 +55,13 @@ export function serveRollCall(node: ClusterNode, details: () => ReportDetails): 
     const question = decodeJson(request) as Question;
     await follower.reach(question.index, tasks.now() + CATCH_UP_MS);
     tasks.throwIfStopped();
-    const { index, position } = replica.mark;
+    const { index, position, lastLoss } = replica.mark;
     const report: NodeReport = {
       ...details(),
       node: name,
       index,
       position,
+      lastLoss,
       chain: replica.chains.at(question.index),
     };
     await replica.engine.durable(position);

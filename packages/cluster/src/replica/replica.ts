@@ -7,12 +7,19 @@ import { crc32 } from 'node:zlib';
 import {
   FOLLOWER_ONLY,
   SingleNodeEngine,
+  type ApplyCommitsOptions,
   type Commit,
   type Environment,
   type StoreConfig,
   type SyncStore,
 } from '@htkv/engine';
-import { rewindTime, systemKeysOf, type KeySpace } from '@htkv/engine/internal';
+import {
+  applyWithLostKeys,
+  rewindTime,
+  systemKeysOf,
+  type DamagedKey,
+  type KeySpace,
+} from '@htkv/engine/internal';
 import { assert, decodeCommand, encodeCommand, equalBytes, type BatchCommand, type Move } from '@htkv/state';
 
 import { clusterFailure, LogWentBack } from '../base/failure.ts';
@@ -28,6 +35,7 @@ import {
   setMark,
   setRecord,
   writerKey,
+  type Loss,
   type Mark,
 } from './system-records.ts';
 
@@ -74,6 +82,8 @@ export class Replica {
   onMark: ((before: Mark, mark: Mark) => void) | undefined;
   /** Called with each batch of an entry, after it is applied. */
   readonly onBatch: Set<(batch: BatchCommand) => void> = new Set();
+  /** Set once the nodes agree that these keys of the next record are lost. */
+  agreedLoss: { readonly loss: Loss; readonly keys: readonly DamagedKey[] } | undefined;
   #mark: Mark | undefined;
   #markVersion: number | undefined;
 
@@ -165,6 +175,7 @@ export class Replica {
     const commits = entry !== undefined && this.#isNew(index, entry) ? this.#write(index, entry) : undefined;
     if (isReset || (commits === undefined && index % MARK_EVERY === 0))
       this.#write(index, undefined, isReset);
+    this.agreedLoss = undefined;
     this.index = index;
     return entry && { entry, commits };
   }
@@ -210,7 +221,8 @@ export class Replica {
     const fresh = submitted.filter((_, at) => known[at] === undefined);
     const batches = fresh.map(({ batch }) => decodeCommand(batch) as BatchCommand);
     let mark = before;
-    const commits = engine.applyCommitsSync(batches, {
+    const agreed = this.agreedLoss;
+    const options: ApplyCommitsOptions = {
       now: time,
       // Deletes come with system keys, such as the mark, and have to work on a full device.
       freesRoom: !batches.some(setsUserKey),
@@ -231,10 +243,15 @@ export class Replica {
           position,
           chain,
           resetIndex: isReset ? index : before.resetIndex,
+          lastLoss: agreed?.loss ?? before.lastLoss,
         };
         return [...writes, setMark(mark)];
       },
-    });
+    };
+    const commits =
+      agreed === undefined
+        ? engine.applyCommitsSync(batches, options)
+        : applyWithLostKeys(engine, batches, options, agreed.keys);
     if (engine.latestSequence() !== mark.position) throw writesLost();
     this.#adopt(mark, engine.latestVersion());
     this.onMark?.(before, mark);

@@ -21,6 +21,22 @@ export interface Mark {
   readonly chain: number;
   /** The index of the last reset of the clock. */
   readonly resetIndex?: number | undefined;
+  /** The last record that was applied although no node had all its keys intact. */
+  readonly lastLoss?: Loss | undefined;
+}
+
+/** A record of the log, and a digest of the damaged keys that it touches. */
+export interface Loss {
+  readonly index: number;
+  readonly keys: string;
+}
+
+/** Whether a replica has applied the record of `loss` from its own copies, and so perhaps with other outcomes. */
+export function hasMissed(
+  { index, lastLoss }: Pick<Mark, 'index' | 'lastLoss'>,
+  loss: Loss | undefined,
+): boolean {
+  return loss !== undefined && index >= loss.index && (lastLoss?.index ?? 0) < loss.index;
 }
 
 const SECOND_FORM = Uint8Array.of(0xff, 0x48, 0x54, 0x4b, 0x56, 2);

@@ -49,8 +49,16 @@ export function serveEntries({ name, log, replica, follower, tasks }: ClusterNod
   });
 }
 
-/** Serves the entries of a replica that waits to be refilled, for as long as `reader` returns a reader. */
-export function serveOldEntries(log: Log, name: string, reader: () => ReplicaReader | undefined): void {
+/**
+ * Serves the entries of a replica that waits to be refilled and has applied the log up to `index`, for as long as `reader`
+ * returns a reader.
+ */
+export function serveOldEntries(
+  log: Log,
+  name: string,
+  index: number,
+  reader: () => ReplicaReader | undefined,
+): void {
   // A subscription cannot be ended, and a request whose handler rejects gets no response from it.
   const requireReader = (): ReplicaReader => {
     const read = reader();
@@ -58,34 +66,36 @@ export function serveOldEntries(log: Log, name: string, reader: () => ReplicaRea
     return read;
   };
   serve(log, name, async () => (key, system) => requireReader()(key, system));
-  log.serve(WAITING, async () => {
+  log.serve(WAITING, async (request) => {
     requireReader();
+    const { before = Infinity } = decodeJson(request) as { readonly before?: number };
+    if (index >= before) throw new Error('the old replica has applied that record');
     return encodeJson(name);
   });
 }
 
-/** The names of the nodes that serve entries while they wait to be refilled. */
-export async function waitingNodes({ log, tasks }: ClusterNode): Promise<string[]> {
+/** The names of the nodes that wait to be refilled; with `before`, of those that have not applied that record. */
+export async function waitingNodes({ log, tasks }: ClusterNode, before?: number): Promise<string[]> {
   const names: string[] = [];
   const receive = (name: Uint8Array): boolean => {
     names.push(decodeJson(name) as string);
     return false;
   };
-  await tasks.unlessStopped(log.askAll(WAITING, encodeJson({}), WAITING_MS, receive).catch(() => {}));
+  await tasks.unlessStopped(log.askAll(WAITING, encodeJson({ before }), WAITING_MS, receive).catch(() => {}));
   return names;
 }
 
-/** The entry that `source` has, which may be further in the log than this node, or less far. Undefined if it sends none. */
+/** The entry that `source` has, which may be further in the log than this node, or less far. Undefined if it has none. */
 export async function askForEntry(
   { log, replica, tasks }: ClusterNode,
   source: string,
   key: Uint8Array,
   system: true | undefined,
-): Promise<EntryCopy | undefined> {
+): Promise<EntryCopy | 'no response' | undefined> {
   const request = encodeMessage({ index: replica.index, system }, key);
   const asked = log.ask(`entry.${source}`, request, timeoutFor(MESSAGE_BYTES_MAX));
   const bytes = await tasks.unlessStopped(asked.catch(() => undefined));
-  if (bytes === undefined) return undefined;
+  if (bytes === undefined) return 'no response';
   const [response, value] = decodeMessage(bytes);
   const { index, header } = response as Response;
   return header && { index, entry: { ...header, value } };

@@ -10,9 +10,9 @@ import { errorCode } from '@htkv/state';
 import type { Log, LogState } from '../log/log.ts';
 import { rollCall, type NodeReport } from '../peers/roll-call.ts';
 import type { Replica } from '../replica/replica.ts';
-import { CLUSTER, decodeMark, MARK } from '../replica/system-records.ts';
+import { CLUSTER, decodeMark, MARK, type Mark } from '../replica/system-records.ts';
 import { copyValues } from '../shards/copy-values.ts';
-import { serveOldEntries, type ReplicaReader } from '../shards/entry-requests.ts';
+import { serveOldEntries, type EntryCopy, type ReplicaReader } from '../shards/entry-requests.ts';
 import { receiveSnapshot } from '../shards/transfers.ts';
 import { randomId, type Startup } from './startup.ts';
 
@@ -34,8 +34,10 @@ export async function fill(startup: Startup, log: Log, { copies }: LogState, has
     old = undefined;
     await closing?.close();
   };
-  if (old !== undefined && !directory.hasDiverged)
-    serveOldEntries(log, options.node, () => old && readerOf(old));
+  // A node without a usable replica responds too, so that the others do not wait for its copy of a damaged key.
+  const mark = old === undefined || directory.hasDiverged ? undefined : markOf(old);
+  let read: ReplicaReader | undefined = (key, system) => old && mark && copyOf(old, mark, key, system);
+  serveOldEntries(log, options.node, mark?.index ?? 0, () => read);
   /** The spare bytes with which a second copy has failed. */
   let tooFewBytes = -Infinity;
   const attempt = async (): Promise<void> => {
@@ -77,6 +79,7 @@ export async function fill(startup: Startup, log: Log, { copies }: LogState, has
   try {
     await startup.retry(attempt);
   } finally {
+    read = undefined;
     await closeOld();
   }
 }
@@ -152,16 +155,22 @@ function openOld({ options, environment }: Startup): SingleNodeEngine | undefine
   }
 }
 
-/** Reads the old replica, unless it may have lost writes or has some after its mark. */
-function readerOf(old: SingleNodeEngine): ReplicaReader {
-  return (key, system) => {
+function markOf(old: SingleNodeEngine): Mark | undefined {
+  try {
     const bytes = old.system(CLUSTER).get(MARK);
-    const mark = bytes && decodeMark(bytes);
-    if (mark?.position !== old.latestSequence() || old.supports.uncertainUpToVersion !== undefined)
-      return undefined;
-    const entry = (system === true ? systemKeysOf(old) : old).getHeld(key);
-    return entry && { index: mark.index, entry };
-  };
+    return bytes && decodeMark(bytes);
+  } catch (error) {
+    if (isDamage(error)) return undefined;
+    throw error;
+  }
+}
+
+/** Reads the old replica, unless it may have lost writes or has some after its mark. */
+function copyOf(old: SingleNodeEngine, mark: Mark, key: Uint8Array, system?: true): EntryCopy | undefined {
+  if (mark.position !== old.latestSequence() || old.supports.uncertainUpToVersion !== undefined)
+    return undefined;
+  const entry = (system === true ? systemKeysOf(old) : old).getHeld(key);
+  return entry && { index: mark.index, entry };
 }
 
 function bytesOf(engine: SingleNodeEngine): number {

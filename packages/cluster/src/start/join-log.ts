@@ -32,8 +32,10 @@ export async function joinLog(startup: Startup, hasSkippedDamage = false): Promi
     const hasGap = replica !== undefined && (await hasLostWrites(replica));
     log = await connect(startup);
     const state = await findLog(startup, log, replica);
-    const isOwnOnly = replica === undefined && !hasSkippedDamage && !directory.needsRefill;
+    const isOwnOnly = replica === undefined && !hasSkippedDamage && !directory.hasDiverged;
     if (isOwnOnly && (await findSources(startup, log)).length === 0) {
+      // All nodes may have exited at the same damage, each to refill from another.
+      directory.needsRefill = false;
       log.close();
       lock!.release();
       [log, lock] = [undefined, undefined];

@@ -105,7 +105,7 @@ export class RunningNode {
     this.values = new RemoteValues(node, this.#shards, this.offloaded, this.dropper);
     const { values, offloaded, dropper } = this;
     this.balancer = new Balancer({ node, shards: this.#shards, values, dropper, spareBytes });
-    this.mender = new Mender(node, this.#shards, this.balancer);
+    this.mender = new Mender(node, this.#shards, this.balancer, this.monitor);
     const context = { node, members, values, offloaded, dropper };
     this.backups = new Backups({ ...context, randomId: () => randomId(environment) });
   }
@@ -178,6 +178,7 @@ export class RunningNode {
       valuesMissing: balancer.valuesMissing,
       members: balancer.wholeFor?.nodes,
       isDamaged: this.mender.isDamaged,
+      blockedBy: this.mender.blockedBy,
       knowsClockReset: true,
       knowsLeases: true,
       digest: this.#digests.latest,

@@ -14,6 +14,7 @@ import { resetClock } from '../peers/log-clock.ts';
 import { rollCall } from '../peers/roll-call.ts';
 import { checkRequestId } from '../replica/check-commit.ts';
 import { checkName, checkOptions, type ClusterOptions } from '../start/cluster-options.ts';
+import { BLOCKED } from '../shards/mender.ts';
 import { RunningNode } from '../start/running-node.ts';
 import { randomId } from '../start/startup.ts';
 import { NodeBackupPort } from './backup-port.ts';
@@ -213,7 +214,7 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
       keysMended: mender.keysMended,
       clockAheadMs: node.replica.aheadMs,
       leaseReads: node.leaseReads,
-      logProblem: node.log.problem,
+      logProblem: node.log.problem ?? (node.follower.isBlocked ? BLOCKED : undefined),
     };
   }
 

@@ -217,14 +217,20 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
 
   #submit(batch: BatchCommand, requestId: string | undefined, freesRoom: boolean): Promise<Commit<number>> {
     const { running, systemKeys } = this.#context;
-    const bytes = encodeCommit(systemKeys === undefined ? batch : onSystemKeys(batch));
+    const stored = systemKeys === undefined ? batch : onSystemKeys(batch);
+    const bytes = encodeCommit(stored);
     const { shortage } = running.monitor;
     const needsSpace =
       shortage !== undefined && !freesRoom && batch.commands.some(({ type }) => type === 'set');
+    const refusal = needsSpace
+      ? clusterFailure('CLUSTER_NO_SPACE', shortage)
+      : running.mender.refusalOf(stored);
     // A repeated request writes nothing, and must learn that it was applied.
-    if (needsSpace && (requestId === undefined || running.node.replica.resultOf(requestId) === undefined)) {
-      throw clusterFailure('CLUSTER_NO_SPACE', shortage);
-    }
+    if (
+      refusal !== undefined &&
+      (requestId === undefined || running.node.replica.resultOf(requestId) === undefined)
+    )
+      throw refusal;
     return running.node.submit({ batch: bytes, requestId });
   }
 

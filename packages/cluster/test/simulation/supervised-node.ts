@@ -57,7 +57,13 @@ export class SupervisedNode {
           throw isExcused ? new CodedError('CLUSTER_VALUE_UNAVAILABLE', 'it is damaged') : error;
         }),
       commit: async (commands, options) => {
-        const commit = await Promise.race([store.commit(commands, options), death]);
+        const commit = await Promise.race([store.commit(commands, options), death]).catch(
+          (error: unknown) => {
+            // The history check then requires that the write was not applied.
+            const isRefused = this.mayBeDamaged && errorCode(error) === 'CLUSTER_VALUE_UNAVAILABLE';
+            throw isRefused ? new CodedError('CLUSTER_UNAVAILABLE', 'its key is damaged') : error;
+          },
+        );
         if (options.requestId === undefined || this.#cluster.random.chance(0.9)) return commit;
         throw new CodedError('CLUSTER_OUTCOME_UNKNOWN', 'the response was lost on its way to the client');
       },

@@ -1,5 +1,5 @@
 /** The keys whose values a job could not read. It continues with the others, and reports these at its end. */
-import { isDamage as isLocalDamage } from '@htkv/engine/internal';
+import { isDamage } from '@htkv/engine/internal';
 import { CodedError, errorCode, keyText } from '@htkv/state';
 
 /** Codes of errors that say that values are lost. */
@@ -12,8 +12,8 @@ const DAMAGES: ReadonlySet<string | undefined> = new Set([
 /** How many keys an error names. */
 export const KEYS_MAX = 10_000;
 
-export function isDamage(error: unknown): boolean {
-  return DAMAGES.has(errorCode(error)) || isLocalDamage(error);
+export function isLostValue(error: unknown): boolean {
+  return DAMAGES.has(errorCode(error)) || isDamage(error);
 }
 
 export class UnreadableKeys {
@@ -23,7 +23,7 @@ export class UnreadableKeys {
   /** Calls of {@link add} so far. */
   added = 0;
 
-  /** `cause` is an error for which {@link isDamage} is true. */
+  /** `cause` is an error for which {@link isLostValue} is true. */
   add(key: Uint8Array, cause: Error): void {
     this.#cause ??= cause;
     this.added += 1;

@@ -6,7 +6,7 @@ import { Slices } from '../base/slices.ts';
 import type { MovingValue } from '../format/packed-object.ts';
 import { decodePlace, isPointer, type Place } from '../format/pointer.ts';
 import { enginesOf, holdersOf, namespaceHoldersOf, type Holder } from '../local/holders.ts';
-import { isDamage, type UnreadableKeys } from '../base/lost-keys.ts';
+import { isLostValue, type UnreadableKeys } from '../base/lost-keys.ts';
 import type { TierContext } from './tier-context.ts';
 
 export interface OffloadedEntry {
@@ -56,7 +56,7 @@ export async function* headerGroups(
     try {
       group = space.heads(range).toArray();
     } catch (error) {
-      if (!isDamage(error)) throw error;
+      if (!isLostValue(error)) throw error;
       keys = space.keys(range).toArray();
       group = keys.flatMap(
         (key) => unlessDamaged(key, lost, () => space.heads({ gte: key, lte: key }).toArray()) ?? [],
@@ -78,7 +78,7 @@ export function unlessDamaged<Result>(
   try {
     return read();
   } catch (error) {
-    if (!isDamage(error)) throw error;
+    if (!isLostValue(error)) throw error;
     lost.add(key, error as Error);
     return undefined;
   }
@@ -163,7 +163,7 @@ async function valuesOf(
     const found = await context.values.readAll(entries.map(({ pointer }) => pointer));
     return entries.map((entry, index) => new FetchedValue(entry, found[index]!));
   } catch (error) {
-    if (!isDamage(error)) throw error;
+    if (!isLostValue(error)) throw error;
     const objectIds = [...new Set(entries.map(({ pointer }) => pointer.objectId))];
     if (entries.length === 1 || (objectIds.length === 1 && errorCode(error) !== 'TIERING_CORRUPT')) {
       for (const { key } of entries) lost.add(key, error as Error);

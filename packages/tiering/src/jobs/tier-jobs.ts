@@ -12,7 +12,7 @@ import type { Figures, ValueCount } from '../local/records.ts';
 import { TIMER_MS_MAX } from '../objects/requests.ts';
 import { adoptOrphans, GarbageCollector, type GarbageReport } from './garbage.ts';
 import { storeUncertain } from '../base/failure.ts';
-import { isDamage, UnreadableKeys } from '../base/lost-keys.ts';
+import { isLostValue, UnreadableKeys } from '../base/lost-keys.ts';
 import { Migration } from './migration.ts';
 import { fetchValues, NOTHING_MOVED, sumOfMoves, type MoveReport } from './mover.ts';
 import { claimPrefix, readMarker, releasePrefix, takePrefix } from './owner.ts';
@@ -175,7 +175,7 @@ export class TierJobs {
 
   /** @internal Makes a value that cannot be read the tier's failure, until a verification finds no damage. */
   recordLoss(error: Error): void {
-    if (!isDamage(error)) return;
+    if (!isLostValue(error)) return;
     if (this.#loss === undefined) this.#failures += 1;
     this.#loss = error;
   }

@@ -6,7 +6,7 @@ import { fewAtATime } from '../base/few-at-a-time.ts';
 import { readObject } from '../format/object-format.ts';
 import type { ObjectRecord } from '../local/records.ts';
 import { requireSameLocation } from './location.ts';
-import { isDamage, UnreadableKeys, withKeys } from '../base/lost-keys.ts';
+import { isLostValue, UnreadableKeys, withKeys } from '../base/lost-keys.ts';
 import { allHolders, allPointers, offloadedValues, type OffloadedEntry } from './scans.ts';
 import type { TierContext } from './tier-context.ts';
 
@@ -42,7 +42,7 @@ export async function verify(context: TierContext, isQuick: boolean): Promise<Ti
       if (record === undefined && !isQuick) doubtful.add(objectId);
     } catch (error) {
       // An object that cannot be read now is not damaged.
-      if (!isDamage(error)) throw error;
+      if (!isLostValue(error)) throw error;
       // A backup that has its values in it still knows the objects of its original.
       if (errorCode(error) !== 'TIERING_OBJECT_MISSING' || used.has(objectId)) damages.push(error as Error);
       if (errorCode(error) !== 'TIERING_CORRUPT') return;

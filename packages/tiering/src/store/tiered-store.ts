@@ -14,7 +14,7 @@ import { ArgumentTypeError, isExpired } from '@htkv/state';
 import { NAMESPACE_KEYS, type OffloadingStore } from '@htkv/store/internal';
 
 import { tierClosed } from '../base/failure.ts';
-import { isDamage, withKeys } from '../base/lost-keys.ts';
+import { isLostValue, withKeys } from '../base/lost-keys.ts';
 import { SpareMemory } from '../base/spare-memory.ts';
 import { decodePlace } from '../format/pointer.ts';
 import { TierJobs } from '../jobs/tier-jobs.ts';
@@ -74,7 +74,7 @@ export class TieredStore extends TieredView {
     // Reads depend on no stored setting.
     const before = await records
       .settings()
-      .catch((error: Error) => (isDamage(error) && !store.supports.writes ? {} : Promise.reject(error)));
+      .catch((error: Error) => (isLostValue(error) && !store.supports.writes ? {} : Promise.reject(error)));
     const stored = withGiven(before, options);
     const settings = { ...given, ...stored };
     const onFailure = options.onFailure ?? warn;
@@ -142,7 +142,7 @@ export class TieredStore extends TieredView {
         try {
           return { value: await this.#read(entry) };
         } catch (error) {
-          if (!isDamage(error)) throw error;
+          if (!isLostValue(error)) throw error;
           const code = skipDamaged === true ? 'STORAGE_CORRUPT' : errorCode(error)!;
           // A new error, since reads of other keys in that object may share this one.
           throw withKeys(new CodedError(code, (error as Error).message, { cause: error }), [key]);

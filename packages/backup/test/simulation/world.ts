@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 
 import { continuousBackup, listBackups, type ContinuousBackup, type RestorePoint } from '@htkv/backup';
+import { noteCoverage } from '@htkv/development/long-run';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { errorCode } from '@htkv/state';
 import { SeededRandom } from '@htkv/storage/testing';
@@ -152,6 +153,7 @@ export class World implements Surroundings {
       // Another store may change the line between the pages of a listing.
       const isRace = errorCode(error) === 'BACKUP_DAMAGED' && this.#mayHaveForked;
       const isRival = errorCode(error) === 'BACKUP_AMBIGUOUS' && this.#mayHaveForked;
+      if (isRace || isRival) noteCoverage('failures excused by a possible fork', 1);
       if (!machine.isDead && !isGap && !isRace && !isRival && errorCode(error) !== 'TIERING_UNAVAILABLE')
         this.#unexpected.push(error);
     };
@@ -169,7 +171,7 @@ export class World implements Surroundings {
     }
     if (machine.isDead) return false;
     const line = store.backup.stats().line!;
-    if (!this.#mayHaveForked) assert.equal(line, store.promise?.line ?? line);
+    if (!skips('line checks', this.#mayHaveForked)) assert.equal(line, store.promise?.line ?? line);
     const since = store.promise?.line === line ? store.promise.since : this.now;
     store.promise = { commit, line, since, at: this.now, keepMs: store.keepMs };
     this.#promises.push(store.promise);
@@ -220,7 +222,7 @@ export class World implements Surroundings {
 
   /** A snapshot of the volume runs beside the original, and may keep less. */
   async #copy(store: Store): Promise<void> {
-    if (this.#stores.length > 1 || store.promise === undefined) return;
+    if (skips('copies', this.#stores.length > 1 || store.promise === undefined)) return;
     this.#hasCopyOrLateSnapshot = true;
     const copy = this.#add(new SimulatedMachine(this, store.machine.copyOfDisk()));
     copy.mayGapSince = store.mayGapSince;
@@ -229,7 +231,7 @@ export class World implements Surroundings {
 
   /** All stores are lost. One is restored, perhaps to an earlier time, and the next restore follows it. */
   async #loseMachine({ promise }: Store): Promise<void> {
-    if (promise === undefined) return;
+    if (skips('lost machines', promise === undefined)) return;
     for (const store of this.#stores.splice(0)) {
       if (store.mayGapSince !== undefined) this.#gaps.push([store.mayGapSince, this.now]);
       await this.#kill(store);
@@ -294,12 +296,15 @@ export class World implements Surroundings {
     const recent = this.#promises.filter(({ at }) => at >= this.now - this.#keepMs);
     const promise = recent.length === 0 ? undefined : this.random.pick(recent);
     const time = promise && this.#someTime(promise);
-    if (time !== undefined) await this.#expectRestored(promise!.line, time.commit, time.at);
+    if (!skips('restores', time === undefined))
+      await this.#expectRestored(promise!.line, time!.commit, time!.at);
   }
 
   /** Some branch of the line has `commit` at the time `at`, or without a time at least that. */
   async #expectRestored(line: string, commit: ModelCommit, at?: number): Promise<void> {
-    const listed = this.#mayHaveForked ? await listBackups({ from: new SimulatedMachine(this) }) : [{ line }];
+    const listed = skips('checks for a single branch', this.#mayHaveForked)
+      ? await listBackups({ from: new SimulatedMachine(this) })
+      : [{ line }];
     const branches = listed.filter((each) => each.line.startsWith(line));
     const results: (number | string)[] = [];
     for (const branch of branches) {
@@ -321,7 +326,7 @@ export class World implements Surroundings {
   async #checkBesideUpkeep(store: Store): Promise<void> {
     const promise = await this.#flushSurely(store);
     const time = this.#someTime(promise);
-    if (time === undefined || this.#mayHaveForked) return;
+    if (skips('restores during upkeep', time === undefined || this.#mayHaveForked)) return;
     const machine = new SimulatedMachine(this);
     let reads = this.random.below(6);
     let writing: Promise<void> | undefined;
@@ -329,10 +334,10 @@ export class World implements Surroundings {
       if (name.startsWith(promise.line) && reads-- === 0)
         await (writing = this.#busy(store, 40, this.random.pick([10_000, HOUR_MS / 4])));
     };
-    assert.equal((await this.#restore({ line: promise.line, at: time.at }, machine)).id, time.commit.id);
+    assert.equal((await this.#restore({ line: promise.line, at: time!.at }, machine)).id, time!.commit.id);
     // The restore does not wait for an object that it has read ahead and does not need.
     machine.onRequest = undefined;
-    await writing;
+    if (!skips('overlaps with upkeep', writing === undefined)) await writing;
   }
 
   async #finish(): Promise<void> {
@@ -360,4 +365,10 @@ export class World implements Surroundings {
     }
     assert.deepEqual(this.#unexpected, []);
   }
+}
+
+/** Returns `isSkipped`, and counts the case for the summary of the long run. */
+function skips(cases: string, isSkipped: boolean): boolean {
+  noteCoverage(`${cases} skipped`, Number(isSkipped), 1);
+  return isSkipped;
 }

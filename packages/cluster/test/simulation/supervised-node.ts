@@ -2,6 +2,7 @@
 import { ok } from 'node:assert/strict';
 
 import type { ClusterOptions, ClusterStore } from '@htkv/cluster';
+import { noteCoverage } from '@htkv/development/long-run';
 import { CodedError, errorCode } from '@htkv/engine';
 import type { TieredStore } from '@htkv/tiering';
 
@@ -54,6 +55,7 @@ export class SupervisedNode {
           // The last member has no other copy.
           const isExcused =
             this.mayBeDamaged && errorCode(error) === 'STORAGE_CORRUPT' && store.members.length === 1;
+          if (isExcused) noteCoverage('reads excused by damage', 1);
           throw isExcused ? new CodedError('CLUSTER_VALUE_UNAVAILABLE', 'it is damaged') : error;
         }),
       commit: async (commands, options) => {
@@ -61,6 +63,7 @@ export class SupervisedNode {
           (error: unknown) => {
             // The history check then requires that the write was not applied.
             const isRefused = this.mayBeDamaged && errorCode(error) === 'CLUSTER_VALUE_UNAVAILABLE';
+            if (isRefused) noteCoverage('writes refused for damage', 1);
             throw isRefused ? new CodedError('CLUSTER_UNAVAILABLE', 'its key is damaged') : error;
           },
         );
@@ -118,6 +121,7 @@ export class SupervisedNode {
           .pick<() => Promise<unknown>>(jobs)()
           .catch((error: unknown) => {
             const isExcused = this.#tier !== tiered || this.hasHadFullDisk;
+            if (isExcused) noteCoverage('tier failures excused by a stop or a full disk', 1);
             ok(
               isExcused || /^(CLUSTER_|TIERING_OTHER_MOVER|ENGINE_CLOSED)/.test(errorCode(error) ?? ''),
               error as Error,

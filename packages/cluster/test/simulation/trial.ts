@@ -5,6 +5,7 @@
 import { equal, ok } from 'node:assert/strict';
 
 import type { ClusterStore } from '@htkv/cluster';
+import { noteCoverage } from '@htkv/development/long-run';
 import { errorCode } from '@htkv/engine';
 import { catchDamage } from '@htkv/engine/internal';
 
@@ -123,7 +124,7 @@ class Trial {
     wipe: (node) => this.#wipe(node),
     // As a budget of disruptions allows it: each node once the one before is ready.
     replaceDisks: async () => {
-      if (this.#copies === 1) return;
+      if (skips('disk replacements', this.#copies === 1)) return;
       await this.#repair();
       await this.#trimLog();
       for (const node of this.#wanted) {
@@ -133,7 +134,7 @@ class Trial {
       }
     },
     fallBehindOnSmallDisk: async (node) => {
-      if (this.#copies === 1 || this.#wanted.size < 3) return;
+      if (skips('small disks', this.#copies === 1 || this.#wanted.size < 3)) return;
       await this.#repair();
       // Garbage, so that one copy certainly fits where this one is.
       await this.#trimLog();
@@ -145,7 +146,7 @@ class Trial {
     },
     damage: async (node) => {
       const { random } = this.#cluster;
-      if (!this.#mayWipe || this.#hasTier) return;
+      if (skips('damage steps', !this.#mayWipe || this.#hasTier)) return;
       this.#mayWipe = false;
       // Damage before a checkpoint shows only when it is read.
       if (random.chance(0.8)) void node.store?.replica.checkpoint().catch(() => {});
@@ -156,7 +157,7 @@ class Trial {
       const path = segments.at(-1);
       const length = path === undefined ? 0 : disk.bytesOf(path).length;
       // The end of the log has most of the records that still count.
-      if (length > 0)
+      if (!skips('bit flips', length === 0))
         disk.corrupt(path!, length - 1 - random.below(Math.min(length, 30_000)), 1 << random.below(8));
       node.start();
     },
@@ -191,7 +192,7 @@ class Trial {
       this.#revive();
     },
     scaleDown: (node) => {
-      if (this.#wanted.size > Math.max(2, this.#copies)) this.#wanted.delete(node);
+      if (!skips('scale-downs', this.#wanted.size <= Math.max(2, this.#copies))) this.#wanted.delete(node);
       return this.#repair();
     },
     revive: () => this.#revive(),
@@ -253,7 +254,7 @@ class Trial {
   }
 
   #wipe(node: SupervisedNode): void {
-    if (!this.#mayWipe) return;
+    if (skips('wipes', !this.#mayWipe)) return;
     this.#mayWipe = false;
     node.crash('wipe');
   }
@@ -358,4 +359,10 @@ class Trial {
 function droppedKeys({ replica }: ClusterStore): unknown[] {
   const heads = replica.heads().toArray();
   return heads.filter(([, { outside, valueBytes }]) => outside === true && valueBytes === 8);
+}
+
+/** Returns `isSkipped`, and counts the case for the summary of the long run. */
+function skips(cases: string, isSkipped: boolean): boolean {
+  noteCoverage(`${cases} skipped`, Number(isSkipped), 1);
+  return isSkipped;
 }

@@ -31,12 +31,16 @@ export interface LoadedCheckpoint {
 /**
  * Loads a checkpoint into an empty index. Throws `STORAGE_CORRUPT`, `STORAGE_FORMAT_UNSUPPORTED` or
  * `STORAGE_IO`.
+ *
+ * With `isRemainder`, it loads what is left of a checkpoint that compaction has outdated: the cells that point into the remaining
+ * log before its begin. Any other key has a record after the begin, or was dropped. The key counts are then unknown.
  */
 export function loadCheckpoint(
   source: StoreDirectory,
   manifest: Manifest,
   checkpointId: number,
   index: IndexBuilder,
+  isRemainder = false,
 ): LoadedCheckpoint {
   const path = pathOf(source, 'checkpoint', checkpointId);
   let file: CheckedFile | undefined;
@@ -46,18 +50,30 @@ export function loadCheckpoint(
     const header = readCheckpointHeader(file, checkpointId, manifest.identity.storeId)!;
     const segments = finished(readCheckpointSegments(file, header))!;
     requireSameLog(path, header, segments, manifest);
-    index.expectCheckpoint(header);
-    for (const { slot, garbageUnits } of segments) index.expectGarbage(slot, garbageUnits);
     const present = new Set(manifest.segments.map(({ segmentId }) => segmentId));
     const isCompactedSince = segments.some(({ segmentId }) => !present.has(segmentId));
-    const limits = limitsOf(segments, manifest);
+    if (!isRemainder) requireNeededSegments(path, header, segments, manifest);
+    else if (!isCompactedSince)
+      throw corrupt(path, 0, 'an outdated checkpoint', 'one that was refused for another reason');
+    const covered = (isRemainder ? segmentsBefore(header.begin, segments) : segments).filter(
+      ({ segmentId }) => present.has(segmentId),
+    );
+    index.expectCheckpoint(header);
+    for (const { slot, garbageUnits } of covered) index.expectGarbage(slot, garbageUnits);
+    const limits = limitsOf(covered, manifest);
     const addCells = (words: Int32Array, cells: number, offset: number): void => {
       if (areInLog(words, cells, limits)) index.addCells(words, cells);
+      else if (isRemainder) index.addCells(words, keepInLog(words, cells, limits));
       else if (isCompactedSince) throw outdated(path, 'a segment is gone');
       else throw corrupt(path, offset, 'cells that point into the log', 'one that points past its end');
     };
     finished(readCheckpointBlocks(file, header, addCells));
-    return { header, path, fileBytes, isCompactedSince };
+    return {
+      header: isRemainder ? { ...header, end: header.begin } : header,
+      path,
+      fileBytes,
+      isCompactedSince,
+    };
   } catch (error) {
     throw wrapFailure(path, 'read', error);
   } finally {
@@ -67,12 +83,11 @@ export function loadCheckpoint(
 
 /**
  * Checks that the checkpoint was made of the log that the manifest lists: everything before its begin is
- * unchanged, and the log is durable up to its end. Segments before its begin may have been removed since if no cell points
- * into them and all keys have a cell.
+ * unchanged, and the log is durable up to its end.
  */
 function requireSameLog(
   path: string,
-  { begin, end, isPartial }: CheckpointHeader,
+  { begin, end }: CheckpointHeader,
   segments: readonly CheckpointSegment[],
   manifest: Manifest,
 ): void {
@@ -91,6 +106,15 @@ function requireSameLog(
     if (entry.segmentId === begin.segmentId && begin.bytes > entry.bytes) throw refuse('a longer segment');
     if (entry.segmentId === end.segmentId && end.bytes > entry.bytes) throw refuse('a longer log');
   }
+}
+
+/** Segments before the begin of a checkpoint may have been removed since, if no cell points into them and all keys have a cell. */
+function requireNeededSegments(
+  path: string,
+  { begin, end, isPartial }: CheckpointHeader,
+  segments: readonly CheckpointSegment[],
+  manifest: Manifest,
+): void {
   // A partial checkpoint lacks the cells of some keys, so it does not say in which segments their records
   // are. Outdated cells are brought up to date along chains of records, which a missing segment would break.
   const needed = segments.filter(({ segmentId }) => isPartial === 1 || segmentId > begin.segmentId);
@@ -125,11 +149,29 @@ interface Limits {
 }
 
 function limitsOf(segments: readonly CheckpointSegment[], manifest: Manifest): Limits {
-  const present = new Set(manifest.segments.map(({ segmentId }) => segmentId));
   const addresses = new AddressSpace(manifest.alignmentLog2);
   const bytesBySlot = new Int32Array(addresses.slotCount);
-  for (const { segmentId, slot, bytes } of segments) if (present.has(segmentId)) bytesBySlot[slot] = bytes;
+  for (const { slot, bytes } of segments) bytesBySlot[slot] = bytes;
   return { addresses, bytesBySlot };
+}
+
+function segmentsBefore(
+  begin: CheckpointHeader['begin'],
+  segments: readonly CheckpointSegment[],
+): CheckpointSegment[] {
+  return segments
+    .filter(({ segmentId }) => segmentId <= begin.segmentId)
+    .map((segment) => (segment.segmentId === begin.segmentId ? { ...segment, bytes: begin.bytes } : segment));
+}
+
+/** Moves the cells that are within the limits to the front, and returns their number. */
+function keepInLog(words: Int32Array, cells: number, limits: Limits): number {
+  let kept = 0;
+  for (let word = 0; word < cells * 2; word += 2) {
+    const cell = words.subarray(word, word + 2);
+    if (areInLog(cell, 1, limits)) words.set(cell, 2 * kept++);
+  }
+  return kept;
 }
 
 /** Whether all cells have a key, and point between the header of their segment and its limit. */

@@ -4,6 +4,7 @@
  */
 import { CodedError } from '@htkv/base';
 
+import { isShortage } from '../base/failure.ts';
 import { sourceOf } from '../index/cold/footer-cache.ts';
 import { SegmentLookup } from '../index/cold/segment-lookup.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
@@ -33,7 +34,7 @@ function unlessUnreadable<Result>(read: () => Result): Result | undefined {
   try {
     return read();
   } catch (error) {
-    if (!(error instanceof CodedError)) throw error;
+    if (!(error instanceof CodedError) || isShortage(error)) throw error;
     return undefined;
   }
 }

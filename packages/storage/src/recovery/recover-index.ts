@@ -1,11 +1,13 @@
 /**
  * Recovers the complete index from the files of a store. It begins with the newest checkpoint that is valid
- * and matches the log, or with none; the report says why one was not used. The log alone is always
- * sufficient, so a damaged checkpoint never prevents opening.
+ * and matches the log, or with none; the report says why one was not used. An intact log is always
+ * sufficient, so a damaged checkpoint never prevents opening. Where the log is damaged, only a checkpoint knows which keys are
+ * affected; so then even one that compaction has outdated is used.
  */
 import { CodedError } from '@htkv/base';
 
-import { isShortage } from '../base/failure.ts';
+import { isDamage, isShortage } from '../base/failure.ts';
+import { CHECKPOINT_LOG_BYTES_MIN } from '../checkpoint/checkpoint-keeper.ts';
 import type { AddressSpace } from '../format/address.ts';
 import type { LogPosition } from '../format/checkpoint.ts';
 import type { Manifest } from '../format/manifest.ts';
@@ -33,6 +35,8 @@ export interface RecoveredIndex {
   readonly checkpointEnd: LogPosition | undefined;
   /** Whether some keys have no cell in the checkpoint. */
   readonly isPartial: boolean;
+  /** Whether compaction has outdated the checkpoint, so that only a part of it was used. */
+  readonly isRemainder: boolean;
   /** False if damage has left the key counts in doubt. */
   readonly areKeysCounted: boolean;
   /** The segment from which compaction had dropped keys by the end of the checkpoint; 0 for none. */
@@ -51,6 +55,7 @@ export const NOTHING_FOUND: RecoveredIndex = {
   checkpointBytes: 0,
   checkpointEnd: undefined,
   isPartial: false,
+  isRemainder: false,
   areKeysCounted: true,
   heldSegmentId: 0,
   checkpointRefusal: undefined,
@@ -62,6 +67,8 @@ export interface RecoverySource {
   readonly isOrdered: boolean;
   /** Whether damage in the log is collected instead of thrown. */
   readonly isTolerant: boolean;
+  /** See `short-tail.ts`. */
+  readonly mergeable: readonly number[];
   readonly scan: DirectoryScan;
   readonly manifest: Manifest;
   readonly context: IndexContext;
@@ -79,7 +86,7 @@ export function recoverIndex(source: RecoverySource): RecoveredIndex {
   const newLoader = (): IndexLoader => new IndexLoader(table.largestLog2, identity.indexLoadFactor);
   const loader = newLoader();
   const index = new IndexBuilder(loader, context);
-  const found = fromCheckpoint(source, index) ?? fromLog(source, index);
+  const found = fromBestSource(source, index);
   context.index.restore(index.counts, index.expiryTimes);
   const { control } = context;
   const held = context.segments.inLog.find(({ segmentId }) => segmentId === found.heldSegmentId);
@@ -101,6 +108,8 @@ export function recoverIndex(source: RecoverySource): RecoveredIndex {
   );
   control.stage(Field.heldSegmentId, found.heldSegmentId);
   control.stage(Field.checkpointId, found.checkpointId);
+  // Makes the next checkpoint due.
+  if (found.isRemainder) control.stage(Field.checkpointSegmentsEmptied, -1);
   control.stage(Field.checkpointEndSegment, found.checkpointEnd?.segmentId ?? 0);
   control.stage(Field.checkpointEndBytes, found.checkpointEnd?.bytes ?? 0);
   control.publish();
@@ -109,53 +118,71 @@ export function recoverIndex(source: RecoverySource): RecoveredIndex {
   return found;
 }
 
-/** Tries the checkpoint that the manifest lists, and then older ones that still exist. */
-function fromCheckpoint(source: RecoverySource, index: IndexBuilder): RecoveredIndex | undefined {
-  const { context, scan, manifest } = source;
-
-  let refusal: string | undefined;
-  for (const checkpointId of candidates(manifest, scan)) {
+/** Tries the checkpoint that the manifest lists, then older ones that still exist, and then the whole log. */
+function fromBestSource(source: RecoverySource, index: IndexBuilder): RecoveredIndex {
+  const { context, manifest, isTolerant } = source;
+  let checkpointRefusal: string | undefined;
+  const tryCheckpoint = (checkpointId: number, isRemainder: boolean): RecoveredIndex | undefined => {
     try {
-      const checkpoint = loadCheckpoint(context, manifest, checkpointId, index);
-      const isPartial = checkpoint.header.isPartial === 1;
-      if (isPartial && source.context.index.cold === undefined) {
-        const reason = 'lacks the keys that were evicted, and the store is opened without indexMemoryBudget';
-        throw new CodedError('STORAGE_CORRUPT', `${checkpoint.path} ${reason}`);
-      }
-      // A damaged segment may hide any evicted key, and so fail the lookups of all.
-      if (isPartial && context.identity.tolerateDamage === true)
-        throw new CodedError(
-          'STORAGE_CORRUPT',
-          `${checkpoint.path} lacks evicted keys, which tolerateDamage needs`,
-        );
-      const recovered = scanSegments(source, index, checkpoint);
-      const areKeysCounted = index.countUnread();
-      if (!areKeysCounted && context.index.cold !== undefined)
-        throw new CodedError(
-          'STORAGE_CORRUPT',
-          `${checkpoint.path} cannot account for evicted keys in a damaged log`,
-        );
-      const { keys } = checkpoint.header;
-      const orderRefusal = checkpoint.isCompactedSince ? undefined : restoreOrder(source, checkpointId);
-      return {
-        recovered,
-        checkpointId,
-        checkpointKeys: keys,
-        checkpointBytes: checkpoint.fileBytes,
-        checkpointEnd: checkpoint.header.end,
-        isPartial,
-        areKeysCounted,
-        heldSegmentId: checkpoint.header.heldSegmentId,
-        checkpointRefusal: refusal,
-        orderRefusal,
-      };
+      return { ...fromCheckpoint(source, index, checkpointId, isRemainder), checkpointRefusal };
     } catch (error) {
-      refusal ??= refusalOf(error);
-      startOver(source.context, index);
+      const refusal = refusalOf(error);
+      checkpointRefusal ??= refusal;
+      startOver(context, index);
+      return undefined;
     }
+  };
+  for (const checkpointId of candidates(source)) {
+    const found = tryCheckpoint(checkpointId, false);
+    if (found !== undefined) return found;
   }
-  if (refusal === undefined) return undefined;
-  return { ...fromLog(source, index), checkpointRefusal: refusal };
+  if (checkpointRefusal === undefined) return fromLog(source, index);
+  const tryRemainder = (): RecoveredIndex | undefined => tryCheckpoint(manifest.checkpointId, true);
+  if (isTolerant) return tryRemainder() ?? { ...fromLog(source, index), checkpointRefusal };
+  try {
+    return { ...fromLog(source, index), checkpointRefusal };
+  } catch (error) {
+    startOver(context, index);
+    const found = isDamage(error) ? tryRemainder() : undefined;
+    if (found === undefined) throw error;
+    return found;
+  }
+}
+
+function fromCheckpoint(
+  source: RecoverySource,
+  index: IndexBuilder,
+  checkpointId: number,
+  isRemainder: boolean,
+): RecoveredIndex {
+  const { context, manifest } = source;
+  const checkpoint = loadCheckpoint(context, manifest, checkpointId, index, isRemainder);
+  const { header, path, fileBytes, isCompactedSince } = checkpoint;
+  const refuse = (reason: string): Error => new CodedError('STORAGE_CORRUPT', `${path} ${reason}`);
+  const isPartial = header.isPartial === 1;
+  if (isPartial && context.index.cold === undefined)
+    throw refuse('lacks the keys that were evicted, and the store is opened without indexMemoryBudget');
+  // A damaged segment may hide any evicted key, and so fail the lookups of all.
+  if (isPartial && context.identity.tolerateDamage === true)
+    throw refuse('lacks evicted keys, which tolerateDamage needs');
+  if (isRemainder && context.index.cold !== undefined) throw refuse('cannot be used with indexMemoryBudget');
+  const recovered = scanSegments(source, index, checkpoint, isRemainder);
+  const areKeysCounted = index.countUnread() && !isRemainder;
+  if (!areKeysCounted && context.index.cold !== undefined)
+    throw refuse('cannot account for evicted keys in a damaged log');
+  return {
+    recovered,
+    checkpointId,
+    checkpointKeys: header.keys,
+    checkpointBytes: fileBytes,
+    checkpointEnd: header.end,
+    isPartial,
+    isRemainder,
+    areKeysCounted,
+    heldSegmentId: header.heldSegmentId,
+    checkpointRefusal: undefined,
+    orderRefusal: isCompactedSince ? undefined : restoreOrder(source, checkpointId),
+  };
 }
 
 /** Lets the ordered index begin with the file beside a checkpoint, if there is one; or returns why it must not. */
@@ -174,7 +201,10 @@ function fromLog(source: RecoverySource, index: IndexBuilder): RecoveredIndex {
 }
 
 /** Ids of the checkpoints to try, newest first. One that no manifest has listed was not completed. */
-function candidates(manifest: Manifest, scan: DirectoryScan): number[] {
+function candidates({ manifest, scan, mergeable }: RecoverySource): number[] {
+  // Segments to which a checkpoint points cannot be merged, and a short log is read as quickly without one.
+  const logBytes = manifest.segments.reduce((sum, { bytes }) => sum + bytes, 0);
+  if (mergeable.length > 0 && logBytes < CHECKPOINT_LOG_BYTES_MIN) return [];
   if (manifest.checkpointId === 0) return [];
   const ids = new Set([manifest.checkpointId, ...scan.checkpoints]);
   return [...ids].filter((id) => id <= manifest.checkpointId).sort((one, other) => other - one);
@@ -200,17 +230,18 @@ function startOver(context: IndexContext, index: IndexBuilder): void {
 }
 
 function scanSegments(
-  { scan, manifest, context, isTolerant }: RecoverySource,
+  { scan, manifest, context, mergeable, isTolerant }: RecoverySource,
   index: IndexBuilder,
   checkpoint: LoadedCheckpoint | undefined,
+  isRemainder = false,
 ): RecoveredSegments {
   const preload = new PagePreload(context.ring, manifest.segments);
   const recovered = recoverSegments({
     context,
     manifest,
-
     valueIds: scan.values,
-
+    mergeable: isRemainder ? [] : mergeable,
+    isRemainder,
     checkpoint: checkpoint?.header,
     index,
     tolerated: isTolerant ? new ToleratedDamage() : undefined,

@@ -37,6 +37,7 @@ import type { Segment } from '../segment/segment.ts';
 import { refuseStaleFile } from '../segment/stale-cache.ts';
 import { rereadEnd } from '../segment/preallocation.ts';
 import type { IndexBuilder } from './index-builder.ts';
+import { MERGED_SEGMENTS_MIN } from './short-tail.ts';
 import type { RecoveredGroup, ScannedSegment, ToleratedDamage } from './tolerated-damage.ts';
 
 /** A valid group that may not be on disk, as offsets into `bytes`. */
@@ -49,6 +50,8 @@ export interface UnprovenGroup {
 
 export interface RecoveredSegments {
   readonly unproven: readonly UnprovenGroup[];
+  /** Ids of the segments that have left the table: all their groups are in `unproven`. */
+  readonly merged: readonly number[];
   readonly bytes: number;
   readonly groups: number;
   readonly records: number;
@@ -65,6 +68,7 @@ export interface RecoveredSegments {
 /** The start of a newly created store. */
 export const NOTHING_RECOVERED: RecoveredSegments = {
   unproven: [],
+  merged: [],
   bytes: 0,
   groups: 0,
   records: 0,
@@ -83,6 +87,10 @@ export interface RecoverOptions {
 
   /** The checkpoint whose cells are in the index; undefined to read the whole log. */
   readonly checkpoint: CheckpointHeader | undefined;
+  /** Whether the index has only those of its cells that point before its begin; see `loadCheckpoint`. */
+  readonly isRemainder: boolean;
+  /** See `short-tail.ts`. */
+  readonly mergeable: readonly number[];
   readonly index: IndexBuilder;
   /** Takes the damage that is otherwise thrown. */
   readonly tolerated: ToleratedDamage | undefined;
@@ -103,7 +111,9 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
   const missingValues: MissingValue[] = [];
   const valueIds = new Set<number>();
   const sum = { bytes: 0, groups: 0, records: 0, tornBytes: 0 };
-  const progress = new CheckpointProgress(options.index, checkpoint);
+  const progress = new CheckpointProgress(options.index, options.isRemainder ? undefined : checkpoint);
+  const unreferenced = options.mergeable.filter((segmentId) => segmentId > (checkpoint?.end.segmentId ?? 0));
+  const merged = unreferenced.length >= MERGED_SEGMENTS_MIN ? unreferenced : [];
   let highestVersion = Math.max(manifest.highestVersion, checkpoint?.highestVersion ?? 0);
   let lastSequence = Math.max(manifest.lastSequence, checkpoint?.lastSequence ?? 0);
   let predecessor: ManifestEntry | undefined;
@@ -124,6 +134,7 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
     if (from > SEGMENT_HEADER_BYTES) segment.extend(checkpoint!.begin);
     sum.tornBytes += scanned.tornBytes;
     options.index.expectMore(groups.reduce((count, group) => count + group.newKeyCount, 0));
+    const isMerged = merged.includes(entry.segmentId);
     for (const group of groups) {
       const isProven = group.end <= scanned.provenBytes;
       const values = separatedValues(image, group);
@@ -147,7 +158,7 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
       highestVersion = Math.max(highestVersion, group.trailer.highestVersion);
       lastSequence = Math.max(lastSequence, group.trailer.lastSequence);
       // A read-only store accepts unproven groups without rewriting them.
-      if (!isProven && !options.context.isReadOnly) {
+      if (isMerged || (!isProven && !options.context.isReadOnly)) {
         const { firstSequence } = group.trailer;
         unproven.push({ bytes, records: group.records, firstSequence });
         buffer.keep();
@@ -158,7 +169,8 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
     }
     progress.requireReached(segment);
     segment.markDurable();
-    options.onSegment(segment, entry, bytes, verifiedFrom);
+    if (isMerged) options.context.segments.removeLast();
+    else options.onSegment(segment, entry, bytes, verifiedFrom);
   }
   progress.finish();
   requireNewestValues(options, missingValues);
@@ -166,6 +178,7 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
   return {
     ...sum,
     unproven,
+    merged,
     highestVersion,
     lastSequence,
     valueIds,

@@ -7,6 +7,7 @@
  * written in as many groups and segments as necessary. All of them become part of the store together, when a
  * manifest lists their segments.
  */
+import { isNoSpaceFailure } from '../base/failure.ts';
 import { storeFileName } from '../format/file-names.ts';
 import { SegmentState } from '../format/manifest.ts';
 import {
@@ -19,6 +20,7 @@ import {
   type RecordHead,
   type ValuePointer,
 } from '../format/record.ts';
+import { removeQuietly } from '../fs/checked-io.ts';
 import type { LogContext } from '../log/log-context.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
@@ -81,13 +83,22 @@ export interface TakenRecords {
  */
 export function repairTail(
   rewriter: TailRewriter,
-  { segments, ring }: { readonly segments: SegmentTable; readonly ring: PageRing },
+  { segments, ring, log, fileSystem }: LogContext,
   unproven: readonly UnprovenGroup[],
   taken?: TakenRecords,
 ): string[] {
   const unneeded = endLastSegment(segments, ring);
-  if (taken !== undefined) rewriter.rewrite(taken.records, taken.sequence);
-  for (const group of unproven) rewriter.rewrite(rewrittenRecords(group), group.firstSequence);
+  const kept = segments.inOrder.length;
+  try {
+    if (taken !== undefined) rewriter.rewrite(taken.records, taken.sequence);
+    for (const group of unproven) rewriter.rewrite(rewrittenRecords(group), group.firstSequence);
+    log.commit(false);
+  } catch (error) {
+    // No manifest lists the copies, and the next attempt needs their space.
+    if (isNoSpaceFailure(error))
+      for (const { path } of segments.inOrder.slice(kept)) removeQuietly(fileSystem, path);
+    throw error;
+  }
   rewriter.finish();
   return unneeded;
 }

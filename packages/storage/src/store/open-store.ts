@@ -8,9 +8,9 @@
  * 4. After an unclean stop, the end of the log is rewritten to a new segment. Unreferenced files are removed, once a
  *    manifest without them is known to be durable (`repair-files.ts`).
  *
- * If that meets damage, `tolerateDamage` repeats it from step 2 with readers that get past it (`recovery/tolerated-damage.ts`).
+ * An attempt that does not return a store fails, or names a {@link RetryReason}. Each reason changes the next attempt.
  */
-import { assert, CodedError, toHex } from '@htkv/base';
+import type { CodedError } from '@htkv/base';
 
 import {
   corrupt,
@@ -26,14 +26,12 @@ import {
 } from '../base/failure.ts';
 import type { StartRunner } from '../commit/background-commit.ts';
 import { recoverManifest } from '../damage/recover-manifest.ts';
-import { AddressSpace } from '../format/address.ts';
 import { FORMAT_MAJOR, formatUnsupported } from '../format/file-header.ts';
 import { storeFileName } from '../format/file-names.ts';
-import { pageLog2For } from '../format/geometry.ts';
 import type { Manifest } from '../format/manifest.ts';
 import type { FileSystem, Lock } from '../fs/file-system.ts';
 import { hasCopiedLock } from '../fs/lock/node-lock-file.ts';
-import { planMemory, readCacheOf } from '../index/store-memory.ts';
+import { shortTail } from '../recovery/short-tail.ts';
 import {
   holdsNoStore,
   isSameScan,
@@ -41,20 +39,43 @@ import {
   scanDirectory,
   type DirectoryScan,
 } from '../segment/directory-scan.ts';
-import { compactedSequenceOf, scanFinishedManifests, scanManifests } from '../segment/manifest-files.ts';
-import { HOW_TO_ENLARGE } from '../segment/segment-table.ts';
+import { scanFinishedManifests, scanManifests } from '../segment/manifest-files.ts';
 import { refuseStaleLog } from '../segment/stale-cache.ts';
 import { Ballast } from '../space/ballast.ts';
-import { segmentBytesOn } from '../space/space-policy.ts';
 import { NO_ARRAY } from '../threads/allocate.ts';
-import { leftMemory } from '../threads/left-memory.ts';
-import { Field } from '../threads/store-fields.ts';
 import { releaseMemory } from './close-store.ts';
 import { LogStore, type OpenedStore } from './log-store.ts';
+import { preparedContext } from './prepare-context.ts';
 import { recoverStore, type Attempt, type ChosenManifest } from './recover-store.ts';
 import { repairFiles } from './repair-files.ts';
-import { storeContext, type StoreContext } from './store-context.ts';
+import type { StoreContext } from './store-context.ts';
 import type { StoreOptions } from './store-options.ts';
+
+type RetryReason =
+  /** A writer has replaced files while a read-only store was being opened. */
+  | 'writerRaced'
+  /** Short segments could not be merged. The store opens without that. */
+  | 'mergeFailed'
+  /** The repair needs the space of the ballast. */
+  | 'deviceFull'
+  /** `tolerateDamage` uses readers that get past damage; see `recovery/tolerated-damage.ts`. */
+  | 'damage'
+  /** Damage hides which writes are lost, so the store opens read-only. */
+  | 'uncertain'
+  /** The repair has removed segments to which the index points. */
+  | 'indexOutdated';
+
+/** The state of the loop in {@link openStore}. */
+interface Opening {
+  options: Attempt;
+  /** Kept from one attempt to the next. */
+  lock: Lock | undefined;
+  readonly retries: RetryReason[];
+  /** What the current attempt has found so far. */
+  found: { scan?: DirectoryScan; manifest?: Manifest | undefined; isMerging?: boolean };
+}
+
+const RACES_MAX = 4;
 
 /**
  * Opens or creates the store of a directory. Throws `STORAGE_NOT_FOUND`, `STORAGE_EXISTS`, `STORAGE_LOCKED`,
@@ -62,46 +83,51 @@ import type { StoreOptions } from './store-options.ts';
  * `STORAGE_STALE_CACHE`, `STORAGE_TOO_SMALL`, `STORAGE_NO_SPACE` or `STORAGE_IO`, and then releases what it had acquired. O(log).
  */
 export function openStore(options: StoreOptions): LogStore {
+  const opening: Opening = { options, lock: undefined, retries: [], found: {} };
   try {
-    return attemptOpening(options);
-  } catch (error) {
-    if (!isDamage(error)) throw error;
-    if (options.tolerateDamage !== true) throw withToleranceAdvice(error);
-    return attemptOpening({ ...options, refusal: error });
-  }
-}
-
-function attemptOpening(options: Attempt): LogStore {
-  try {
-    return options.readOnly ? openForReading(options) : openForWriting(options);
-  } catch (error) {
-    throw isSystemFailure(error) ? wrapFailure(options.directory, 'open', error) : error;
-  }
-}
-
-/**
- * A writer may replace files while they are read. If the directory has changed, or another manifest counts,
- * apparent damage leads to another attempt.
- */
-const READ_ATTEMPTS = 5;
-
-function openForReading(options: Attempt): LogStore {
-  const { fileSystem, directory } = options;
-  let scan = scanDirectory(fileSystem, directory);
-  for (let attempt = 1; ; attempt += 1) {
-    if (scan === undefined || holdsNoStore(scan)) throw storeMissing(directory);
-    let chosen: ChosenManifest | undefined;
-    try {
-      chosen = chooseManifest(options, scan, undefined);
-      return openScanned(options, scan, undefined, chosen);
-    } catch (error) {
-      const again = scanDirectory(fileSystem, directory);
-      const isStale =
-        again === undefined || !isSameScan(scan, again) || isSuperseded(options, again, chosen?.manifest);
-      if (attempt === READ_ATTEMPTS || !isStale) throw error;
-      scan = again;
+    for (;;) {
+      let result: LogStore | RetryReason;
+      try {
+        result = attempt(opening);
+      } catch (error) {
+        const failure = failureOf(error, options);
+        result = reasonToRetry(failure, opening);
+        if (result === 'damage') opening.options = { ...opening.options, refusal: failure as CodedError };
+      }
+      if (result instanceof LogStore) return result;
+      if (result === 'uncertain') opening.options = { ...opening.options, readOnly: true };
+      if (result === 'deviceFull') new Ballast(options.fileSystem, options.directory).cut(0);
+      opening.retries.push(result);
+      opening.found = {};
     }
+  } catch (error) {
+    opening.lock?.release();
+    throw failureOf(error, options);
   }
+}
+
+function failureOf(error: unknown, { directory }: StoreOptions): unknown {
+  return isSystemFailure(error) ? wrapFailure(directory, 'open', error) : error;
+}
+
+/** Throws the error for the caller if another attempt would not help. */
+function reasonToRetry(failure: unknown, opening: Opening): RetryReason {
+  const { options, lock, retries, found } = opening;
+  if (lock === undefined && hasWriterRaced(opening)) return 'writerRaced';
+  const isFull = isNoSpaceFailure(failure);
+  if (found.isMerging === true && (isFull || isDamage(failure))) return 'mergeFailed';
+  const hasBallast = lock !== undefined && found.scan?.hasBallast === true;
+  if (isFull && hasBallast && !retries.includes('deviceFull')) return 'deviceFull';
+  if (!isDamage(failure) || retries.includes('damage')) throw failure;
+  if (options.tolerateDamage !== true) throw withToleranceAdvice(failure);
+  return 'damage';
+}
+
+function hasWriterRaced({ options, retries, found: { scan, manifest } }: Opening): boolean {
+  const races = retries.length - 1 - retries.findLastIndex((reason) => reason !== 'writerRaced');
+  if (scan === undefined || races === RACES_MAX) return false;
+  const again = scanDirectory(options.fileSystem, options.directory);
+  return again === undefined || !isSameScan(scan, again) || isSuperseded(options, again, manifest);
 }
 
 /** Whether a newer manifest counts by now. A writer completes one in place, so no name in the directory shows it. */
@@ -116,19 +142,14 @@ function isSuperseded(options: StoreOptions, scan: DirectoryScan, manifest: Mani
   }
 }
 
-function openForWriting(options: Attempt): LogStore {
+/** Creates the directory if necessary, and takes its lock. */
+function lockForWriting(options: Attempt): Lock {
   const { fileSystem, directory, createIfMissing } = options;
   const before = scanDirectory(fileSystem, directory);
   if (!createIfMissing && (before === undefined || holdsNoStore(before))) throw storeMissing(directory);
   if (before === undefined) fileSystem.makeDirectory(directory);
   else if (options.refusal === undefined) refuseRemains(fileSystem, directory, before);
-  const lock = takeLock(fileSystem, directory);
-  try {
-    return openLocked(options, lock);
-  } catch (error) {
-    lock.release();
-    throw error;
-  }
+  return takeLock(fileSystem, directory);
 }
 
 /** Space for the files with which a lock is taken over. */
@@ -149,127 +170,41 @@ function takeLock(fileSystem: FileSystem, directory: string): Lock {
   }
 }
 
-/** Opens the store once it is locked. On a full device, tries again after removing the ballast. */
-function openLocked(options: Attempt, lock: Lock): LogStore {
-  const { fileSystem, directory } = options;
-  const scan = scanDirectory(fileSystem, directory);
-  if (scan === undefined) throw storeMissing(directory);
-  refuseStaleLog(fileSystem, directory, scan, lock.claim);
-  try {
-    return openScanned(options, scan, lock);
-  } catch (error) {
-    if (!scan.hasBallast || !(isNoSpace(error) || isNoSpaceFailure(error))) throw error;
-    new Ballast(fileSystem, directory).cut(0);
-    const store = openScanned(options, scanDirectory(fileSystem, directory) ?? scan, lock);
-    store.space.retake();
-    return store;
-  }
-}
-
-/** Opens the store found by a scan of the directory: recovers it, and repairs it unless it is read-only, which needs no `lock`. */
-function openScanned(
-  options: Attempt,
-  scan: DirectoryScan,
-  lock: Lock | undefined,
-  chosenBefore?: ChosenManifest,
-): LogStore {
+/** Recovers the store, and repairs it unless it is read-only. */
+function attempt(opening: Opening): LogStore | RetryReason {
+  const { options, retries, found } = opening;
   const { fileSystem, directory, readOnly } = options;
+  const lock = readOnly ? opening.lock : (opening.lock ??= lockForWriting(options));
+  const scan = scanDirectory(fileSystem, directory);
+  if (scan === undefined || (readOnly && holdsNoStore(scan))) throw storeMissing(directory);
+  found.scan = scan;
+  if (lock !== undefined) refuseStaleLog(fileSystem, directory, scan, lock.claim);
   const startedAt = options.monotonicTime();
-  const chosen = chosenBefore ?? chooseManifest(options, scan, lock);
+  const chosen = chooseManifest(options, scan, lock);
+  found.manifest = chosen.manifest;
   // A rebuilt manifest does not know for which size the store was made.
   const sized = chosen.tolerated?.stretch ? { ...options, maxLogSize: undefined } : options;
   const context = preparedContext(sized, scan, chosen.manifest, lock);
+  let isOpen = false;
   try {
-    const recovery = recoverStore(context, options, scan, chosen, startedAt);
+    const mergeable = readOnly || retries.length > 0 ? [] : shortTail(context, chosen.manifest);
+    found.isMerging = mergeable.length > 0;
+    const recovery = recoverStore(context, options, scan, { ...chosen, mergeable }, startedAt);
     const { report } = recovery;
-    if (report.uncertainUpToVersion !== undefined && !readOnly) {
-      discard(context);
-      return openScanned({ ...options, readOnly: true }, scan, lock);
-    }
+    if (report.uncertainUpToVersion !== undefined && !readOnly) return 'uncertain';
     const startRunner = commitRunnerStart(options, context);
     const leave = (): void => lock?.release();
     const store = new LogStore({ context, report, startRunner, leave } satisfies OpenedStore);
-    if (readOnly || repairFiles(store, options, scan, recovery) === 'repaired') return store;
-    discard(context);
-    return openScanned(options, scanDirectory(fileSystem, directory) ?? scan, lock);
-  } catch (error) {
-    discard(context);
-    throw error;
+    if (!readOnly && repairFiles(store, options, scan, recovery) === 'reopen') return 'indexOutdated';
+    if (retries.includes('deviceFull')) store.space.retake();
+    isOpen = true;
+    return store;
+  } finally {
+    if (!isOpen) {
+      context.segments.close();
+      releaseMemory(context);
+    }
   }
-}
-
-function discard(context: StoreContext): void {
-  context.segments.close();
-  releaseMemory(context);
-}
-
-/**
- * Creates the memory and the context, with the numbers that recovery starts from. Without a manifest, a new store gets
- * its identity here. New ids are above those of all files in the directory, whether or not they are in use:
- * an id is never reused. Throws `STORAGE_NO_MEMORY` or `STORAGE_TOO_SMALL`.
- */
-function preparedContext(
-  options: StoreOptions,
-  scan: DirectoryScan,
-  manifest: Manifest | undefined,
-  lock: Lock | undefined,
-): StoreContext {
-  const { fileSystem, directory, randomBytes } = options;
-  const { indexLoadFactor, sparseIndexEvery, bloomFalsePositiveRate, indexMemoryBudget } = options;
-  const { recordsSealedAtOnce } = options;
-  const storeId = manifest?.identity.storeId ?? randomBytes(16);
-  const keyHashSeed = manifest?.keyHashSeed ?? new DataView(randomBytes(4).buffer).getUint32(0);
-  const pageLog2 = manifest?.pageLog2 ?? pageLog2For(options.maxSegmentSize, options.memoryBudget);
-  const maxSegmentSize = segmentBytesOn(fileSystem.room?.(directory)?.totalBytes, options.maxSegmentSize);
-  const name = toHex(randomBytes(8));
-  const { compaction, ballastBytes } = options;
-  const identity = {
-    name,
-    directory,
-    storeId,
-    keyHashSeed,
-    pageLog2,
-    maxSegmentSize,
-    indexLoadFactor,
-    compaction,
-    sparseIndexEvery,
-    bloomFalsePositiveRate,
-    recordsSealedAtOnce,
-    indexMemoryBudget,
-    ballastBytes,
-    tolerateDamage: options.tolerateDamage,
-    claim: lock?.claim,
-  };
-  leftMemory.collectIfOver();
-  const memory = planMemory(options, pageLog2, options.memoryBudget, chooseAddresses(options, manifest));
-  const context = storeContext({
-    identity,
-    memory,
-    fileSystem,
-    now: options.now,
-    randomBytes,
-    growth: options,
-    generations: scan.manifests,
-    isAttached: false,
-    isReadOnly: options.readOnly,
-    canCommitInBackground: options.startCommitRunner !== undefined,
-  });
-  context.ring.lend(readCacheOf(memory).byteLength);
-  const { control } = context;
-  const newestGeneration = Math.max(0, ...scan.manifests);
-  const nextValueId = nextId(manifest?.nextValueId, scan.values);
-  control.stage(Field.nextSegmentId, nextId(manifest?.nextSegmentId, scan.segments));
-  control.stage(Field.nextValueId, nextValueId);
-  control.stage(Field.openValues, nextValueId);
-  // Checkpoints share their ids with the generations.
-  control.stage(Field.nextGeneration, nextId(newestGeneration + 1, scan.checkpoints));
-  control.stage(Field.publishedGeneration, manifest?.generation ?? 0);
-  control.stage(Field.isClean, manifest?.clean === true ? 1 : 0);
-  control.stage(Field.compactedSequence, compactedSequenceOf(manifest));
-  control.stage(Field.features, manifest?.features ?? 0);
-  control.publish();
-  context.clock.note(manifest?.clockHighWater ?? 0);
-  return context;
 }
 
 /**
@@ -289,12 +224,6 @@ function noManifest(fileSystem: FileSystem, directory: string, damaged?: CodedEr
   return (
     damaged ?? corrupt(path, 0, 'a manifest', 'no file beside others of a store, as in a copy that broke off')
   );
-}
-
-function nextId(stated: number | undefined, present: Iterable<number>): number {
-  let next = stated ?? 1;
-  for (const id of present) next = Math.max(next, id + 1);
-  return next;
 }
 
 function commitRunnerStart(
@@ -330,25 +259,4 @@ function chooseManifest(options: Attempt, scan: DirectoryScan, lock: Lock | unde
     throw formatUnsupported(`${FORMAT_MAJOR}, to be opened for reading only,`, readOnlyFeatures);
   }
   return { manifest, damaged, tolerated: recovered?.damage };
-}
-
-/**
- * Chooses the address space of a store: its own, or for a new store the smallest that holds `maxLogSize`.
- * Throws `STORAGE_TOO_SMALL` if an existing store cannot hold `maxLogSize`.
- */
-function chooseAddresses(
-  { directory, maxLogSize = 1, maxSegmentSize }: StoreOptions,
-  manifest: Manifest | undefined,
-): AddressSpace {
-  const needed = AddressSpace.withSlots(Math.ceil(maxLogSize / maxSegmentSize));
-  assert(needed !== undefined, 'maxLogSize was checked');
-  if (manifest === undefined) return needed;
-  const own = new AddressSpace(manifest.alignmentLog2);
-  if (own.slotCount >= needed.slotCount) return own;
-  const limit = own.slotCount * maxSegmentSize;
-  throw new CodedError(
-    'STORAGE_TOO_SMALL',
-    `the store in ${directory} was made for a log of ${limit} bytes with segments of ${maxSegmentSize}, and maxLogSize is ${maxLogSize}; ${HOW_TO_ENLARGE}`,
-    { details: { path: directory, limit } },
-  );
 }

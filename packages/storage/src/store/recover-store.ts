@@ -23,6 +23,8 @@ export interface Attempt extends StoreOptions {
 export interface ChosenManifest extends Pick<ManifestScan, 'manifest' | 'damaged'> {
   /** The damage in spite of which the manifest was recovered. */
   readonly tolerated?: LogDamage | undefined;
+  /** The ids of its segments that may be merged; see `recovery/short-tail.ts`. */
+  readonly mergeable?: readonly number[];
 }
 
 export interface Recovery {
@@ -31,6 +33,8 @@ export interface Recovery {
   readonly report: RecoveryReport;
   /** The groups at the end of the log that are not known to be durable. */
   readonly unproven: RecoveredIndex['recovered']['unproven'];
+  /** The ids of the segments whose groups are all among those. */
+  readonly merged: readonly number[];
   /** Files that nothing refers to. */
   readonly orphans: readonly string[];
 }
@@ -40,15 +44,23 @@ export function recoverStore(
   context: StoreContext,
   options: Attempt,
   scan: DirectoryScan,
-  { manifest, damaged, tolerated }: ChosenManifest,
+  { manifest, damaged, tolerated, mergeable = [] }: ChosenManifest,
   startedAt: number,
 ): Recovery {
-  const { fileSystem, directory, readOnly, refusal } = options;
+  const { fileSystem, directory } = context;
+  const { readOnly, refusal } = options;
   const isTolerant = refusal !== undefined;
   const found =
     manifest === undefined
       ? NOTHING_FOUND
-      : recoverIndex({ context, scan, manifest, isTolerant, isOrdered: options.orderedBytesMax !== 0 });
+      : recoverIndex({
+          context,
+          scan,
+          manifest,
+          mergeable,
+          isTolerant,
+          isOrdered: options.orderedBytesMax !== 0,
+        });
   if (manifest === undefined) context.index.restore(NO_KEYS, new ExpiryTimes());
   const { recovered, checkpointId } = found;
   const milliseconds = options.monotonicTime() - startedAt;
@@ -58,7 +70,7 @@ export function recoverStore(
     ? []
     : findOrphans({ fileSystem, directory, scan, manifest, recovered, checkpointId, damaged });
   const report = { ...reportOf(found, manifest, milliseconds, readOnly ? undefined : orphans), ...damage };
-  return { manifest, report, unproven: recovered.unproven, orphans };
+  return { manifest, report, unproven: recovered.unproven, merged: recovered.merged, orphans };
 }
 
 /**

@@ -1,6 +1,7 @@
 /** The half of opening that writes: makes the files agree with what recovery has found, before the store takes writes. */
 
 import { isNoSpaceFailure } from '../base/failure.ts';
+import { storeFileName } from '../format/file-names.ts';
 import { removeOrphans } from '../recovery/orphans.ts';
 import { repairTail } from '../recovery/tail-rewriter.ts';
 import type { DirectoryScan } from '../segment/directory-scan.ts';
@@ -14,7 +15,7 @@ export function repairFiles(
   store: LogStore,
   options: Attempt,
   scan: DirectoryScan,
-  { manifest, unproven, orphans: found }: Recovery,
+  { manifest, unproven, merged, orphans: found }: Recovery,
 ): 'repaired' | 'reopen' {
   const { context, rewriter } = store;
   const taken = store.withLock(() => freeSlots(context, unproven));
@@ -23,7 +24,7 @@ export function repairFiles(
     return 'reopen';
   }
   const isTolerant = options.refusal !== undefined;
-  const orphans = [...found];
+  const orphans = [...found, ...merged.map((segmentId) => storeFileName('segment', segmentId))];
   if (manifest === undefined) {
     context.catalog.publish(false);
   } else if (!manifest.clean) {

@@ -92,6 +92,7 @@ import { readWith, Snapshot, type LeakedSnapshots } from '../read/snapshot.ts';
 import { attemptOn, runTransactionSync, type Transaction } from '../transaction/transaction.ts';
 import { ChangeFeeds } from '../watch/change-feeds.ts';
 import { expiringStore } from './expiring-store.ts';
+import type { OpenSources } from '../watch/open-sources.ts';
 import type { Writes } from '../write/writes.ts';
 import type { Lifetime } from './lifetime.ts';
 
@@ -116,6 +117,7 @@ export interface EngineContext {
   readonly committer: Committer;
   readonly locks: KeyLocks;
   readonly leaks: LeakedSnapshots;
+  readonly sources: OpenSources;
   /** The read marks of both key spaces. In an attached thread, those of the thread that opened the engine. */
   marks: ReadMarks | undefined;
 }
@@ -146,7 +148,13 @@ export class KeySpace extends Reader implements SyncStore {
     this.#source = source;
     this.#reads = source.context;
     this.#writes = isSystem ? systemWrites(writes) : writes;
-    this.#feeds = new ChangeFeeds(store.feed, environment, lifetime, isSystem ? 'system' : undefined);
+    this.#feeds = new ChangeFeeds(
+      store.feed,
+      engine.sources,
+      environment,
+      lifetime,
+      isSystem ? 'system' : undefined,
+    );
     if (isSystem) this.#system = this;
   }
 

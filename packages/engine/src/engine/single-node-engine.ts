@@ -44,6 +44,7 @@ import { PortableSnapshots, type PortableSnapshot } from '../portable-snapshot/p
 import type { SkipDamagedOption, TakeSnapshotOptions } from '../portable-snapshot/replaced-values.ts';
 import { LeakedSnapshots } from '../read/snapshot.ts';
 import type { SalvageTarget } from '../salvage/salvage-store.ts';
+import { OpenSources } from '../watch/open-sources.ts';
 import {
   entryOfCommands,
   entryOfCommits,
@@ -104,7 +105,8 @@ export class SingleNodeEngine
     });
     const locks = new KeyLocks(environment.later);
     const leaks = new LeakedSnapshots();
-    super({ config, environment, store, clock, lifetime, writes, committer, locks, leaks, marks });
+    const sources = new OpenSources(store, environment);
+    super({ config, environment, store, clock, lifetime, writes, committer, locks, leaks, marks, sources });
     this.#config = config;
     this.#environment = environment;
     this.#store = store;
@@ -117,7 +119,15 @@ export class SingleNodeEngine
     this.#portable = new PortableSnapshots(store, clock, counter, environment.soon, () =>
       lifetime.requireOpen(),
     );
-    this.#maintenance = new Maintenance(store, committer, clock, environment, config, handle?.damage);
+    this.#maintenance = new Maintenance(
+      store,
+      committer,
+      sources,
+      clock,
+      environment,
+      config,
+      handle?.damage,
+    );
   }
 
   /**

@@ -27,17 +27,19 @@ export class StoreSteps {
 
   /**
    * Does the next step of `work`, and resolves with its result. Rejects with what a write could reject with, and with
-   * `ENGINE_CLOSED` once `isWanted` returns false.
+   * `ENGINE_CLOSED` once `isWanted` returns false. A step that commits first waits for `onDurable`.
    */
-  async take(work: SteppedWork, isWanted: () => boolean): Promise<boolean> {
+  async take(
+    work: SteppedWork,
+    isWanted: () => boolean,
+    onDurable?: () => Promise<void> | undefined,
+  ): Promise<boolean> {
     if (work.commitsNext) {
-      try {
-        // The commit runs in the background. The step needs another if more was written meanwhile, as at the end of a segment.
-        let commits = 0;
-        do await this.#committer.whenDone('disk');
-        while ((commits += 1) < COMMITS_MAX && isWanted() && !isSynced(this.#store));
-      } catch {
-        // The step fails too, or repeats what was rolled back and commits that itself.
+      await this.#commit(isWanted);
+      const pending = isWanted() && !this.#store.hasEnded ? onDurable?.() : undefined;
+      if (pending !== undefined) {
+        await pending;
+        if (isWanted()) await this.#commit(isWanted);
       }
     }
     if (!isWanted() || this.#store.hasEnded) throw engineClosed();
@@ -51,6 +53,17 @@ export class StoreSteps {
       const failure = applyFailure(error as Error, this.#store.poison !== undefined);
       if (isWanted()) this.#committer.afterFailedApply(failure);
       throw failure;
+    }
+  }
+
+  async #commit(isWanted: () => boolean): Promise<void> {
+    try {
+      // The commit runs in the background. The step needs another if more was written meanwhile, as at the end of a segment.
+      let commits = 0;
+      do await this.#committer.whenDone('disk');
+      while ((commits += 1) < COMMITS_MAX && isWanted() && !isSynced(this.#store));
+    } catch {
+      // The step fails too, or repeats what was rolled back and commits that itself.
     }
   }
 }

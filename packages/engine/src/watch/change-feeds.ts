@@ -18,6 +18,7 @@ import { ExpiringSource, type ExpiringStore } from '@htkv/store/internal';
 import type { Environment } from '../base/environment.ts';
 import { checkRead, checkSource, checkWatch, type FeedOptions } from './feed-options.ts';
 import { LogSource, type SourceContext } from './log-source.ts';
+import type { OpenSources } from './open-sources.ts';
 import { SourceStream } from './source-stream.ts';
 import { WaitingStreams } from './waiting-streams.ts';
 
@@ -35,14 +36,20 @@ export class ChangeFeeds implements CommitLog {
   readonly #space: 'system' | undefined;
 
   /** The feeds of the system keys if `space` is given, else of the user keys. */
-  constructor(feed: LogFeed, environment: Environment, lifetime: Lifetime, space?: 'system') {
+  constructor(
+    feed: LogFeed,
+    open: OpenSources,
+    environment: Environment,
+    lifetime: Lifetime,
+    space?: 'system',
+  ) {
     this.#space = space;
     this.#feed = feed;
     this.#lifetime = lifetime;
     this.#environment = environment;
     const isOpen = (): boolean => lifetime.isOpen();
     const waiting = new WaitingStreams(feed, environment.soon, isOpen, space);
-    this.#sources = { signal: feed.signal, waiting, isOpen };
+    this.#sources = { feed, open, waiting, isOpen };
   }
 
   /** `expiring` is only called with the option `expiry`. */

@@ -26,6 +26,8 @@ export class WaitingStreams {
   /** The shared reader. Invariant: no change before its position concerns a waiting stream. */
   #reader: ChangeReader | undefined;
   #isReading = false;
+  /** The counter of the signal when the shared reader last reached the end. */
+  #readUpTo: number | undefined;
   #stopListening: (() => void) | undefined;
 
   /**
@@ -37,6 +39,13 @@ export class WaitingStreams {
     this.#feed = feed;
     this.#soon = soon;
     this.#isOpen = isOpen;
+  }
+
+  /** Whether the shared reader may be behind the durable changes. Starts it if so, in case its notification is still under way. */
+  catchUp(): boolean {
+    if (this.#readUpTo === this.#feed.signal.count) return false;
+    if (!this.#isReading) void this.#read();
+    return true;
   }
 
   /** No change up to this sequence concerns a waiting stream. */
@@ -101,7 +110,7 @@ export class WaitingStreams {
         const seen = signal.count;
         this.#reader!.read();
         if (!this.#reader!.isAtEnd) await new Promise<void>(this.#soon);
-        else if (signal.count === seen) return;
+        else if (signal.count === seen) return void (this.#readUpTo = seen);
       }
     } catch {
       // Each stream meets the failure itself, after the changes before it.

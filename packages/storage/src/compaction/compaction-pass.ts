@@ -91,6 +91,12 @@ export class PassState implements CompactionPass {
     return this.wantsCommit || this.evacuation?.isDone === true;
   }
 
+  /** @internal The last write that the next step may remove from the history; 0 for none. */
+  get dropsHistoryUpTo(): number {
+    if (this.valueBytes === undefined) return this.wantsCommit ? Infinity : 0;
+    return this.evacuation?.isDone === true ? this.evacuation.segment.lastSequence : 0;
+  }
+
   finish({ counts }: SegmentEvacuation): void {
     this.evacuation = undefined;
     this.#counts.recordsRelocated += counts.recordsRelocated;

@@ -21,6 +21,8 @@ const STATE = 0;
 const WAITING = 1;
 /** Thread id in the operating system; 0 while unknown. */
 const SYSTEM_THREAD = 2;
+/** See `feed/reader-threads.ts`. */
+export const READERS_WORD = 3;
 
 const FREE = 0;
 const LIVE = 1;
@@ -106,6 +108,7 @@ export class ThreadSlots {
     // Reset before the slot becomes free: with the old thread id, its next thread would be taken for dead.
     this.setWaiting(slot, false);
     this.noteSystemThread(slot, 0);
+    Atomics.store(this.#words, slot * THREAD_SLOT_WORDS + READERS_WORD, 0);
     Atomics.store(this.#words, slot * THREAD_SLOT_WORDS + STATE, this.claimOf(slot) | FREE);
   }
 

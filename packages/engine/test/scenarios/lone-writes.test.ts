@@ -1,10 +1,11 @@
 /**
- * Proves when a lone awaited write is synced on the calling thread, and that the zeros which such writes keep ahead of the log
- * are never taken for data or damage: after a crash, at the end of a segment, and by a reader that races with the writer.
+ * Proves when a lone awaited write is synced on the calling thread, and that the filler that such writes keep ahead of the log
+ * is never taken for data or damage: after a crash, at the end of a segment, and by a reader that races with the writer.
  */
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 import { endInlineSyncs } from '@htkv/engine/internal';
-import type { FileSystem } from '@htkv/storage';
+import { checkStore, readSegment, type FileSystem } from '@htkv/storage';
+import { LogSalvage } from '@htkv/storage/internal';
 import { SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test } from 'vitest';
 
@@ -100,8 +101,30 @@ describe('a lone awaited write', () => {
   });
 });
 
-describe('zeros ahead of the log', () => {
-  test('are no torn write after a crash, and are gone after a close', async () => {
+describe('filler ahead of the log', () => {
+  test.for(['nothing', 'the last commit', 'the last commit and the filler'])(
+    'opening, check and salvage agree when %s reads as zeros',
+    async (zeroed) => {
+      const store = new TimedStore();
+      await store.inlineOf(80);
+      const { path, bytes: from } = store.engine.stats().segments[0]!;
+      await store.inlineOf(1);
+      expect(store.surplus[0]).toBeGreaterThan(1_000);
+      const commitBytes = store.engine.stats().segments[0]!.bytes - from;
+      const lost =
+        (zeroed.includes('commit') ? commitBytes : 0) + (zeroed.includes('filler') ? store.surplus[0]! : 0);
+      const machine = store.machine.afterKill();
+      machine.disk.open(path, 'write').write(new Uint8Array(lost), from);
+      const salvage = new LogSalvage({ fileSystem: machine.disk, directory: DIRECTORY });
+      for (const { writes } of salvage.steps()) expect([...writes]).toHaveLength(lost === 0 ? 81 : 80);
+      const findings = [...checkStore(machine.disk, DIRECTORY)].flatMap((step) => step.findings);
+      expect(findings.map(({ severity }) => severity)).toEqual(lost === 0 ? [] : ['note']);
+      expect(readSegment(machine.disk, DIRECTORY, 1).walk.end.kind).toBe(lost === 0 ? 'complete' : 'bad');
+      expect([salvage.tornBytes, machine.open().stats().recovery.tornBytes]).toEqual([lost, lost]);
+    },
+  );
+
+  test('is not a torn write after a crash, and is gone after a close', async () => {
     const store = new TimedStore();
     await store.inlineOf(80);
     expect(store.surplus[0]).toBeGreaterThan(1_000);
@@ -116,7 +139,7 @@ describe('zeros ahead of the log', () => {
     expect([after.disk.bytesOf(path).length, after.open().stats().recovery.clean]).toEqual([bytes, true]);
   });
 
-  test('stay within maxSegmentSize, and leave the footer at the end of its file', async () => {
+  test('stays within maxSegmentSize, and leaves the footer at the end of its file', async () => {
     const store = new TimedStore({ maxSegmentSize: 24 * 1024, indexMemoryBudget: 2 ** 20 });
     await store.inlineOf(55);
     expect(store.engine.stats().segments[0]!.bytes + store.surplus[0]!).toBe(24 * 1024);
@@ -125,7 +148,7 @@ describe('zeros ahead of the log', () => {
     expect((await store.machine.runUntil(store.engine.verify())).findings).toEqual([]);
   });
 
-  test('are no damage to a reader whose read the writer overtakes', async () => {
+  test('is not damage to a reader whose read the writer overtakes', async () => {
     const store = new TimedStore();
     await store.inlineOf(80);
     const { machine, engine } = store;

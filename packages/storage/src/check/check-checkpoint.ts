@@ -4,7 +4,7 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { corrupt, wrapFailure } from '../base/failure.ts';
+import { corrupt, isShortage, wrapFailure } from '../base/failure.ts';
 import { finished } from '../base/steps.ts';
 import {
   readCheckpointBlocks,
@@ -58,7 +58,7 @@ export function* checkSavedOrder(
       yield bytes;
     }
   } catch (error) {
-    if (!(error instanceof CodedError)) throw error;
+    if (!(error instanceof CodedError) || isShortage(error)) throw error;
     found(damageOf(error, reader.path));
   } finally {
     reader.close();

@@ -133,6 +133,22 @@ describe('the commit thread', () => {
     again.close();
   });
 
+  it('starts after all once a shortage has passed', async () => {
+    let isShort = true;
+    const store = open((memory) => ({
+      ...memory,
+      get store(): string {
+        if (isShort) throw new Error('no more threads');
+        return memory.store;
+      },
+    }));
+    store.expectCommits();
+    expect(store.stats().commitThread.state).toBe('failed');
+    isShort = false;
+    await expect.poll(() => store.stats().commitThread).toEqual({ state: 'running', failure: undefined });
+    store.close();
+  });
+
   it.for<[string, (memory: CommitMemory) => CommitMemory, unknown]>([
     [
       'cannot be made',

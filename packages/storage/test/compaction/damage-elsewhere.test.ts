@@ -92,7 +92,7 @@ test('a damaged newest record of a key whose older one has a value in a file of 
   expect(() => store.read(utf8('b'))).toThrow('damaged');
 });
 
-test('a segment that cannot be opened for the moment stays, and writing continues', () => {
+test('a segment that cannot be opened for the moment stays until the next pass', () => {
   const memory = new MemoryFileSystem();
   const faults = new FaultyFileSystem(memory);
   const first = openTrialStore({ ...options, fileSystem: memory });
@@ -104,6 +104,8 @@ test('a segment that cannot be opened for the moment stays, and writing continue
   faults.plan({ at: 1, kinds: ['open'], code: 'EMFILE', path: (opened) => opened === path });
   expect(compact(store)).toEqual(['STORAGE_IO']);
   expect(store.stats().segments[0]!.path).toBe(path);
+  expect(compact(store)).toEqual([]);
+  expect(store.stats().segments[0]!.path).not.toBe(path);
 });
 
 test('a sweep leaves alone what was written again and cannot be read', () => {

@@ -15,16 +15,17 @@
  *    locks. `lock-verdict.ts` decides whether its holder is still alive.
  */
 import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
 
 import { wrapFailure } from '../../base/failure.ts';
+import { LOCK_FILE_NAME } from '../../format/file-names.ts';
 import type { Lock } from '../file-system.ts';
-import { identify } from '../node-files.ts';
 import type { LockHolder } from './lock-holder.ts';
 import type { LockObserver } from './lock-verdict.ts';
 import {
   directoryPlace,
   findDirectoryPlace,
-  pinDirectory,
+  Pins,
   resolveLinks,
   type DirectoryPlace,
 } from './node-directory-place.ts';
@@ -71,25 +72,29 @@ export function lockDirectory(path: string, context: LockContext = machineContex
     lockedFile: typeof fileLock === 'object' ? fileLock.inode : undefined,
   };
   const lockFile = new LockFile(realPath, holder, isLocal, context.isAlive, path);
-  let unpin: (() => void) | undefined;
+  // The local folders of macOS and Windows are shared ones to their containers. There, `LOCK` is replaced at exit.
+  const isLockFixed = isLocal && process.platform === 'linux';
+  const pins = new Pins();
+  let identity: string | undefined;
+  let lockIdentity: string | undefined;
   const releaseKernelLocks = (): void => {
-    unpin?.();
+    pins.release();
     if (typeof fileLock === 'object') fileLock.release();
     if (typeof kernelLock === 'object') kernelLock.release();
   };
   try {
     if (fileLock === 'busy') throw lockFile.refusal();
-    unpin = pinDirectory(realPath);
     lockFile.acquire();
+    identity = pins.add(realPath);
+    if (isLockFixed) lockIdentity = pins.add(join(realPath, LOCK_FILE_NAME));
   } catch (error) {
     releaseKernelLocks();
     throw error;
   }
-  // The local folders of macOS and Windows are shared ones to their containers.
-  const cancelNote = isLocal && process.platform === 'linux' ? undefined : noteAtExit(lockFile);
+  const cancelNote = isLockFixed ? undefined : noteAtExit(lockFile);
   let isHeld = true;
   return {
-    claim: { token: holder.token, isLocal, directory: { path, realPath, identity: identify(realPath) } },
+    claim: { token: holder.token, isLocal, directory: { path, realPath, identity, lockIdentity } },
     release: () => {
       if (!isHeld) return;
       isHeld = false;

@@ -2,7 +2,7 @@
 
 import { closeSync, openSync, realpathSync, statSync } from 'node:fs';
 
-import { spaceOf } from '../node-files.ts';
+import { identify, spaceOf } from '../node-files.ts';
 import { hasLocalType } from '../node-mounts.ts';
 
 export interface DirectoryPlace {
@@ -43,14 +43,20 @@ export function resolveLinks(path: string): string {
   }
 }
 
-/**
- * Keeps a directory open, so that the system neither renumbers its inode nor gives that number to a new directory. Returns the
- * function that closes it. Windows needs none of this: it does not rename a directory with open files.
- */
-export function pinDirectory(path: string): (() => void) | undefined {
-  if (process.platform === 'win32') return undefined;
-  const descriptor = openSync(path, 'r');
-  return () => closeSync(descriptor);
+/** Keeps files and directories open, so that the system neither renumbers their inodes nor gives those numbers to new ones. */
+export class Pins {
+  readonly #descriptors: number[] = [];
+
+  /** Returns the identity of what `path` leads to; undefined on Windows, which does not rename a directory with open files. */
+  add(path: string): string | undefined {
+    if (process.platform === 'win32') return undefined;
+    this.#descriptors.push(openSync(path, 'r'));
+    return identify(path);
+  }
+
+  release(): void {
+    for (const descriptor of this.#descriptors.splice(0)) closeSync(descriptor);
+  }
 }
 
 function isLocal(path: string, device: bigint): boolean {

@@ -5,7 +5,7 @@
 
 import { fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -90,6 +90,25 @@ describe.skipIf(reason !== undefined)(`containers ${reason ?? ''}`, () => {
     await killContainer(running[0]!);
     expect(surveyLock(nodeFileSystem, directory)).toMatchObject({ verdict: 'gone', host: 'app-7f9c' });
     lockDirectory(directory).release();
+  });
+
+  test.runIf(hasFileLocks)(
+    'a copy that is put back into the volume of a killed container is not locked',
+    async () => {
+      expect(await open('app')).toEqual({ isHeld: true });
+      await killContainer(running[0]!);
+      cpSync(directory, join(parent, 'copy'), { recursive: true });
+      for (const name of readdirSync(directory))
+        renameSync(join(parent, 'copy', name), join(directory, name));
+      expect(surveyLock(nodeFileSystem, directory)).toMatchObject({ verdict: 'gone' });
+      lockDirectory(directory).release();
+    },
+  );
+
+  test.runIf(hasFileLocks)('a live container keeps the lock when its locked file is removed', async () => {
+    expect(await open('app')).toEqual({ isHeld: true });
+    rmSync(join(directory, '.htkv-lock'));
+    expect(await open('app')).toMatchObject({ isHeld: false, code: 'STORAGE_LOCKED' });
   });
 
   test('of containers that start at once, one gets the lock', async () => {

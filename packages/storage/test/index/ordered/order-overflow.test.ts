@@ -3,11 +3,12 @@
  * more memory where it cannot write one; that it can always be saved; and that the one state in which ranges fail, shared
  * memory on a full device, ends by itself.
  */
-import { compareBytes, toHex } from '@htkv/base';
+import { CodedError, compareBytes, toHex } from '@htkv/base';
 import type { LogStore, RecordWrite } from '@htkv/storage';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
+import { KeySet } from '../../../src/index/ordered/key-set.ts';
 import { SharedStoreTemplate } from '../../threads/shared-store.ts';
 import { DIRECTORY, openTrialStore, type TrialOptions } from '../../trial-store.ts';
 import { EVERYTHING } from './key-tree/tree-trial.ts';
@@ -141,4 +142,18 @@ test('memory that threads share cannot grow: ranges fail while the device is ful
   expect(() => listed(store)).toThrow(expect.objectContaining({ code: 'STORAGE_ORDER_FULL' }));
   disk.heal();
   expect([listed(store), listed(shared.join().store)]).toEqual([SORTED, SORTED]);
+});
+
+test('a spill that begins after the last write is completed in the background', () => {
+  const fileSystem = new MemoryFileSystem();
+  const store = open({ fileSystem });
+  write(store, 'set', KEYS.slice(0, 20));
+  listed(store);
+  using settle = vi.spyOn(KeySet.prototype, 'settle');
+  settle.mockImplementationOnce(() => {
+    throw new CodedError('STORAGE_ORDER_FULL', 'settling has run out of memory');
+  });
+  expect([store.advanceOrder(true), checkpointFiles(fileSystem)]).toEqual([false, 1]);
+  while (!store.advanceOrder(true));
+  expect(listed(store)).toHaveLength(20);
 });

@@ -1,0 +1,73 @@
+/** While file descriptors come and go, every answer is true. Once they are back, nothing is left of the shortage. */
+import { rejectionOf } from '@htkv/development/results';
+import { forSeeds } from '@htkv/development/trials';
+import type { StoreConfig } from '@htkv/engine';
+import { SeededRandom } from '@htkv/storage/testing';
+import { expect, test } from 'vitest';
+
+import { SimulatedMachine } from '../simulated-machine.ts';
+
+const CONFIG: StoreConfig = {
+  maxSegmentSize: 8192,
+  memoryBudget: 2 ** 20,
+  historyMs: 0,
+  scrubIntervalMs: 2000,
+};
+const KEYS = Array.from({ length: 30 }, (_, index) => `key ${index}`);
+
+test.for([
+  { name: 'without a commit thread', hasThread: false, config: CONFIG },
+  { name: 'with a commit thread', hasThread: true, config: CONFIG },
+  { name: 'with indexMemoryBudget', hasThread: true, config: { ...CONFIG, indexMemoryBudget: 2 ** 20 } },
+])('$name', async ({ name, hasThread, config }) => {
+  await forSeeds(`descriptors ${name}`, 20, async (seed) => {
+    const random = new SeededRandom(seed);
+    let machine = new SimulatedMachine({ isManual: true, ...(hasThread && { hasLanded: () => true }) });
+    let engine = machine.open(config);
+    const model = new Map<string, string>();
+    const put = async (): Promise<void> => {
+      const [key, value] = [
+        random.pick(KEYS),
+        `${random.word()}`.padEnd(random.pick([10, 900, 900, 20_000])),
+      ];
+      await engine.put(key, value, random.chance(0.3) ? { ttl: 10 ** 9 } : {});
+      model.set(key, value);
+    };
+    const verify = async (): Promise<void> => expect((await engine.verify()).findings).toEqual([]);
+    const calls = [put, put, put, put, verify, () => engine.runCompactionNow(), () => engine.checkpoint()];
+    const check = (): void =>
+      expect(KEYS.map((key) => engine.getString(key))).toEqual(KEYS.map((key) => model.get(key)));
+    let refusals = 0;
+    for (let round = 0; round < 30; round += 1) {
+      const kinds = random.chance(0.3)
+        ? (['syncDirectory'] as const)
+        : (['open', 'create', 'list', 'syncDirectory'] as const);
+      machine.faults.plan({
+        at: random.between(1, 10),
+        kinds,
+        code: 'EMFILE',
+        syscall: 'open',
+        isSticky: random.chance(0.7),
+      });
+      for (let count = 0; count < 3; count += 1) {
+        const running = Array.from({ length: 2 }, () => rejectionOf(random.pick(calls)()));
+        const codes = (await machine.runUntil(Promise.all(running))).filter((code) => code !== undefined);
+        expect(codes).toEqual(codes.map(() => 'STORAGE_IO'));
+        refusals += codes.length;
+      }
+      await machine.runFor(random.pick([0, 0, 3000]));
+      machine.faults.heal();
+      expect([engine.stats().readOnlyReason, engine.stats().damage.findings]).toEqual([undefined, []]);
+      check();
+      if (!random.chance(0.2)) continue;
+      machine = machine.afterPowerLoss({ random, keep: 'random' });
+      engine = machine.open(config);
+    }
+    expect(refusals).toBeGreaterThan(0);
+    const before = engine.stats().segments.map(({ path }) => path);
+    await machine.runUntil(engine.runCompactionNow({ whole: true }));
+    expect(engine.stats().segments.filter(({ path }) => before.includes(path))).toEqual([]);
+    for (const call of calls) await machine.runUntil<unknown>(call());
+    check();
+  });
+});

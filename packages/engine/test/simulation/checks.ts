@@ -1,8 +1,10 @@
 /** What must hold after each step of a life, seen through the public calls of its engine. */
 import { text, textEntries, texts } from '@htkv/development/text';
 import type { KvReader, SingleNodeEngine } from '@htkv/engine';
+import { checkStore } from '@htkv/storage';
 
 import { agree } from '../model-state.ts';
+import { DIRECTORY } from '../simulated-machine.ts';
 import { SYSTEM, type KeptSnapshot, type Life } from './life.ts';
 
 /** Keys that are read after each step; after some, and after each opening, all are. */
@@ -68,7 +70,7 @@ export function checkHealth(life: Life): void {
   if (readCache.hits > 0) life.count('steps after hits of the read cache');
   if ((coldIndex?.coldKeys ?? 0) > 0) life.count('steps with evicted keys');
   if (life.violation !== undefined) throw new Error(life.violation);
-  if (life.mayBePoisoned) return;
+  if (life.mayBePoisoned) return life.skip('health checks after a long stall');
   agree([background.lastFailure, readOnlyReason === 'poisoned'], [undefined, false]);
   agree(scrub.lastPass?.findings ?? [], []);
 }
@@ -76,7 +78,13 @@ export function checkHealth(life: Life): void {
 /** A reader opens what a crash has left, before any writer has, and finds a prefix of the writes too. */
 export function checkImage(life: Life, floor: number): void {
   const { ledger, machine, profile } = life;
-  if (ledger.lastId === 0) return;
+  if (ledger.lastId === 0) return life.skip('crash images without writes');
+  const findings = [...checkStore(machine.disk, DIRECTORY)].flatMap((step) => step.findings);
+  agree(
+    findings.filter(({ severity }) => severity === 'damage'),
+    [],
+  );
+  life.count('crash images checked');
   const reader = machine.open({ ...profile.config, readOnly: true });
   const lost = ledger.rewindTo((key) => life.read(key, reader), floor, false);
   checkContents(life, true, reader);

@@ -6,6 +6,7 @@ import { HARMS } from '@htkv/development/damage';
 import { forSeeds, IS_FULL_SCALE } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
+import { COPIES } from './damaged-copies.ts';
 import { live } from './live.ts';
 
 const LIVES = 20;
@@ -21,7 +22,9 @@ const COMMON = [
 
 test('every key of a damaged store has its right value, or is reported', async () => {
   const met = new Map<string, number>();
-  await forSeeds('damaged life', LIVES, (seed) => live(seed, met, 'usual', 'is damaged'));
+  const lives = await forSeeds('damaged life', LIVES, (seed) => live(seed, met, 'usual', 'is damaged'));
+  // The cases that the model skips must stay a minority.
+  expect(met.get('copies checked') ?? 0).toBeGreaterThanOrEqual(lives < LIVES ? 0 : (lives * COPIES) / 2);
   expect(COMMON.filter((what) => IS_FULL_SCALE && !met.has(what))).toEqual([]);
 });
 

@@ -9,7 +9,7 @@ import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 import { checkDamaged, type DamagedCopy } from './damage-checks.ts';
 import type { Life } from './life.ts';
 
-const COPIES = 12;
+export const COPIES = 12;
 const RECORD_BYTES_MIN = 64;
 /** The last group of a killed store, with its one record at any alignment. */
 const UNPROVEN_BYTES = 512;
@@ -30,11 +30,11 @@ export async function damageCopies(life: Life, earlier: DirectoryImage): Promise
     if (isKilled) engine.submitSync({ type: 'delete', key: 'proof', version: 1 }, { durability: 'disk' });
     else engine.closeSync();
   });
-  if (!hasEnded || life.hasCrashed) return;
+  if (!hasEnded || life.hasCrashed) return life.skip('stores that failed to end');
   const image = imageOf(machine.disk);
   const { segments, clean } = surveyStore(machine.disk, DIRECTORY).manifest!;
   // Closing has given up on a stalled commit thread: as after a kill, but without the write that proves the last group.
-  if (!isKilled && !clean && life.mayBePoisoned) return;
+  if (!isKilled && !clean && life.mayBePoisoned) return life.skip('stores whose close timed out');
   const entryOf = (name: string): (typeof segments)[number] | undefined =>
     segments.find(({ segmentId }) => name === `segment-${String(segmentId).padStart(16, '0')}`);
   const keys = new Set([...ledger.keys(), ...keysInLog(machine.disk)]);
@@ -48,10 +48,16 @@ export async function damageCopies(life: Life, earlier: DirectoryImage): Promise
     const isOpenEnded = isKilled && entry !== undefined && entry === segments.at(-1);
     // That cannot be told from a torn write: `docs/reference/durability.md` names it as the remaining risk.
     const takesProof = isOpenEnded && end > image.get(name)!.length - UNPROVEN_BYTES;
-    if (takesProof && !['flipped bit', 'unreadable block', 'missing file'].includes(kind)) continue;
+    if (takesProof && !['flipped bit', 'unreadable block', 'missing file'].includes(kind)) {
+      life.skip('harms to the unproven end');
+      continue;
+    }
     // An empty store may be one manifest, without which the directory has no store.
     const hasOtherFiles = [...image.keys()].some((other) => other !== name && STORE_FILE.test(other));
-    if (kind === 'missing file' && !hasOtherFiles) continue;
+    if (kind === 'missing file' && !hasOtherFiles) {
+      life.skip('removals of the only file');
+      continue;
+    }
     const isInLog = entry !== undefined && (isOpenEnded || start < entry.bytes);
     const copy: DamagedCopy = {
       model,
@@ -69,6 +75,7 @@ export async function damageCopies(life: Life, earlier: DirectoryImage): Promise
       count: (what) => life.count(what),
     };
     life.count(kind);
+    life.count('copies checked');
     await checkDamaged(copy).catch((error: unknown) => {
       const what = `${kind} at ${start} to ${end} of ${name}, in a ${isKilled ? 'killed' : 'closed'} store`;
       throw new Error(`${String(error)}; ${what}`, { cause: error });

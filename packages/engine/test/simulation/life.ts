@@ -3,6 +3,7 @@
  * an image of the disk, taken before some call; the process runs on to the end of its step, and the next one starts
  * from the image.
  */
+import { noteCoverage } from '@htkv/development/long-run';
 import type { KvSnapshot, SingleNodeEngine } from '@htkv/engine';
 import { errorCode } from '@htkv/state';
 import { MemoryFileSystem, type FileCallKind, type SeededRandom } from '@htkv/storage/testing';
@@ -222,6 +223,12 @@ export class Life {
     for (const { view } of this.snapshots.splice(0)) view[Symbol.dispose]();
   }
 
+  /** Counts a case that the model cannot judge. The long run prints these counts. */
+  skip(what: string): void {
+    this.count(`skipped ${what}`);
+    noteCoverage(`skipped ${what}`, 1);
+  }
+
   /** Follows the store after a call that may have lost writes that were not acknowledged. */
   rewind(): void {
     const lost = this.ledger.rewindTo((key) => this.read(key), this.ledger.acknowledged.os, true);
@@ -229,7 +236,10 @@ export class Life {
     const isVoid = (write: Write): boolean =>
       write.changes.every(([key, entry]) => entry === undefined && this.ledger.get(key) === undefined) &&
       write.undo.every(([, entry]) => entry === undefined);
-    for (const write of lost) if (!isVoid(write)) write.isLost = true;
+    for (const write of lost) {
+      if (isVoid(write)) this.skip('losses of deletions of absent keys');
+      else write.isLost = true;
+    }
   }
 
   #openWriter(): SingleNodeEngine {

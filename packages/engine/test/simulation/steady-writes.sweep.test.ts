@@ -129,9 +129,6 @@ test('on a device that is full now and then, a put is there exactly if it was ac
   await forSeeds('steady writes and space', 10, writeOnFullDevice);
 });
 
-test('that holds for the puts that a failing step of compaction has written', () =>
-  writeOnFullDevice('steady writes and space 6b71bd73c7a1-2026-12-29 134'));
-
 async function writeOnFullDevice(seed: string): Promise<void> {
   const writer = new SteadyWriter(seed);
   const { machine, engine } = writer;

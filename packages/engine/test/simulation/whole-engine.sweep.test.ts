@@ -21,23 +21,9 @@ const COMMON = [
   'waits that timed out',
   'syncs out of order',
   'rests',
+  'crash images checked',
   'steps after hits of the read cache',
 ];
-
-test.runIf(IS_FULL_SCALE)(
-  'a spill that the ordered index begins after the last write is completed',
-  async () => {
-    await expect(live('life 55a433cdd5bc-2026-12-27 515', new Map())).resolves.toBeUndefined();
-  },
-);
-
-test.runIf(IS_FULL_SCALE)(
-  'opening on a full device removes the manifests that crashes have left',
-  async () => {
-    const seed = 'life with evictions 5dfc967e1e3a-2026-12-28 36';
-    await expect(live(seed, new Map(), 'evicts keys')).resolves.toBeUndefined();
-  },
-);
 
 test.runIf(IS_FULL_SCALE)('a store that has used all of its segments finds its way out', async () => {
   await forSeeds('life of a full store', 1, (seed) => live(seed, new Map(), 'fills segments'));

@@ -2,6 +2,7 @@
 import { trace, type Span, type Tracer } from '@opentelemetry/api';
 import { Histogram, Registry } from '@prometheus-io/client';
 import { prefixed } from '@htkv/engine';
+import { DistantStore } from '@htkv/engine/testing';
 import { serveStore } from '@htkv/server';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
@@ -120,6 +121,22 @@ test.for<[string, unknown]>([
   const paths = ['/health', '/metrics', '/console/session', '/stats'];
   const responses = await Promise.all(paths.map((path) => request(server.url + path)));
   expect(responses.map(({ status }) => status)).toEqual([200, 200, 200, 501]);
+});
+
+test('a store without flush() is flushed, and a view is unhealthy when its engine is', async () => {
+  await using below = await served({}, { durability: 'memory', fsyncIntervalMs: 60_000 });
+  const { engine } = below;
+  const options = { port: 0, logLevel: 'silent' } as const;
+  await using view = await serveStore({ ...options, store: prefixed(engine, 'app/') });
+  await using distant = await serveStore({ ...options, store: new DistantStore(engine) });
+  for (const { url } of [view, distant]) {
+    await engine.put('app/key', 'value');
+    await request(`${url}/admin/flush`, { method: 'POST' });
+    expect(engine.stats().durableSequence).toBe(engine.latestSequence());
+  }
+  const stats = engine.stats();
+  vi.spyOn(engine, 'stats').mockReturnValue({ ...stats, readOnlyReason: 'noSpace' });
+  expect((await request(`${view.url}/health`)).status).toBe(503);
 });
 
 test('a request is a span of the trace that its headers name', async () => {

@@ -1,7 +1,8 @@
 /**
  * Requests to a server, or to the nodes of a cluster. Each has a time limit, and until then is tried again
  * after a failure: at the next address, and with growing pauses once all have failed. A write has an
- * `Idempotency-Key`, so it is made once, however often it is sent, and to whichever node.
+ * `Idempotency-Key`, so it is made once, however often it is sent, and to whichever node. If the server's store
+ * cannot record such keys, the write is sent without one, and is not retried once it may have been applied.
  */
 import { CodedError } from '@htkv/store';
 
@@ -27,6 +28,7 @@ interface Call {
   readonly path: string;
   /** The JSON body, which makes the request a `POST`. */
   readonly body?: string | undefined;
+  readonly isWrite?: boolean;
   /** The `Idempotency-Key` header, which only a write has. */
   readonly idempotencyKey?: string;
   /** Ends a read, which rejects with its reason. */
@@ -113,7 +115,11 @@ export class Connection {
    */
   async change(path: string, body: unknown): Promise<unknown> {
     const idempotencyKey = toBase64Url(crypto.getRandomValues(new Uint8Array(KEY_BYTES)));
-    const reply = await this.#retrying({ path, body: JSON.stringify(body), idempotencyKey });
+    const call = { path, body: JSON.stringify(body), isWrite: true };
+    const reply = await this.#retrying({ ...call, idempotencyKey }).catch((error: unknown) => {
+      if (error instanceof CodedError && error.code === 'SERVER_NOT_SUPPORTED') return this.#retrying(call);
+      throw error;
+    });
     try {
       return jsonOf(reply);
     } catch (error) {
@@ -151,8 +157,8 @@ export class Connection {
         return { headers: response.headers, body: new Uint8Array(await response.arrayBuffer()) };
       } catch (error) {
         call.signal?.throwIfAborted();
-        mayBeMade ||= call.idempotencyKey !== undefined && mayHaveWritten(error);
-        const isRetried = canRetry(error);
+        mayBeMade ||= call.isWrite === true && mayHaveWritten(error);
+        const isRetried = canRetry(error) && (!mayBeMade || call.idempotencyKey !== undefined);
         if (isRetried) this.leave(url);
         if (isRetried && attempt % this.#addresses.count === 0) {
           await pause(pauseMs, signal);
@@ -180,13 +186,17 @@ export class Connection {
     }
   }
 
-  async #send(url: string, { path, body, idempotencyKey }: Call, signal: AbortSignal): Promise<Response> {
+  async #send(
+    url: string,
+    { path, body, isWrite, idempotencyKey }: Call,
+    signal: AbortSignal,
+  ): Promise<Response> {
     const { token, fetch, readsLocally } = this.#options;
     const headers = new Headers();
     if (token !== undefined) headers.set('authorization', `Bearer ${token}`);
     if (body !== undefined) headers.set('content-type', 'application/json');
     if (idempotencyKey !== undefined) headers.set('idempotency-key', idempotencyKey);
-    else if (readsLocally) {
+    if (readsLocally && isWrite !== true) {
       headers.set('htkv-consistency', 'local');
       headers.set('htkv-after', String(this.#position));
     }

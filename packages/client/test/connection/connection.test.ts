@@ -36,6 +36,7 @@ test.for([
       json({ error: '', code: 'STORAGE_READ_ONLY' }, 403),
     ],
   ],
+  ['it had no Idempotency-Key', [json({ error: '', code: 'SERVER_NOT_SUPPORTED' }, 501), lose]],
   ['the answer is no JSON', [fromProxy(200)]],
 ] as const)('a write that may have been made is not called refused: %s', async ([, listeners]) => {
   let requests = 0;

@@ -297,7 +297,7 @@ export class NamespaceCatalog {
   }
 
   #watch(keys: WatchOptions, listener: WatchListener): ResumingWatch {
-    const watch = new ResumingWatch(this.#store, keys, listener);
+    const watch = new ResumingWatch(this.#store, { ...keys, persistent: false }, listener);
     this.#watches.add(watch);
     void watch.ended.then(() => this.#watches.delete(watch));
     return watch;

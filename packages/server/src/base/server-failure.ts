@@ -24,6 +24,7 @@ const STATUS_OF_STORE: Readonly<Record<string, number>> = {
   ENGINE_COUNTER_RANGE: 409,
   ENGINE_SEQUENCE_COMPACTED: 410,
   STORAGE_BATCH_TOO_LARGE: 413,
+  STORAGE_NOT_OPENER: 501,
   STORAGE_NOT_ORDERED: 501,
   STORAGE_READ_ONLY: 403,
   ENGINE_CONFLICT: 503,
@@ -47,6 +48,7 @@ const STATUS_OF_STORE: Readonly<Record<string, number>> = {
 const PUBLIC_MESSAGES: Readonly<Record<string, string>> = {
   STORAGE_NO_SPACE: 'the device of the store is full; the write was not made',
   STORAGE_READ_ONLY: 'the store takes no writes',
+  STORAGE_NOT_OPENER: 'only the thread that opened the store can do this',
   STORAGE_BUSY: 'the store is busy; try again',
   ENGINE_POISONED: 'the store takes no writes since one has failed; the log says more',
   ENGINE_COMMIT_UNKNOWN: 'a write has failed, and may have been made or not; the log says more',

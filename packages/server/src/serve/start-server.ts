@@ -3,7 +3,7 @@ import type { RequestListener } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 
 import cors from '@fastify/cors';
-import { CodedError } from '@htkv/engine';
+import { CodedError, errorCode } from '@htkv/engine';
 import { endInlineSyncs } from '@htkv/engine/internal';
 
 import { AccessControl } from '../access/access-control.ts';
@@ -142,7 +142,12 @@ async function requireSafe(
   await checkMasterKey(auth);
   // The main thread has already made these checks for all threads.
   if (handOn !== undefined) return false;
-  const hasKeys = await access.hasKeys();
+  const hasKeys = await access.hasKeys().catch((cause: unknown) => {
+    if (errorCode(cause) !== 'SERVER_FORBIDDEN') throw cause;
+    const message =
+      'cannot serve this HttpStore, because its server hides the API keys; use a reverse proxy instead';
+    throw new CodedError('SERVER_FORBIDDEN', message, { cause });
+  });
   if (hasKeys && auth === undefined && !isOpen) throw masterKeyNeeded();
   if (!hasKeys && !isOpen && !isLoopback(host)) {
     throw new CodedError('SERVER_CONFIG', `the store has no API key, so it is not served on ${host}`);

@@ -49,7 +49,9 @@ test.for(CODES)('an API key that existed only before %s is noticed', async (code
   await createAndRevoke(auth, userId);
   expect(await status()).toBe(200);
   await fail();
-  await expect.poll(status).toBe(401);
+  // A watch that resumes still has to read the key.
+  if (code === 'STORAGE_IO') await until(async () => (await status()) !== 200);
+  expect(await status()).toBe(401);
 });
 
 test.for(CODES)('a blocking read returns the value that was written before %s', async (code) => {

@@ -1,6 +1,6 @@
 /**
  * A watch for background work, which has no caller to report a failure to. After a failure it resumes at its position. If that
- * fails too, it restarts at the present and reports the gap. It does not keep the process alive.
+ * fails too, it restarts at the present and reports the gap.
  */
 import { errorCode } from '@htkv/state';
 
@@ -42,7 +42,7 @@ export class ResumingWatch {
     let hasGap = false;
     for (let failures = 0; !this.#isStopped; failures += 1) {
       try {
-        const stream = (this.#stream = store.watch({ ...options, since, persistent: false }));
+        const stream = (this.#stream = store.watch({ ...options, since }));
         if (hasGap) await listener.onGap();
         hasGap = false;
         for await (const change of stream) {

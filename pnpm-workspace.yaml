@@ -4,6 +4,7 @@ packages:
   - benchmarks
   - examples
   - packages/repo-tests/development
+  - packages/coordination/test
   - packages/store/test
 
 # What the repository is developed with is found from the root, whose own manifest is that of the package `hightower-kv`.

@@ -1,4 +1,4 @@
-/** Proves how a lock is renewed, lost and passed on, on an engine whose clock and timers the test moves. `server/test/layers` has the model. */
+/** Proves how a lock is renewed, lost and passed on, on an engine whose clock and timers the test moves. `model/` has the model test. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Proves each promise of a queue on an engine whose clock and timers the test moves. `server/test/layers` has the model. */
+/** Proves each promise of a queue on an engine whose clock and timers the test moves. `model/` has the model test. */
 import { setImmediate } from 'node:timers/promises';
 
 import {

@@ -1,4 +1,4 @@
-/** Proves what a collection stores, finds and refuses on an engine, and its types. `server/test/layers` has it on every kind of store. */
+/** Proves what a collection stores, finds and refuses on an engine, and its types. `server/test/combinations` has it on every kind of store. */
 import { Buffer } from 'node:buffer';
 
 import { collection, type Collection } from '@htkv/documents';

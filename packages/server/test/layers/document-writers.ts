@@ -38,12 +38,13 @@ export interface Life {
   readonly onStep?: () => void;
 }
 
-/** Restarts as any release at some steps, and as a later one when its writes are refused. Throws if a write is dropped. */
+/** Restarts as any release at some steps, and as a later one when its writes are refused. Resolves with the number of refused writes; throws if one is dropped. */
 export async function writeAtRandom(
   store: KvStore,
   seed: string,
   { steps, clears, onStep }: Life,
-): Promise<void> {
+): Promise<number> {
+  let refused = 0;
   let draws = 0;
   const below = (end: number): number => numberOf(`${seed} ${(draws += 1)}`) % end;
   const person = (): Person => ({ email: below(16), tags: new Set([below(4), below(4)]) });
@@ -84,6 +85,7 @@ export async function writeAtRandom(
       () => undefined,
       (error: unknown) => {
         if (!/^DOCUMENTS_(NOT_UNIQUE|INDEX_UNKNOWN)$/.test(errorCode(error) ?? '')) throw error;
+        refused += 1;
         return errorCode(error);
       },
     );
@@ -92,4 +94,5 @@ export async function writeAtRandom(
     else continue;
     people = await openPeople(store, release);
   }
+  return refused;
 }

@@ -50,7 +50,8 @@ test.for([...KINDS, 'a shared store'] as const)(
       const writers = [0, 1, 2, 3].map((writer) =>
         writeAtRandom(tenants[writer % 2]!, `${seed} ${writer}`, life),
       );
-      await Promise.all(writers);
+      const refused = (await Promise.all(writers)).reduce((sum, count) => sum + count);
+      expect(refused, 'refused writes').toBeLessThan(0.75 * writers.length * life.steps);
       await expectIndexesToAgree(tenants[0]!, life.clears);
     });
   },

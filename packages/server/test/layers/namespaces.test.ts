@@ -48,14 +48,17 @@ test.for(KINDS)('totals and limits are exact on %s', async (kind) => {
     await stores[1].has('a barrier');
     const both = [made, second.namespace('app')];
     await using watch = made.watch();
+    let refused = 0;
     const writers = Array.from({ length: 8 }, async (_, index) => {
       for (let step = 0; step < 20; step += 1) {
         await writeOnce(both[index % 2]!, below).catch((error: unknown) => {
           if (errorCode(error) !== 'NAMESPACES_FULL') throw error;
+          refused += 1;
         });
       }
     });
     await Promise.all(writers);
+    expect(refused, 'refused writes, of 160').toBeLessThan(120);
     const stats = await Promise.all(both.map((each) => each.stats()));
     await made.updateConfig({ maxKeys: 0 });
     await both[1]!.set('end', '');

@@ -100,8 +100,10 @@ function hasToJson(value: unknown): boolean {
 test.for(Object.entries(FIRST_VALUES))('a value comes back, or is refused: %s', async ([encoding, first]) => {
   const store = storeWith('text', encoding);
   const outcomes = new Set<boolean>();
+  let skipped = 0;
   await fc.assert(
     fc.asyncProperty(anything, fc.constantFrom(...Object.values(WRITES)), async (value, write) => {
+      skipped += Number(hasToJson(value));
       fc.pre(!hasToJson(value));
       await store.put('key', first);
       const error: unknown = await write(store, value).then(
@@ -115,6 +117,7 @@ test.for(Object.entries(FIRST_VALUES))('a value comes back, or is refused: %s', 
     runs,
   );
   expect(outcomes.size).toBe(2);
+  expect(skipped, 'skipped values').toBeLessThan(runs.numRuns / 4);
 });
 
 test.for(['text', 'tuple'])('a key comes back, or is refused: %s', async (encoding) => {

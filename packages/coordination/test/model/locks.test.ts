@@ -11,7 +11,6 @@ import { expect, test } from 'vitest';
 import { KINDS, openTwo } from './kinds-of-store.ts';
 import { MortalStore } from './mortal-store.ts';
 
-const ALL_KINDS = [...KINDS, 'a shared store'] as const;
 const text = new TextDecoder();
 
 async function acquireWithoutTicket(
@@ -31,7 +30,7 @@ async function acquireWithoutTicket(
   };
 }
 
-test.for(ALL_KINDS)('on %s, a counter under a lock loses no increment, and tokens grow', async (kind) => {
+test.for(KINDS)('on %s, a counter under a lock loses no increment, and tokens grow', async (kind) => {
   const stores = await openTwo(kind);
   await forSeeds(`locks on ${kind}`, 3, async (seed) => {
     const tokens: number[] = [];
@@ -76,29 +75,26 @@ test.for(ALL_KINDS)('on %s, a counter under a lock loses no increment, and token
   });
 });
 
-test.for(ALL_KINDS)(
-  'on %s, waiters are served in order, past one who died and one who left',
-  async (kind) => {
-    const stores = await openTwo(kind);
-    const holder = await acquireLock(stores[0], 'job', { ttl: 60_000 });
-    const served: number[] = [];
-    const leaving = new AbortController();
-    const processes = [0, 1, 2, 3, 4].map((index) => new MortalStore(stores[index % 2]!));
-    const waiting: Promise<unknown>[] = [];
-    for (const [index, store] of processes.entries()) {
-      const acquiring = acquireLock(store, 'job', {
-        ttl: 60_000,
-        signal: index === 3 ? leaving.signal : undefined,
-      });
-      waiting.push(acquiring.then((lock) => (served.push(index), lock.release())).catch(() => undefined));
-      await until(async () => (await stores[0].count({ prefix: 'locks/.waiting/' })) > index);
-    }
-    await processes[1]!.close();
-    leaving.abort();
-    await holder.release();
-    await (await acquireLock(stores[0], 'job')).release();
-    expect(served).toEqual([0, 2, 4]);
-    await Promise.all(waiting);
-    expect(await stores[0].count({ prefix: 'locks/' })).toBe(0);
-  },
-);
+test.for(KINDS)('on %s, waiters are served in order, past one who died and one who left', async (kind) => {
+  const stores = await openTwo(kind);
+  const holder = await acquireLock(stores[0], 'job', { ttl: 60_000 });
+  const served: number[] = [];
+  const leaving = new AbortController();
+  const processes = [0, 1, 2, 3, 4].map((index) => new MortalStore(stores[index % 2]!));
+  const waiting: Promise<unknown>[] = [];
+  for (const [index, store] of processes.entries()) {
+    const acquiring = acquireLock(store, 'job', {
+      ttl: 60_000,
+      signal: index === 3 ? leaving.signal : undefined,
+    });
+    waiting.push(acquiring.then((lock) => (served.push(index), lock.release())).catch(() => undefined));
+    await until(async () => (await stores[0].count({ prefix: 'locks/.waiting/' })) > index);
+  }
+  await processes[1]!.close();
+  leaving.abort();
+  await holder.release();
+  await (await acquireLock(stores[0], 'job')).release();
+  expect(served).toEqual([0, 2, 4]);
+  await Promise.all(waiting);
+  expect(await stores[0].count({ prefix: 'locks/' })).toBe(0);
+});

@@ -5,37 +5,27 @@
 import { openQueue, type JobContext, type QueueWorker } from '@htkv/coordination';
 import { jitter, until } from '@htkv/development/real-time';
 import { forSeeds, numberOf } from '@htkv/development/trials';
-import { prefixed, type KvStore } from '@htkv/engine';
-import { StorageManager } from '@htkv/namespaces';
-import { expect, onTestFinished, test } from 'vitest';
+import { prefixed } from '@htkv/engine';
+import { expect, test } from 'vitest';
 
 import { KINDS, openTwo } from './kinds-of-store.ts';
 import { MortalStore } from './mortal-store.ts';
 
 const RULES = { attempts: 3, backoffMs: 5, leaseMs: 400 };
 const JOBS = 40;
-const ALL_KINDS = [...KINDS, 'a shared store', 'a namespace'] as const;
-
-async function open(kind: (typeof ALL_KINDS)[number]): Promise<KvStore[]> {
-  if (kind !== 'a namespace') return (await openTwo(kind)).map((store) => prefixed(store, 'app/'));
-  const storage = await StorageManager.open({ store: (await openTwo('an engine'))[0] });
-  onTestFinished(() => storage.close());
-  const { store } = await storage.createNamespace('app');
-  return [store, store];
-}
 
 const aborted = (signal: AbortSignal): Promise<unknown> =>
   new Promise((resolve) => (signal.aborted ? resolve(undefined) : signal.addEventListener('abort', resolve)));
 
-test.for(ALL_KINDS)('on %s, each job is done or dead, and has one worker at a time', async (kind) => {
-  const stores = await open(kind);
+test.for(KINDS)('on %s, each job is done or dead, and has one worker at a time', async (kind) => {
+  const stores = (await openTwo(kind)).map((store) => prefixed(store, 'app/'));
   await forSeeds(`queues on ${kind}`, 2, async (seed) => {
     const queue = openQueue<number>(stores[0]!, seed, RULES);
     const [done, faults] = [new Set<number>(), [] as string[]];
     const running = new Map<number, JobContext>();
     const lastAttempts = new Map<number, number>();
     const workers: QueueWorker[] = [];
-    let commits = 0;
+    let [commits, runs] = [0, 0];
 
     const start = (index: number): void => {
       const store = new MortalStore(stores[index % 2]!);
@@ -47,7 +37,8 @@ test.for(ALL_KINDS)('on %s, each job is done or dead, and has one worker at a ti
           faults.push(`${job} has attempt ${attempt}`);
         running.set(job, context);
         lastAttempts.set(job, attempt);
-        const fate = numberOf(`${seed} ${job} ${attempt}`) % 16;
+        // The first attempts take each fault in turn, so that no seed skips one.
+        const fate = (runs += 1) < 8 ? runs : numberOf(`${seed} ${job} ${attempt}`) % 16;
         try {
           if (fate < 4) throw new Error('failed');
           if (fate === 4 && store.state !== 'killed') await store.close().then(() => start(index));

@@ -2,7 +2,7 @@
 import { Readable } from 'node:stream';
 
 import { TIER_KEYS } from '@htkv/store/internal';
-import { isDamage } from '@htkv/tiering/internal';
+import { isLostValue } from '@htkv/tiering/internal';
 import { ImportNotes, LostValues, SOURCE_FORMS, type SourceForm } from '@htkv/transfer/internal';
 import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
@@ -119,7 +119,7 @@ export function addTransferRoutes(
       void reply.type(request.headers.accept === BYTES ? BYTES : MEDIA_TYPES[format]);
       // Fastify would read all of a stream that it does not send.
       if (request.method === 'HEAD') return reply.send(Readable.from([]));
-      const lost = new LostValues(isDamage);
+      const lost = new LostValues(isLostValue);
       const entries = data.entries(range, () => access.recheck(request, check), lost);
       const isUncertain = uncertainUpToVersion !== undefined;
       const body = Readable.from(writtenEntries(entries, format, lost, isUncertain), { objectMode: false });

@@ -50,8 +50,13 @@ export class MergedChanges implements ChangeSource<Item, Position> {
     this.#filter = filter;
     this.#serial = serial;
     if (sequences.length > store.all.length) throw shardsGone(sequences.length, store.all.length);
-    for (const [index, sequence] of sequences.entries()) this.#add(store.all[index]!, Number(sequence));
-    this.#followLayout();
+    try {
+      for (const [index, sequence] of sequences.entries()) this.#add(store.all[index]!, Number(sequence));
+      this.#followLayout();
+    } catch (error) {
+      this.end();
+      throw error;
+    }
   }
 
   read(): readonly Item[] {
@@ -87,6 +92,10 @@ export class MergedChanges implements ChangeSource<Item, Position> {
     };
   }
 
+  end(): void {
+    for (const { source } of this.#shards) source.end?.();
+  }
+
   /** Starts to follow shards that were added, and drops those that hold no keys and have no changes left. */
   #followLayout(): void {
     const { all, layout } = this.#store;
@@ -98,6 +107,7 @@ export class MergedChanges implements ChangeSource<Item, Position> {
       const last = this.#shards.at(-1)!;
       if (last.position < last.shard.position) return;
       this.#shards.pop();
+      last.source.end?.();
     }
   }
 

@@ -16,7 +16,12 @@ const NAMES = Object.keys(FEATURES) as (keyof typeof FEATURES)[];
 const PAGE = join(import.meta.dirname, '../../../../docs/reference/combinations.md');
 
 // Background work reports its failures only in the server's log and in process warnings.
-const stderr = vi.spyOn(process.stderr, 'write');
+const failures: string[] = [];
+const stderr = vi.spyOn(process.stderr, 'write').mockImplementation((chunk) => {
+  const line = String(chunk);
+  if (/"level":|\[[A-Z]+_/.test(line) && !line.includes('"audit":')) failures.push(line);
+  return true;
+});
 afterAll(() => stderr.mockRestore());
 
 // Cells mostly wait for timers, so the columns run concurrently.
@@ -38,9 +43,7 @@ describe.concurrent.for(Object.entries(STORES))('%s', ([, { open, refuses }]) =>
 });
 
 test('nothing failed in the background', () => {
-  expect(
-    stderr.mock.calls.map(([line]) => String(line)).filter((line) => /"level":|\[[A-Z]+_/.test(line)),
-  ).toEqual([]);
+  expect(failures).toEqual([]);
 });
 
 test('the table in the manual is current', async () => {

@@ -36,15 +36,22 @@ interface Column {
 
 /** The defaults, except for sizes and times. The sweep removes an expired entry only after `tombstoneGraceMs`. */
 const CONFIG = {
-  memoryBudget: 2 ** 24,
+  memoryBudget: 2 ** 22,
+  maxSegmentSize: 2 ** 18,
   ballastBytes: 0,
   tombstoneGraceMs: 0,
   expirySweepIntervalMs: 20,
   scrubIntervalMs: 100,
 };
-const NODE_CONFIG = { ...CONFIG, memoryBudget: 2 ** 26, tombstoneGraceMs: undefined, fsyncIntervalMs: 100 };
+const NODE_CONFIG = {
+  ...CONFIG,
+  memoryBudget: 2 ** 26,
+  maxSegmentSize: undefined,
+  tombstoneGraceMs: undefined,
+  fsyncIntervalMs: 100,
+};
 /** Enough to make every segment worth compacting. */
-const GARBAGE_BYTES = 16_384;
+const GARBAGE_BYTES = 8192;
 
 const NO_USERS = { users: 'VALIDATION_TYPE' };
 const NO_NAMESPACES = { namespaces: 'ENGINE_UNSUPPORTED' };

@@ -1,6 +1,7 @@
 /** The log of an engine as a source of changes. */
 import { CodedError } from '@htkv/state';
 import { HistoryCompacted, type ChangeReader, type KeyRange, type LogFeed } from '@htkv/storage';
+import { isShortage } from '@htkv/storage/internal';
 import type { Change, ChangeSource } from '@htkv/store';
 
 import type { OpenSource, OpenSources } from './open-sources.ts';
@@ -68,6 +69,7 @@ export class LogSource<Item extends Change> implements ChangeSource<Item>, OpenS
       }
       return this.#reader.isAtEnd ? 'done' : 'reading';
     } catch (error) {
+      if (isShortage(error)) return 'full';
       this.#failure = { error };
       return 'done';
     }

@@ -5,6 +5,7 @@
  * At the end of what is durable it waits for a notification. The timer that keeps the thread alive in the
  * meantime also makes it check again.
  */
+import { isShortage } from '@htkv/storage/internal';
 import type { ChangeSource } from '@htkv/store';
 import { BufferedStream } from '@htkv/store/internal';
 
@@ -12,6 +13,7 @@ import { nodeEnvironment, type Environment } from '../base/environment.ts';
 
 /** Period of the timer that keeps the thread alive. */
 const ALIVE_MS = 30_000;
+const SHORTAGE_RETRY_MS = 50;
 
 export interface StreamOptions {
   /** The maximum number of changes. */
@@ -84,7 +86,14 @@ export class SourceStream<Item extends { readonly sequence: At }, At = number> e
   async #read(): Promise<boolean> {
     const source = this.#source;
     const seen = source.news;
-    const items = source.read();
+    let items: readonly Item[];
+    try {
+      items = source.read();
+    } catch (error) {
+      if (this.#options.follows === false || !isShortage(error)) throw error;
+      await new Promise<void>((resolve) => this.#startTimer(SHORTAGE_RETRY_MS, resolve));
+      return true;
+    }
     this.#hasJustRead = true;
     const isCut = items.length > this.#left;
     const wanted = isCut ? items.slice(0, this.#left) : items;
@@ -97,6 +106,11 @@ export class SourceStream<Item extends { readonly sequence: At }, At = number> e
     return true;
   }
 
+  #startTimer(delayMs: number, task: () => void): () => void {
+    const { later, whenever } = this.#environment;
+    return (this.#options.persistent === false ? whenever : later)(delayMs, task);
+  }
+
   #yieldToEventLoop(): Promise<void> {
     this.#hasJustRead = false;
     return new Promise((resolve) => this.#environment.soon(resolve));
@@ -107,12 +121,10 @@ export class SourceStream<Item extends { readonly sequence: At }, At = number> e
    * ended.
    */
   #waitForMore(seen: number): Promise<void> {
-    const { signal, persistent = true } = this.#options;
-    const environment = this.#environment;
+    const { signal } = this.#options;
     // `#hasJustRead` stays set, so streams that are woken together read in separate tasks. Each caller then gets its changes
     // before the next copy of a large value is made.
     return new Promise((resolve) => {
-      const wait = persistent ? environment.later : environment.whenever;
       const wake = (): void => {
         this.#wake = undefined;
         stopTimer();
@@ -121,7 +133,7 @@ export class SourceStream<Item extends { readonly sequence: At }, At = number> e
         this.buffer([], this.#source.position);
         resolve();
       };
-      const stopTimer = wait(this.#source.idleMs?.() ?? ALIVE_MS, wake);
+      const stopTimer = this.#startTimer(this.#source.idleMs?.() ?? ALIVE_MS, wake);
       const stopListening = this.#source.listen(wake);
       signal?.addEventListener('abort', wake);
       this.#wake = wake;

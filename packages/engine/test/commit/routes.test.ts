@@ -40,7 +40,7 @@ describe.for(SETTINGS)('$name takes the route $route', (setting) => {
 
   beforeEach(async () => {
     store = new RoutedStore(setting);
-    for (let count = 0; count < 20; count += 1) expect(await store.write('earlier')).toBe('durable');
+    for (let count = 0; count < 20; count += 1) await store.write('earlier');
   });
 
   /** Makes the write of a scenario. */

@@ -20,7 +20,7 @@ class Program {
   readonly #history: string[] = [];
 
   /** Returns the number of segments at the end of the run. */
-  async run(random: SeededRandom, upkeep = (_: SingleNodeEngine): unknown => undefined): Promise<number> {
+  async run(random: SeededRandom, upkeep?: (engine: SingleNodeEngine) => unknown): Promise<number> {
     const engine = this.machine.open(CONFIG);
     await this.check(engine);
     for (let writes = random.between(2, 4); writes > 0; writes -= 1) {
@@ -29,22 +29,26 @@ class Program {
       if (random.chance(0.2) && this.#entries.delete(key)) await engine.delete(key);
       else await engine.put(key, this.#entries.set(key, value).get(key)!);
     }
-    await upkeep(engine);
+    await upkeep?.(engine);
     this.machine = random.chance(0.5) ? this.machine.afterKill() : this.machine.afterPowerLoss();
     return engine.stats().segments.length;
   }
 
-  async check(engine: SingleNodeEngine): Promise<void> {
-    expect([new Map(textEntries(engine.entries())), engine.size]).toEqual([
-      this.#entries,
-      this.#entries.size,
-    ]);
-    const from = engine.commitLog.oldestSequence;
-    const changes = await Array.fromAsync(engine.commitLog.read({ from }));
-    expect(changes.map(({ sequence, key }) => [sequence, text(key)])).toEqual(
-      this.#history.slice(from - 1).map((key, index) => [from + index, key]),
-    );
+  check(engine: SingleNodeEngine): Promise<void> {
+    return expectContents(engine, this.#entries, this.#history);
   }
+}
+
+async function expectContents(
+  engine: SingleNodeEngine,
+  entries: Map<string, string>,
+  history: string[],
+): Promise<void> {
+  expect([new Map(textEntries(engine.entries())), engine.size]).toEqual([entries, entries.size]);
+  const from = engine.commitLog.oldestSequence;
+  const changes: unknown[] = [];
+  for await (const { sequence, key } of engine.commitLog.read({ from })) changes.push([sequence, text(key)]);
+  expect(changes).toEqual(history.slice(from - 1).map((key, index) => [from + index, key]));
 }
 
 test.for([

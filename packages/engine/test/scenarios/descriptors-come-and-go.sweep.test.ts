@@ -57,17 +57,31 @@ test.for([
       }
       await machine.runFor(random.pick([0, 0, 3000]));
       machine.faults.heal();
-      expect([engine.stats().readOnlyReason, engine.stats().damage.findings]).toEqual([undefined, []]);
+      expect([engine.stats().readOnlyReason, engine.stats().damage?.findings]).toEqual([undefined, []]);
       check();
       if (!random.chance(0.2)) continue;
       machine = machine.afterPowerLoss({ random, keep: 'random' });
       engine = machine.open(config);
     }
     expect(refusals).toBeGreaterThan(0);
-    const before = engine.stats().segments.map(({ path }) => path);
+    const before = new Set(engine.stats().segments.map(({ path }) => path));
     await machine.runUntil(engine.runCompactionNow({ whole: true }));
-    expect(engine.stats().segments.filter(({ path }) => before.includes(path))).toEqual([]);
+    expect(engine.stats().segments.filter(({ path }) => before.has(path))).toEqual([]);
     for (const call of calls) await machine.runUntil<unknown>(call());
     check();
   });
+});
+
+test('a watch waits until it can open the file of a large value', async () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open(CONFIG);
+  const watch = engine.watch({ prefix: 'key' });
+  await machine.runUntil(engine.put('key', new Uint8Array(500_000)));
+  machine.faults.plan({ at: 1, kinds: ['open'], code: 'EMFILE', isSticky: true });
+  const opened = machine.calls('open');
+  const next = watch.next();
+  await machine.runFor(1000);
+  expect(machine.calls('open')).toBeGreaterThan(opened);
+  machine.faults.heal();
+  expect((await machine.runUntil(next)).value).toMatchObject({ type: 'set', sequence: 1 });
 });

@@ -142,7 +142,7 @@ export class ChangeReader {
   /**
    * The changes of the next part of the log, in order; may be empty, and always is at the end of the log.
    * Throws {@link HistoryCompacted}, `STORAGE_CORRUPT`, `STORAGE_IO` or `STORAGE_BUSY`; the reader must not
-   * be used after that.
+   * be used after that, unless file descriptors were short.
    */
   read(): StoredChange[] {
     return this.#read(undefined);

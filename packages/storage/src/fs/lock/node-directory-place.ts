@@ -2,6 +2,7 @@
 
 import { closeSync, openSync, realpathSync, statSync } from 'node:fs';
 
+import { ioFailure, STORE_REPLACED } from '../../base/failure.ts';
 import { identify, spaceOf } from '../node-files.ts';
 import { hasLocalType } from '../node-mounts.ts';
 
@@ -56,6 +57,37 @@ export class Pins {
 
   release(): void {
     for (const descriptor of this.#descriptors.splice(0)) closeSync(descriptor);
+  }
+}
+
+/** A directory in which stores are opened later. It stays the same when a symbolic link or the working directory changes. */
+export class PinnedDirectory {
+  readonly #pins = new Pins();
+  readonly #path: string;
+  readonly #identity: string | undefined;
+
+  constructor(path: string) {
+    this.#path = resolveLinks(path);
+    try {
+      this.#identity = this.#pins.add(this.#path);
+    } catch (error) {
+      throw ioFailure(path, 'open', error);
+    }
+  }
+
+  /** Throws `STORAGE_IO` if another directory has taken the path, or with `mustExist`, if there is none. */
+  path({ mustExist }: { readonly mustExist: boolean }): string {
+    const found = this.#identity && identify(this.#path);
+    if (found === this.#identity || (found === undefined && !mustExist)) return this.#path;
+    throw ioFailure(
+      this.#path,
+      'open',
+      Object.assign(new Error('the directory was replaced'), { code: STORE_REPLACED }),
+    );
+  }
+
+  release(): void {
+    this.#pins.release();
   }
 }
 

@@ -1,5 +1,5 @@
 /** Proves that opening and closing a storage lose nothing, whatever its folder lacks and whatever is under way. */
-import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
@@ -75,4 +75,14 @@ test('the directory of a store is refused, and the store still opens', async () 
   await expect(storageOf({ dataDir })).rejects.toMatchObject({ code: 'STORAGE_FOREIGN_FILE' });
   await using again = await SingleNodeEngine.open({ dataDir });
   expect(again.getString('key')).toBe('value');
+});
+
+test.runIf(process.platform !== 'win32')('new shards are created in the folder that was opened', async () => {
+  const [first, other, dataDir] = [freshDirectory(), freshDirectory(), `${freshDirectory()}/current`];
+  symlinkSync(first, dataDir);
+  const storage = await storageOf({ dataDir });
+  rmSync(dataDir);
+  symlinkSync(other, dataDir);
+  await storage.createNamespace('app', { shardCount: 2 });
+  expect([readdirSync(first), readdirSync(other)]).toEqual([['0', '1'], []]);
 });

@@ -55,15 +55,16 @@ export async function openShared(options: SharedOptions): Promise<SharedStore> {
     const message = `expected callTimeoutMs to be from 1 to ${TIMER_MS_MAX}`;
     throw Object.assign(new RangeError(message), { code: 'VALIDATION_RANGE' });
   }
-  // The working directory may be another one when this process takes over.
-  const path = resolve(dataDir);
   let { createIfMissing } = config;
-  const open = (): Promise<SingleNodeEngine> =>
+  const open = (path: string): Promise<SingleNodeEngine> =>
     SingleNodeEngine.open({ ...config, dataDir: path, createIfMissing, inlineSync: false });
   const askBackup: BackupResponder = async (request) => port.responder?.(request);
-  const membership = new Membership({ dataDir: path, open, timeoutMs, callTimeoutMs, askBackup });
+  const membership = new Membership({ dataDir: resolve(dataDir), open, timeoutMs, callTimeoutMs, askBackup });
   const port: BackupPort = new SharedBackupPort(membership);
-  await membership.link();
+  await membership.link().catch(async (error: unknown) => {
+    await membership.close();
+    throw error;
+  });
   // A store that was removed meanwhile must not come back empty.
   createIfMissing = false;
   const store = new LinkedStore(membership, {

@@ -1,6 +1,6 @@
 /** Proves that a guest gets its turn, its options and its answers, whatever the owner does. */
 import { once } from 'node:events';
-import { rmSync } from 'node:fs';
+import { renameSync, rmSync, symlinkSync } from 'node:fs';
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
@@ -214,3 +214,38 @@ test.runIf(has('signals'))(
     await Promise.all([patient.close(), impatient.close()]);
   },
 );
+
+test.runIf(process.platform !== 'win32')(
+  'a guest takes over the directory that it opened, or none',
+  async () => {
+    const [first, other, link] = [freshDirectory(), freshDirectory(), join(freshDirectory(), 'current')];
+    await (await open(other)).close();
+    symlinkSync(first, link);
+    const [owner, guest] = [await open(link), await open(link)];
+    await owner.put('key', 'first');
+    rmSync(link);
+    symlinkSync(other, link);
+    await owner.close();
+    expect(text(await guest.get('key'))).toBe('first');
+
+    const last = await open(first);
+    renameSync(first, `${link}-old`);
+    renameSync(other, first);
+    const otherOwner = await open(first);
+    await guest.close().catch(() => undefined);
+    await expect(last.get('key')).rejects.toMatchObject({ code: 'STORAGE_IO' });
+    await (await open(first)).put('key', 'other');
+    expect(text(await otherOwner.get('key'))).toBe('other');
+  },
+);
+
+test('an idle watch survives an owner that compacts and closes', async () => {
+  const dataDir = freshDirectory();
+  const [owner, guest] = [await open(dataDir, { historyMs: 0 }), await open(dataDir)];
+  const next = guest.watch({ key: 'quiet' }).next();
+  for (let count = 0; count < 10; count += 1) await guest.put('busy', `${count}`, { durability: 'disk' });
+  await owner.runCompactionNow({ whole: true });
+  await owner.close();
+  await guest.put('quiet', '');
+  expect((await next).value).toMatchObject({ type: 'set' });
+});

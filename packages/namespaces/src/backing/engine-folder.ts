@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { SingleNodeEngine, type KvStore, type StoreConfig } from '@htkv/engine';
+import { PinnedDirectory } from '@htkv/engine/internal';
 import { ShardedStore } from '@htkv/sharding';
 import { hasLostRecords, noteLoss, restoreLayout } from '@htkv/sharding/internal';
 import { errorCode } from '@htkv/state';
@@ -22,14 +23,13 @@ export type EngineOptions = Omit<StoreConfig, 'dataDir' | 'readOnly'>;
 export class EngineFolder implements Backing {
   readonly isSharded = true;
   readonly catalog: NamespaceCatalog;
-  readonly #directory: string;
+  #directory: PinnedDirectory | undefined;
   readonly #options: EngineOptions;
   readonly #engines: SingleNodeEngine[];
   /** The next engine, while it is being opened. */
   #opening: Promise<unknown> | undefined;
 
-  private constructor(directory: string, options: EngineOptions, first: SingleNodeEngine) {
-    this.#directory = directory;
+  private constructor(options: EngineOptions, first: SingleNodeEngine) {
     this.#options = options;
     this.#engines = [first];
     this.catalog = new NamespaceCatalog(first, 'exclusive');
@@ -46,8 +46,9 @@ export class EngineFolder implements Backing {
       mustExist ? { ...options, createIfMissing: false } : options,
       0,
     );
-    const folder = new EngineFolder(directory, options, first);
+    const folder = new EngineFolder(options, first);
     try {
+      folder.#directory = new PinnedDirectory(directory);
       for (let index = 1; index < names.length; index += 1) await folder.#engine(index);
       if (folder.#isWritable) await folder.#mendLosses();
     } catch (error) {
@@ -92,6 +93,7 @@ export class EngineFolder implements Backing {
 
   async close(): Promise<void> {
     await this.#opening?.catch(() => undefined);
+    this.#directory?.release();
     const closed = await Promise.allSettled(this.#engines.map((engine) => engine.close()));
     const failed = closed.find(({ status }) => status === 'rejected');
     if (failed !== undefined) throw (failed as PromiseRejectedResult).reason;
@@ -128,7 +130,11 @@ export class EngineFolder implements Backing {
    */
   async #engine(index: number): Promise<SingleNodeEngine> {
     while (this.#engines.length <= index) {
-      this.#opening ??= openEngine(this.#directory, this.#options, this.#engines.length)
+      this.#opening ??= openEngine(
+        this.#directory!.path({ mustExist: true }),
+        this.#options,
+        this.#engines.length,
+      )
         .then((engine) => this.#engines.push(engine))
         .finally(() => (this.#opening = undefined));
       await this.#opening;

@@ -1,6 +1,6 @@
 /** What an export could not read, and what it makes of that at its end. */
 import { CodedError, type SkippedKeys } from '@htkv/engine';
-import { isDamage } from '@htkv/tiering/internal';
+import { isLostValue } from '@htkv/tiering/internal';
 import { LostValues } from '@htkv/transfer/internal';
 
 import { reportedCode } from '../terminal/failure.ts';
@@ -18,7 +18,7 @@ export class ExportLosses extends LostValues {
   #hasLostRevocation = false;
 
   constructor() {
-    super(isDamage);
+    super(isLostValue);
   }
 
   override add(key: Uint8Array, cause: Error): void {

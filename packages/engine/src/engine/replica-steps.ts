@@ -9,7 +9,7 @@ import {
 } from '@htkv/state';
 import { resetCommandTime, skipTo } from '@htkv/storage/internal';
 import { checkRange, type Commit } from '@htkv/store';
-import { isDamage, isInside } from '@htkv/store/internal';
+import { isUnreadableKey, isInside } from '@htkv/store/internal';
 
 import { entryOfCommits, type ApplyCommitsOptions, type EntryBase } from '../write/log-entry.ts';
 import { StoreHeaders } from '../write/store-headers.ts';
@@ -42,7 +42,7 @@ export function damagedKeysOf(engine: SingleNodeEngine, batches: readonly BatchC
       try {
         headers.head(key, system);
       } catch (error) {
-        if (!isDamage(error)) throw error;
+        if (!isUnreadableKey(error)) throw error;
         damaged.set(keyText(key, system), { key, system });
       }
     }

@@ -20,7 +20,7 @@ import {
   type WatchListener,
 } from '@htkv/store/internal';
 
-import { isDamage, orDamage, warnOfDamage } from '../base/damage.ts';
+import { isUnreadableKey, orDamage, warnOfDamage } from '../base/damage.ts';
 import type { NamespaceConfig, NamespaceStats } from '../base/namespace-config.ts';
 
 export interface CatalogEntry {
@@ -105,7 +105,7 @@ export class NamespaceCatalog {
     if (this.#isExclusive && this.#wasRead) return new Map(this.#known);
     const [found, damaged] = [new Map<string, Listed>(), new Map<string, Error>()];
     for (const [name, entry] of await this.#entriesBelow(NAMES)) {
-      if (isDamage(entry)) {
+      if (isUnreadableKey(entry)) {
         damaged.set(name, entry);
         warnOfDamage(`the namespace ${JSON.stringify(name)} cannot be used`, entry);
       } else found.set(name, this.#note(name, entry)!);
@@ -213,7 +213,7 @@ export class NamespaceCatalog {
   async abandoned(loadedBefore: number, wasLoaded: (id: string) => Promise<boolean>): Promise<string[]> {
     const abandoned = new Set<string>();
     for (const [id, entry] of await this.#entriesBelow(UNNAMED)) {
-      if (isDamage(entry)) {
+      if (isUnreadableKey(entry)) {
         warnOfDamage('the keys of a namespace that was being loaded or deleted are kept', entry);
         continue;
       }
@@ -231,7 +231,8 @@ export class NamespaceCatalog {
   /** After a loss of records: the end of any load may be among them, so its keys are kept as those of an unnamed namespace. */
   async keepLoads(): Promise<void> {
     for (const [id, entry] of await this.#entriesBelow(UNNAMED))
-      if (!isDamage(entry) && text.decode(entry.value) === LOADING) await this.#mark(id, KEPT, entry.version);
+      if (!isUnreadableKey(entry) && text.decode(entry.value) === LOADING)
+        await this.#mark(id, KEPT, entry.version);
   }
 
   /**
@@ -243,7 +244,7 @@ export class NamespaceCatalog {
     // In a store that has lost writes, a mark may be outdated.
     if (this.#store.supports.uncertainUpToVersion === undefined) {
       for (const [id, entry] of await this.#entriesBelow(UNNAMED))
-        if (!isDamage(entry) && text.decode(entry.value) !== KEPT) left.delete(id);
+        if (!isUnreadableKey(entry) && text.decode(entry.value) !== KEPT) left.delete(id);
     }
     for (const { id } of (await this.readAll()).values()) left.delete(id);
     return [...left];
@@ -271,7 +272,7 @@ export class NamespaceCatalog {
   }
 
   async #removeIfDamaged(key: string): Promise<boolean> {
-    if (!isDamage(await orDamage(() => this.#store.getEntry(key)))) return false;
+    if (!isUnreadableKey(await orDamage(() => this.#store.getEntry(key)))) return false;
     await this.#store.delete(key, { durability: 'disk' });
     return true;
   }
@@ -287,7 +288,7 @@ export class NamespaceCatalog {
   async #entriesBelow(prefix: string): Promise<Map<string, Entry | Error>> {
     const restOf = (key: Uint8Array): string => text.decode(key).slice(prefix.length);
     const all = await orDamage(() => this.#store.fullEntries({ prefix }).toArray());
-    if (!isDamage(all)) return new Map(all.map(([key, entry]) => [restOf(key), entry]));
+    if (!isUnreadableKey(all)) return new Map(all.map(([key, entry]) => [restOf(key), entry]));
     const found = new Map<string, Entry | Error>();
     for await (const key of this.#store.keys({ prefix })) {
       const entry = await orDamage(() => this.#store.getEntry(key));

@@ -2,7 +2,7 @@
 import type { Awaitable } from '@htkv/engine';
 import { catchDamage } from '@htkv/store/internal';
 
-export { catchDamage, isDamage } from '@htkv/store/internal';
+export { catchDamage, isUnreadableKey } from '@htkv/store/internal';
 
 const CODE = 'STORAGE_CORRUPT';
 

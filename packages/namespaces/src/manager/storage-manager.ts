@@ -22,7 +22,7 @@ import {
   type UnnamedNamespace,
 } from '../backing/unnamed.ts';
 import { checkLoadOptions, checkNoOptions, type LoadOptions } from '../base/call-options.ts';
-import { isDamage, orDamage, warnOfDamage } from '../base/damage.ts';
+import { isUnreadableKey, orDamage, warnOfDamage } from '../base/damage.ts';
 import {
   autosaveNotFound,
   catalogReadOnly,
@@ -164,9 +164,9 @@ export class StorageManager {
         const listed = await orDamage(() => this.#catalog.read(name));
         if (listed === undefined) throw namespaceNotFound(name);
         // Any of the unnamed namespaces may have the keys of a damaged name.
-        if (isDamage(listed) && (await unnamedIds(this.#backing)).length > 0) throw listed;
+        if (isUnreadableKey(listed) && (await unnamedIds(this.#backing)).length > 0) throw listed;
         await this.#autosaves.stop(name);
-        if (isDamage(listed)) return this.#catalog.freeIfDamaged(name);
+        if (isUnreadableKey(listed)) return this.#catalog.freeIfDamaged(name);
         if (!(await this.#catalog.unname(listed))) continue;
         const open = this.#namespaces.get(name);
         this.#namespaces.delete(name);
@@ -250,7 +250,7 @@ export class StorageManager {
       } catch (error) {
         // It was deleted meanwhile.
         if (errorCode(error) === 'NAMESPACES_NOT_FOUND') return [];
-        if (!isDamage(error)) throw error;
+        if (!isUnreadableKey(error)) throw error;
         warnOfDamage(`the namespace ${JSON.stringify(name)} is left out of the stats`, error);
         return [];
       }

@@ -11,7 +11,7 @@ import type { SizedEntry } from '@htkv/store/internal';
 
 import type { Space, SpaceCommitOptions } from '../backing/backing.ts';
 import type { NamespaceCatalog, Listed } from '../backing/catalog.ts';
-import { catchDamage, isDamage } from '../base/damage.ts';
+import { catchDamage, isUnreadableKey } from '../base/damage.ts';
 import { belowTotal, namespaceNotFound, tooManyConflicts } from '../base/failure.ts';
 import type { NamespaceConfig, NamespaceStats } from '../base/namespace-config.ts';
 import { RecountMark } from './recount-mark.ts';
@@ -171,7 +171,7 @@ export class Ledger {
 
   /** Rejects the writes. After an error that may be due to only one of them, or to their number, each is tried alone. */
   #fail(group: readonly Waiting[], error: unknown): void {
-    if (group.length > 1 && (isDamage(error) || errorCode(error) === 'STORAGE_BATCH_TOO_LARGE'))
+    if (group.length > 1 && (isUnreadableKey(error) || errorCode(error) === 'STORAGE_BATCH_TOO_LARGE'))
       this.#again(group.map((each) => ({ ...each, write: { ...each.write, isAlone: true } })));
     else for (const { outcome } of group) outcome.reject(error);
   }

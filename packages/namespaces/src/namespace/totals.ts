@@ -11,7 +11,7 @@ import type { SizedEntry } from '@htkv/store/internal';
 
 import type { Space } from '../backing/backing.ts';
 import { TOTALS } from '../backing/key-layout.ts';
-import { catchDamage, isDamage, warnOfDamage } from '../base/damage.ts';
+import { catchDamage, isUnreadableKey, warnOfDamage } from '../base/damage.ts';
 import type { NamespaceStats } from '../base/namespace-config.ts';
 
 export interface Counter extends NamespaceStats {
@@ -100,7 +100,7 @@ export class Totals {
     try {
       entry = await this.#records.getEntry(sumKey(number));
     } catch (error) {
-      if (!isDamage(error)) throw error;
+      if (!isUnreadableKey(error)) throw error;
       warnOfLostTotals(error);
       return { ...NOTHING, ...FIRST, number, isStale: true };
     }
@@ -150,7 +150,7 @@ export class Totals {
       try {
         tally.add(await (sizeOf === undefined ? store.getEntry(key) : sizeOf(key)));
       } catch (error) {
-        if (!isDamage(error)) throw error;
+        if (!isUnreadableKey(error)) throw error;
         // Its size is unknown. The write that replaces it has the keys counted again.
         tally.add({ value: { length: 0 } });
         damage ??= error;

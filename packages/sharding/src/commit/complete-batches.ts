@@ -4,7 +4,7 @@
  */
 import type { Awaitable, SingleInput } from '@htkv/engine';
 import { firstForm, type DeleteCommand, type SetCommand, type SingleCommand } from '@htkv/state';
-import { catchDamage, isDamage, wait, type Steps } from '@htkv/store/internal';
+import { catchDamage, isUnreadableKey, wait, type Steps } from '@htkv/store/internal';
 
 import type { LayoutBoard } from '../placement/layout-board.ts';
 import {
@@ -96,7 +96,7 @@ function* forUndamaged(shard: Shard, commands: readonly SingleCommand[]): Steps<
       yield* wait(storedIn(shard, command));
       kept.push(command);
     } catch (error) {
-      if (!isDamage(error)) throw error;
+      if (!isUnreadableKey(error)) throw error;
     }
   }
   return kept;

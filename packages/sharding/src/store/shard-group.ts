@@ -4,7 +4,7 @@
  */
 import type { Awaitable, Commit, CommitOptions, Durability, KvStore, SingleInput } from '@htkv/engine';
 import { withOwnBytes } from '@htkv/state';
-import { isDamage, mayBeRefused, run, runAtOnce, wait, type Steps } from '@htkv/store/internal';
+import { isUnreadableKey, mayBeRefused, run, runAtOnce, wait, type Steps } from '@htkv/store/internal';
 
 import { notSupported } from '../base/failure.ts';
 import type { PartWriting } from '../commit/apply-parts.ts';
@@ -305,7 +305,7 @@ export class ShardGroup implements WatchedShards {
           yield* this.#bringHome(key, layout);
         } catch (error) {
           const command = batch.commands[index];
-          if (!isDamage(error) || command === undefined || mayBeRefused(command)) throw error;
+          if (!isUnreadableKey(error) || command === undefined || mayBeRefused(command)) throw error;
           damaged.add(command);
         }
       }

@@ -5,9 +5,9 @@ import { isPromise, type Awaitable } from './awaitable.ts';
 
 /**
  * Whether the record of a key has wrong bytes, or bytes that the device does not return. The error may have come over a socket, and
- * so without its cause: every failed read counts. Storage's function of this name has the cause, and takes only a bad sector.
+ * so without its cause: every failed read counts. Storage's `isDamage` has the cause, and takes only a bad sector.
  */
-export function isDamage(error: unknown): error is Error {
+export function isUnreadableKey(error: unknown): error is Error {
   const code = errorCode(error);
   if (code !== 'STORAGE_IO') return code === 'STORAGE_CORRUPT';
   return (error as Partial<CodedError>).details?.['operation'] === 'read';
@@ -19,7 +19,7 @@ export function catchDamage<Result, Other>(
   fallback: (damage: Error) => Awaitable<Other>,
 ): Awaitable<Result | Other> {
   const recover = (error: unknown): Awaitable<Other> => {
-    if (!isDamage(error)) throw error;
+    if (!isUnreadableKey(error)) throw error;
     return fallback(error);
   };
   try {

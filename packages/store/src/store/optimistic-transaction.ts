@@ -4,7 +4,7 @@
  */
 import { copyBytes, type Entry } from '@htkv/state';
 
-import { isDamage } from '../base/damage.ts';
+import { isUnreadableKey } from '../base/damage.ts';
 import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
 import { boundsOf, checkRange, type CheckedRange, type RangeOptions } from '../input/range.ts';
 import type { StoreRange } from '../read/ranges.ts';
@@ -84,7 +84,7 @@ export class OptimisticTransaction extends WritingTransaction implements StoreTr
     const conditions = this.#keys.all.map(({ key, entry }) =>
       entry.then(
         (found) => ({ key, version: found?.version }),
-        (error: unknown) => (isDamage(error) ? undefined : Promise.reject(error as Error)),
+        (error: unknown) => (isUnreadableKey(error) ? undefined : Promise.reject(error as Error)),
       ),
     );
     const ranges = this.#ranges.filter(({ isWhole, reached }) => isWhole || reached !== undefined);

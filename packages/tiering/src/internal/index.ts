@@ -1,5 +1,5 @@
 /** What the command line, the server and continuous backup use of a tier. Internal: it may change in each version. */
-export { isLostValue, isLostValue as isDamage } from '../base/lost-keys.ts';
+export { isLostValue } from '../base/lost-keys.ts';
 export {
   ACCESS_VARIABLES,
   accessFrom,

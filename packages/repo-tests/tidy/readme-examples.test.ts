@@ -14,7 +14,9 @@ const members = workspacePackages().filter(({ directory }) => /^(packages|apps)\
 function homeOf(page: string, text: string): string {
   const member = members.find(({ directory }) => page === `${directory}/README.md`);
   const name = /from '@htkv\/(?!engine|state|crypto)([\w-]+)/.exec(text)?.[1] ?? 'engine';
-  return member?.directory ?? `packages/${name}`;
+  const directory = member?.directory ?? `packages/${name}`;
+  // The server's tests depend on both `coordination` and the engine.
+  return directory === 'packages/coordination' ? 'packages/server' : directory;
 }
 
 const examples = listFiles((path) =>

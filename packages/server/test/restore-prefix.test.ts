@@ -28,3 +28,20 @@ test('clients of the root, of a namespace and of a view each get their own keys'
     expect(await target.has(`order/${index}`)).toBe(true);
   }
 });
+
+test.for(['view', 'namespace'])('a client of a served %s is refused, and keeps its keys', async (kind) => {
+  await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory(), memoryBudget: 2 ** 20 });
+  await using namespaces = await StorageManager.open({ store: engine });
+  const store = kind === 'view' ? prefixed(engine, 'view/') : (await namespaces.createNamespace('app')).store;
+  await store.put('order/1', '');
+  const options = { from: freshDirectory(), prefix: 'order/', deleteOthers: true };
+  await (await continuousBackup(engine, { to: options.from })).close();
+  await using server = await serveStore({ store, port: 0 });
+  for (const source of [undefined, 'own'] as const) {
+    await using client = new HttpStore(server.url);
+    await expect(restorePrefix(client, { ...options, source })).rejects.toMatchObject({
+      code: 'BACKUP_AMBIGUOUS',
+    });
+  }
+  expect(await store.has('order/1')).toBe(true);
+});

@@ -4,6 +4,7 @@
  */
 import { prefixed, type KvStore } from '@htkv/engine';
 import { equalBytes, errorCode } from '@htkv/state';
+import { hasMembers, warnOnce, wholeOf, type RemoteStore } from '@htkv/store/internal';
 
 import { backupFailure } from '../base/failure.ts';
 import { openScope, scopeOf, type Scope } from './scope.ts';
@@ -22,16 +23,21 @@ export async function chooseSource(
   target: KvStore,
   { prefix, source, deleteOthers = false }: SourceOptions,
 ): Promise<Scope> {
+  if (source === 'root') return ROOT;
+  const [rootRange, targetRange] = [prefixed(restored, prefix), prefixed(target, prefix)];
+  if (await isServedPart(targetRange)) {
+    if (source === undefined && (await survivesCopy(targetRange, rootRange, deleteOthers))) return ROOT;
+    throw ambiguousSource("Call restorePrefix in the server's process");
+  }
   const own = scopeOf(target);
-  if (source === 'root' || own.every(({ kind }) => kind === 'tier')) return ROOT;
+  if (own.every(({ kind }) => kind === 'tier')) return ROOT;
   if (source === 'own') return own;
-  const rootRange = prefixed(restored, prefix);
   const namespace = own.slice(0, own.findIndex(({ kind }) => kind === 'namespace') + 1);
   if (namespace.length > 0) {
     if (await openScope(restored, namespace).then(hasKeys, falseOn('NAMESPACES_NOT_FOUND'))) return own;
   } else {
     const view = await openScope(restored, own);
-    if (!(await hasKeys(view))) return ROOT;
+    if (!(await hasKeys(view))) return assumeScratchArea();
     if (!(await hasKeys(rootRange))) return own;
     const ownRange = prefixed(view, prefix);
     if (await hasKeys(ownRange)) {
@@ -40,8 +46,26 @@ export async function chooseSource(
       throw ambiguousSource();
     }
   }
-  if (await survivesCopy(prefixed(target, prefix), rootRange, deleteOthers)) return ROOT;
+  if (await survivesCopy(targetRange, rootRange, deleteOthers)) return assumeScratchArea();
   throw ambiguousSource();
+}
+
+/** A client does not know where the keys of a served view or namespace are in the backup. */
+async function isServedPart(range: KvStore): Promise<boolean> {
+  const { store } = wholeOf(range);
+  if (!hasMembers<RemoteStore>(store, 'isServedPart')) return false;
+  // A refusal, as for a token that may only write, has the header too.
+  await hasKeys(range).catch(() => undefined);
+  return store.isServedPart;
+}
+
+function assumeScratchArea(): Scope {
+  warnOnce(
+    'HTKV_RESTORE_SOURCE',
+    'restorePrefix is copying keys of the whole store into a view or a namespace that had none in the range. ' +
+      "Pass source: 'root' if that is intended, or source: 'own' to restore the target's own keys",
+  );
+  return ROOT;
 }
 
 async function hasKeys(store: KvStore): Promise<boolean> {
@@ -68,10 +92,10 @@ function falseOn(code: string): (error: unknown) => false {
   };
 }
 
-function ambiguousSource(): Error {
+function ambiguousSource(remedy = "Pass source: 'own'"): Error {
   return backupFailure(
     'BACKUP_AMBIGUOUS',
-    "the target is a view or a namespace with keys of its own; nothing was changed. Pass source: 'own' to restore " +
-      "its own keys, or source: 'root' to copy the keys of the backed-up store into it",
+    `the target is a view or a namespace with keys of its own; nothing was changed. ${remedy} to restore ` +
+      "its own keys, or pass source: 'root' to copy the keys of the backed-up store into it",
   );
 }

@@ -56,6 +56,8 @@ const UNKNOWN_CODES = new Set([
 ]);
 
 export class Connection {
+  /** Whether a response has said that the server's store is a view or a namespace. */
+  isServedPart = false;
   readonly #addresses: Addresses;
   readonly #options: ConnectionOptions;
   readonly #closing = new AbortController();
@@ -206,6 +208,7 @@ export class Connection {
       signal,
     });
     if (readsLocally) this.notePosition(Number(response.headers.get('htkv-position')));
+    this.isServedPart ||= response.headers.has('htkv-partial-store');
     const upTo = response.headers.get('htkv-uncertain-up-to');
     this.#options.onCertainty?.(upTo === null ? undefined : Number(upTo));
     if (response.ok) return response;

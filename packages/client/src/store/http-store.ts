@@ -35,6 +35,7 @@ import {
   setCommand,
   withOwnBytes,
   type NamespacedStore,
+  type RemoteStore,
 } from '@htkv/store/internal';
 
 import { Connection } from '../connection/connection.ts';
@@ -134,6 +135,11 @@ export class HttpStore extends BaseStore {
   get namespaceScope(): NamespacedStore['namespaceScope'] {
     const name = /\/ns\/([^/]+)\/+$/.exec(new URL(this.#connection.url).pathname)?.[1];
     return name === undefined ? undefined : { name: decodeURIComponent(name) };
+  }
+
+  /** @internal */
+  get isServedPart(): RemoteStore['isServedPart'] {
+    return this.#connection.isServedPart;
   }
 
   /** Keeps `supports` as the last response has said. */

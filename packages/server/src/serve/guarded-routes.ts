@@ -4,7 +4,7 @@
  */
 import { AUTH_RANGES } from '@htkv/auth';
 import type { Namespace } from '@htkv/namespaces';
-import { NAMESPACE_KEYS } from '@htkv/store/internal';
+import { isPart, NAMESPACE_KEYS } from '@htkv/store/internal';
 import type { FastifyRequest } from 'fastify';
 
 import type { AccessControl } from '../access/access-control.ts';
@@ -134,12 +134,9 @@ export async function addGuardedRoutes(
   traceRequests(server, version);
   guardRoutes(server, access, limits, thread, node);
   if (cluster !== undefined) sendPositions(server, cluster);
-  if (context.uncertainUpToVersion !== undefined) {
-    server.addHook('onSend', (_request, reply, payload, done) => {
-      void reply.header('htkv-uncertain-up-to', context.uncertainUpToVersion);
-      done(null, payload);
-    });
-  }
+  if (context.uncertainUpToVersion !== undefined)
+    sendHeader(server, 'htkv-uncertain-up-to', context.uncertainUpToVersion);
+  if (isPart(store)) sendHeader(server, 'htkv-partial-store', 'true');
   repeatable.heedIn(server);
   node?.callers.handleAgainIn(server, (request, reply) => repeatable.lookUpAgain(request, reply));
   server.addHook('onClose', () => asyncWrites.flush());
@@ -170,6 +167,13 @@ export async function addGuardedRoutes(
   addBackupRoute(server, context);
   if (cluster !== undefined) addClusterRoutes(server, cluster);
   if (auth !== undefined) addUserRoutes(server, auth, access);
+}
+
+function sendHeader(server: HttpServer, name: string, value: string | number): void {
+  server.addHook('onSend', (_request, reply, payload, done) => {
+    void reply.header(name, value);
+    done(null, payload);
+  });
 }
 
 function stopListeners(server: HttpServer): ServerContext['onStop'] {

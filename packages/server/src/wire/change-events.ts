@@ -109,7 +109,11 @@ export class ChangeEvents extends Readable {
       hold(0);
       const { done, value } = await (this.#next ?? this.#batches.next());
       this.#next = undefined;
-      if (done === true) return this.#end();
+      if (done === true) {
+        // Compaction may have removed the last position that an idle client got.
+        if (this.#isIdle) this.push(this.#positionEvent);
+        return this.#end();
+      }
       this.#pieces = joined(this.#textOf(visible(value), this.#positionEvent));
       hold(
         value.reduce((sum, each) => sum + each.key.length + (each.type === 'set' ? each.value.length : 0), 0),

@@ -48,6 +48,11 @@ export class Turns {
     this.#all = all;
   }
 
+  /** Whether any request may run at once, and need not be recorded. */
+  get isIdle(): boolean {
+    return this.#all.size === 0 && this.#conflicts.length === 0 && this.#delayed === undefined;
+  }
+
   /** Resolves when `request` may run; undefined if it may at once. */
   admit(request: Read | Write): Promise<unknown> | undefined {
     const delayed = this.#delayed?.then(() => this.#waitFor(request)) ?? this.#waitFor(request);

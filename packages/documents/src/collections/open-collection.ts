@@ -10,7 +10,15 @@ import {
   type StoreRange,
   type TransactionOptions,
 } from '@htkv/store';
-import { checkFunction, isPromise, kindOf, whenReady, type AnyTransaction } from '@htkv/store/internal';
+import {
+  checkFunction,
+  finishBeforeClose,
+  isPromise,
+  kindOf,
+  whenReady,
+  wholeOf,
+  type AnyTransaction,
+} from '@htkv/store/internal';
 
 import { rewrite } from '../encodings/encrypted.ts';
 import { pageOf, restOf, splitPage, type DocumentPage, type CursorOptions } from '../indexes/cursor.ts';
@@ -20,7 +28,7 @@ import type { Declaration } from './declaration.ts';
 import { checkBoundsToClear, sortableId, undefinedBound, withKey, type CollectionCodec } from './keys.ts';
 import { updated } from './revision.ts';
 
-type Updater = (document: unknown) => unknown;
+export type Updater = (document: unknown) => unknown;
 type Keyed = [key: unknown, document: unknown];
 
 interface DocumentOptions extends ExpiryOptions {
@@ -28,7 +36,7 @@ interface DocumentOptions extends ExpiryOptions {
 }
 
 const EXPIRY_NAMES = ['ttl', 'expiresAt'];
-const WRITE_NAMES = [...EXPIRY_NAMES, 'durability'];
+export const WRITE_NAMES: readonly string[] = [...EXPIRY_NAMES, 'durability'];
 const PUT_NAMES = [...WRITE_NAMES, 'key'];
 const WATCH_NAMES = [
   'key',
@@ -48,11 +56,13 @@ export class OpenCollection {
   readonly by: Documents['by'];
   readonly #documents: Documents;
   readonly #declaration: Declaration;
+  readonly #root: object;
 
   constructor(documents: Documents, declaration: Declaration) {
     this.by = documents.by;
     this.#documents = documents;
     this.#declaration = declaration;
+    this.#root = wholeOf(documents.store).store;
   }
 
   async get(key: unknown): Promise<unknown> {
@@ -97,14 +107,26 @@ export class OpenCollection {
   }
 
   put(document: unknown, options?: DocumentOptions): Promise<unknown> {
-    return this.#put(document, options, false);
+    return finishBeforeClose(this.#root, this.#put(document, options, false));
   }
 
   add(document: unknown, options?: DocumentOptions): Promise<unknown> {
-    return this.#put(document, options, true);
+    return finishBeforeClose(this.#root, this.#put(document, options, true));
   }
 
-  async putMany(documents: Iterable<unknown>, options: ExpiryOptions = {}): Promise<unknown[]> {
+  putMany(documents: Iterable<unknown>, options?: ExpiryOptions): Promise<unknown[]> {
+    return finishBeforeClose(this.#root, this.#putMany(documents, options));
+  }
+
+  update(key: unknown, change: Updater, options?: ExpiryOptions): Promise<unknown> {
+    return finishBeforeClose(this.#root, this.#update(key, change, options));
+  }
+
+  clear(range?: object, options?: DurabilityOption): Promise<number> {
+    return finishBeforeClose(this.#root, this.#clear(range, options));
+  }
+
+  async #putMany(documents: Iterable<unknown>, options: ExpiryOptions = {}): Promise<unknown[]> {
     checkKnownOptions(options, WRITE_NAMES, 'options');
     if (typeof documents !== 'object' || typeof documents?.[Symbol.iterator] !== 'function')
       throw new ArgumentTypeError(`expected the documents to be iterable, got ${kindOf(documents)}`);
@@ -120,20 +142,13 @@ export class OpenCollection {
     return entries.map(([key]) => key);
   }
 
-  async update(key: unknown, change: Updater, options: ExpiryOptions = {}): Promise<unknown> {
+  async #update(key: unknown, change: Updater, options: ExpiryOptions = {}): Promise<unknown> {
     checkKnownOptions(options, WRITE_NAMES, 'options');
     const { durability, ...expiry } = options;
     const [, own] = this.#ownKey(key);
-    for (;;) {
-      try {
-        return await this.#documents.transaction((tx) => this.#updateIn(tx, own, change, expiry), {
-          durability,
-        });
-      } catch (error) {
-        // As with the `update` of a store, another writer has made progress each time.
-        if (errorCode(error) !== 'ENGINE_CONFLICT') throw error;
-      }
-    }
+    return untilCommitted(() =>
+      this.#documents.transaction((tx) => this.#updateIn(tx, own, change, expiry), { durability }),
+    );
   }
 
   async delete(key: unknown, options: DurabilityOption = {}): Promise<boolean> {
@@ -141,7 +156,7 @@ export class OpenCollection {
     return (await this.#documents.commit([{ type: 'delete', key }], options)).existed[0]!;
   }
 
-  async clear(range: object = {}, options?: DurabilityOption): Promise<number> {
+  async #clear(range: object = {}, options?: DurabilityOption): Promise<number> {
     const { codec, indexing } = this.#documents;
     const [bounds, own] = [codec.range(range), options && { ...options }];
     await checkBoundsToClear(indexing, range);
@@ -288,6 +303,17 @@ export class OpenCollection {
   }
 }
 
+/** Repeats a transaction that has used up its attempts. As with the `update` of a store, another writer has made progress each time. */
+export async function untilCommitted<Result>(transaction: () => Promise<Result>): Promise<Result> {
+  for (;;) {
+    try {
+      return await transaction();
+    } catch (error) {
+      if (errorCode(error) !== 'ENGINE_CONFLICT') throw error;
+    }
+  }
+}
+
 /** Runs `work` now, for a caller who awaits its result later. */
 function started<Result>(work: () => Awaitable<Result>): Promise<Result> {
   const result = new Promise<Result>((resolve) => resolve(work()));
@@ -295,7 +321,7 @@ function started<Result>(work: () => Awaitable<Result>): Promise<Result> {
   return result;
 }
 
-function isPermanent({ ttl, expiresAt }: Expiry): boolean {
+export function isPermanent({ ttl, expiresAt }: Expiry): boolean {
   return ttl === Number.POSITIVE_INFINITY && expiresAt === undefined;
 }
 

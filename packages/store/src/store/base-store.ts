@@ -7,6 +7,7 @@ import { copyBytes, type ApplyOutcome, type Entry, type SingleCommand } from '@h
 import { run, whenReady, type Awaitable } from '../base/awaitable.ts';
 import type { Commit, Position } from '../base/commit.ts';
 import { unsupported } from '../base/failure.ts';
+import { finishBeforeClose } from '../base/pending-calls.ts';
 import { commandFrom, type BatchInput, type CommandInput, type SingleInput } from '../input/command-input.ts';
 import type { CommitOptions } from '../input/commit-input.ts';
 import { keyBytes, valueBytes, type BytesLike } from '../input/key-bytes.ts';
@@ -147,16 +148,16 @@ export abstract class BaseStore implements KvStore {
   }
 
   async increment(key: BytesLike, by = 1, options: DurabilityOption = {}): Promise<number> {
-    return this.#run(key, incrementStep(by), options);
+    return finishBeforeClose(this, this.#run(key, incrementStep(by), options));
   }
 
   async update(key: BytesLike, change: ValueChange, options: ExpiryOptions = {}): Promise<Uint8Array> {
     const step = updateStep(ownChange(change), options, () => this.now());
-    return this.#run(key, step, durabilityOf(options));
+    return finishBeforeClose(this, this.#run(key, step, durabilityOf(options)));
   }
 
   async consume(key: BytesLike, options: DurabilityOption = {}): Promise<Entry | undefined> {
-    return this.#run(key, consumeStep, options);
+    return finishBeforeClose(this, this.#run(key, consumeStep, options));
   }
 
   /** Deletes in commits of up to 1,024 keys; keys written in the meantime may be deleted or not. */
@@ -164,7 +165,8 @@ export abstract class BaseStore implements KvStore {
     checkSubmitOptions(options);
     const durability = durabilityOf(options);
     const submit: SubmitDeletes = async (deletes) => (await this.commit(deletes, durability)).outcomes;
-    return run(clearInBatches(this.keys(range)[Symbol.asyncIterator](), submit, Number.POSITIVE_INFINITY));
+    const steps = clearInBatches(this.keys(range)[Symbol.asyncIterator](), submit, Number.POSITIVE_INFINITY);
+    return finishBeforeClose(this, Promise.resolve(run(steps)));
   }
 
   async transaction<Result>(

@@ -33,6 +33,9 @@ export type AnyTransaction = Pick<StoreTransaction, 'attempt'>;
 /** The property under which an encoded transaction keeps its underlying byte transaction. */
 export const BYTES_TRANSACTION: unique symbol = Symbol('the transaction with bytes');
 
+/** The property under which a handle names the store that it leads to. */
+export const STORE_IDENTITY: unique symbol = Symbol('the store of a handle');
+
 export function encodedTransaction<Key, KeyRead, Value, ValueRead>(
   inner: StoreTransaction,
   codec: EntryCodec<Key, KeyRead, Value, ValueRead>,
@@ -73,9 +76,14 @@ export function joinTransaction(store: KvStore, transaction: AnyTransaction): St
     throw new ArgumentTypeError(`expected a transaction, got ${kindOf(transaction)}`);
   const view = store instanceof PrefixedStore ? store.whole : undefined;
   const { store: owner = view?.store ?? store } = whole as { store?: object };
-  if (owner !== (view?.store ?? store))
+  if (identityOf(owner) !== identityOf(view?.store ?? store))
     throw new ArgumentTypeError('expected a transaction of the same store, got one of another');
   return view === undefined
     ? (whole as StoreTransaction)
     : new PrefixedTransaction(whole as StoreTransaction, view.keys);
+}
+
+/** Handles with the same identity count as one store. */
+function identityOf(store: object): unknown {
+  return (store as { readonly [STORE_IDENTITY]?: unknown })[STORE_IDENTITY] ?? store;
 }

@@ -1,0 +1,142 @@
+/** The plain values of a database: a collection whose callers supply the keys. It never has indexes, so a put reads nothing first. */
+import {
+  checkKnownOptions,
+  prefixed,
+  type DurabilityOption,
+  type ExpiryOptions,
+  type KvStore,
+  type TransactionOptions,
+} from '@htkv/store';
+import { checkFunction, EncodedStore, finishBeforeClose, type AnyTransaction } from '@htkv/store/internal';
+
+import { copyOf } from '../encodings/structured.ts';
+import { Documents, expiryAfter } from '../indexes/indexed-store.ts';
+import { IndexLayout } from '../indexes/layout.ts';
+import { IndexRegistry } from '../indexes/registry.ts';
+import { checkExpiry, type Expiry } from '../indexes/transaction-writes.ts';
+import { checkDeclaration } from './declaration.ts';
+import { CollectionCodec, TERM_RANGES } from './keys.ts';
+import { isPermanent, OpenCollection, untilCommitted, WRITE_NAMES, type Updater } from './open-collection.ts';
+
+export const PLAIN_VALUES = 'htkv.values';
+
+export class PlainValues {
+  readonly store: KvStore;
+  readonly #collection: OpenCollection;
+  readonly #documents: Documents;
+  /** The same documents, without the index catalog. */
+  readonly #direct: EncodedStore<KvStore, unknown, unknown, unknown, unknown>;
+
+  /** Reads and writes nothing yet. */
+  constructor(store: KvStore) {
+    const declaration = checkDeclaration(PLAIN_VALUES, {});
+    const { prefix, format, validate, definitions } = declaration;
+    const view = prefixed(store, prefix);
+    const codec = new CollectionCodec({ ...format, encode: (value) => format.encode(validate(value)) });
+    this.store = store;
+    this.#documents = new Documents(
+      new IndexRegistry(new IndexLayout(view, codec, definitions, true)),
+      TERM_RANGES,
+    );
+    this.#collection = new OpenCollection(this.#documents, declaration);
+    this.#direct = new EncodedStore(view, codec);
+  }
+
+  async get(key: unknown): Promise<unknown> {
+    const { store, codec } = this.#direct;
+    const bytes = codec.key(key);
+    const value = await store.get(bytes);
+    return value && codec.decodeValue(value, bytes);
+  }
+
+  async getMany(keys: Iterable<unknown>): Promise<unknown[]> {
+    return this.#direct.getMany(keys);
+  }
+
+  async put(key: unknown, value: unknown, options?: ExpiryOptions): Promise<void> {
+    await this.#direct.put(key, value, checkWrite(options));
+  }
+
+  async putMany(entries: Iterable<readonly [unknown, unknown]>, options?: ExpiryOptions): Promise<void> {
+    await this.#direct.putMany(entries, checkWrite(options));
+  }
+
+  async delete(key: unknown, options: DurabilityOption = {}): Promise<boolean> {
+    checkKnownOptions(options, ['durability'], 'options');
+    return (await this.#direct.commit([{ type: 'delete', key }], options)).existed[0]!;
+  }
+
+  async update(key: unknown, change: Updater, options: ExpiryOptions = {}): Promise<unknown> {
+    checkKnownOptions(options, WRITE_NAMES, 'options');
+    const [own, { durability, ...expiry }] = [copyOf(key), options];
+    const attempt = (): Promise<unknown> =>
+      this.store.transaction((tx) => this.#updateIn(tx, own, change, expiry), { durability });
+    return finishBeforeClose(this.store, untilCommitted(attempt));
+  }
+
+  entries(range?: object): ReturnType<OpenCollection['entries']> {
+    return this.#collection.entries(range);
+  }
+
+  page(range?: object): ReturnType<OpenCollection['page']> {
+    return this.#collection.page(range);
+  }
+
+  clear(range?: object, options?: DurabilityOption): Promise<number> {
+    return this.#collection.clear(range, options);
+  }
+
+  watch(options?: object): ReturnType<OpenCollection['watch']> {
+    return this.#collection.watch(options);
+  }
+
+  async transaction<Result>(
+    body: (transaction: never) => Result | Promise<Result>,
+    options?: TransactionOptions,
+  ): Promise<Result> {
+    checkFunction(body, 'the transaction');
+    return this.#documents.transaction((transaction) => body(this.#in(transaction) as never), options);
+  }
+
+  /** A wrong argument throws, so that it fails the transaction even if the call is not awaited. */
+  #in(transaction: AnyTransaction): object {
+    const [inner, documents] = [this.#direct.in(transaction), this.#documents];
+    return {
+      // Other stores find the transaction among its members.
+      ...inner,
+      put: (key: unknown, value: unknown, options?: Expiry) => {
+        const [ownKey, ownValue, expiry] = [copyOf(key), copyOf(value), checkExpiry(options)];
+        return Promise.resolve(
+          documents.inTurn(transaction, () => inner.put(ownKey, ownValue, isPermanent(expiry) ? {} : expiry)),
+        );
+      },
+      update: (key: unknown, change: Updater, options?: Expiry) =>
+        this.#updateIn(transaction, copyOf(key), change, checkExpiry(options)),
+      delete: (key: unknown) => {
+        const own = copyOf(key);
+        return documents.inTurn(transaction, async () => {
+          const wasPresent = await inner.has(own);
+          inner.delete(own);
+          return wasPresent;
+        });
+      },
+    };
+  }
+
+  #updateIn(transaction: AnyTransaction, key: unknown, change: Updater, expiry: Expiry): unknown {
+    checkFunction(change, 'the change');
+    const inner = this.#direct.in(transaction);
+    return this.#documents.inTurn(transaction, async () => {
+      const entry = await inner.getEntry(key);
+      const value = change(entry?.value);
+      inner.put(key, value, isPermanent(expiry) ? {} : expiryAfter(entry ?? {}, expiry));
+      return value;
+    });
+  }
+}
+
+function checkWrite(options: ExpiryOptions | undefined): ExpiryOptions | undefined {
+  if (options === undefined) return undefined;
+  checkKnownOptions(options, WRITE_NAMES, 'options');
+  return isPermanent(options) ? { durability: options.durability } : options;
+}

@@ -1,0 +1,77 @@
+/** Opens the store that a location names. */
+import { fileURLToPath } from 'node:url';
+
+import { HttpStore } from '@htkv/client';
+import { DEFAULT_CONFIG } from '@htkv/engine';
+import { openInMemory } from '@htkv/engine/internal';
+import { ArgumentRangeError, ArgumentTypeError, errorCode } from '@htkv/state';
+import { checkKnownOptions } from '@htkv/store';
+import { kindOf } from '@htkv/store/internal';
+
+import type { Location, OpenOptions } from './database.ts';
+import { connectToDirectory } from './directories.ts';
+import type { Connection } from './handle-store.ts';
+
+const SERVER_OPTIONS = ['token', 'timeoutMs', 'fetch', 'consistency'];
+const NOT_SHARED = new Set(['dataDir', 'readOnly', 'follower', 'errorIfExists', 'clock', 'inlineSync']);
+const LOCAL_OPTIONS = [
+  'timeoutMs',
+  'callTimeoutMs',
+  ...Object.keys(DEFAULT_CONFIG).filter((name) => !NOT_SHARED.has(name)),
+];
+const SERVER_URL = /^https?:\/\//i;
+const LOCATIONS = "a directory, ':memory:', or an http:// or https:// URL";
+/** A scheme, a host with a port, or a misspelt `:memory:`. A single letter before a colon is a Windows drive. */
+const NOT_A_PATH = /^(?![a-z]:(?!\/\/))[^/\\]*:/i;
+
+export async function connect(location: Location, given: OpenOptions): Promise<Connection> {
+  checkKnownOptions(given, [...new Set([...SERVER_OPTIONS, ...LOCAL_OPTIONS])], 'the options of open');
+  const options: OpenOptions = Object.fromEntries(
+    Object.entries(given).filter(([, value]) => value !== undefined),
+  );
+  if (Array.isArray(location)) return connectToServer(location.map(textOf), options);
+  const text = textOf(location);
+  if (SERVER_URL.test(text)) return connectToServer(text.split(/\s*,\s*(?=https?:)/i), options);
+  const path = text === ':memory:' ? undefined : pathOf(text);
+  requireOptions(options, LOCAL_OPTIONS, "a server's URL");
+  if (path !== undefined) return connectToDirectory(path, options);
+  // No call waits for another process.
+  const { timeoutMs: _, callTimeoutMs: __, ...config } = options;
+  const store = openInMemory(config);
+  return { store, identity: store, release: () => store.close() };
+}
+
+async function connectToServer(urls: readonly string[], options: OpenOptions): Promise<Connection> {
+  if (urls.length === 0 || !urls.every((url) => SERVER_URL.test(url) && URL.canParse(url)))
+    throw new ArgumentRangeError('each server must have a valid http:// or https:// URL');
+  requireOptions(options, SERVER_OPTIONS, "a directory or ':memory:'");
+  const store = new HttpStore(urls, options);
+  try {
+    await store.has('collections/');
+  } catch (error) {
+    // The token is valid, but limited to other keys.
+    if (errorCode(error) !== 'SERVER_FORBIDDEN') throw error;
+  }
+  return { store, identity: urls.join(' '), release: () => store.close() };
+}
+
+function textOf(location: unknown): string {
+  // Not `instanceof`, because a test environment may have its own URL class.
+  const text = (location as Partial<URL> | undefined)?.href ?? location;
+  if (typeof text === 'string') return text;
+  throw new ArgumentTypeError(`open requires ${LOCATIONS}, as in open('./data'); got ${kindOf(location)}`);
+}
+
+function pathOf(text: string): string {
+  if (/^file:\/\//i.test(text)) return fileURLToPath(text);
+  if (text.trim() !== '' && !text.includes('\0') && !NOT_A_PATH.test(text)) return text;
+  // The text is not shown, because a URL may contain a password.
+  throw new ArgumentRangeError(
+    `unsupported location or URL scheme: open requires ${LOCATIONS}. If a directory's name has a colon, begin it with ./`,
+  );
+}
+
+function requireOptions(options: OpenOptions, allowed: readonly string[], otherLocation: string): void {
+  const name = Object.keys(options).find((each) => !allowed.includes(each));
+  if (name !== undefined) throw new ArgumentRangeError(`the option ${name} requires ${otherLocation}`);
+}

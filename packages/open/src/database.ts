@@ -1,0 +1,103 @@
+/** The interface of a database. */
+import type { HttpStoreOptions } from '@htkv/client';
+import type { Lock, LockOptions, Queue, QueueOptions } from '@htkv/coordination';
+import type { Collection, DocumentPage } from '@htkv/documents';
+import type { CollectionKey, CollectionOptions, CursorOptions, TermsOf } from '@htkv/documents/internal';
+import type { SharedOptions } from '@htkv/shared-store';
+import type {
+  ChangeStream,
+  DurabilityOption,
+  EncodedChange,
+  ExpiryOptions,
+  KeyPart,
+  KvStore,
+  Position,
+  RangeOptions,
+  StoreRange,
+  TransactionOptions,
+  WatchOptions,
+} from '@htkv/store';
+import type { AnyTransaction, EncodedExpiryChange } from '@htkv/store/internal';
+
+export type Location = string | URL | readonly (string | URL)[];
+
+/** The options of `openShared` for a directory or `':memory:'`, and those of `HttpStore` for a server. */
+export interface OpenOptions extends Omit<SharedOptions, 'dataDir'>, HttpStoreOptions {}
+
+export type Expiry = Omit<ExpiryOptions, 'durability'>;
+
+/** Each bound is a key, or the first parts of a compound key. */
+type Bounds = {
+  readonly [Name in 'gt' | 'gte' | 'lt' | 'lte' | 'prefix' | 'startsWith']?:
+    | CollectionKey
+    | readonly KeyPart[]
+    | undefined;
+};
+
+export interface KeyRange extends Bounds, Pick<RangeOptions, 'reverse' | 'limit' | 'signal'> {}
+
+export interface KeyFilter extends Bounds, Pick<WatchOptions<Position>, 'since' | 'signal' | 'persistent'> {
+  readonly key?: CollectionKey | undefined;
+}
+
+/** The calls that a database and its transactions share. The type argument `Value` is not checked at run time. */
+interface ValueCalls<WriteOptions> {
+  get<Value = unknown>(key: CollectionKey): Promise<Value | undefined>;
+  /** Rejects with `DOCUMENTS_INVALID` for a value that cannot be stored, such as `undefined` or a class instance. */
+  put(key: CollectionKey, value: unknown, options?: WriteOptions): Promise<void>;
+  /**
+   * Atomically stores the result of `change`, and resolves with it. `change` gets `undefined` for an absent key, and may run more
+   * than once. The expiry time is kept unless the options set another.
+   */
+  update<Value>(
+    key: CollectionKey,
+    change: (value: Value | undefined) => Value,
+    options?: WriteOptions,
+  ): Promise<Value>;
+  entries<Value = unknown>(range?: KeyRange): StoreRange<[key: CollectionKey, value: Value]>;
+}
+
+/** Collections and queues join it with `in(tx)`. Await each write before reading what it has written. */
+export interface DatabaseTransaction extends ValueCalls<Expiry>, AnyTransaction {
+  /** Resolves with false if the key was absent. */
+  delete(key: CollectionKey): Promise<boolean>;
+}
+
+/** A handle of a database. Its calls on keys see only plain values, not collections, queues or locks. */
+export interface Database extends ValueCalls<ExpiryOptions>, AsyncDisposable {
+  /** The underlying store of bytes. Closing it closes this handle. */
+  readonly store: KvStore;
+  getMany<Value = unknown>(keys: Iterable<CollectionKey>): Promise<(Value | undefined)[]>;
+  /** Stores all entries or none. */
+  putMany(
+    entries: Iterable<readonly [key: CollectionKey, value: unknown]>,
+    options?: ExpiryOptions,
+  ): Promise<void>;
+  /** Resolves with false if the key was absent. */
+  delete(key: CollectionKey, options?: DurabilityOption): Promise<boolean>;
+  /** To continue, repeat the call with the page's `cursor`. */
+  page<Value = unknown>(range?: KeyRange & CursorOptions): Promise<DocumentPage<CollectionKey, Value>>;
+  /** Deletes a range, and resolves with the number of keys. An `undefined` bound is a `TypeError`. */
+  clear(range?: KeyRange, options?: DurabilityOption): Promise<number>;
+  watch<Value = unknown>(
+    options: KeyFilter & { readonly expiry: true },
+  ): ChangeStream<EncodedExpiryChange<CollectionKey, Value>, Position>;
+  watch<Value = unknown>(options?: KeyFilter): ChangeStream<EncodedChange<CollectionKey, Value>, Position>;
+  /** Commits all writes of `body` or none. `body` runs again if another writer has changed what it read. */
+  transaction<Result>(
+    body: (tx: DatabaseTransaction) => Result | Promise<Result>,
+    options?: TransactionOptions,
+  ): Promise<Result>;
+  collection<Document = unknown, Key extends CollectionKey = string, Indexes = object, Input = Document>(
+    name: string,
+    options?: CollectionOptions<Document, Key, Indexes, Input>,
+  ): Promise<Collection<Document, Key, TermsOf<Indexes>, Input>>;
+  queue<Data = unknown>(name: string, options?: QueueOptions<Data>): Queue<Data>;
+  /** Resolves when the caller holds the lock. */
+  lock(name: string, options?: LockOptions): Promise<Lock>;
+  /**
+   * Waits for the writes that have begun, and up to 10 seconds for running jobs and transactions. Then ends the watches and
+   * releases the locks of this handle. Other handles keep working. Later calls reject with `CLIENT_CLOSED`.
+   */
+  close(): Promise<void>;
+}

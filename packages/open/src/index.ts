@@ -1,0 +1,2 @@
+export type { Database, DatabaseTransaction, OpenOptions } from './database.ts';
+export { open } from './open.ts';

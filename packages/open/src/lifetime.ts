@@ -1,0 +1,104 @@
+/** What a handle has started, and the order in which closing ends it. */
+import type { Lock, QueueWorker } from '@htkv/coordination';
+import { nodeEnvironment } from '@htkv/engine';
+import { CodedError, type StoreWatch } from '@htkv/store';
+import { PendingCalls } from '@htkv/store/internal';
+
+/** A job or transaction may never end, or may itself be waiting for `close()`. */
+const GRACE_MS = 10_000;
+
+type Watch = Pick<StoreWatch, 'return'>;
+
+export class Lifetime {
+  readonly writes: PendingCalls = new PendingCalls();
+  readonly transactions: PendingCalls = new PendingCalls();
+  readonly #workers = new Set<QueueWorker>();
+  readonly #locks = new Set<Lock>();
+  readonly #lockWaits = new Set<AbortController>();
+  /** Weak, because a watch does not report its end. */
+  readonly #watches = new Set<WeakRef<Watch>>();
+  readonly #collected = new FinalizationRegistry((watch: WeakRef<Watch>) => this.#watches.delete(watch));
+  readonly #release: () => Promise<void>;
+  #closing: Promise<void> | undefined;
+  #isClosed = false;
+
+  constructor(release: () => Promise<void>) {
+    this.#release = release;
+  }
+
+  /** False while `close()` waits for work that still needs the store. */
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  requireOpen(): void {
+    if (this.#isClosed) throw handleClosed();
+  }
+
+  addWatch(watch: Watch): void {
+    const reference = new WeakRef(watch);
+    this.#watches.add(reference);
+    this.#collected.register(watch, reference);
+  }
+
+  startWorker(start: () => QueueWorker): QueueWorker {
+    if (this.#closing !== undefined) throw handleClosed();
+    const worker = start();
+    this.#workers.add(worker);
+    const close = async (): Promise<void> => {
+      await worker.close();
+      this.#workers.delete(worker);
+    };
+    return { close, [Symbol.asyncDispose]: close };
+  }
+
+  /** `acquire` must stop waiting when its signal aborts. */
+  async holdLock(acquire: (closing: AbortSignal) => Promise<Lock>): Promise<Lock> {
+    this.requireOpen();
+    const wait = new AbortController();
+    this.#lockWaits.add(wait);
+    const lock = await acquire(wait.signal).finally(() => this.#lockWaits.delete(wait));
+    this.#locks.add(lock);
+    lock.signal.addEventListener('abort', () => {
+      // `release()` aborts the signal before it deletes the entry, and closing must wait for that.
+      void Promise.resolve()
+        .then(() => lock.release())
+        .then(() => this.#locks.delete(lock));
+    });
+    return lock;
+  }
+
+  close(): Promise<void> {
+    return (this.#closing ??= this.#close());
+  }
+
+  /** Awaits only what is running, so that an idle handle refuses calls at once. */
+  async #close(): Promise<void> {
+    if (this.#workers.size > 0 || !this.transactions.isEmpty) {
+      const jobs = Array.from(this.#workers, (worker) => worker.close());
+      await withinGrace(Promise.all([...jobs, this.transactions.settled()]));
+    }
+    if (!this.writes.isEmpty) await this.writes.settled();
+    if (this.#locks.size + this.#lockWaits.size > 0) {
+      for (const wait of this.#lockWaits) wait.abort(handleClosed());
+      await Promise.all(Array.from(this.#locks, (lock) => lock.release()));
+      // The waiters now delete their tickets.
+      await new Promise<void>(nodeEnvironment().soon);
+    }
+    this.#isClosed = true;
+    for (const watch of this.#watches) void watch.deref()?.return();
+    await this.writes.settled();
+    await this.#release();
+  }
+}
+
+function handleClosed(): CodedError {
+  return new CodedError('CLIENT_CLOSED', 'this database handle is closed; call open() for a new one');
+}
+
+async function withinGrace(work: Promise<unknown>): Promise<void> {
+  const { promise: expired, resolve } = Promise.withResolvers<void>();
+  const cancel = nodeEnvironment().later(GRACE_MS, resolve);
+  await Promise.race([work, expired]);
+  cancel();
+}

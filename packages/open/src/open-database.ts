@@ -1,0 +1,70 @@
+/** A database: the plain values, collections, queues and locks of one handle. */
+import {
+  acquireLock,
+  openQueue,
+  type Lock,
+  type LockOptions,
+  type Queue,
+  type QueueOptions,
+} from '@htkv/coordination';
+import { collection } from '@htkv/documents';
+import { PLAIN_VALUES, PlainValues } from '@htkv/documents/internal';
+import { ArgumentRangeError } from '@htkv/state';
+import { checkKnownOptions, checkRange } from '@htkv/store';
+
+import { connect } from './connect.ts';
+import type { Database, Location, OpenOptions } from './database.ts';
+import { HandleStore, type Connection } from './handle-store.ts';
+import { Lifetime } from './lifetime.ts';
+
+export async function openDatabase(location: Location, options: OpenOptions): Promise<Database> {
+  // The interface adds the types of values, which only the caller knows.
+  return new OpenDatabase(await connect(location, options)) satisfies Record<
+    keyof Database,
+    unknown
+  > as never;
+}
+
+class OpenDatabase extends PlainValues {
+  readonly #lifetime: Lifetime;
+
+  constructor(connection: Connection) {
+    const lifetime = new Lifetime(connection.release);
+    super(new HandleStore(connection, lifetime));
+    this.#lifetime = lifetime;
+  }
+
+  async collection(name: string, options?: object): Promise<unknown> {
+    if (name === PLAIN_VALUES)
+      throw new ArgumentRangeError(
+        `the collection name ${name} is reserved for the values of put(); choose another`,
+      );
+    return collection(this.store, name, options);
+  }
+
+  queue<Data>(name: string, options?: QueueOptions<Data>): Queue<Data> {
+    const queue = openQueue(this.store, name, options);
+    const work = queue.work.bind(queue);
+    queue.work = (...given) => this.#lifetime.startWorker(() => work(...given));
+    return queue;
+  }
+
+  async lock(name: string, options: LockOptions = {}): Promise<Lock> {
+    checkKnownOptions(options, ['ttl', 'signal', 'wait', 'value'], 'options');
+    const { signal } = checkRange({ signal: options.signal });
+    return this.#lifetime.holdLock((closing) =>
+      acquireLock(this.store, name, {
+        ...options,
+        signal: signal ? AbortSignal.any([signal, closing]) : closing,
+      }),
+    );
+  }
+
+  close(): Promise<void> {
+    return this.#lifetime.close();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+}

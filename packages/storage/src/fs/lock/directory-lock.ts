@@ -87,6 +87,7 @@ export function lockDirectory(path: string, context: LockContext = machineContex
     lockFile.acquire();
     identity = pins.add(realPath);
     if (isLockFixed) lockIdentity = pins.add(join(realPath, LOCK_FILE_NAME));
+    lockFile.removeLeftovers();
   } catch (error) {
     releaseKernelLocks();
     throw error;

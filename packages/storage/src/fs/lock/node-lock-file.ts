@@ -93,7 +93,6 @@ export class LockFile {
   acquire(): void {
     this.#remove(SPARE_NAME);
     this.#acquire(LOCK_FILE_NAME);
-    this.#removeLeftovers();
   }
 
   /** Removes the file if it is ours. On a full device it keeps its block for the next holder, or other programs would take that. */
@@ -154,7 +153,7 @@ export class LockFile {
    * Removes what dead attempts have left. Live attempts are disturbed too: they start over, and are refused.
    * Only for the holder of the lock, as claims on any other token no longer matter.
    */
-  #removeLeftovers(): void {
+  removeLeftovers(): void {
     for (const name of readdirSync(this.#path)) {
       if (name.startsWith(`${LOCK_FILE_NAME}.`)) this.#remove(name);
     }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 
 import { acquireLock, lockHolder, type Lock } from '@htkv/coordination';
-import { errorCode, prefixed, SingleNodeEngine } from '@htkv/engine';
+import { errorCode, nodeEnvironment, prefixed, SingleNodeEngine } from '@htkv/engine';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 const codeOf = (call: Promise<unknown>): Promise<unknown> => call.then(() => 'done', errorCode);
@@ -17,12 +17,16 @@ let dataDir: string;
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date', 'performance'], now: 1_800_000_000_000 });
   dataDir = mkdtempSync(join(tmpdir(), 'htkv-locks-'));
-  engine = SingleNodeEngine.openSync({
-    dataDir,
-    memoryBudget: 2 ** 20,
-    workerThreads: 0,
-    clock: () => vi.getMockedSystemTime()!.getTime(),
-  });
+  engine = SingleNodeEngine.openSync(
+    {
+      dataDir,
+      memoryBudget: 2 ** 20,
+      workerThreads: 0,
+      clock: () => vi.getMockedSystemTime()!.getTime(),
+    },
+    // Syncs seem instant, so a write takes the same number of turns on any disk.
+    { ...nodeEnvironment(), monotonicTime: () => 0 },
+  );
 });
 
 afterEach(async () => {
@@ -36,8 +40,10 @@ afterEach(async () => {
 async function pass(milliseconds: number): Promise<void> {
   for (let left = milliseconds; left > 0; left -= 100) {
     await vi.advanceTimersByTimeAsync(Math.min(left, 100));
-    await engine.flush();
-    await setImmediate();
+    for (let turn = 0; turn < 4; turn += 1) {
+      await engine.flush();
+      await setImmediate();
+    }
   }
 }
 

@@ -10,6 +10,7 @@ import {
 } from '@htkv/coordination';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { encoded, errorCode, prefixed, SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { realTime } from '@htkv/engine/internal';
 import { StorageManager } from '@htkv/namespaces';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
@@ -31,6 +32,8 @@ beforeEach(() => {
     durability: 'memory',
     clock,
   });
+  // Only the fake clock ends the pauses of workers.
+  vi.spyOn(realTime, 'later').mockReturnValue(() => undefined);
 });
 
 afterEach(async () => {

@@ -9,6 +9,8 @@ import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
+import { realTime } from '@htkv/store/internal';
+
 const PART_BYTES = 16;
 /** A peer that stays silent for so long is dropped. If it was only busy, the guest connects again. */
 const GREETING_MS = 2000;
@@ -51,16 +53,16 @@ export class NamedEndpoint {
 
 function expectSecret(socket: Socket, secret: Buffer): Promise<void> {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => socket.destroy(), GREETING_MS).unref();
+    const cancelTimer = realTime.whenever(GREETING_MS, () => socket.destroy());
     const onClose = (): void => {
-      clearTimeout(timer);
+      cancelTimer();
       reject(new Error('the peer has not sent the secret of the directory'));
     };
     const onReadable = (): void => {
       const sent = socket.read(secret.length) as Buffer | null;
       if (sent === null) return;
       if (sent.length !== secret.length || !timingSafeEqual(sent, secret)) return void socket.destroy();
-      clearTimeout(timer);
+      cancelTimer();
       socket.off('readable', onReadable).off('close', onClose);
       resolve();
     };

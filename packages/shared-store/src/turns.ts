@@ -6,7 +6,7 @@
 import { Buffer } from 'node:buffer';
 
 import type { Commit } from '@htkv/store';
-import { NAMESPACE_KEYS } from '@htkv/store/internal';
+import { NAMESPACE_KEYS, realTime } from '@htkv/store/internal';
 
 import { Footprint } from './footprint.ts';
 import type { Read, Write } from './requests.ts';
@@ -23,7 +23,7 @@ interface Turn {
   readonly ended: PromiseWithResolvers<void>;
   readonly lengthMs: number;
   beganAt?: number;
-  timer?: ReturnType<typeof setTimeout>;
+  cancelTimer?: () => void;
 }
 
 interface Conflict {
@@ -75,13 +75,13 @@ export class Turns {
     // The commit that it prepares needs the turn.
     if (isDryRun(write)) return turn.lengthMs;
     this.end();
-    const neededMs = performance.now() - (turn.beganAt ?? 0);
+    const neededMs = realTime.now() - (turn.beganAt ?? 0);
     return neededMs > TURN_MS_MAX ? TURN_MS_FIRST : Math.min(TURN_MS_MAX, TURN_MS_FIRST + 2 * neededMs);
   }
 
   afterRefusal(write: Write, { outcomes }: Commit, turnMs: number): void {
     if (!dependsOnReads(write) || (isDryRun(write) && !outcomes.slice(0, -1).includes('conflict'))) return;
-    this.#conflicts.push({ footprint: footprintOf(write), at: performance.now(), turnMs });
+    this.#conflicts.push({ footprint: footprintOf(write), at: realTime.now(), turnMs });
     if (this.#conflicts.length > CONFLICTS_MAX) this.#conflicts.shift();
   }
 
@@ -98,7 +98,7 @@ export class Turns {
     if ('options' in request)
       return this.#all.size === 0 ? undefined : this.#earlierTurns(new Footprint().addWritten(request));
     if (this.#conflicts.length === 0 || this.#hasTurn) return undefined;
-    const [read, now] = [new Footprint().addRead(request), performance.now()];
+    const [read, now] = [new Footprint().addRead(request), realTime.now()];
     const recent = this.#conflicts.filter(({ at }) => now - at < TURN_MS_MAX);
     const conflict = recent.find(({ footprint }) => footprint.overlaps(read));
     this.#conflicts = recent.filter((each) => each !== conflict);
@@ -109,8 +109,8 @@ export class Turns {
     const turn: Turn = { footprint, lengthMs: turnMs, ended: Promise.withResolvers() };
     this.#all.add((this.#turn = turn));
     const begin = (): void => {
-      turn.beganAt = performance.now();
-      turn.timer = setTimeout(() => this.#release(turn), turnMs);
+      turn.beganAt = realTime.now();
+      turn.cancelTimer = realTime.later(turnMs, () => this.#release(turn));
     };
     const earlier = this.#earlierTurns(footprint);
     if (earlier === undefined) begin();
@@ -128,7 +128,7 @@ export class Turns {
   }
 
   #release(turn: Turn): void {
-    clearTimeout(turn.timer);
+    turn.cancelTimer?.();
     this.#all.delete(turn);
     turn.ended.resolve();
   }

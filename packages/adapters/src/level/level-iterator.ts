@@ -91,7 +91,9 @@ export class LevelIterator<Database, Key, Value> extends AbstractIterator<Databa
     if (range === undefined) return [];
     if (this.#itemsOfTurn >= ITEMS_PER_TURN) {
       this.#itemsOfTurn = 0;
-      await new Promise((resolve) => setImmediate(resolve));
+      // Unlike the global `setImmediate`, this works under fake timers.
+      const { nodeEnvironment } = await import('@htkv/engine');
+      await new Promise<void>(nodeEnvironment().soon);
     }
     const limited = { ...range, limit: Math.min(size, this.limit - this.count) };
     const { keys, keyEncoding } = this.#options;

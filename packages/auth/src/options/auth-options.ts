@@ -123,7 +123,7 @@ export function checkOptions(options: AuthOptions): CheckedOptions {
     throw wrongType("expected passwordForm to be 'exact' or 'nfkc', got something else");
   }
   return {
-    now: wholeMilliseconds(checkFunction(options.now, 'now') ?? Date.now),
+    now: wholeMilliseconds(checkFunction(options.now, 'now') ?? (() => Date.now())),
     randomBytes: exactly(checkFunction(options.randomBytes, 'randomBytes') ?? randomBytes),
     passwordPolicy,
     passwordForm,

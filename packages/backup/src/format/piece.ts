@@ -10,6 +10,7 @@
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import { ArgumentTypeError, CodedError } from '@htkv/state';
+import { realTime } from '@htkv/store/internal';
 
 import { backupFailure, objectDamaged } from '../base/failure.ts';
 import { freeBuffer } from '../base/free-buffer.ts';
@@ -302,5 +303,5 @@ async function* partsOf(bytes: Uint8Array, slices: TimeSlices): AsyncGenerator<U
 }
 
 function realSlices(): TimeSlices {
-  return new TimeSlices(() => performance.now(), setImmediate);
+  return new TimeSlices(realTime.now, realTime.soon);
 }

@@ -1,8 +1,8 @@
 /** Applies the changes of a branch to an engine that has one of its snapshots. */
-import { setImmediate } from 'node:timers/promises';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { applyShipped } from '@htkv/engine/internal';
 import type { Mutation } from '@htkv/state';
+import { realTime } from '@htkv/store/internal';
 
 import { backupFailure, isLoss, objectDamaged, objectMissing, shownTime } from '../base/failure.ts';
 import { freeBuffer } from '../base/free-buffer.ts';
@@ -141,7 +141,7 @@ export class Replay {
         if (bytes < BYTES_PER_STEP) continue;
         applyShipped(engine, writes);
         [writes, bytes] = [[], 0];
-        await setImmediate();
+        await realTime.nextTurn();
       }
     }
     applyShipped(engine, writes);

@@ -3,6 +3,7 @@
  * renewal began. Times are monotonic and count from before a write, so the holder gives up no later than others take over.
  */
 import { isClosed } from './store-failure.ts';
+import { startTimer } from './timers.ts';
 
 export interface LeaseTerms {
   readonly ttl: number;
@@ -25,8 +26,8 @@ export class Lease {
   #controller: AbortController | undefined;
   #endsAt = 0;
   #isStopped = false;
-  #renewal: ReturnType<typeof setTimeout> | undefined;
-  #deadline: ReturnType<typeof setTimeout> | undefined;
+  #cancelRenewal: (() => void) | undefined;
+  #cancelDeadline: (() => void) | undefined;
 
   /** `sentAt` is the monotonic time before the write that took the lease began. */
   constructor(terms: LeaseTerms, sentAt: number) {
@@ -65,8 +66,8 @@ export class Lease {
   /** Ends the renewals, and leaves the signal as it is. */
   stop(): void {
     this.#isStopped = true;
-    clearTimeout(this.#renewal);
-    clearTimeout(this.#deadline);
+    this.#cancelRenewal?.();
+    this.#cancelDeadline?.();
   }
 
   #expire(): void {
@@ -77,13 +78,14 @@ export class Lease {
     if (this.#isStopped) return;
     this.#endsAt = sentAt + this.#terms.ttl;
     const leftMs = Math.max(0, this.leftMs);
-    clearTimeout(this.#deadline);
-    this.#deadline = setTimeout(() => this.#expire(), leftMs);
+    this.#cancelDeadline?.();
+    this.#cancelDeadline = startTimer(leftMs, () => this.#expire());
     this.#renewIn(leftMs / RENEWALS_PER_TTL);
   }
 
   #renewIn(delayMs: number): void {
-    if (!this.#isStopped) this.#renewal = setTimeout(() => void (this.renewing = this.#renew()), delayMs);
+    if (!this.#isStopped)
+      this.#cancelRenewal = startTimer(delayMs, () => void (this.renewing = this.#renew()));
   }
 
   async #renew(): Promise<void> {

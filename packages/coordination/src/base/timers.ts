@@ -1,7 +1,62 @@
-/** Waiting for a time, or for less. */
+/**
+ * Timers for the durations that the application sets: delays, leases and timeouts. They use the global timers, so a test's fake
+ * clock controls them.
+ */
+import { isFakeTimer, realTime } from '@htkv/store/internal';
 
 /** Timers have 32 bits. */
 export const TIMER_MS_MAX: number = 2 ** 31 - 1;
+/** How often a pending timer checks whether fake timers were installed or removed. */
+const CHECK_MS = 500;
+/** Turns of the event loop without a change of the fake date, after which a test has stopped advancing it. */
+const STILL_TURNS = 2;
+
+/** Runs `task` after `delayMs`, and returns a function that cancels it. If fake timers are removed first, it runs in real time. */
+export function startTimer(delayMs: number, task: () => void): () => void {
+  const [set, clear] = [setTimeout, clearTimeout];
+  const boundedMs = Math.min(delayMs, TIMER_MS_MAX);
+  if (!isFakeTimer(set)) return realTime.later(boundedMs, task);
+  const timer = set(() => {
+    cancel();
+    task();
+  }, boundedMs);
+  let cancel = onTimersReplaced(() => (cancel = startTimer(Math.max(0, boundedMs - CHECK_MS), task)));
+  return () => {
+    cancel();
+    if (setTimeout === set) clear(timer);
+  };
+}
+
+function onTimersReplaced(task: () => void): () => void {
+  const set = setTimeout;
+  const cancel = realTime.every(CHECK_MS, () => {
+    if (setTimeout === set) return;
+    cancel();
+    task();
+  });
+  return cancel;
+}
+
+/**
+ * Like {@link startTimer}, for a waiter that reads the clock again when it wakes. It wakes early if the timers are replaced. It
+ * does not wake while a test is still advancing the fake clock, because a lease taken then would expire before its write finished.
+ */
+export function startAlarm(delayMs: number, wake: () => void): () => void {
+  let isCancelled = false;
+  const wakeWhenStill = (time = Date.now(), turns = isFakeTimer(setTimeout) ? STILL_TURNS : 0): void => {
+    if (isCancelled) return;
+    if (turns > 0)
+      return realTime.soon(() => (Date.now() === time ? wakeWhenStill(time, turns - 1) : wakeWhenStill()));
+    cancel();
+    wake();
+  };
+  const timers = [startTimer(delayMs, wakeWhenStill), onTimersReplaced(wakeWhenStill)];
+  const cancel = (): void => {
+    isCancelled = true;
+    for (const stop of timers) stop();
+  };
+  return cancel;
+}
 
 /** One task's sleep, which others can cut short. */
 export class Sleep {
@@ -10,10 +65,14 @@ export class Sleep {
   /** Resolves after `delayMs`, which may be infinite, or at {@link wake}. */
   for(delayMs: number): Promise<void> {
     return new Promise((resolve) => {
-      const timer =
-        delayMs === Infinity ? undefined : setTimeout(resolve, Math.min(Math.max(1, delayMs), TIMER_MS_MAX));
-      this.#wake = () => resolve(clearTimeout(timer));
+      const cancel = delayMs === Infinity ? undefined : startAlarm(Math.max(1, delayMs), resolve);
+      this.#wake = () => resolve(cancel?.());
     });
+  }
+
+  /** Like {@link for}, for an internal pause: it also ends in real time while a fake clock stands still. */
+  atMost(delayMs: number): Promise<void> {
+    return this.for(delayMs).finally(realTime.later(delayMs, () => this.wake()));
   }
 
   wake(): void {

@@ -2,7 +2,7 @@
 import { errorCode } from '@htkv/state';
 import type { Entry, KvStore, Position } from '@htkv/store';
 
-import { TIMER_MS_MAX } from '../base/timers.ts';
+import { startAlarm } from '../base/timers.ts';
 
 type Head = Pick<Entry, 'version' | 'timestamp' | 'expiresAt'>;
 
@@ -44,11 +44,11 @@ export class Blocker {
 
   async #watch(entry: Head, since: Position, signal: AbortSignal): Promise<void> {
     const changes = this.#store.watch({ key: this.key, since, signal });
-    let timer: ReturnType<typeof setTimeout> | undefined;
+    let cancelAlarm: (() => void) | undefined;
     const endAtExpiry = (head: Head): void => {
-      clearTimeout(timer);
+      cancelAlarm?.();
       const leftMs = this.#note(head);
-      if (leftMs < Infinity) timer = setTimeout(() => void changes.return(), Math.min(leftMs, TIMER_MS_MAX));
+      if (leftMs < Infinity) cancelAlarm = startAlarm(leftMs, () => void changes.return());
     };
     try {
       endAtExpiry(entry);
@@ -59,7 +59,7 @@ export class Blocker {
     } catch (error) {
       if (!signal.aborted && errorCode(error) !== 'ENGINE_SEQUENCE_COMPACTED') throw error;
     } finally {
-      clearTimeout(timer);
+      cancelAlarm?.();
     }
   }
 

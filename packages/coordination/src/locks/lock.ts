@@ -14,6 +14,7 @@ import {
 } from '@htkv/store/internal';
 
 import { Lease } from '../base/lease.ts';
+import { startTimer } from '../base/timers.ts';
 
 export interface Lock extends AsyncDisposable {
   /** Higher than that of every earlier holder. Send it along to what the lock protects, which refuses lower ones. */
@@ -114,9 +115,9 @@ class HeldLock implements Lock {
   async #release(): Promise<void> {
     this.#lease.end(lockLost('it was released'));
     const { promise: expired, resolve } = Promise.withResolvers<void>();
-    const timer = setTimeout(resolve, this.#claim.ttl);
+    const cancelTimer = startTimer(this.#claim.ttl, resolve);
     await Promise.race([expired, Promise.resolve(this.#lease.renewing).then(() => withdraw(this.#claim))]);
-    clearTimeout(timer);
+    cancelTimer();
   }
 
   async #renew(): Promise<boolean> {

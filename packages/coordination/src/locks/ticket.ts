@@ -6,6 +6,7 @@
 import type { KvStore } from '@htkv/store';
 
 import { isOutage } from '../base/store-failure.ts';
+import { startTimer } from '../base/timers.ts';
 
 /** The bounds of the time for which the ticket of a dead waiter holds up others. */
 const TTL_MS_MIN = 1_000;
@@ -19,7 +20,7 @@ export class Ticket {
   readonly #store: KvStore;
   readonly #prefix: string;
   #number: number | undefined;
-  #renewal: ReturnType<typeof setTimeout> | undefined;
+  #cancelRenewal: (() => void) | undefined;
   /** Writes are made in order, so that a late renewal does not bring a ticket back. */
   #writing: Promise<unknown> = Promise.resolve();
 
@@ -60,7 +61,7 @@ export class Ticket {
     const [old, number] = [this.#number, given === LAST ? undefined : given];
     if (old === number) return;
     this.#number = number;
-    clearTimeout(this.#renewal);
+    this.#cancelRenewal?.();
     if (number !== undefined) this.#renew(number, Math.min(TTL_MS_MAX, Math.max(TTL_MS_MIN, lockTtl)));
     if (old !== undefined) this.#write(() => this.#store.delete(this.#keyOf(old), { durability: 'memory' }));
     await this.#writing;
@@ -73,7 +74,7 @@ export class Ticket {
         await this.#store.put(this.#keyOf(number), '', { ttl, durability: 'memory' });
       } finally {
         if (this.#number === number)
-          this.#renewal = setTimeout(() => this.#renew(number, ttl), ttl / RENEWALS_PER_TTL);
+          this.#cancelRenewal = startTimer(ttl / RENEWALS_PER_TTL, () => this.#renew(number, ttl));
       }
     });
   }

@@ -3,7 +3,7 @@ import { CodedError, errorCode } from '@htkv/state';
 
 import { Lease } from '../base/lease.ts';
 import { isClosed } from '../base/store-failure.ts';
-import { Sleep } from '../base/timers.ts';
+import { Sleep, startTimer } from '../base/timers.ts';
 import { DATA, type JobState } from './job-key.ts';
 import { leaseLost, type StoredJobs } from './stored-jobs.ts';
 
@@ -79,7 +79,7 @@ export async function runAttempt(
       return;
     } catch (error) {
       if (isClosed(error) || lease.leftMs < retryMs) return task.onError(error);
-      await new Sleep().for(retryMs);
+      await new Sleep().atMost(retryMs);
     }
   }
 }
@@ -88,17 +88,17 @@ export async function runAttempt(
 async function withinTime({ timeoutMs }: Task, lease: Lease, handle: () => unknown): Promise<void> {
   if (timeoutMs === undefined) return void (await handle());
   const { promise: late, reject } = Promise.withResolvers<never>();
-  const timer = setTimeout(() => {
+  const cancelTimer = startTimer(timeoutMs, () => {
     const error = new CodedError(
       'COORDINATION_JOB_TIMEOUT',
       `the handler has not returned within ${timeoutMs} ms`,
     );
     reject(error);
     lease.end(error);
-  }, timeoutMs);
+  });
   try {
     await Promise.race([late, handle()]);
   } finally {
-    clearTimeout(timer);
+    cancelTimer();
   }
 }

@@ -86,7 +86,7 @@ export class Dispatcher {
       if (this.#members.size > 0) return;
       const sleep = new Sleep();
       void this.#jobs.tally.fold().then(() => sleep.wake());
-      await sleep.for(LAST_FOLD_MS_MAX);
+      await sleep.atMost(LAST_FOLD_MS_MAX);
     };
   }
 
@@ -102,7 +102,7 @@ export class Dispatcher {
         if (isClosed(error) || errorCode(error) === 'NAMESPACES_NOT_FOUND') this.#endAll(error);
         else {
           for (const { task } of this.#members) task.onError(error);
-          if (this.#members.size > 0) await this.#sleep.for(retryMs);
+          if (this.#members.size > 0) await this.#sleep.atMost(retryMs);
           retryMs = Math.min(FAILURE_MS_MAX, 2 * retryMs);
         }
       }
@@ -198,7 +198,7 @@ export class Dispatcher {
     if (this.#misses < 2 || this.#members.size === 0) return;
     const longestMs = Math.min(PAUSE_MS_MAX, PAUSE_MS_FIRST * PAUSE_GROWTH ** (this.#misses - 2));
     this.#isPausing = true;
-    await this.#sleep.for(Math.random() * longestMs);
+    await this.#sleep.atMost(Math.random() * longestMs);
     this.#isPausing = false;
   }
 

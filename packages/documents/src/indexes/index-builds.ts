@@ -2,9 +2,9 @@
  * Builds indexes from the documents that are there. Every write has the catalog as a condition, so from its registration on an
  * index is kept by all writers, and the build only has to pass each key once.
  */
-import { setImmediate } from 'node:timers/promises';
 import { errorCode } from '@htkv/state';
 import type { StoreTransaction } from '@htkv/store';
+import { realTime } from '@htkv/store/internal';
 
 import { catalogText } from './catalog.ts';
 import { IndexGaps } from './gaps.ts';
@@ -95,7 +95,7 @@ export class IndexBuilds {
       }
       failure = state;
       // A store that responds at once would keep the event loop from running.
-      await setImmediate();
+      await realTime.nextTurn();
     }
   }
 

@@ -1,8 +1,7 @@
 /** Reads the documents of a range of an index: a request for some entries, and one for their documents. */
-import { setImmediate } from 'node:timers/promises';
 import { compareBytes, equalBytes, joinBytes, keyText, prefixEnd } from '@htkv/state';
 import type { Awaitable, CheckedRange, KvStore, RangeOptions, StoreTransaction } from '@htkv/store';
-import { isInside, whenReady } from '@htkv/store/internal';
+import { isInside, realTime, whenReady } from '@htkv/store/internal';
 
 import { restOf, type FoundDocument } from './cursor.ts';
 import type { Index, KnownCatalog, IndexLayout } from './layout.ts';
@@ -68,7 +67,7 @@ export class IndexScan {
     const index = this.#index;
     const limit = this.#entriesNext;
     // A store that responds at once would keep the event loop from running.
-    if (limit === ENTRIES_MAX) await setImmediate();
+    if (limit === ENTRIES_MAX) await realTime.nextTurn();
     const listed = this.#entries(limit);
     const entries = listed instanceof Promise ? await listed : listed;
     const keys = [layout.catalogKey];

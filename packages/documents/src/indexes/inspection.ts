@@ -2,9 +2,9 @@
  * Compares an index with its documents, a few at a time and each time in a transaction, so writers can continue. A build, `verify`
  * and `repair` are made of these steps.
  */
-import { setImmediate } from 'node:timers/promises';
 import { equalBytes, errorCode, keyText } from '@htkv/state';
 import type { DurabilityOption, StoreTransaction, TransactionEntry } from '@htkv/store';
+import { realTime } from '@htkv/store/internal';
 
 import { claimOf, SAFE_KEY_BYTES } from './entry-changes.ts';
 import type { Index, IndexLayout } from './layout.ts';
@@ -54,7 +54,7 @@ export async function runStep<Result>(
       return await root.transaction(step, { ...options, attempts: ATTEMPTS });
     } catch (error) {
       if (errorCode(error) !== 'ENGINE_CONFLICT') throw error;
-      await setImmediate();
+      await realTime.nextTurn();
     }
   }
 }
@@ -94,7 +94,7 @@ async function pass(
     after = step.last;
     if (after === undefined) return faults;
     // A store that responds at once would keep the event loop from running.
-    await setImmediate();
+    await realTime.nextTurn();
   }
 }
 

@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 
 import { CommitThread, NodeFileSystem, type FileSystem, type StartCommitRunner } from '@htkv/storage';
+import { realTime } from '@htkv/store/internal';
 
 export interface Environment {
   readonly fileSystem: FileSystem;
@@ -41,19 +42,14 @@ interface StoreLimits {
 export function nodeEnvironment(): Environment {
   return {
     fileSystem: new NodeFileSystem(),
-    systemTime: Date.now,
-    monotonicTime: () => performance.now(),
+    // Looked up at each call, so that expiry follows a faked date.
+    systemTime: () => Date.now(),
+    monotonicTime: realTime.now,
     startCommitThread: (memory, onDone) => new CommitThread(memory, onDone),
     randomBytes: (count) => new Uint8Array(randomBytes(count)),
-    soon: (task) => void setImmediate(task),
-    later: (delayMs, task) => {
-      const timer = setTimeout(task, delayMs);
-      return () => clearTimeout(timer);
-    },
-    whenever: (delayMs, task) => {
-      const timer = setTimeout(task, delayMs).unref();
-      return () => clearTimeout(timer);
-    },
+    soon: realTime.soon,
+    later: realTime.later,
+    whenever: realTime.whenever,
     atExit,
     warn: (message, code) => process.emitWarning(message, { code }),
   };

@@ -8,7 +8,7 @@ import { joinBytes } from '@htkv/state';
 import type { CollectedEntries, EntryHead, EntryParts, KeyRange } from '@htkv/storage';
 import { isDamage, skippedOf, type CountingParts } from '@htkv/storage/internal';
 import type { BytesLike, CheckedRange, RangeReader } from '@htkv/store';
-import { decodeText, rangeAfter } from '@htkv/store/internal';
+import { decodeText, rangeAfter, realTime } from '@htkv/store/internal';
 
 import { valueOf } from '../base/entry-of.ts';
 import type { EntrySource } from './entry-source.ts';
@@ -105,7 +105,7 @@ export class EntryRangeReader<
         yield item;
       }
       if (left <= 0 || this.#range.isEmpty) return;
-      await new Promise((resolve) => setImmediate(resolve));
+      await realTime.nextTurn();
     }
   }
 
@@ -194,7 +194,7 @@ function keysAtFirst(limit: number): number {
 async function completeOrder(source: EntrySource, { isEmpty, limit, signal }: CheckedRange): Promise<void> {
   if (isEmpty || limit === 0) return;
   while (!source.advanceOrder()) {
-    await new Promise((resolve) => setImmediate(resolve));
+    await realTime.nextTurn();
     signal?.throwIfAborted();
   }
 }

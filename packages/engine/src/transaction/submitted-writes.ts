@@ -48,7 +48,7 @@ export class SubmittedWrites {
   constructor(
     reader: KvReader & Pick<KvEngine, 'snapshot'>,
     submitter: CommandSubmitter,
-    now: () => number = Date.now,
+    now: () => number = () => Date.now(),
   ) {
     this.#reader = reader;
     this.#submitter = submitter;

@@ -1,4 +1,5 @@
 /** Named tasks that save periodically. A task first runs after one interval. */
+import { realTime } from '@htkv/store/internal';
 
 export interface AutosaveState {
   /** Milliseconds since the epoch of the last snapshot that was written whole; undefined before the first. */
@@ -8,7 +9,7 @@ export interface AutosaveState {
 }
 
 interface Task {
-  readonly timer: NodeJS.Timeout;
+  readonly stopTimer: () => void;
   running: Promise<void>;
   isRunning: boolean;
   state: AutosaveState;
@@ -33,9 +34,9 @@ export class AutosaveTasks {
   /** Starts a task, replacing one with the same name. It does not keep the process alive. */
   async start(name: string, intervalMs: number, save: () => Promise<void>): Promise<void> {
     const stopped = this.stop(name);
-    const timer = setInterval(() => this.#run(task, save), intervalMs).unref();
+    const stopTimer = realTime.every(intervalMs, () => this.#run(task, save));
     const state = { savedAt: undefined, failure: undefined };
-    const task: Task = { timer, running: Promise.resolve(), isRunning: false, state };
+    const task: Task = { stopTimer, running: Promise.resolve(), isRunning: false, state };
     this.#tasks.set(name, task);
     await stopped;
   }
@@ -44,7 +45,7 @@ export class AutosaveTasks {
   async stop(name: string): Promise<boolean> {
     const task = this.#tasks.get(name);
     if (task === undefined) return false;
-    clearInterval(task.timer);
+    task.stopTimer();
     this.#tasks.delete(name);
     await task.running;
     return true;

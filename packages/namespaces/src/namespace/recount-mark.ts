@@ -5,6 +5,7 @@
  */
 import type { SingleInput } from '@htkv/engine';
 import type { ShardedStore } from '@htkv/sharding';
+import { realTime } from '@htkv/store/internal';
 
 import { MEDIA_TYPES, RECOUNT, TOTALS } from '../backing/key-layout.ts';
 
@@ -17,7 +18,7 @@ export class RecountMark {
   /** Resizes that have not succeeded yet. While keys move, any write may concern two shards. */
   #resizes = 0;
   #writes = 0;
-  #timer: NodeJS.Timeout | undefined;
+  #cancelTimer: (() => void) | undefined;
   #removing: Promise<void> = Promise.resolve();
 
   constructor(store: ShardedStore) {
@@ -61,7 +62,7 @@ export class RecountMark {
 
   /** Deletes the mark now, if that is due. */
   async close(): Promise<void> {
-    if (this.#timer !== undefined) this.#removeMark();
+    if (this.#cancelTimer !== undefined) this.#removeMark();
     await this.#removing;
   }
 
@@ -74,12 +75,12 @@ export class RecountMark {
   }
 
   #scheduleRemoval(): void {
-    this.#timer ??= setTimeout(() => this.#removeMark(), REMOVE_AFTER_MS).unref();
+    this.#cancelTimer ??= realTime.whenever(REMOVE_AFTER_MS, () => this.#removeMark());
   }
 
   #removeMark(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
     this.#removing = this.#removing.then(() => this.#delete()).catch(() => this.noteFailure());
   }
 

@@ -3,10 +3,9 @@
  * have added, and beside it, for each expiry time, what is gone at that time. Only the sum of all counters has
  * a meaning, so a commit may use any: it takes the one in the shard of its keys.
  */
-import { setImmediate } from 'node:timers/promises';
-
 import type { CommitOptions, Entry, KvStore, SingleInput } from '@htkv/engine';
 import { firstForm } from '@htkv/state';
+import { realTime } from '@htkv/store/internal';
 import type { SizedEntry } from '@htkv/store/internal';
 
 import type { Space } from '../backing/backing.ts';
@@ -156,7 +155,7 @@ export class Totals {
         damage ??= error;
       }
       seen += 1;
-      if (seen % PAGE === 0) await setImmediate();
+      if (seen % PAGE === 0) await realTime.nextTurn();
     }
     if (damage !== undefined)
       warnOfDamage('damaged keys of a namespace are counted without their sizes', damage);

@@ -3,12 +3,23 @@ import { mkdirSync, readdirSync, readFileSync, truncateSync, writeFileSync } fro
 
 import { until } from '@htkv/development/real-time';
 import { StorageManager, type Namespace } from '@htkv/namespaces';
+import { realTime } from '@htkv/store/internal';
 import { afterEach, expect, test, vi } from 'vitest';
 
 import { freshDirectory } from '../fresh-directory.ts';
 import { storageOf, text } from '../storage-of.ts';
 
-afterEach(() => void vi.useRealTimers());
+afterEach(() => void vi.useRealTimers().restoreAllMocks());
+
+/** Puts autosaves, which ignore fake timers, on the fake clock. */
+function fakeIntervals(): void {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  const { setInterval: start, clearInterval: stop } = globalThis;
+  vi.spyOn(realTime, 'every').mockImplementation((intervalMs, task) => {
+    const timer = start(task, intervalMs);
+    return () => stop(timer);
+  });
+}
 
 const numbered = (count: number): string[] => Array.from({ length: count }, (_, each) => `key ${each}`);
 
@@ -21,7 +32,7 @@ async function fill(namespace: Namespace, count: number): Promise<void> {
 
 test('1: the first autosave overwrote the snapshot before it was loaded; here it comes after an interval', async () => {
   const snapshotDir = freshDirectory();
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  fakeIntervals();
   const managerAutosave = { intervalMs: 1_000, filename: 'full.snapshot' };
   const storage = await storageOf({ snapshotDir, managerAutosave });
   await storage.createNamespace('app');
@@ -131,7 +142,7 @@ test('8, 9: while shards were added, keys were missing and writes got lost', asy
     const key = `key ${(rounds * 37) % 2_000}`;
     expect(await app.exists(key)).toBe(true);
     expect(await app.update(key, `changed ${key}`)).toBeDefined();
-    await new Promise((resolve) => setImmediate(resolve));
+    await realTime.nextTurn();
   }
   await resizing;
   expect(rounds).toBeGreaterThan(0);
@@ -145,7 +156,7 @@ test('8, 9: while shards were added, keys were missing and writes got lost', asy
 
 test('10: an autosave that was added twice could not be stopped', async () => {
   const snapshotDir = freshDirectory();
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  fakeIntervals();
   const storage = await storageOf({ snapshotDir });
   await storage.createNamespace('app');
   const task = { namespaceName: 'app', intervalMs: 1_000, filenamePattern: '{ns}.snapshot' };
@@ -234,7 +245,7 @@ test('15: all or nothing was slower the more shards there were, and others waite
 
 test('16: results were in another order, a delete was called otherwise, and failed saves were not to be seen', async () => {
   const snapshotDir = freshDirectory();
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  fakeIntervals();
   const storage = await storageOf({ snapshotDir });
   const app = await storage.createNamespace('app', { shardCount: 4 });
   await fill(app, 20);

@@ -9,6 +9,8 @@
  * A write is counted in its shard from before it reads the layout until it was applied. So the thread that
  * has changed the layout waits until the count of the layout before is zero: then no write uses that any more.
  */
+import { realTime } from '@htkv/store/internal';
+
 import { Layout, SHARDS_MAX } from './layout.ts';
 
 const LAYOUT = 0;
@@ -92,15 +94,15 @@ export class LayoutBoard {
   async change(layout: Layout): Promise<void> {
     const before = this.layout;
     Atomics.store(this.#words, LAYOUT, layout.word);
-    const deadline = performance.now() + WRITE_MS_MAX;
+    const deadline = realTime.now() + WRITE_MS_MAX;
     for (let shard = 0; shard < SHARDS_MAX; shard += 1) {
       const word = wordsOf(shard) + before.parity;
-      while (Atomics.load(this.#words, word) > 0 && performance.now() < deadline) {
-        await new Promise((resolve) => setTimeout(resolve, 1));
+      while (Atomics.load(this.#words, word) > 0 && realTime.now() < deadline) {
+        await realTime.sleep(1);
       }
       // Other writers may be leaving right now, so the remainder is subtracted instead of storing zero.
       const left = Atomics.load(this.#words, word);
-      if (performance.now() >= deadline && left > 0) Atomics.sub(this.#words, word, left);
+      if (realTime.now() >= deadline && left > 0) Atomics.sub(this.#words, word, left);
     }
   }
 

@@ -20,8 +20,3 @@ export class Pace {
     this.keys = Math.min(KEYS_MAX, Math.max(KEYS_MIN, Math.min(fitting, 2 * this.keys)));
   }
 }
-
-/** Lets the event loop run. */
-export function nextTurn(): Promise<void> {
-  return new Promise((resolve) => void setImmediate(resolve));
-}

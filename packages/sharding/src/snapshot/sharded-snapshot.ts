@@ -2,7 +2,7 @@
 import type { BytesLike, Entry, KvSnapshot, RangeOptions, RangeReader } from '@htkv/engine';
 import { allKeyBytes, keyBytes } from '@htkv/engine/store';
 import { compareBytes } from '@htkv/state';
-import { mappedReader } from '@htkv/store/internal';
+import { mappedReader, realTime } from '@htkv/store/internal';
 
 import { keyHash } from '../placement/key-hash.ts';
 import type { Layout } from '../placement/layout.ts';
@@ -148,7 +148,7 @@ class MergedReader<Item> implements RangeReader<Item> {
     for (const item of this) {
       yield item;
       count += 1;
-      if (count % ITEMS_PER_TURN === 0) await new Promise((resolve) => setImmediate(resolve));
+      if (count % ITEMS_PER_TURN === 0) await realTime.nextTurn();
     }
   }
 

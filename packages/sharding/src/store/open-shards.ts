@@ -1,7 +1,7 @@
 /** Opens the shards of a store: finds out how many there are, and completes what a crash has interrupted. */
 import type { Awaitable, KvStore } from '@htkv/engine';
 import { ArgumentTypeError } from '@htkv/state';
-import { run } from '@htkv/store/internal';
+import { realTime, run } from '@htkv/store/internal';
 
 import { shardMissing, shardUncertain, wrongShard } from '../base/failure.ts';
 import { completeBatches, completeRecord, type BatchTurn } from '../commit/complete-batches.ts';
@@ -21,7 +21,6 @@ import {
   type ShardIdentity,
 } from '../records/layout-records.ts';
 import { BATCHES, deleteRecord, setRecord } from '../records/records.ts';
-import { nextTurn } from '../resize/pace.ts';
 import type { EngineShard, Shard } from '../shard/shard.ts';
 import { checkShardStore, isStore, type Shards } from '../shard/shards.ts';
 import { isBlank, isIdentityLost, isLayoutDoubtful, restoreLayout } from './restore-layout.ts';
@@ -100,7 +99,7 @@ export async function addShards(shards: Shards, count: number, open: OpenShard |
   for (let index = found; index < count; index += 1) {
     shards.add(await open!(index));
     // Opening an engine keeps the thread busy for some milliseconds.
-    await nextTurn();
+    await realTime.nextTurn();
   }
 }
 

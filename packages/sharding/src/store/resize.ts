@@ -1,10 +1,12 @@
 /** Changes the number of shards while the store is in use. Only keys that belong to another shard by the new number move. */
+import { realTime } from '@htkv/store/internal';
+
 import type { PartWriting } from '../commit/apply-parts.ts';
 import { keyHash } from '../placement/key-hash.ts';
 import type { Layout } from '../placement/layout.ts';
 import { routedKey, type RoutedKey } from '../placement/routed-key.ts';
 import { moveKeys } from '../resize/move-keys.ts';
-import { nextTurn, Pace } from '../resize/pace.ts';
+import { Pace } from '../resize/pace.ts';
 import type { Shard } from '../shard/shard.ts';
 import { systemNamesIn } from '../shard/system-names.ts';
 import type { ShardGroup } from './shard-group.ts';
@@ -51,7 +53,7 @@ async function moveFrom(
     }
     if (keys.length < KEYS_PER_STEP) return true;
     gt = keys.at(-1);
-    await nextTurn();
+    await realTime.nextTurn();
   }
 }
 
@@ -65,11 +67,11 @@ async function moveTo(
 ): Promise<void> {
   for (let rest = keys; rest.length > 0;) {
     const moving = rest.slice(0, pace.keys);
-    const begin = performance.now();
+    const begin = realTime.now();
     const steps = group.alone([source, target], () => moveKeys(writing, source, target, moving));
     const count = await group.run(steps);
-    pace.note(count, performance.now() - begin);
+    pace.note(count, realTime.now() - begin);
     rest = rest.slice(count);
-    await nextTurn();
+    await realTime.nextTurn();
   }
 }

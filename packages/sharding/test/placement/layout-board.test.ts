@@ -1,12 +1,19 @@
 /** Proves that a layout changes only when no write uses the previous one, whichever threads write. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 
+import { realTime } from '@htkv/store/internal';
+
 import { Layout } from '../../src/placement/layout.ts';
 import { LayoutBoard } from '../../src/placement/layout-board.ts';
 
 test('a change waits for the writers of the layout before, and for no others', async () => {
-  vi.useFakeTimers({ toFake: ['performance', 'setTimeout'] });
-  onTestFinished(() => void vi.useRealTimers());
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
+  const { setTimeout: start } = globalThis;
+  vi.spyOn(realTime, 'now').mockReturnValue(0);
+  vi.spyOn(realTime, 'sleep').mockImplementation(
+    (delayMs) => new Promise((resolve) => start(resolve, delayMs)),
+  );
+  onTestFinished(() => void vi.useRealTimers().restoreAllMocks());
   const first = Layout.of(2, 2);
   const board = LayoutBoard.create(first, 1);
   // Another thread has another object over the same memory.

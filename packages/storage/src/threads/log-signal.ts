@@ -57,9 +57,9 @@ export class LogSignal {
     if (!waiting.async) {
       Atomics.sub(this.#words, Word.signalWaiters, 1);
       // The counter has changed in between.
-      queueMicrotask(() => {
+      void Promise.resolve().then(() => {
         this.#callListeners();
-        this.#wait();
+        return this.#wait();
       });
       return;
     }

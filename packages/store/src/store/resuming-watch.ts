@@ -6,6 +6,7 @@ import { errorCode } from '@htkv/state';
 
 import type { Awaitable } from '../base/awaitable.ts';
 import type { Position } from '../base/commit.ts';
+import { realTime } from '../base/real-time.ts';
 import type { KvStore, StoreWatch } from './kv-store.ts';
 import type { Change, WatchOptions } from '../watch/change.ts';
 
@@ -74,8 +75,7 @@ export class ResumingWatch {
   #sleep(delayMs: number): Promise<void> {
     return new Promise((resolve) => {
       this.#wake = resolve;
-      // In browsers, a timer is a number.
-      (setTimeout(resolve, delayMs) as { unref?: () => void }).unref?.();
+      realTime.whenever(delayMs, resolve);
     });
   }
 }

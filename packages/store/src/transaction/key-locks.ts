@@ -7,6 +7,8 @@
  */
 import { keyText, type KeyBounds } from '@htkv/state';
 
+import { realTime } from '../base/real-time.ts';
+
 /** How long a lock lasts, so that a function that hangs does not block the others for good. */
 const LOCK_MS = 1_000;
 
@@ -30,7 +32,7 @@ export class KeyLocks {
   readonly #held = new Map<string, Promise<void>>();
 
   /** `startTimer` runs a task after a delay; its result cancels the task. */
-  constructor(startTimer: (delayMs: number, task: () => void) => () => void = startRealTimer) {
+  constructor(startTimer: (delayMs: number, task: () => void) => () => void = realTime.later) {
     this.#startTimer = startTimer;
   }
 
@@ -69,11 +71,6 @@ export class KeyLocks {
     const released = this.#held.size === 0 ? undefined : this.#held.get(keyText(key));
     return released === undefined ? write : write.then((outcome) => released.then(() => outcome));
   }
-}
-
-function startRealTimer(delayMs: number, task: () => void): () => void {
-  const timer = setTimeout(task, delayMs);
-  return () => clearTimeout(timer);
 }
 
 /**

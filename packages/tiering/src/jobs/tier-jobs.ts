@@ -2,10 +2,10 @@
  * The jobs of a tier, which run one after the other: migration by age and by disk usage, fetching everything back, garbage
  * collection, and verification. The last error is kept for {@link TierStats}; the next run tries again.
  */
-import { setTimeout } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { checkKnownOptions } from '@htkv/engine/store';
 import { ArgumentTypeError, errorCode } from '@htkv/state';
+import { realTime, untilAborted } from '@htkv/store/internal';
 
 import { enginesOf } from '../local/holders.ts';
 import type { Figures, ValueCount } from '../local/records.ts';
@@ -332,12 +332,15 @@ export class TierJobs {
     while (!signal.aborted) {
       try {
         for (let left = intervalMs; left > 0; left -= TIMER_MS_MAX) {
-          await setTimeout(Math.min(left, TIMER_MS_MAX), undefined, { ref: false, signal });
+          const { promise, resolve } = Promise.withResolvers<void>();
+          await untilAborted(promise, signal).finally(
+            realTime.whenever(Math.min(left, TIMER_MS_MAX), resolve),
+          );
         }
         await this.#next(() => this.#inTurn(run));
       } catch (error) {
         // The next run tries again. A listener that throws must not end the runs.
-        if (!signal.aborted) queueMicrotask(() => onFailure(error as Error));
+        if (!signal.aborted) realTime.nextTick(() => onFailure(error as Error));
       }
     }
   }

@@ -5,6 +5,7 @@
  */
 import type { ReadMarks, SingleNodeEngine } from '@htkv/engine';
 import type { KeySpace } from '@htkv/engine/internal';
+import { realTime } from '@htkv/store/internal';
 
 import { tierClosed } from '../base/failure.ts';
 import { TIMER_MS_MAX } from '../objects/requests.ts';
@@ -80,7 +81,7 @@ export class EngineReads {
   /** Whether no tier of another thread had begun to mark reads before this one. */
   readonly #isFirst: boolean;
   #steps: number;
-  readonly #timer: NodeJS.Timeout;
+  readonly #stopTimer: () => void;
   #counters: Uint32Array | undefined;
 
   constructor(engine: SingleNodeEngine, { migrationAgeMs, valueBytesMin }: ReadSettings, now: () => number) {
@@ -98,12 +99,12 @@ export class EngineReads {
       this.#marks.valueBytesMin = valueBytesMin;
     }
     this.#marks.stamp = stampOf(this.#steps);
-    this.#timer = setInterval(() => this.advance(), this.stepMs).unref();
+    this.#stopTimer = realTime.every(this.stepMs, () => this.advance());
     this.fit();
   }
 
   close(): void {
-    clearInterval(this.#timer);
+    this.#stopTimer();
     if (this.#isFirst) this.#marks.stamp = 0;
   }
 

@@ -86,7 +86,7 @@ export class TieredStore extends TieredView {
       settings,
     );
     const spare = new SpareMemory();
-    const now = options.now ?? Date.now;
+    const now = options.now ?? ((): number => Date.now());
     // A job meets the same failure, and reports it.
     const figures = await records.figures().catch(() => NO_FIGURES);
     return new TieredStore(store, figures, {

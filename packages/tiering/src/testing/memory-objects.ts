@@ -1,5 +1,5 @@
 /** An object store in memory, for tests. It fails as real ones do, on request. */
-import { setImmediate, setTimeout } from 'node:timers/promises';
+import { realTime, untilAborted } from '@htkv/store/internal';
 
 import { tieringFailure } from '../base/failure.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
@@ -83,13 +83,16 @@ export class MemoryObjects implements ObjectStore {
 
   async #respond<Result>(signal: AbortSignal, execute: () => Result): Promise<Result> {
     const { fault } = this;
-    await setImmediate();
+    await realTime.nextTurn();
     await this.#held;
     if (fault === 'busy') throw tieringFailure('TIERING_UNAVAILABLE', '503');
-    if (fault === 'slow') await setTimeout(SLOW_MS);
+    if (fault === 'slow') await realTime.sleep(SLOW_MS);
     const result = fault === 'hanging' ? undefined : execute();
     if (fault !== 'hanging' && fault !== 'answers lost') return result!;
-    await setTimeout(HANGING_MS, undefined, { signal }).catch(() => undefined);
+    const { promise, resolve } = Promise.withResolvers<void>();
+    await untilAborted(promise, signal)
+      .finally(realTime.later(HANGING_MS, resolve))
+      .catch(() => undefined);
     throw tieringFailure('TIERING_UNAVAILABLE', 'no response', signal.reason);
   }
 }

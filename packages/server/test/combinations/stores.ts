@@ -10,6 +10,7 @@ import { until } from '@htkv/development/real-time';
 import { nodeEnvironment, prefixed, SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { enginesBelow } from '@htkv/engine/internal';
 import { StorageManager } from '@htkv/namespaces';
+import { open as openDatabase } from '@htkv/open';
 import { serveStore } from '@htkv/server';
 import { ShardedStore } from '@htkv/sharding';
 import { openShared, type SharedStore } from '@htkv/shared-store';
@@ -59,6 +60,21 @@ const NO_FILES = { 'backup files': 'SERVER_NOT_SUPPORTED' };
 const NO_BACKUPS = { ...NO_FILES, 'continuous backups': 'BACKUP_UNSUPPORTED' };
 
 export const STORES: Readonly<Record<string, Column>> = {
+  '`open(path)`': {
+    refuses: { ...NO_USERS, ...NO_FILES },
+    async open(dataDir, use) {
+      const { store } = use(await openDatabase(dataDir, CONFIG));
+      const peer = use(await openShared({ ...CONFIG, dataDir }));
+      return { store, root: store, peer, engines: [store as SharedStore] };
+    },
+  },
+  "`open(':memory:')`": {
+    refuses: { ...NO_USERS, ...NO_BACKUPS },
+    async open(_, use) {
+      const { store } = use(await openDatabase(':memory:', CONFIG));
+      return { store, engines: [store as SharedStore] };
+    },
+  },
   engine: { open: openEngine },
   'attached thread': {
     refuses: { 'continuous backups': 'BACKUP_UNSUPPORTED' },

@@ -4,10 +4,17 @@ import {
   prefixed,
   type DurabilityOption,
   type ExpiryOptions,
+  type KvReader,
   type KvStore,
   type TransactionOptions,
 } from '@htkv/store';
-import { checkFunction, EncodedStore, finishBeforeClose, type AnyTransaction } from '@htkv/store/internal';
+import {
+  checkFunction,
+  EncodedStore,
+  finishBeforeClose,
+  wholeOf,
+  type AnyTransaction,
+} from '@htkv/store/internal';
 
 import { copyOf } from '../encodings/structured.ts';
 import { Documents, expiryAfter } from '../indexes/indexed-store.ts';
@@ -20,20 +27,31 @@ import { isPermanent, OpenCollection, untilCommitted, WRITE_NAMES, type Updater 
 
 export const PLAIN_VALUES = 'htkv.values';
 
+/** A store that can sometimes be read synchronously. */
+export interface LocalStore extends KvStore {
+  /** The engine, if it is in this thread and a read would overtake no other call. */
+  readonly freeEngine?: Pick<KvReader, 'getInto'> | undefined;
+}
+
+/** Allocating an array for each value would cost as much as decoding it. */
+const scratch = new Uint8Array(4096);
+
 export class PlainValues {
-  readonly store: KvStore;
+  readonly store: LocalStore;
+  readonly #keys: ReturnType<typeof wholeOf>['keys'];
   readonly #collection: OpenCollection;
   readonly #documents: Documents;
   /** The same documents, without the index catalog. */
   readonly #direct: EncodedStore<KvStore, unknown, unknown, unknown, unknown>;
 
   /** Reads and writes nothing yet. */
-  constructor(store: KvStore) {
+  constructor(store: LocalStore) {
     const declaration = checkDeclaration(PLAIN_VALUES, {});
     const { prefix, format, validate, definitions } = declaration;
     const view = prefixed(store, prefix);
     const codec = new CollectionCodec({ ...format, encode: (value) => format.encode(validate(value)) });
     this.store = store;
+    this.#keys = wholeOf(view).keys;
     this.#documents = new Documents(
       new IndexRegistry(new IndexLayout(view, codec, definitions, true)),
       TERM_RANGES,
@@ -45,7 +63,10 @@ export class PlainValues {
   async get(key: unknown): Promise<unknown> {
     const { store, codec } = this.#direct;
     const bytes = codec.key(key);
-    const value = await store.get(bytes);
+    const engine = this.store.freeEngine;
+    const length = engine === undefined ? Infinity : engine.getInto(this.#keys.add(bytes), scratch);
+    if (length === undefined) return undefined;
+    const value = length <= scratch.length ? scratch.subarray(0, length) : await store.get(bytes);
     return value && codec.decodeValue(value, bytes);
   }
 
@@ -54,7 +75,12 @@ export class PlainValues {
   }
 
   async put(key: unknown, value: unknown, options?: ExpiryOptions): Promise<void> {
-    await this.#direct.put(key, value, checkWrite(options));
+    const { codec } = this.#direct;
+    await this.store.put(
+      this.#keys.add(codec.keyToWrite(key)),
+      codec.valueToWrite(value),
+      checkWrite(options),
+    );
   }
 
   async putMany(entries: Iterable<readonly [unknown, unknown]>, options?: ExpiryOptions): Promise<void> {

@@ -34,7 +34,16 @@ const LOCATIONS: Readonly<Record<string, () => Promise<string | string[]>>> = {
   },
 };
 
-const VALUES = [0, '5', null, false, 7n, { since: new Date(5), tags: new Set(['a']) }, Uint8Array.of(1, 2)];
+const VALUES = [
+  0,
+  '5',
+  null,
+  false,
+  7n,
+  { since: new Date(5), tags: new Set(['a']) },
+  Uint8Array.of(1, 2),
+  'x'.repeat(5000),
+];
 
 /** Makes one random call, and the same change in `model`. */
 async function step(db: Database, model: Map<number, unknown>, random: SeededRandom): Promise<void> {

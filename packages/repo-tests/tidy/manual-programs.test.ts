@@ -57,13 +57,12 @@ test('the tutorial prints what it shows after each step, its backup restores, an
 
   const commands = blocksOf('docs/start.md', 'sh syntax').join('').trim().split('\n');
   const htkvctl = join(root, 'apps/htkvctl/dist/bin.js');
-  const printed = commands.map((line) =>
-    project.node(htkvctl, ...line.replace('npx htkvctl ', '').split(' ')),
-  );
-  expect(printed.at(-1)).toBe('The Tea Shop');
+  for (const line of commands) project.node(htkvctl, ...line.replace('npx htkvctl ', '').split(' '));
 
   const whole = steps.at(-1)!;
-  expect(project.run(whole)).toBe(whole.prints.replace('run 1', 'run 8').replace('shop-7', 'shop-8'));
+  const restored = { ...whole, text: whole.text.replace('./tea-shop', './tea-shop-restored') };
+  const prints = whole.prints.replace('run 1', 'run 7');
+  expect([project.run(whole), project.run(restored)]).toEqual([prints, prints]);
 });
 
 test.for(recipes())('the recipe $name prints what its page shows, and runs again', (recipe) => {
@@ -91,7 +90,7 @@ test.for([
     text: `const sleeps = [];
       const setTimeout = (wake, ms) => { sleeps.push(ms); setImmediate(wake); };
       await nextChance(); await add('later', 30 * 86_400_000); await nextChance();
-      console.log(sleeps); await store.close();`,
+      console.log(sleeps); await db.close();`,
     prints: '[ 1000, 1000 ]',
   },
   {
@@ -99,12 +98,12 @@ test.for([
     does: 'registers again after a loss, and keeps services apart',
     from: 'const withdrawFirst',
     text: `const withdrawals = [await register('api', 'a', 'one'), await register('api/v2', 'b', 'two')];
-      const changes = store.watch({ key: 'locks/api/a' });
-      await store.delete('locks/api/a');
-      for await (const _ of changes) if (store.has('locks/api/a')) break;
+      const changes = db.store.watch({ key: 'locks/api/a' });
+      await db.store.delete('locks/api/a');
+      for await (const _ of changes) if (await db.store.has('locks/api/a')) break;
       console.log(await addressesOf('api'));
       for (const withdraw of withdrawals) await withdraw();
-      await store.close();`,
+      await db.close();`,
     prints: `[ 'one' ]`,
   },
   {

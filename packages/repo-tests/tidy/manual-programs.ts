@@ -1,5 +1,6 @@
 /** The programs that the README, the tutorial and the recipes tell a reader to save and run, read from their pages. */
 
+import { stripTypeScriptTypes } from 'node:module';
 import { basename } from 'node:path';
 
 import { listFiles, read } from './repository.ts';
@@ -14,10 +15,11 @@ export interface Program {
   readonly isOrdered: boolean;
 }
 
-const LAST_LINE = 'await store.close();\n';
+const LAST_LINE = 'await db.close();\n';
 
+/** The README's program as JavaScript, which every supported Node runs without a flag. */
 export function readmeProgram(): string {
-  return blocksOf('README.md', 'js')[0]!;
+  return stripTypeScriptTypes(blocksOf('README.md', 'ts')[0]!);
 }
 
 /** The whole program after each step. A step goes above the last line, and adds to the output. */
@@ -48,5 +50,6 @@ export function blocksOf(page: string, language: string): string[] {
 
 /** `hightower-kv` is not built in the workspace. The gate `install` runs the programs with it, unchanged. */
 export function forWorkspace(text: string): string {
-  return text.replaceAll("'hightower-kv'", "'@htkv/engine'").replaceAll("'hightower-kv/", "'@htkv/");
+  const entry = /import \{[^}]*\b(?:open|Database)\b/.test(text) ? '@htkv/open/internal' : '@htkv/engine';
+  return text.replaceAll("'hightower-kv'", `'${entry}'`).replaceAll("'hightower-kv/", "'@htkv/");
 }

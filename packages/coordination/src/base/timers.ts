@@ -58,6 +58,12 @@ export function startAlarm(delayMs: number, wake: () => void): () => void {
   return cancel;
 }
 
+/** The time at which a job is due. A fake clock gets a timer for it, so that `runAllTimers()` advances that far. */
+export function dueTime(delayMs: number): number {
+  if (isFakeTimer(setTimeout)) setTimeout(() => undefined, Math.min(delayMs, TIMER_MS_MAX));
+  return Date.now() + delayMs;
+}
+
 /** One task's sleep, which others can cut short. */
 export class Sleep {
   #wake: (() => void) | undefined;

@@ -35,11 +35,21 @@ test('a delayed job runs when the real timers return while its worker sleeps', a
   const queue = openQueue<string>(store, 'mails');
   const ran = Promise.withResolvers<string>();
   await queue.add('delayed', { delay: 1 });
+  vi.clearAllTimers();
   const worker = queue.work(ran.resolve);
   while (vi.getTimerCount() === 0) await store.put('wait', '');
   vi.useRealTimers();
   expect(await ran.promise).toBe('delayed');
   await worker.close();
+});
+
+test('runAllTimers() advances to a delayed job', async () => {
+  await using store = await SingleNodeEngine.open({ dataDir: freshDirectory(), ballastBytes: 0 });
+  vi.useFakeTimers();
+  const queue = openQueue<string>(store, 'mails');
+  await queue.add('delayed', { delay: 3_600_000 });
+  vi.runAllTimers();
+  expect(await queue.counts()).toMatchObject({ waiting: 1, delayed: 0 });
 });
 
 test('real and fake dates can be stored with and without fake timers', () => {

@@ -80,7 +80,7 @@ async function useStore(store: KvStore, clock: FakeClock, documents: number): Pr
 
   const append = (): Promise<void> =>
     store.transaction(async (tx) => {
-      await tx.put('count', 'x'.repeat(1 + ((await tx.get('count'))?.length ?? 0)));
+      tx.put('count', 'x'.repeat(1 + ((await tx.get('count'))?.length ?? 0)));
     });
   await Promise.all(Array.from({ length: 8 }, append));
   assert.equal((await store.get('count'))?.length, 8);

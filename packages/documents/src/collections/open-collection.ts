@@ -1,5 +1,5 @@
 /** The calls of a collection. Each validates documents and finds their keys, and leaves the rest to indexed documents. */
-import { ArgumentTypeError, CodedError, equalBytes, errorCode } from '@htkv/state';
+import { ArgumentTypeError, CodedError, equalBytes } from '@htkv/state';
 import {
   boundsOf,
   checkKnownOptions,
@@ -13,8 +13,10 @@ import {
 import {
   checkFunction,
   finishBeforeClose,
+  isContention,
   isPromise,
   kindOf,
+  warnOnce,
   whenReady,
   wholeOf,
   type AnyTransaction,
@@ -34,6 +36,10 @@ type Keyed = [key: unknown, document: unknown];
 interface DocumentOptions extends ExpiryOptions {
   readonly key?: unknown;
 }
+
+/** How many misses of a key such as '1' cost a second read, which looks for the number. */
+const KEY_CHECKS = 8;
+const DIGITS = /^\d{1,15}$/;
 
 const EXPIRY_NAMES = ['ttl', 'expiresAt'];
 export const WRITE_NAMES: readonly string[] = [...EXPIRY_NAMES, 'durability'];
@@ -56,6 +62,7 @@ export class OpenCollection {
   readonly by: Documents['by'];
   readonly #documents: Documents;
   readonly #declaration: Declaration;
+  #keyChecksLeft = KEY_CHECKS;
   readonly #root: object;
 
   constructor(documents: Documents, declaration: Declaration) {
@@ -66,7 +73,11 @@ export class OpenCollection {
   }
 
   async get(key: unknown): Promise<unknown> {
-    return this.#documents.get(key);
+    const found = this.#documents.get(key);
+    if (this.#keyChecksLeft === 0 || typeof key !== 'string' || !DIGITS.test(key)) return found;
+    const document = await found;
+    if (document === undefined) await this.#warnOfNumericKey(Number(key));
+    return document;
   }
 
   async getMany(keys: Iterable<unknown>): Promise<unknown[]> {
@@ -258,6 +269,17 @@ export class OpenCollection {
     throw exists(key);
   }
 
+  async #warnOfNumericKey(key: number): Promise<void> {
+    if (this.#keyChecksLeft === 0) return;
+    this.#keyChecksLeft -= 1;
+    // A failure to read another key must not fail the caller's read.
+    if (!(await this.has(key).catch(() => false))) return;
+    warnOnce(
+      'HTKV_KEY_TYPE',
+      'get() found nothing for a string key, but the same key exists as a number; convert it with Number(key)',
+    );
+  }
+
   #keyOf(document: unknown, given: unknown): unknown {
     const { keyOf } = this.#declaration;
     if (keyOf === undefined) return given === undefined ? sortableId() : given;
@@ -309,7 +331,7 @@ export async function untilCommitted<Result>(transaction: () => Promise<Result>)
     try {
       return await transaction();
     } catch (error) {
-      if (errorCode(error) !== 'ENGINE_CONFLICT') throw error;
+      if (!isContention(error)) throw error;
     }
   }
 }

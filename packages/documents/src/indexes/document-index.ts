@@ -9,7 +9,14 @@ import {
   type RangeOptions,
   type StoreRange,
 } from '@htkv/store';
-import { checkRangeNames, encodeTuple, EntryCodec, shown, whenReady } from '@htkv/store/internal';
+import {
+  checkRangeNames,
+  encodeTuple,
+  EntryCodec,
+  JSON_WARNING,
+  shown,
+  whenReady,
+} from '@htkv/store/internal';
 
 import type { BoundTypes, TermRange } from './bound-types.ts';
 import { pageOf, splitPage, type FoundDocument, type DocumentPage, type CursorOptions } from './cursor.ts';
@@ -125,6 +132,7 @@ export function pagedIndex(
         for (const each = await scan(await query()); !each.isDone;)
           for (const found of await each.next()) yield toItem(found);
       },
+      ...JSON_WARNING,
       toArray: async () => (await whenReady(whenReady(query(), scan), (each) => each.all())).map(toItem),
     };
   };

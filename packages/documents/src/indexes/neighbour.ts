@@ -1,7 +1,7 @@
 /** The indexes of the documents under `c/` are among the documents under `c#/`. This keeps them out of the ranges of those. */
 import { keyText } from '@htkv/state';
 import { checkRange, type Awaitable, type KvStore, type RangeOptions, type RangeReader } from '@htkv/store';
-import { mappedReader, whenReady } from '@htkv/store/internal';
+import { JSON_WARNING, mappedReader, whenReady } from '@htkv/store/internal';
 
 import { asCatalog } from './catalog.ts';
 
@@ -69,6 +69,7 @@ function filtered(
         yield item;
       }
     },
+    ...JSON_WARNING,
     toArray: () => (Symbol.iterator in all ? [...range] : (collected(range) as never)),
     count: () => whenReady(range.toArray(), ({ length }) => length) as number,
   };

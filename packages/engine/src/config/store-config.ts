@@ -6,7 +6,7 @@ import type { Durability } from '@htkv/replication';
 import { ArgumentTypeError } from '@htkv/state';
 import { SEGMENT_SIZE_MAX, SEGMENT_SIZE_MIN } from '@htkv/storage';
 import { checkKnownOptions } from '@htkv/store';
-import { checkDurability, checkInteger, checkNumber, shown } from '@htkv/store/internal';
+import { checkDurability, checkInteger, checkNumber, shown, warnOnce } from '@htkv/store/internal';
 
 import { defaultBudgets, ORDER_BUDGET_MIN } from './memory-budget.ts';
 
@@ -231,8 +231,16 @@ const BOOLEANS = [
   'errorIfExists',
 ] as const;
 
+/** `:memory:` or a URL, also after it was resolved against the working directory. A drive letter is not a scheme. */
+const NOT_A_PATH = /(?:^|[/\\])(?::memory:$|[a-z][a-z\d+]+:[/\\])/i;
+
 /** Throws a `TypeError` or `RangeError` that names the option, what was expected and what was given. */
 export function checkConfig(config: StoreConfig = {}): CheckedConfig {
+  if (typeof config === 'string') {
+    throw new ArgumentTypeError(
+      "expected the configuration to be an object, got a string: pass { dataDir: path }, or use open(path) from 'hightower-kv'",
+    );
+  }
   checkKnownOptions(config, OPTIONS, 'the configuration');
   const given = Object.entries(config).filter(([, value]) => value !== undefined);
   const ordered = config.indexMemoryBudget === undefined;
@@ -240,6 +248,13 @@ export function checkConfig(config: StoreConfig = {}): CheckedConfig {
   if (typeof checked.dataDir !== 'string' || checked.dataDir === '' || checked.dataDir.includes('\0')) {
     throw new ArgumentTypeError(
       `expected dataDir to be the path of a directory, got ${shown(checked.dataDir)}`,
+    );
+  }
+  if (NOT_A_PATH.test(checked.dataDir)) {
+    // A URL may contain a password, so it is not shown.
+    warnOnce(
+      'HTKV_DATA_DIR',
+      "dataDir is always a path, so ':memory:' or a URL names a directory on disk; use open(':memory:') or open(url) from 'hightower-kv', or fileURLToPath() for a file URL",
     );
   }
   checkDurability(checked.durability);

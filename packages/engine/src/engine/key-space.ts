@@ -46,6 +46,7 @@ import {
   type WatchOptions,
 } from '@htkv/store';
 import {
+  Attempts,
   batchCommand,
   checkFunction,
   checkSubmitOptions,
@@ -380,7 +381,7 @@ export class KeySpace extends Reader implements SyncStore {
       attemptOn(new Snapshot(this.#reads), each, count, this);
     const submit = (command: BatchCommand, durability: DurabilityOption): Applied | undefined =>
       this.#writes.batch(command).every(changesState) ? { whenDone: this.#whenDone(durability) } : undefined;
-    return lifetime.track(runTransaction({ locks, attempt, submit }, body, options));
+    return lifetime.track(runTransaction({ store: this.#writes, locks, attempt, submit }, body, options));
   }
 
   /** No other thread writes while `body` runs, so only writes that it makes outside of its transaction can cause a conflict. */
@@ -389,7 +390,7 @@ export class KeySpace extends Reader implements SyncStore {
     options: TransactionOptions = NO_OPTIONS,
   ): Result {
     const { store, writes } = this.#engine;
-    const attempts = checkTransaction(body, options);
+    const attempts = new Attempts(this.#writes, checkTransaction(body, options));
     const commit = (transaction: Transaction, view: Snapshot): boolean =>
       this.#withLock(() => {
         const command = transaction.command(view.isLatest(store.progress.lastSequence));

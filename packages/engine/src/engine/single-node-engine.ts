@@ -8,6 +8,7 @@
 import type { CommandSubmitter, SnapshotProvider } from '@htkv/replication';
 import {
   ArgumentRangeError,
+  ArgumentTypeError,
   checkTimestamp,
   VersionCounter,
   type SnapshotChunks,
@@ -83,6 +84,11 @@ export class SingleNodeEngine
     environment: Environment,
     handle?: EngineHandle,
   ) {
+    if (environment === undefined) {
+      throw new ArgumentTypeError(
+        'SingleNodeEngine has no public constructor; use await SingleNodeEngine.open({ dataDir })',
+      );
+    }
     const marks = handle && new ReadMarks(handle.marks);
     const clock = new Clock(environment.systemTime, store, config.clock);
     const lifetime = new Lifetime(store);

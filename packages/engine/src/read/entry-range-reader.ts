@@ -8,7 +8,7 @@ import { joinBytes } from '@htkv/state';
 import type { CollectedEntries, EntryHead, EntryParts, KeyRange } from '@htkv/storage';
 import { isDamage, skippedOf, type CountingParts } from '@htkv/storage/internal';
 import type { BytesLike, CheckedRange, RangeReader } from '@htkv/store';
-import { decodeText, rangeAfter, realTime } from '@htkv/store/internal';
+import { decodeText, JSON_WARNING, rangeAfter, realTime } from '@htkv/store/internal';
 
 import { valueOf } from '../base/entry-of.ts';
 import type { EntrySource } from './entry-source.ts';
@@ -121,6 +121,10 @@ export class EntryRangeReader<
       if (items.length >= limit) break;
     }
     return items;
+  }
+
+  toJSON(): object {
+    return JSON_WARNING.toJSON();
   }
 
   count(): number {

@@ -37,6 +37,6 @@ export class SubmittedTransactions {
       each: (transaction: KvTransaction) => Value | Promise<Value>,
       count: number,
     ): ReturnType<typeof attemptOn<Value>> => attemptOn(this.#store.snapshot(), each, count, this.#store);
-    return runTransaction({ locks: this.#locks, attempt, submit }, body, options);
+    return runTransaction({ store: this.#store, locks: this.#locks, attempt, submit }, body, options);
   }
 }

@@ -14,7 +14,7 @@ test('a module that is loaded twice has one engine, and the error of another ope
   const worker = new Worker(new URL('./loaded-twice.ts', import.meta.url), { workerData, execArgv: [] });
   const [seen] = (await once(worker, 'message')) as [{ readonly message: string }];
   expect(seen).toMatchObject({ isLoadedTwice: true, isSame: true });
-  expect(seen.message).toMatch(/already open in this process .* keep it on globalThis .* hot reload/);
+  expect(seen.message).toMatch(/already open in this process .* use open\(path\)/);
   await worker.terminate();
   rmSync(workerData, { recursive: true });
 });

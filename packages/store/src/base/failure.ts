@@ -1,5 +1,5 @@
 /** The operating errors that every store shares. */
-import { CodedError } from '@htkv/state';
+import { CodedError, errorCode } from '@htkv/state';
 
 /** The transaction has ended. Nothing was done. */
 export function transactionEnded(): CodedError {
@@ -11,13 +11,32 @@ export function unsupported(what: string): CodedError {
   return new CodedError('ENGINE_UNSUPPORTED', `this store does not support ${what}`);
 }
 
-/** Each of `attempts` attempts met a change by another writer. Nothing was done. */
+const USE_TRANSACTION = 'write through tx, as in tx.put(...) or collection.in(tx).put(...)';
+
+/** Each of `attempts` attempts met a change to what it had read. Nothing was done. */
 export function tooManyConflicts(attempts: number): CodedError {
   return new CodedError(
     'ENGINE_CONFLICT',
-    `not committed: each of ${attempts} attempts met a change by others`,
-    {
-      details: { attempts },
-    },
+    `not committed: the data that was read changed during each of ${attempts} attempts; retry later or read fewer keys. ` +
+      `If a transaction function writes outside its transaction, ${USE_TRANSACTION}`,
+    { details: { attempts } },
+  );
+}
+
+/** The function of a transaction has changed what it had read, outside the transaction. Only those writes were applied. */
+export function selfConflict(attempts: number): CodedError {
+  return new CodedError(
+    'ENGINE_CONFLICT',
+    `not committed: the function conflicts with its own write outside the transaction; ${USE_TRANSACTION}. ` +
+      `It ran ${attempts} times, and its outside writes were not rolled back`,
+    { details: { attempts, outsideWrite: true } },
+  );
+}
+
+/** Whether `error` is a conflict that more attempts may resolve. */
+export function isContention(error: unknown): boolean {
+  return (
+    errorCode(error) === 'ENGINE_CONFLICT' &&
+    (error as Partial<CodedError>).details?.['outsideWrite'] !== true
   );
 }

@@ -13,6 +13,7 @@ import {
 
 import { checkKnownOptions, shown } from '../base/known-options.ts';
 import { valueBytes, type BytesLike } from './key-bytes.ts';
+import { warnOfExpiryInSeconds } from './likely-mistakes.ts';
 
 /** When a write counts as complete. */
 export interface DurabilityOption {
@@ -72,6 +73,7 @@ export function checkPutOptions(options: PutOptions): void {
 
 export function checkExpiry({ expiresAt, ttl }: Pick<PutOptions, 'expiresAt' | 'ttl'>): void {
   if (expiresAt !== undefined) checkTimestamp(expiresAt, 'expiresAt');
+  warnOfExpiryInSeconds(expiresAt);
   if (ttl === undefined) return;
   checkTimestamp(ttl, 'ttl');
   if (expiresAt !== undefined) throw new ArgumentTypeError('expected ttl or expiresAt, got both');

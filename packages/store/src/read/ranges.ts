@@ -1,5 +1,6 @@
 /** The ranges that reads return, and ranges whose items are converted as they are read. */
 import { whenReady, type Awaitable } from '../base/awaitable.ts';
+import { JSON_WARNING } from '../input/likely-mistakes.ts';
 
 /**
  * The items of a range, lazily and in key order. Each iteration starts from the beginning, only keeps its position, and
@@ -53,6 +54,10 @@ export class MappedRange<Source, Item> implements StoreRange<Item> {
 
   toArray(): Awaitable<Item[]> {
     return whenReady(this.#source.toArray(), (items) => items.map(this.#convert));
+  }
+
+  toJSON(): object {
+    return JSON_WARNING.toJSON();
   }
 }
 

@@ -39,6 +39,7 @@ import { clearInBatches, type SubmitDeletes } from '../transaction/clear.ts';
 import { KeyLocks } from '../transaction/key-locks.ts';
 import type { StoreTransaction, TransactionOptions } from '../transaction/kv-transaction.ts';
 import { runLastSteps } from '../transaction/last-steps.ts';
+import { trackCommit, type OutsideWrites } from '../transaction/outside-writes.ts';
 import { runTransaction, type Applied, type Attempted } from '../transaction/run-transaction.ts';
 import type { ExpiryWatch, ExpiryWatchOptions, WatchOptions } from '../watch/change.ts';
 import type { KvStore, StoreSupport, StoreWatch } from './kv-store.ts';
@@ -120,7 +121,7 @@ export abstract class BaseStore implements KvStore {
     options: ExpiryOptions = {},
   ): Promise<readonly ApplyOutcome[]> {
     const { commands } = putBatch(entries, options, { now: () => this.now() });
-    return (await this.commit(commands, durabilityOf(options))).outcomes;
+    return (await this.#trackedCommit(commands, durabilityOf(options))).outcomes;
   }
 
   submit(command: SingleInput, options?: DurabilityOption): Promise<ApplyOutcome>;
@@ -136,7 +137,7 @@ export abstract class BaseStore implements KvStore {
     const { commands, atomic, conditions, ranges, timestamp } = checked;
     if (ranges !== undefined) throw unsupported('range conditions of submitted commands; use commit');
     if (timestamp !== undefined) throw unsupported('a timestamp for the conditions of a batch');
-    return (await this.commit(commands, { ...durabilityOf(options), atomic, conditions })).outcomes;
+    return (await this.#trackedCommit(commands, { ...durabilityOf(options), atomic, conditions })).outcomes;
   }
 
   async submitBatch(
@@ -144,7 +145,7 @@ export abstract class BaseStore implements KvStore {
     options: BatchOptions = {},
   ): Promise<readonly ApplyOutcome[]> {
     checkBatchOptions(options);
-    return (await this.commit(commands, options)).outcomes;
+    return (await this.#trackedCommit(commands, options)).outcomes;
   }
 
   async increment(key: BytesLike, by = 1, options: DurabilityOption = {}): Promise<number> {
@@ -164,7 +165,8 @@ export abstract class BaseStore implements KvStore {
   async clear(range?: RangeOptions, options: DurabilityOption = {}): Promise<number> {
     checkSubmitOptions(options);
     const durability = durabilityOf(options);
-    const submit: SubmitDeletes = async (deletes) => (await this.commit(deletes, durability)).outcomes;
+    const submit: SubmitDeletes = async (deletes) =>
+      (await this.#trackedCommit(deletes, durability)).outcomes;
     const steps = clearInBatches(this.keys(range)[Symbol.asyncIterator](), submit, Number.POSITIVE_INFINITY);
     return finishBeforeClose(this, Promise.resolve(run(steps)));
   }
@@ -183,8 +185,9 @@ export abstract class BaseStore implements KvStore {
     const attempt = <Value>(
       each: (transaction: StoreTransaction) => Value | Promise<Value>,
       count: number,
-    ): Promise<Attempted<Value, OptimisticCommand> | undefined> => this.#attempt(each, count);
-    return runTransaction({ locks: this.#locks, attempt, submit }, body, options);
+      outside?: OutsideWrites,
+    ): Promise<Attempted<Value, OptimisticCommand> | undefined> => this.#attempt(each, count, outside);
+    return runTransaction({ store: this, locks: this.#locks, attempt, submit }, body, options);
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -194,9 +197,11 @@ export abstract class BaseStore implements KvStore {
   async #attempt<Result>(
     body: (transaction: StoreTransaction) => Result | Promise<Result>,
     attempt: number,
+    outside: OutsideWrites | undefined,
   ): Promise<Attempted<Result, OptimisticCommand> | undefined> {
     const transaction = new OptimisticTransaction(this, attempt, this.now());
     transaction.store = this;
+    if (outside !== undefined) outside.isHidden = (key) => transaction.hasRead(key);
     try {
       const result = await body(transaction);
       const added = await runLastSteps(transaction.lastSteps ?? []);
@@ -206,6 +211,7 @@ export abstract class BaseStore implements KvStore {
       // The function may have failed because it saw an inconsistent state.
       const { conditions, ranges } = await transaction.command();
       if (await this.#commitTransaction({ commands: [], conditions, ranges }, {})) throw error;
+      if (outside !== undefined) outside.reads = { conditions, ranges };
       return undefined;
     } finally {
       transaction.end();
@@ -220,7 +226,7 @@ export abstract class BaseStore implements KvStore {
     // A read of a single key is consistent by itself, and needs no commit.
     if (commands.length === 0 && conditions.length < 2 && ranges.length === 0) return true;
     const read = { conditions, ranges, atomic: 'allOrNothing' } as const;
-    return (await this.commit(commands, { ...read, ...durabilityOf(options) })).applied;
+    return (await this.#trackedCommit(commands, { ...read, ...durabilityOf(options) })).applied;
   }
 
   async #run<Result>(key: BytesLike, step: AtomicStep<Result>, options: DurabilityOption): Promise<Result> {
@@ -239,7 +245,11 @@ export abstract class BaseStore implements KvStore {
     }
   }
 
+  #trackedCommit(commands: readonly SingleInput[], options: CommitOptions): Promise<Commit> {
+    return trackCommit(this, commands, this.commit(commands, options));
+  }
+
   async #outcomeOf(command: SingleCommand, options: DurabilityOption): Promise<ApplyOutcome> {
-    return (await this.commit([command], durabilityOf(options))).outcomes[0]!;
+    return (await this.#trackedCommit([command], durabilityOf(options))).outcomes[0]!;
   }
 }

@@ -6,11 +6,13 @@ import { copyBytes, type Entry } from '@htkv/state';
 
 import { isUnreadableKey } from '../base/damage.ts';
 import { keyBytes, type BytesLike } from '../input/key-bytes.ts';
+import { JSON_WARNING } from '../input/likely-mistakes.ts';
 import { boundsOf, checkRange, type CheckedRange, type RangeOptions } from '../input/range.ts';
 import type { StoreRange } from '../read/ranges.ts';
 import { ByKey } from '../transaction/by-key.ts';
 import type { StoreTransaction } from '../transaction/kv-transaction.ts';
 import type { VersionCondition } from '../transaction/last-steps.ts';
+import { isWithin } from '../transaction/outside-writes.ts';
 import { MergedWrites, shownEntry, type Item, type TransactionEntry } from '../transaction/own-writes.ts';
 import { boundsRead, type RangeRead } from '../transaction/read-set.ts';
 import { WritingTransaction, type CopiedInput } from '../transaction/writing-transaction.ts';
@@ -70,6 +72,7 @@ export class OptimisticTransaction extends WritingTransaction implements StoreTr
     const iterate = (): AsyncGenerator<Item, void, undefined> => this.#limited(checked);
     return {
       [Symbol.asyncIterator]: iterate,
+      ...JSON_WARNING,
       toArray: async () => {
         const items: Item[] = [];
         for await (const item of iterate()) items.push(item);
@@ -87,12 +90,21 @@ export class OptimisticTransaction extends WritingTransaction implements StoreTr
         (error: unknown) => (isUnreadableKey(error) ? undefined : Promise.reject(error as Error)),
       ),
     );
-    const ranges = this.#ranges.filter(({ isWhole, reached }) => isWhole || reached !== undefined);
     return {
       commands: [...this.writes.commands, ...this.systemWrites],
       conditions: (await Promise.all(conditions)).filter((each) => each !== undefined),
-      ranges: ranges.map((read) => ({ ...boundsRead(read), versions: read.versions })),
+      ranges: this.#rangesRead(),
     };
+  }
+
+  hasRead(key: Uint8Array): boolean {
+    return this.#keys.find(key) !== undefined || this.#rangesRead().some((bounds) => isWithin(key, bounds));
+  }
+
+  #rangesRead(): OptimisticCommand['ranges'] {
+    return this.#ranges
+      .filter(({ isWhole, reached }) => isWhole || reached !== undefined)
+      .map((read) => ({ ...boundsRead(read), versions: read.versions }));
   }
 
   protected override keptKey(key: Uint8Array): Uint8Array | undefined {

@@ -5,7 +5,9 @@
  *
  * They are advisory and belong to one engine object: synchronous writes and other threads ignore them.
  */
-import { keyText, type KeyBounds } from '@htkv/state';
+import { keyText } from '@htkv/state';
+
+import { enclosingAttempts, isTrackingWrites, type Reads } from './outside-writes.ts';
 
 import { realTime } from '../base/real-time.ts';
 
@@ -16,10 +18,8 @@ const LOCK_MS = 1_000;
 const RANGE_MARK = '\u2026';
 
 /** The keys and ranges of a transaction's command, which locks are for. */
-export interface UsedKeys {
+export interface UsedKeys extends Reads {
   readonly commands: readonly { readonly key: Uint8Array }[];
-  readonly conditions?: readonly { readonly key: Uint8Array }[] | undefined;
-  readonly ranges?: readonly KeyBounds[] | undefined;
 }
 
 export class KeyLocks {
@@ -29,7 +29,7 @@ export class KeyLocks {
    * held.
    */
   readonly #queued = new Map<string, Promise<void>>();
-  readonly #held = new Map<string, Promise<void>>();
+  readonly #held = new Map<string, { readonly released: Promise<void>; readonly release: () => void }>();
 
   /** `startTimer` runs a task after a delay; its result cancels the task. */
   constructor(startTimer: (delayMs: number, task: () => void) => () => void = realTime.later) {
@@ -47,18 +47,20 @@ export class KeyLocks {
    */
   async lock(command: UsedKeys): Promise<() => void> {
     const names = namesOf(command);
+    for (const name of names) this.#releaseOwn(name);
     const { promise: released, resolve } = Promise.withResolvers<void>();
     const before = names.map((name) => this.#queued.get(name)).filter((lock) => lock !== undefined);
     for (const name of names) this.#queued.set(name, released);
     await Promise.all(before);
-    for (const name of names) this.#held.set(name, released);
     const release = (): void => {
       stopTimer();
-      for (const locks of [this.#queued, this.#held]) {
-        for (const name of names) if (locks.get(name) === released) locks.delete(name);
+      for (const name of names) {
+        if (this.#queued.get(name) === released) this.#queued.delete(name);
+        if (this.#held.get(name)?.released === released) this.#held.delete(name);
       }
       resolve();
     };
+    for (const name of names) this.#held.set(name, { released, release });
     const stopTimer = this.#startTimer(LOCK_MS, release);
     return release;
   }
@@ -68,8 +70,18 @@ export class KeyLocks {
    * released.
    */
   afterRelease<Outcome>(key: Uint8Array, write: Promise<Outcome>): Promise<Outcome> {
-    const released = this.#held.size === 0 ? undefined : this.#held.get(keyText(key));
+    if (this.#held.size === 0) return write;
+    const name = keyText(key);
+    this.#releaseOwn(name);
+    const released = this.#held.get(name)?.released;
     return released === undefined ? write : write.then((outcome) => released.then(() => outcome));
+  }
+
+  /** A call from the function of the lock's holder would wait for itself, so the holder loses the lock. */
+  #releaseOwn(name: string): void {
+    const held = isTrackingWrites() ? this.#held.get(name) : undefined;
+    if (held !== undefined && enclosingAttempts().some(({ release }) => release === held.release))
+      held.release();
   }
 }
 

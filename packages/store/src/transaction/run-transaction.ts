@@ -5,16 +5,12 @@
  */
 import { ArgumentRangeError, checkTimestamp } from '@htkv/state';
 
-import { tooManyConflicts } from '../base/failure.ts';
 import { checkFunction, checkKnownOptions } from '../base/known-options.ts';
 import { checkDurability, durabilityOf, type DurabilityOption } from '../input/write-options.ts';
+import { Attempts, PLAIN_ATTEMPTS } from './attempts.ts';
 import type { KeyLocks, UsedKeys } from './key-locks.ts';
 import type { TransactionOptions } from './kv-transaction.ts';
-
-const ATTEMPTS = 100;
-
-/** Most conflicts resolve within this many attempts, and a transaction without a lock delays no other. */
-const ATTEMPTS_WITHOUT_LOCK = 3;
+import type { OutsideWrites } from './outside-writes.ts';
 
 /** A command that was applied. */
 export interface Applied {
@@ -31,12 +27,15 @@ export interface Attempted<Result, Command> {
 
 /** The store that a transaction uses. */
 export interface TransactionTarget<Transaction, Command extends UsedKeys> {
+  /** The object under which the store reports its writes. */
+  readonly store: object;
   /** Shared by all transactions that must wait for each other. */
   readonly locks: KeyLocks;
   /** Runs the function; undefined if it saw an inconsistent state. */
   attempt<Result>(
     body: (transaction: Transaction) => Result | Promise<Result>,
     attempt: number,
+    outside?: OutsideWrites,
   ): Promise<Attempted<Result, Command> | undefined>;
   /** Undefined if something that the command has conditions on was changed. */
   submit(command: Command, options: DurabilityOption): Applied | undefined | Promise<Applied | undefined>;
@@ -52,13 +51,18 @@ export async function runTransaction<Result, Transaction, Command extends UsedKe
   body: (transaction: Transaction) => Result | Promise<Result>,
   options: TransactionOptions,
 ): Promise<Result> {
-  const attempts = checkTransaction(body, options);
+  const attempts = new Attempts(target.store, checkTransaction(body, options));
   const durability = durabilityOf(options);
   const locks = options.attempts === undefined ? target.locks : undefined;
   let release: (() => void) | undefined;
   try {
-    for (let attempt = 1; attempt <= attempts; attempt += 1) {
-      const ended = await target.attempt(body, attempt);
+    for (; ; attempts.next()) {
+      const outside = attempts.track(release);
+      const ended = await (outside === undefined
+        ? target.attempt(body, attempts.number)
+        : outside
+            .run(async () => target.attempt(body, attempts.number, outside))
+            .finally(() => outside.end()));
       if (ended === undefined) continue;
       const { result, command } = ended;
       if (command === undefined) return result;
@@ -70,20 +74,21 @@ export async function runTransaction<Result, Transaction, Command extends UsedKe
         await applied.whenDone;
         return result;
       }
-      if (attempt >= ATTEMPTS_WITHOUT_LOCK) release ??= await locks?.lock(command);
+      if (outside !== undefined) outside.reads = command;
+      if (attempts.number >= PLAIN_ATTEMPTS) release ??= await locks?.lock(command);
     }
   } finally {
     release?.();
   }
-  throw tooManyConflicts(attempts);
 }
 
-/** The number of attempts. Throws a `TypeError` or `RangeError`. */
-export function checkTransaction(body: unknown, options: TransactionOptions): number {
+/** The option `attempts`. Throws a `TypeError` or `RangeError`. */
+export function checkTransaction(body: unknown, options: TransactionOptions): number | undefined {
   checkFunction(body, 'the transaction');
   checkKnownOptions(options, ['durability', 'attempts'], 'options');
-  const { durability, attempts = ATTEMPTS } = options;
+  const { durability, attempts } = options;
   if (durability !== undefined) checkDurability(durability);
+  if (attempts === undefined) return undefined;
   checkTimestamp(attempts, 'attempts');
   if (attempts > 0) return attempts;
   throw new ArgumentRangeError(`expected attempts to be at least 1, got ${attempts}`);

@@ -2,6 +2,7 @@
  * The entries of a range in a transaction, lazily: those of its snapshot merged with its own writes. The part
  * that an iteration has passed counts as read.
  */
+import { JSON_WARNING } from '../input/likely-mistakes.ts';
 import { boundsOf, type CheckedRange } from '../input/range.ts';
 import type { KvSnapshot } from '../read/kv-reader.ts';
 import { MergedWrites, type Item, type OwnWrites } from './own-writes.ts';
@@ -42,6 +43,10 @@ export class TransactionRange implements Iterable<Item>, AsyncIterable<Item> {
 
   toArray(): Item[] {
     return [...this];
+  }
+
+  toJSON(): object {
+    return JSON_WARNING.toJSON();
   }
 
   *#merged(): Generator<Item, void, undefined> {

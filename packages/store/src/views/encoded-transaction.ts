@@ -2,6 +2,7 @@
 import { ArgumentTypeError } from '@htkv/state';
 
 import { whenReady } from '../base/awaitable.ts';
+import { identityOf } from '../base/identity.ts';
 import { kindOf } from '../base/known-options.ts';
 import type { EncodedRange, EntryCodec } from '../encoding/entry-codec.ts';
 import { MappedRange, type StoreRange } from '../read/ranges.ts';
@@ -32,9 +33,6 @@ export type AnyTransaction = Pick<StoreTransaction, 'attempt'>;
 
 /** The property under which an encoded transaction keeps its underlying byte transaction. */
 export const BYTES_TRANSACTION: unique symbol = Symbol('the transaction with bytes');
-
-/** The property under which a handle names the store that it leads to. */
-export const STORE_IDENTITY: unique symbol = Symbol('the store of a handle');
 
 export function encodedTransaction<Key, KeyRead, Value, ValueRead>(
   inner: StoreTransaction,
@@ -81,9 +79,4 @@ export function joinTransaction(store: KvStore, transaction: AnyTransaction): St
   return view === undefined
     ? (whole as StoreTransaction)
     : new PrefixedTransaction(whole as StoreTransaction, view.keys);
-}
-
-/** Handles with the same identity count as one store. */
-function identityOf(store: object): unknown {
-  return (store as { readonly [STORE_IDENTITY]?: unknown })[STORE_IDENTITY] ?? store;
 }

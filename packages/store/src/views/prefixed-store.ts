@@ -10,6 +10,7 @@ import { checkFunction } from '../base/known-options.ts';
 import type { BatchInput, CommandInput, SingleInput } from '../input/command-input.ts';
 import type { CommitOptions } from '../input/commit-input.ts';
 import { decodeText, type BytesLike } from '../input/key-bytes.ts';
+import { definedBounds } from '../input/likely-mistakes.ts';
 import { allKeyBytes, type EntryInput } from '../input/many-input.ts';
 import type { RangeOptions } from '../input/range.ts';
 import type {
@@ -28,6 +29,7 @@ import type {
   TransactionOptions,
   TransactionPutOptions,
 } from '../transaction/kv-transaction.ts';
+import { trackCommit, trackSet } from '../transaction/outside-writes.ts';
 import type { TransactionEntry } from '../transaction/own-writes.ts';
 import type { ExpiryWatch, ExpiryWatchOptions, WatchOptions } from '../watch/change.ts';
 import { MappedWatch } from '../watch/mapped-watch.ts';
@@ -114,11 +116,13 @@ export class PrefixedStore implements KvStore {
   }
 
   async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
-    return this.#store.commit(this.#keys.commands(commands), this.#keys.commitOptions(options));
+    const writes = this.#keys.commands(commands);
+    return trackCommit(this.#store, writes, this.#store.commit(writes, this.#keys.commitOptions(options)));
   }
 
   async put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<ApplyOutcome> {
-    return this.#store.put(this.#keys.add(key), value, options);
+    const whole = this.#keys.add(key);
+    return trackSet(this.#store, whole, this.#store.put(whole, value, options));
   }
 
   async delete(key: BytesLike, options?: DeleteOptions): Promise<ApplyOutcome> {
@@ -159,7 +163,7 @@ export class PrefixedStore implements KvStore {
   }
 
   async clear(range?: RangeOptions, options?: DurabilityOption): Promise<number> {
-    return this.#store.clear(this.#keys.range(range), options);
+    return this.#store.clear(definedBounds(this.#keys.range(range)), options);
   }
 
   async transaction<Result>(

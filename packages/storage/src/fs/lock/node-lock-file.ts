@@ -312,16 +312,18 @@ export interface LockFinding {
 function lockRefusal(path: string, lockFile: string, finding: LockFinding): CodedError {
   const { holder } = finding;
   const details = { path, pid: holder?.pid, host: holder?.host, since: holder?.since };
-  return new CodedError('STORAGE_LOCKED', `directory ${path} ${explain(finding, lockFile)}`, { details });
+  const advice =
+    "To share a directory, use open(path) from 'hightower-kv' in every program that opens it, or open(url) if a server holds it";
+  return new CodedError('STORAGE_LOCKED', `directory ${path} ${explain(finding, lockFile)}. ${advice}`, {
+    details,
+  });
 }
 
 function explain({ holder, verdict, self }: LockFinding, lockFile: string): string {
   if (holder === undefined) return 'is being opened or held by another process that has not said who it is';
   const isSelf = holder.pid === self.pid && holder.startTime === self.startTime;
   if (isSelf && holder.host === self.host && holder.pidNamespace === self.pidNamespace) {
-    const advice =
-      'use what is open there, and keep it on globalThis where a module is loaded again, as by hot reload';
-    return `is already open in this process (${holder.pid}, since ${holder.since}): ${advice}`;
+    return `is already open in this process (${holder.pid}, since ${holder.since})`;
   }
   const who = `process ${holder.pid} on host ${holder.host} since ${holder.since}`;
   const isProven = holder.kernelLock !== undefined || holder.lockedFile !== undefined;

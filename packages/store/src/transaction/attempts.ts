@@ -1,0 +1,46 @@
+/** Counts the attempts of a transaction, and decides when and with which error it gives up. */
+import { selfConflict, tooManyConflicts } from '../base/failure.ts';
+import { OutsideWrites } from './outside-writes.ts';
+
+const ATTEMPTS = 100;
+
+/** Most conflicts resolve within this many attempts, which need neither a lock nor tracking. */
+export const PLAIN_ATTEMPTS = 3;
+
+/** More than one, because programs may write outside a transaction on its first attempts, as tests do to force a retry. */
+const SELF_CONFLICTS_MAX = 7;
+
+export class Attempts {
+  /** The number of the current attempt, from 1. */
+  number = 1;
+  readonly #store: object;
+  readonly #limit: number | undefined;
+  #outside: OutsideWrites | undefined;
+  #selfConflictsInRow = 0;
+
+  /** `store` is the object under which writes are reported. An explicit `limit` is always used up. */
+  constructor(store: object, limit: number | undefined) {
+    this.#store = store;
+    this.#limit = limit;
+  }
+
+  /** The tracker for the current attempt, if it needs one. `release` is that of the transaction's key lock. */
+  track(release?: () => void): OutsideWrites | undefined {
+    const isLastRetry = this.number > 1 && this.number === this.#limit;
+    const isTracked = this.number > PLAIN_ATTEMPTS || isLastRetry || release !== undefined;
+    this.#outside = isTracked ? new OutsideWrites(this.#store, release) : undefined;
+    return this.#outside;
+  }
+
+  /** Moves to the next attempt after a conflict, or throws `ENGINE_CONFLICT`. */
+  next(): void {
+    const isSelfConflict = this.#outside?.invalidateReads === true;
+    this.#selfConflictsInRow =
+      isSelfConflict && this.number > PLAIN_ATTEMPTS ? this.#selfConflictsInRow + 1 : 0;
+    const isFutile = this.#limit === undefined && this.#selfConflictsInRow === SELF_CONFLICTS_MAX;
+    if (isFutile || this.number === (this.#limit ?? ATTEMPTS)) {
+      throw isSelfConflict ? selfConflict(this.number) : tooManyConflicts(this.number);
+    }
+    this.number += 1;
+  }
+}

@@ -1,0 +1,117 @@
+/** Proves that a transaction recognises conflicts with its own outside writes, and never confuses them with contention. */
+import { BaseStore, prefixed, type KvStore } from '@htkv/store';
+import { describe, expect, test } from 'vitest';
+
+import { KeyLocks } from '../../src/transaction/key-locks.ts';
+import { isTrackingWrites, OutsideWrites } from '../../src/transaction/outside-writes.ts';
+import { openEngine } from '../open-engine.ts';
+
+class OptimisticStore extends BaseStore {
+  readonly #engine: KvStore = openEngine();
+  readonly supports = { ...this.#engine.supports, synchronous: false };
+  readonly getEntry = this.#engine.getEntry.bind(this.#engine);
+  readonly fullEntries = this.#engine.fullEntries.bind(this.#engine);
+  readonly commit = this.#engine.commit.bind(this.#engine);
+  readonly watch = this.#engine.watch.bind(this.#engine);
+  async close(): Promise<void> {}
+}
+
+type Write = (store: KvStore) => Promise<unknown>;
+
+const SELF_CONFLICT = { code: 'ENGINE_CONFLICT', details: { attempts: 10, outsideWrite: true } };
+
+describe.for<[string, () => KvStore]>([
+  ['an engine', openEngine],
+  ['a BaseStore', () => new OptimisticStore()],
+])('%s', ([, openStore]) => {
+  test.for<[string, Write]>([
+    ['put', (store) => store.put('key', '1')],
+    ['increment', (store) => store.increment('key')],
+    [
+      'batch',
+      (store) =>
+        store.putMany([
+          ['a', '1'],
+          ['key', '1'],
+        ]),
+    ],
+    ['commit of a view', (store) => prefixed(store, 'k').commit([{ type: 'set', key: 'ey', value: '1' }])],
+    ['transaction', (store) => store.transaction((tx) => tx.put('key', '1'))],
+  ])('stops early after an outside %s', async ([, write]) => {
+    for (const isRange of [false, true]) {
+      const store = openStore();
+      const done = store.transaction(async (tx) => {
+        await (isRange ? tx.entries({ prefix: 'k' }).toArray() : tx.get('key'));
+        await write(store);
+        tx.put('order', '');
+      });
+      await expect(done).rejects.toMatchObject(SELF_CONFLICT);
+      await expect(done).rejects.toThrow('.in(tx)');
+      expect([await store.has('order'), isTrackingWrites()]).toEqual([false, false]);
+    }
+  });
+
+  test.for([{ last: 10 }, { last: 20, attempts: 20 }])(
+    'can force retries up to attempt $last',
+    async ({ last, ...options }) => {
+      const store = openStore();
+      const done = store.transaction(async (tx) => {
+        await tx.get('key');
+        if (tx.attempt < last) await store.increment('key');
+        tx.put('order', '');
+        return tx.attempt;
+      }, options);
+      expect(await done).toBe(last);
+    },
+  );
+
+  test('outlasts a rival, whatever harmless writes it makes outside', async () => {
+    const [store, mirror] = [openStore(), openStore()];
+    await store.put('key', '');
+    let turn = Promise.withResolvers<() => void>();
+    const rival = async (): Promise<void> => {
+      for (let round = 1; round < 20; round += 1) {
+        const resume = await turn.promise;
+        turn = Promise.withResolvers();
+        await store.putMany([['key', 'rival']]);
+        resume();
+      }
+    };
+    const done = store.transaction(async (tx) => {
+      await tx.get('key');
+      await tx.get('absent');
+      await mirror.put('key', '');
+      await store.put('key', '', { ifAbsent: true });
+      await store.delete('absent');
+      await store.increment('unread');
+      if (tx.attempt < 20) await new Promise<void>((resume) => turn.resolve(resume));
+      tx.put('order', '');
+      return tx.attempt;
+    });
+    expect(await Promise.all([done, rival()])).toEqual([20, undefined]);
+  });
+});
+
+test('a synchronous transaction stops early too', () => {
+  const engine = openEngine();
+  expect(() =>
+    engine.transactionSync((tx) => {
+      engine.incrementSync('key');
+      tx.put('copy', tx.get('key') ?? '');
+    }),
+  ).toThrow(expect.objectContaining(SELF_CONFLICT));
+});
+
+test('a function does not wait for its own lock, even if no timer fires', async () => {
+  const key = Uint8Array.of(1);
+  for (const isLocking of [false, true]) {
+    const locks = new KeyLocks(() => () => undefined);
+    const lock = (): Promise<() => void> => locks.lock({ commands: [{ key }] });
+    const attempt = new OutsideWrites({}, await lock());
+    const done = attempt.run(() =>
+      isLocking ? lock() : locks.afterRelease(key, Promise.resolve('applied')),
+    );
+    await expect(done).resolves.toBeDefined();
+    attempt.end();
+  }
+});

@@ -1,13 +1,13 @@
 /** Warnings about valid calls that rarely do what the caller meant. */
 import { warnOnce } from './warnings.ts';
 
-const BOUNDS = ['prefix', 'startsWith', 'gt', 'gte', 'lt', 'lte', 'through'];
+const BOUNDS = new Set(['prefix', 'startsWith', 'gt', 'gte', 'lt', 'lte', 'through']);
 
 /** For `clear`, where an undefined bound widens the range that is deleted. */
 export function warnOfUndefinedBounds(range: unknown): void {
   if (typeof range !== 'object' || range === null) return;
   for (const [name, bound] of Object.entries(range)) {
-    if (bound !== undefined || !BOUNDS.includes(name)) continue;
+    if (bound !== undefined || !BOUNDS.has(name)) continue;
     warnOnce(
       'HTKV_UNDEFINED_BOUND',
       `clear() ignores "${name}" because it is undefined, and may delete every key; pass a value or omit the property`,

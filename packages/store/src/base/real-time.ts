@@ -11,9 +11,9 @@ export interface RealTime {
   readonly now: () => number;
   /** Runs `task` before the event loop continues. */
   readonly nextTick: (task: Task) => void;
-  /** Runs `task` in the next turn of the event loop. Requires Node. */
+  /** Runs `task` in the next turn of the event loop. */
   readonly soon: (task: Task) => void;
-  /** Resolves in the next turn of the event loop. Requires Node. */
+  /** Resolves in the next turn of the event loop. */
   readonly nextTurn: () => Promise<void>;
   /** Runs `task` after `delayMs`, and keeps the process alive until then. */
   readonly later: (delayMs: number, task: Task) => Cancel;
@@ -27,6 +27,8 @@ export interface RealTime {
 
 const node = (globalThis as { process?: Partial<NodeJS.Process> }).process;
 const { setTimeout, clearTimeout, setImmediate } = node?.getBuiltinModule?.('node:timers') ?? globalThis;
+/** Browsers have no `setImmediate`. */
+const startImmediate: (task: Task) => unknown = setImmediate ?? setTimeout;
 const nextTick = node?.nextTick;
 let clock: { now(): number } | undefined;
 
@@ -41,7 +43,7 @@ export const realTime: RealTime = {
     nextTick === undefined || isFakeTimer(nextTick) ? (task) => void Promise.resolve().then(task) : nextTick,
   soon: isFakeTimer(setImmediate)
     ? (task) => void node!.getBuiltinModule!('node:timers/promises').scheduler.yield().then(task)
-    : (task) => void setImmediate(task),
+    : (task) => void startImmediate(task),
   nextTurn: () => new Promise(realTime.soon),
   later: (delayMs, task) => startTimer(delayMs, task, true),
   sleep: (delayMs) => new Promise((resolve) => void realTime.later(delayMs, resolve)),

@@ -154,7 +154,7 @@ test('each process writes with its own durability', async () => {
   const owner = await open(dataDir, { durability: 'memory' });
   const [given, byDefault] = [await open(dataDir), await open(dataDir, { durability: undefined })];
   const requests = spyOnRequests();
-  await owner.put('a', '');
+  await owner.increment('a');
   await given.increment('b');
   await byDefault.put('c', '');
   await byDefault.put('d', '', { durability: 'os' });

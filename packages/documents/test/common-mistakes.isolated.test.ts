@@ -1,7 +1,7 @@
 /** Proves that common mistakes get an error or a single warning that names the remedy. Warnings are remembered per module instance. */
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { collection } from '@htkv/documents';
-import { SingleNodeEngine } from '@htkv/engine';
+import { encoded, prefixed, SingleNodeEngine } from '@htkv/engine';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 function openEngine(name = 'store'): SingleNodeEngine {
@@ -60,4 +60,19 @@ test('an update that conflicts with its own write is not retried for ever', asyn
     return user;
   });
   await expect(done).rejects.toMatchObject({ details: { outsideWrite: true } });
+});
+
+test('clear warns about an undefined bound, also in views, and still ignores it', async () => {
+  const engine = openEngine();
+  const view = prefixed(engine, 'view/');
+  const typed = encoded(view, { key: 'text' });
+  const warning = [{ code: 'HTKV_UNDEFINED_BOUND' }];
+  await engine.put('a', '');
+  expect(
+    await warningsOf(() => Promise.all([view.clear(), typed.clear({ gt: 'a', limit: undefined })])),
+  ).toEqual([]);
+  expect(await warningsOf(() => view.clear({ gt: undefined }))).toEqual(warning);
+  expect(await warningsOf(() => typed.clear({ lt: undefined }))).toEqual(warning);
+  expect(await warningsOf(() => engine.clear({ prefix: undefined }))).toEqual(warning);
+  expect(engine.size).toBe(0);
 });

@@ -123,7 +123,9 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
     const range = storeRange(options);
     const durability = this.#durabilityOf(options);
     if (options.snapshot === undefined) {
-      await this.#store.clear(range, durability);
+      // The store warns about bounds that are undefined.
+      const defined = Object.entries(range).filter(([, bound]) => bound !== undefined);
+      await this.#store.clear(Object.fromEntries(defined), durability);
       return;
     }
     const keys = options.snapshot.view.keys(range).toArray();

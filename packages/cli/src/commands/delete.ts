@@ -2,6 +2,7 @@
 import type { Command } from 'commander';
 import type { KvStore, RangeOptions } from '@htkv/engine';
 import { catchDamage } from '@htkv/engine/internal';
+import { definedBounds } from '@htkv/store/internal';
 
 import { keyArgument } from '../arguments/key-argument.ts';
 import { addBoundOptions, rangeOf, wholeNumber, type BoundOptions } from '../arguments/range-options.ts';
@@ -121,6 +122,6 @@ async function deleteRange(
 
 async function clearAll(store: KvStore, ranges: readonly RangeOptions[]): Promise<number> {
   let removed = 0;
-  for (const range of ranges) removed += await store.clear(range);
+  for (const range of ranges) removed += await store.clear(definedBounds(range));
   return removed;
 }

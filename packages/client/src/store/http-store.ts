@@ -33,6 +33,7 @@ import {
   durabilityOf,
   GatheredReads,
   setCommand,
+  trackCommit,
   withOwnBytes,
   type NamespacedStore,
   type RemoteStore,
@@ -202,14 +203,15 @@ export class HttpStore extends BaseStore {
 
   /** Rejects with `CLIENT_COMMIT_UNKNOWN` if no response has arrived in time: the writes may have been made. */
   override commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
-    return this.#commit(commands, options);
+    return trackCommit(this, commands, this.#commit(commands, options));
   }
 
   /** A `ttl` counts from the server's clock, so a lock or a lease does not depend on that of this machine. */
   override async put(key: BytesLike, value: BytesLike, options: PutOptions = {}): Promise<ApplyOutcome> {
     if (options?.ttl === undefined) return super.put(key, value, options);
     const command = setCommand({ now: () => this.now() }, keyBytes(key), valueBytes(value), options);
-    return (await this.#commit([command], durabilityOf(options), options.ttl)).outcomes[0]!;
+    const commit = this.#commit([command], durabilityOf(options), options.ttl);
+    return (await trackCommit(this, [command], commit)).outcomes[0]!;
   }
 
   /** `ttl` replaces the expiry times of the commands. */

@@ -1,5 +1,6 @@
 /** A range that is read page by page, each when the caller gets there. */
 import { checkRange, type CheckedRange, type RangeOptions, type StoreRange } from '@htkv/store';
+import { JSON_WARNING } from '@htkv/store/internal';
 
 import type { Connection } from '../connection/connection.ts';
 import { boundTexts, type JsonEntry } from '../wire/wire.ts';
@@ -55,6 +56,10 @@ export class PagedRange<Item> implements StoreRange<Item> {
     const items: Item[] = [];
     for await (const item of this) items.push(item);
     return items;
+  }
+
+  toJSON(): object {
+    return JSON_WARNING.toJSON();
   }
 
   async #page(limit: number, cursor: string | undefined): Promise<Page> {

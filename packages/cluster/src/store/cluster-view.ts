@@ -27,7 +27,7 @@ import { isDamage, systemKeysOf } from '@htkv/engine/internal';
 import { allKeyBytes, checkKnownOptions, checkRange, commandFrom } from '@htkv/engine/store';
 import { commitCommand, keyBytes, PartOfStore } from '@htkv/engine/store';
 import { ArgumentTypeError, withOwnBytes, type BatchCommand } from '@htkv/state';
-import { wholeOf, type Clocked, type ReplicatedKeys } from '@htkv/store/internal';
+import { JSON_WARNING, wholeOf, type Clocked, type ReplicatedKeys } from '@htkv/store/internal';
 
 import { clusterFailure } from '../base/failure.ts';
 import { checkRequestId, encodeCommit } from '../replica/check-commit.ts';
@@ -312,6 +312,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     }
     return {
       [Symbol.asyncIterator]: items,
+      ...JSON_WARNING,
       async toArray() {
         const all: Item[] = [];
         for await (const item of items()) all.push(item);

@@ -12,7 +12,6 @@ import {
   checkFunction,
   EncodedStore,
   finishBeforeClose,
-  trackSet,
   wholeOf,
   type AnyTransaction,
 } from '@htkv/store/internal';
@@ -77,8 +76,11 @@ export class PlainValues {
 
   async put(key: unknown, value: unknown, options?: ExpiryOptions): Promise<void> {
     const { codec } = this.#direct;
-    const bytes = this.#keys.add(codec.keyToWrite(key));
-    await trackSet(this.store, bytes, this.store.put(bytes, codec.valueToWrite(value), checkWrite(options)));
+    await this.store.put(
+      this.#keys.add(codec.keyToWrite(key)),
+      codec.valueToWrite(value),
+      checkWrite(options),
+    );
   }
 
   async putMany(entries: Iterable<readonly [unknown, unknown]>, options?: ExpiryOptions): Promise<void> {

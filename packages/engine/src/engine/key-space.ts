@@ -71,6 +71,7 @@ import {
   runTransaction,
   setCommand,
   updateStep,
+  warnOfUndefinedBounds,
   type Applied,
   type AtomicStep,
   type Clocked,
@@ -453,6 +454,7 @@ export class KeySpace extends Reader implements SyncStore {
   }
 
   async clear(range?: RangeOptions, options: DurabilityOption = NO_OPTIONS): Promise<number> {
+    warnOfUndefinedBounds(range);
     checkSubmitOptions(options);
     const durability = durabilityOf(options);
     const steps = this.#clear(range, (deletes) => this.submitBatch(deletes, durability));
@@ -460,6 +462,7 @@ export class KeySpace extends Reader implements SyncStore {
   }
 
   clearSync(range?: RangeOptions, options: DurabilityOption = NO_OPTIONS): number {
+    warnOfUndefinedBounds(range);
     checkSubmitOptions(options);
     return runAtOnce(this.#clear(range, (deletes) => this.submitBatchSync(deletes, options)));
   }

@@ -30,6 +30,7 @@ import {
   run,
   runStep,
   updateStep,
+  warnOfUndefinedBounds,
   type AtomicStep,
   type StepTarget,
   type SubmitDeletes,
@@ -91,6 +92,7 @@ export class SubmittedWrites {
    * memory, and a batch that only one replica refuses would make that replica differ.
    */
   async clear(range?: RangeOptions, options: DurabilityOption = NO_OPTIONS): Promise<number> {
+    warnOfUndefinedBounds(range);
     checkSubmitOptions(options);
     const durability = durabilityOf(options);
     const submit: SubmitDeletes = (deletes) => this.#submitter.submitBatch(deletes, durability);

@@ -20,6 +20,7 @@ import type {
 } from '@htkv/engine';
 import { errorCode } from '@htkv/engine';
 import { isDamage } from '@htkv/engine/internal';
+import { definedBounds } from '@htkv/store/internal';
 import type { ColdHead } from '@htkv/tiering';
 import { entriesPastLoss, type LostValues } from '@htkv/transfer/internal';
 
@@ -211,7 +212,7 @@ export class UserData {
 
   clear(range: RangeOptions, { durability }: DurabilityOption): Promise<number> {
     this.requireRange('write', range);
-    const parts = this.#hidden.partsOf(range);
+    const parts = this.#hidden.partsOf(range).map(definedBounds);
     // Types first: afterwards they might be those of new values.
     const prepare = async (): Promise<void> => this.#types?.clear(parts);
     return this.#writer.clear({ parts, prepare, durability });

@@ -1,7 +1,7 @@
 /** Reads a range of several shards as one, in key order. */
 import type { Awaitable, KvStore, RangeOptions, StoreRange } from '@htkv/engine';
 import { compareBytes, equalBytes } from '@htkv/state';
-import { wait, type Steps } from '@htkv/store/internal';
+import { JSON_WARNING, wait, type Steps } from '@htkv/store/internal';
 
 import type { Shard } from '../shard/shard.ts';
 
@@ -108,5 +108,9 @@ export class MergedRange<Content, Item> implements StoreRange<Item> {
       rest = part.rest;
     }
     return items;
+  }
+
+  toJSON(): object {
+    return JSON_WARNING.toJSON();
   }
 }

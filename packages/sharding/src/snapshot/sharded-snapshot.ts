@@ -2,7 +2,7 @@
 import type { BytesLike, Entry, KvSnapshot, RangeOptions, RangeReader } from '@htkv/engine';
 import { allKeyBytes, keyBytes } from '@htkv/engine/store';
 import { compareBytes } from '@htkv/state';
-import { mappedReader, realTime } from '@htkv/store/internal';
+import { JSON_WARNING, mappedReader, realTime } from '@htkv/store/internal';
 
 import { keyHash } from '../placement/key-hash.ts';
 import type { Layout } from '../placement/layout.ts';
@@ -154,6 +154,10 @@ class MergedReader<Item> implements RangeReader<Item> {
 
   toArray(): Item[] {
     return [...this];
+  }
+
+  toJSON(): object {
+    return JSON_WARNING.toJSON();
   }
 
   count(): number {

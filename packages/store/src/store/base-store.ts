@@ -11,6 +11,7 @@ import { finishBeforeClose } from '../base/pending-calls.ts';
 import { commandFrom, type BatchInput, type CommandInput, type SingleInput } from '../input/command-input.ts';
 import type { CommitOptions } from '../input/commit-input.ts';
 import { keyBytes, valueBytes, type BytesLike } from '../input/key-bytes.ts';
+import { warnOfUndefinedBounds } from '../input/likely-mistakes.ts';
 import { allKeyBytes, type EntryInput } from '../input/many-input.ts';
 import type { RangeOptions } from '../input/range.ts';
 import { deleteCommand, putBatch, setCommand } from '../input/write-commands.ts';
@@ -163,6 +164,7 @@ export abstract class BaseStore implements KvStore {
 
   /** Deletes in commits of up to 1,024 keys; keys written in the meantime may be deleted or not. */
   async clear(range?: RangeOptions, options: DurabilityOption = {}): Promise<number> {
+    warnOfUndefinedBounds(range);
     checkSubmitOptions(options);
     const durability = durabilityOf(options);
     const submit: SubmitDeletes = async (deletes) =>

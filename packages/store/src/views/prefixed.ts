@@ -3,7 +3,7 @@ import type { ApplyOutcome, Entry } from '@htkv/state';
 
 import type { BatchInput, CommandInput, SingleInput } from '../input/command-input.ts';
 import type { BytesLike } from '../input/key-bytes.ts';
-import { definedBounds } from '../input/likely-mistakes.ts';
+import { definedBounds, warnOfUndefinedBounds } from '../input/likely-mistakes.ts';
 import type { EntryInput } from '../input/many-input.ts';
 import type { RangeOptions } from '../input/range.ts';
 import type {
@@ -119,6 +119,7 @@ export class PrefixedEngine extends PrefixedSyncStore implements EngineView {
   }
 
   clearSync(range?: RangeOptions, options?: DurabilityOption): number {
+    warnOfUndefinedBounds(range);
     return this.#engine.clearSync(definedBounds(this.#keys.range(range)), options);
   }
 

@@ -4,6 +4,7 @@
  */
 import type { Entry } from '@htkv/state';
 import type { StoreRange } from '@htkv/engine';
+import { JSON_WARNING } from '@htkv/store/internal';
 
 import { Slices } from '../base/slices.ts';
 import { valueBytesOf } from '../format/pointer.ts';
@@ -46,6 +47,10 @@ export class TieredRange<Item> implements StoreRange<Item> {
     const all: Item[] = [];
     for await (const items of this.#resolved()) for (const item of items) all.push(item);
     return all;
+  }
+
+  toJSON(): object {
+    return JSON_WARNING.toJSON();
   }
 
   async *#resolved(): AsyncGenerator<Item[], void, undefined> {

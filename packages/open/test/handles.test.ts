@@ -26,7 +26,7 @@ test.for([
   '127.0.0.1:8080',
   ':memory',
   'file:data',
-  ' http://localhost',
+  ' http://localhost:8080',
   'http://',
   '',
 ])('%j is not a directory', async (location) => {

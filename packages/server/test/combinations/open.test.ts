@@ -138,7 +138,7 @@ describe.for(Object.keys(LOCATIONS))('%s', (name) => {
     await db.close();
     expect([done, lock.signal.aborted]).toEqual([writes.length, true]);
     expect(await Promise.all(ends)).toEqual([{ done: true }, { done: true }, 'CLIENT_CLOSED']);
-    const late = [
+    const late: Promise<unknown>[] = [
       db.get('a'),
       db.put('a', 2),
       db.entries().toArray(),

@@ -40,7 +40,7 @@ afterEach(async () => {
 async function pass(milliseconds: number): Promise<void> {
   for (let left = milliseconds; left > 0; left -= 100) {
     await vi.advanceTimersByTimeAsync(Math.min(left, 100));
-    for (let turn = 0; turn < 4; turn += 1) {
+    for (let turn = 0; turn < 8; turn += 1) {
       await engine.flush();
       await setImmediate();
     }

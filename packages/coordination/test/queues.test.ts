@@ -44,7 +44,7 @@ afterEach(async () => {
 
 /** Lets the workers do all they can without time passing. */
 async function settle(): Promise<void> {
-  for (let quiet = 0; quiet < 3;) {
+  for (let quiet = 0; quiet < 7;) {
     const before = engine.latestSequence();
     await engine.flush();
     await setImmediate();

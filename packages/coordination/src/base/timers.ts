@@ -9,7 +9,10 @@ export const TIMER_MS_MAX: number = 2 ** 31 - 1;
 /** How often a pending timer checks whether fake timers were installed or removed. */
 const CHECK_MS = 500;
 /** Turns of the event loop without a change of the fake date, after which a test has stopped advancing it. */
-const STILL_TURNS = 2;
+const STILL_TURNS = 4;
+
+/** The due times that each fake `setTimeout` has a timer for. With many timers at one time, an advancing clock would seem stopped. */
+const dueTimes = new WeakMap<object, Set<number>>();
 
 /** Runs `task` after `delayMs`, and returns a function that cancels it. If fake timers are removed first, it runs in real time. */
 export function startTimer(delayMs: number, task: () => void): () => void {
@@ -37,31 +40,40 @@ function onTimersReplaced(task: () => void): () => void {
   return cancel;
 }
 
-/**
- * Like {@link startTimer}, for a waiter that reads the clock again when it wakes. It wakes early if the timers are replaced. It
- * does not wake while a test is still advancing the fake clock, because a lease taken then would expire before its write finished.
- */
+/** Like {@link startTimer}, for a waiter that reads the clock again when it wakes. It wakes early if the timers are replaced. */
 export function startAlarm(delayMs: number, wake: () => void): () => void {
-  let isCancelled = false;
-  const wakeWhenStill = (time = Date.now(), turns = isFakeTimer(setTimeout) ? STILL_TURNS : 0): void => {
-    if (isCancelled) return;
-    if (turns > 0)
-      return realTime.soon(() => (Date.now() === time ? wakeWhenStill(time, turns - 1) : wakeWhenStill()));
+  const cancel = (): void => {
+    for (const stop of timers) stop();
+  };
+  const ring = (): void => {
     cancel();
     wake();
   };
-  const timers = [startTimer(delayMs, wakeWhenStill), onTimersReplaced(wakeWhenStill)];
-  const cancel = (): void => {
-    isCancelled = true;
-    for (const stop of timers) stop();
-  };
+  const timers = [startTimer(delayMs, ring), onTimersReplaced(ring)];
   return cancel;
+}
+
+export function hasFakeTimers(): boolean {
+  return isFakeTimer(setTimeout);
+}
+
+/** Resolves when a test has stopped advancing its fake clock. A lease taken earlier could expire before its write finished. */
+export async function untilClockStops(): Promise<void> {
+  for (let turns = 0; turns < STILL_TURNS;) {
+    const time = Date.now();
+    await realTime.nextTurn();
+    turns = Date.now() === time ? turns + 1 : 0;
+  }
 }
 
 /** The time at which a job is due. A fake clock gets a timer for it, so that `runAllTimers()` advances that far. */
 export function dueTime(delayMs: number): number {
-  if (isFakeTimer(setTimeout)) setTimeout(() => undefined, Math.min(delayMs, TIMER_MS_MAX));
-  return Date.now() + delayMs;
+  const due = Date.now() + delayMs;
+  if (!hasFakeTimers()) return due;
+  const times = dueTimes.get(setTimeout) ?? new Set();
+  if (!times.has(due)) setTimeout(() => times.delete(due), Math.min(delayMs, TIMER_MS_MAX));
+  dueTimes.set(setTimeout, times.add(due));
+  return due;
 }
 
 /** One task's sleep, which others can cut short. */

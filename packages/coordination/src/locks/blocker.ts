@@ -2,7 +2,7 @@
 import { errorCode } from '@htkv/state';
 import type { Entry, KvStore, Position } from '@htkv/store';
 
-import { startAlarm } from '../base/timers.ts';
+import { hasFakeTimers, startAlarm, untilClockStops } from '../base/timers.ts';
 
 type Head = Pick<Entry, 'version' | 'timestamp' | 'expiresAt'>;
 
@@ -39,6 +39,7 @@ export class Blocker {
     if (entry.version === this.#version && performance.now() >= this.#staleAt)
       await store.delete(key, { ifVersion: entry.version });
     else await this.#watch(entry, sequence, signal);
+    if (hasFakeTimers() && !signal.aborted) await untilClockStops();
     return false;
   }
 

@@ -7,7 +7,7 @@ import { errorCode } from '@htkv/state';
 import type { StoreWatch } from '@htkv/store';
 
 import { isClosed } from '../base/store-failure.ts';
-import { Sleep } from '../base/timers.ts';
+import { hasFakeTimers, Sleep, untilClockStops } from '../base/timers.ts';
 import { runAttempt, type Task } from './attempt.ts';
 import { Candidates, type Candidate } from './candidates.ts';
 import { PENDING, prefixOf, runningKey, stateOf, textOf } from './job-key.ts';
@@ -119,6 +119,7 @@ export class Dispatcher {
     if (performance.now() >= this.#recovery.dueAt) await this.#recovery.run();
     const candidates = await this.#candidates.take(Math.min(slots, CLAIMS_MAX), !this.#hasSuspect);
     if (candidates.length === 0) return this.#idle();
+    if (hasFakeTimers()) await untilClockStops();
     const claims = await Promise.allSettled(candidates.map(async (candidate) => this.#claim(candidate)));
     const won = claims.filter((claim) => claim.status === 'fulfilled' && claim.value).length;
     this.#recovery.expectLease();

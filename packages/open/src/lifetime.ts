@@ -1,8 +1,7 @@
 /** What a handle has started, and the order in which closing ends it. */
 import type { Lock, QueueWorker } from '@htkv/coordination';
-import { nodeEnvironment } from '@htkv/engine';
 import { CodedError, type StoreWatch } from '@htkv/store';
-import { PendingCalls } from '@htkv/store/internal';
+import { PendingCalls, realTime } from '@htkv/store/internal';
 
 /** A job or transaction may never end, or may itself be waiting for `close()`. */
 const GRACE_MS = 10_000;
@@ -83,7 +82,7 @@ export class Lifetime {
       for (const wait of this.#lockWaits) wait.abort(handleClosed());
       await Promise.all(Array.from(this.#locks, (lock) => lock.release()));
       // The waiters now delete their tickets.
-      await new Promise<void>(nodeEnvironment().soon);
+      await realTime.nextTurn();
     }
     this.#isClosed = true;
     for (const watch of this.#watches) void watch.deref()?.return();
@@ -98,7 +97,7 @@ function handleClosed(): CodedError {
 
 async function withinGrace(work: Promise<unknown>): Promise<void> {
   const { promise: expired, resolve } = Promise.withResolvers<void>();
-  const cancel = nodeEnvironment().later(GRACE_MS, resolve);
+  const cancel = realTime.later(GRACE_MS, resolve);
   await Promise.race([work, expired]);
   cancel();
 }

@@ -1,20 +1,15 @@
-/** The main entry of `hightower-kv` has every name of the engine and of this package, types included. */
+/** The main entry of `hightower-kv` has every name of the engine, types included. */
 import { readFileSync } from 'node:fs';
 
 import { expect, test } from 'vitest';
 
-function namesIn(...paths: string[]): Set<string> {
-  const text = paths.map((path) => readFileSync(new URL(path, import.meta.url), 'utf8')).join('');
-  return new Set(
-    text
-      .match(/\{[^}]*\}/g)!
-      .join('')
-      .match(/\w+/g),
-  );
+function namesIn(path: string): string[] {
+  return readFileSync(new URL(path, import.meta.url), 'utf8')
+    .match(/\{[^}]*\}/g)!
+    .join('')
+    .match(/\w+/g)!;
 }
 
-test('the lists of exports agree', () => {
-  expect(namesIn('../src/internal/index.ts')).toEqual(
-    namesIn('../src/index.ts', '../../engine/src/index.ts'),
-  );
+test('no export of the engine is missing', () => {
+  expect(namesIn('../src/index.ts')).toEqual(expect.arrayContaining(namesIn('../../engine/src/index.ts')));
 });

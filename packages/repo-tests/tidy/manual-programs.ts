@@ -50,6 +50,6 @@ export function blocksOf(page: string, language: string): string[] {
 
 /** `hightower-kv` is not built in the workspace. The gate `install` runs the programs with it, unchanged. */
 export function forWorkspace(text: string): string {
-  const entry = /import \{[^}]*\b(?:open|Database)\b/.test(text) ? '@htkv/open/internal' : '@htkv/engine';
+  const entry = /import \{[^}]*\b(?:open|Database)\b/.test(text) ? '@htkv/open' : '@htkv/engine';
   return text.replaceAll("'hightower-kv'", `'${entry}'`).replaceAll("'hightower-kv/", "'@htkv/");
 }

@@ -6,10 +6,16 @@ import { basename, join } from 'node:path';
 import type { NodeRuntime } from './node-runtimes.ts';
 import { runCommand } from '../packages/repo-tests/runner/run-command.ts';
 
-const PROGRAM = `
+export const IMPORTS = {
+  separate: `
 import { BcryptSecretHasher } from '@htkv/crypto';
-import { SingleNodeEngine } from '@htkv/engine';
+import { SingleNodeEngine } from '@htkv/engine';`,
+  root: `
+import { SingleNodeEngine } from 'hightower-kv';
+import { BcryptSecretHasher } from 'hightower-kv/crypto';`,
+};
 
+const PROGRAM = `
 export async function useThreads(dataDir) {
   const engine = await SingleNodeEngine.open({ dataDir });
   let state = 'idle';
@@ -25,8 +31,8 @@ export async function useThreads(dataDir) {
 export const THREADS_RUN = 'commit thread running, hash true';
 
 /** Writes the program: `use-threads.js` exports it, `main.js` runs it in a directory of its own and prints what it says. */
-export function writeProgram(project: string): void {
-  writeFileSync(join(project, 'use-threads.js'), PROGRAM);
+export function writeProgram(project: string, imports: string = IMPORTS.separate): void {
+  writeFileSync(join(project, 'use-threads.js'), imports + PROGRAM);
   writeFileSync(
     join(project, 'main.js'),
     `import { useThreads } from './use-threads.js';\nuseThreads('store').then(console.log);\n`,

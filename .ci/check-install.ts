@@ -12,7 +12,6 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
-  symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,6 +21,7 @@ import { promisify } from 'node:util';
 import { copySources } from './copy-sources.ts';
 import { installTools } from './install-tools.ts';
 import { nodeRuntimes } from './node-runtimes.ts';
+import { packRoot } from './pack-root.ts';
 import { root, runCommand, runScript, runTool } from '../packages/repo-tests/runner/run-command.ts';
 import { readmeProgram, recipes, tutorialSteps } from '../packages/repo-tests/tidy/manual-programs.ts';
 import { read } from '../packages/repo-tests/tidy/repository.ts';
@@ -166,11 +166,7 @@ async function runExample(directory: string, program: string, words: readonly st
 
 /** Packs the root as `pnpm pack` does, with what is installed here, and installs the tarball with npm and pnpm. */
 function useTarball(source: string): void {
-  symlinkSync(join(root, 'node_modules'), join(source, 'node_modules'), 'junction');
-  const tarball = runCommand('pnpm', ['pack', '--pack-destination', folder], { directory: source })
-    .trim()
-    .split('\n')
-    .at(-1)!;
+  const tarball = packRoot(source, folder);
   for (const [manager, ...words] of [
     ['npm', 'install', '--offline'],
     ['pnpm', 'add', '--offline'],

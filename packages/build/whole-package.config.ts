@@ -19,6 +19,7 @@ import { packageFolders, readManifest } from './manifest.ts';
 import { filesInside } from './files-inside.ts';
 import { licencesOf } from './licences.ts';
 import { lateNames, nodeCheck } from './node-check.ts';
+import { portableRequire } from './portable-require.ts';
 import { withSlashes } from './slashes.ts';
 
 const packages = join(cwd(), 'packages');
@@ -74,12 +75,14 @@ async function make(input: Record<string, string>, format: ModuleFormat, ending:
   await build({
     input,
     platform: 'node',
-    resolve: { alias: sources },
+    // The Node entry point of cbor-x searches for a native addon, which this package does not contain.
+    resolve: { alias: { ...sources, 'cbor-x': join(cwd(), 'node_modules/cbor-x/index.js') } },
     // The user's runtime or bundler resolves `imports`, by its own conditions.
     external: [...peers, ...Object.keys(manifest.imports ?? {})],
     plugins: [
       filesInside(sources),
       lateNames,
+      portableRequire,
       {
         name: 'beside-the-code',
         generateBundle(_options, bundle) {

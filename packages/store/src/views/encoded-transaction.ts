@@ -32,7 +32,7 @@ export interface EncodedTransaction<Key, Value, ValueRead, KeyRead = Key> {
 export type AnyTransaction = Pick<StoreTransaction, 'attempt'>;
 
 /** The property under which an encoded transaction keeps its underlying byte transaction. */
-export const BYTES_TRANSACTION: unique symbol = Symbol('the transaction with bytes');
+export const BYTES_TRANSACTION: unique symbol = Symbol.for('htkv.bytes-transaction');
 
 export function encodedTransaction<Key, KeyRead, Value, ValueRead>(
   inner: StoreTransaction,
@@ -69,7 +69,8 @@ export function joinTransaction(store: KvStore, transaction: AnyTransaction): St
   let whole =
     (transaction as { [BYTES_TRANSACTION]?: StoreTransaction } | undefined)?.[BYTES_TRANSACTION] ??
     transaction;
-  if (whole instanceof PrefixedTransaction) whole = whole.whole;
+  // Not `instanceof`, because the transaction may come from another bundle.
+  whole = (whole as Partial<PrefixedTransaction> | undefined)?.whole ?? whole;
   if (typeof (whole as Partial<StoreTransaction> | undefined)?.attempt !== 'number')
     throw new ArgumentTypeError(`expected a transaction, got ${kindOf(transaction)}`);
   const view = store instanceof PrefixedStore ? store.whole : undefined;

@@ -42,8 +42,7 @@ interface StoreLimits {
 export function nodeEnvironment(): Environment {
   return {
     fileSystem: new NodeFileSystem(),
-    // Looked up at each call, so that expiry follows a faked date.
-    systemTime: () => Date.now(),
+    systemTime: followDate(),
     monotonicTime: realTime.now,
     startCommitThread: (memory, onDone) => new CommitThread(memory, onDone),
     randomBytes: (count) => new Uint8Array(randomBytes(count)),
@@ -52,6 +51,23 @@ export function nodeEnvironment(): Environment {
     whenever: realTime.whenever,
     atExit,
     warn: (message, code) => process.emitWarning(message, { code }),
+  };
+}
+
+/**
+ * `Date.now()`, also of a fake `Date` that a test installs later. A store's time never goes back, so a fake that begins in the past
+ * counts on from the latest time; otherwise no `ttl` would end.
+ */
+function followDate(): () => number {
+  let [source, offset, latest] = [Date, 0, 0];
+  return () => {
+    if (Date !== source) {
+      source = Date;
+      offset = 'clock' in source || 'isMock' in source ? Math.max(0, latest - Date.now()) : 0;
+    }
+    const now = Date.now() + offset;
+    if (now > latest) latest = now;
+    return now;
   };
 }
 

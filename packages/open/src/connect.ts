@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { HttpStore } from '@htkv/client';
 import { DEFAULT_CONFIG } from '@htkv/engine';
 import { openInMemory } from '@htkv/engine/internal';
-import { ArgumentRangeError, ArgumentTypeError, errorCode } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
 import { checkKnownOptions } from '@htkv/store';
 import { kindOf } from '@htkv/store/internal';
 
@@ -25,7 +25,8 @@ const LOCATIONS = "a directory, ':memory:', or an http:// or https:// URL";
 const NOT_A_PATH = /^(?![a-z]:(?!\/\/))[^/\\]*:/i;
 
 export async function connect(location: Location, given: OpenOptions): Promise<Connection> {
-  checkKnownOptions(given, [...new Set([...SERVER_OPTIONS, ...LOCAL_OPTIONS])], 'the options of open');
+  // `requireOptions` checks the names, because a list of all options would bury the wrong one.
+  checkKnownOptions(given, Object.keys(given ?? {}), 'the options of open');
   const options: OpenOptions = Object.fromEntries(
     Object.entries(given).filter(([, value]) => value !== undefined),
   );
@@ -47,8 +48,10 @@ async function connectToServer(urls: readonly string[], options: OpenOptions): P
   requireOptions(options, SERVER_OPTIONS, "a directory or ':memory:'");
   const store = new HttpStore(urls, options);
   try {
-    await store.has('collections/');
+    await store.hasMany(['collections/']);
   } catch (error) {
+    if (errorCode(error) === 'SERVER_TOKEN' && options.token === undefined)
+      throw new CodedError('SERVER_TOKEN', 'the server requires an API key: call open(url, { token })');
     // The token is valid, but limited to other keys.
     if (errorCode(error) !== 'SERVER_FORBIDDEN') throw error;
   }
@@ -64,6 +67,8 @@ function textOf(location: unknown): string {
 
 function pathOf(text: string): string {
   if (/^file:\/\//i.test(text)) return fileURLToPath(text);
+  if (/^~(?:$|[/\\])/.test(text))
+    throw new ArgumentRangeError('open does not expand ~; use path.join(os.homedir(), name)');
   if (text.trim() !== '' && !text.includes('\0') && !NOT_A_PATH.test(text)) return text;
   // The text is not shown, because a URL may contain a password.
   throw new ArgumentRangeError(
@@ -73,5 +78,7 @@ function pathOf(text: string): string {
 
 function requireOptions(options: OpenOptions, allowed: readonly string[], otherLocation: string): void {
   const name = Object.keys(options).find((each) => !allowed.includes(each));
+  if (name !== undefined && ![...SERVER_OPTIONS, ...LOCAL_OPTIONS].includes(name))
+    throw new ArgumentTypeError(`open has no option ${JSON.stringify(name)}; see docs/reference/open.md`);
   if (name !== undefined) throw new ArgumentRangeError(`the option ${name} requires ${otherLocation}`);
 }

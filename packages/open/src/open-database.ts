@@ -11,6 +11,7 @@ import { collection } from '@htkv/documents';
 import { PLAIN_VALUES, PlainValues } from '@htkv/documents/internal';
 import { ArgumentRangeError } from '@htkv/state';
 import { checkKnownOptions, checkRange } from '@htkv/store';
+import { checkFunction } from '@htkv/store/internal';
 
 import { connect } from './connect.ts';
 import type { Database, Location, OpenOptions } from './database.ts';
@@ -45,7 +46,13 @@ class OpenDatabase extends PlainValues {
   queue<Data>(name: string, options?: QueueOptions<Data>): Queue<Data> {
     const queue = openQueue(this.store, name, options);
     const work = queue.work.bind(queue);
-    queue.work = (...given) => this.#lifetime.startWorker(() => work(...given));
+    const lifetime = this.#lifetime;
+    queue.work = (handler, workOptions) => {
+      checkFunction(handler, 'the handler');
+      return lifetime.startWorker(() =>
+        work((data, job) => lifetime.runJob(job, (own) => handler(data, own)), workOptions),
+      );
+    };
     return queue;
   }
 

@@ -11,7 +11,8 @@ import { collection } from '@htkv/documents';
 import { SingleNodeEngine } from '@htkv/engine';
 import { open } from '@htkv/open';
 import { openShared } from '@htkv/shared-store';
-import { expect, test } from 'vitest';
+import { realTime } from '@htkv/store/internal';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 async function run(cwd: string, program: string): Promise<string> {
   const source = `import { open } from '${new URL('../src/index.ts', import.meta.url).href}';${program}`;
@@ -25,6 +26,7 @@ test.for([
   'localhost:8080',
   '127.0.0.1:8080',
   ':memory',
+  '~/data',
   'file:data',
   ' http://localhost:8080',
   'http://',
@@ -125,4 +127,36 @@ test('stores in memory are private, leave no files, and are freed without close'
     while (process.memoryUsage().arrayBuffers > 2 ** 30);
     console.log('freed');`;
   expect([await run(cwd, program), readdirSync(cwd)]).toEqual(['freed', []]);
+});
+
+test('close aborts a job that outlasts the grace period', async () => {
+  const db = await open(':memory:');
+  const [started, onError] = [Promise.withResolvers<AbortSignal>(), vi.fn<(error: unknown) => void>()];
+  await db.queue('jobs').add(1);
+  db.queue('jobs').work((_, { signal }) => new Promise(() => started.resolve(signal)), { onError });
+  const signal = await started.promise;
+  const later = vi.spyOn(realTime, 'later');
+  onTestFinished(() => later.mockRestore());
+  const closing = db.close();
+  later.mock.calls.find(([delayMs]) => delayMs === 10_000)![1]();
+  await closing;
+  expect([signal.reason, ...onError.mock.calls.map(([error]) => error)]).toMatchObject([
+    { code: 'CLIENT_CLOSED' },
+    { code: 'CLIENT_CLOSED' },
+  ]);
+});
+
+test('a ttl follows each fake clock, even one that begins in the past', async () => {
+  onTestFinished(() => void vi.useRealTimers());
+  for (const location of [':memory:', freshDirectory()]) {
+    await using db = await open(location);
+    for (const now of [0, 5000]) {
+      vi.useFakeTimers({ now });
+      await db.put('session', 1, { ttl: 1000 });
+      expect(await db.get('session')).toBe(1);
+      vi.advanceTimersByTime(1000);
+      expect(await db.get('session')).toBeUndefined();
+      vi.useRealTimers();
+    }
+  }
 });

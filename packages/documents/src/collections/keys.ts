@@ -131,9 +131,13 @@ export function undefinedBound(name: string): Error {
 
 /**
  * Keys are sorted by type first, so a bound of another type selects all of them or none. Rejects with a `TypeError` for such a
- * bound, and for an undefined one. Reads two keys for each part of a bound.
+ * bound, and for an undefined one. Reads two keys for each part of a bound, `within` the given bounds.
  */
-export async function checkBoundsToClear(store: KvStore, range: object): Promise<void> {
+export async function checkBoundsToClear(
+  store: KvStore,
+  range: object,
+  within: RangeOptions = {},
+): Promise<void> {
   const bounds = Object.entries(range).filter(([name]) => BOUNDS.includes(name));
   for (const [name, bound] of bounds) if (bound === undefined) throw undefinedBound(name);
   for (const [name, bound] of copyOf(bounds) as [string, unknown][]) {
@@ -141,11 +145,11 @@ export async function checkBoundsToClear(store: KvStore, range: object): Promise
     for (const [at, part] of parts.entries()) {
       const prefix = encodeTuple(parts.slice(0, at));
       for (const reverse of [false, true]) {
-        const [key] = await store.keys({ prefix, reverse, limit: 1 }).toArray();
+        const [key] = await store.keys({ ...within, prefix, reverse, limit: 1 }).toArray();
         const stored = key && encodings.tuple.decode(key)[at];
         if (stored === undefined || stored === null || typeOf(stored) === typeOf(part)) continue;
         throw new ArgumentTypeError(
-          `expected ${name} to have the type of the keys, ${typeOf(stored)}, got ${typeOf(part)}`,
+          `expected ${name} to have the type of the keys, ${typeOf(stored)}, got ${typeOf(part)}; convert it, or limit the range with a prefix`,
         );
       }
     }

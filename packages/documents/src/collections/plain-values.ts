@@ -1,6 +1,9 @@
 /** The plain values of a database: a collection whose callers supply the keys. It never has indexes, so a put reads nothing first. */
+import { ArgumentTypeError } from '@htkv/state';
 import {
+  boundsOf,
   checkKnownOptions,
+  checkRange,
   prefixed,
   type DurabilityOption,
   type ExpiryOptions,
@@ -12,6 +15,7 @@ import {
   checkFunction,
   EncodedStore,
   finishBeforeClose,
+  isPromise,
   wholeOf,
   type AnyTransaction,
 } from '@htkv/store/internal';
@@ -22,7 +26,7 @@ import { IndexLayout } from '../indexes/layout.ts';
 import { IndexRegistry } from '../indexes/registry.ts';
 import { checkExpiry, type Expiry } from '../indexes/transaction-writes.ts';
 import { checkDeclaration } from './declaration.ts';
-import { CollectionCodec, TERM_RANGES } from './keys.ts';
+import { checkBoundsToClear, CollectionCodec, TERM_RANGES } from './keys.ts';
 import { isPermanent, OpenCollection, untilCommitted, WRITE_NAMES, type Updater } from './open-collection.ts';
 
 export const PLAIN_VALUES = 'htkv.values';
@@ -71,6 +75,8 @@ export class PlainValues {
   }
 
   async getMany(keys: Iterable<unknown>): Promise<unknown[]> {
+    if (typeof keys === 'string')
+      throw new ArgumentTypeError('getMany requires an array of keys; use get for one key');
     return this.#direct.getMany(keys);
   }
 
@@ -108,8 +114,16 @@ export class PlainValues {
     return this.#collection.page(range);
   }
 
-  clear(range?: object, options?: DurabilityOption): Promise<number> {
-    return this.#collection.clear(range, options);
+  clear(range: object = {}, options?: DurabilityOption): Promise<number> {
+    return finishBeforeClose(this.store, this.#clear(range, options && { ...options }));
+  }
+
+  /** Plain keys have mixed types, so a bound is refused only if the range contains keys of another type. */
+  async #clear(range: object, options: DurabilityOption | undefined): Promise<number> {
+    const { store, codec } = this.#direct;
+    const bounds = codec.range(range);
+    await checkBoundsToClear(store, range, boundsOf(checkRange(bounds).keys));
+    return store.clear(bounds, options);
   }
 
   watch(options?: object): ReturnType<OpenCollection['watch']> {
@@ -155,6 +169,12 @@ export class PlainValues {
     return this.#documents.inTurn(transaction, async () => {
       const entry = await inner.getEntry(key);
       const value = change(entry?.value);
+      if (value === undefined || isPromise(value)) {
+        Promise.resolve(value).catch(() => undefined);
+        throw new ArgumentTypeError(
+          'the function of update must return the new value synchronously; use a transaction to await or delete',
+        );
+      }
       inner.put(key, value, isPermanent(expiry) ? {} : expiryAfter(entry ?? {}, expiry));
       return value;
     });

@@ -105,7 +105,10 @@ describe.for(Object.keys(LOCATIONS))('%s', (name) => {
     expect((await changes.next()).value).toMatchObject({ type: 'set', key: 'last', value: 2 });
     await db.put('brief', 1, { ttl: 1 });
     for await (const { type } of changes) if (type === 'expire') break;
-    await expect(db.clear({ lt: undefined })).rejects.toThrow(TypeError);
+    await db.put(42, 1);
+    for (const range of [{ lt: undefined }, { lt: 'a' }, { gt: 0 }])
+      await expect(db.clear(range)).rejects.toThrow(TypeError);
+    expect([await db.clear({ gt: 9, lt: 0 }), await db.clear({ gt: 0, lt: 99 })]).toEqual([0, 1]);
     expect([await db.get('brief'), await db.clear(), await users.keys().toArray()]).toEqual([
       undefined,
       1,

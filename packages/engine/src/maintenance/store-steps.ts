@@ -34,13 +34,19 @@ export class StoreSteps {
     isWanted: () => boolean,
     onDurable?: () => Promise<void> | undefined,
   ): Promise<boolean> {
-    if (work.commitsNext) {
-      await this.#commit(isWanted);
-      const pending = isWanted() && !this.#store.hasEnded ? onDurable?.() : undefined;
-      if (pending !== undefined) {
-        await pending;
-        if (isWanted()) await this.#commit(isWanted);
+    // No `await` may come between the last check of `isSynced` and the step, or other work could end a segment there.
+    for (let round = 0; round < 2 && work.commitsNext && isWanted(); round += 1) {
+      try {
+        // The commit runs in the background. The step needs another if more was written meanwhile, as at the end of a segment.
+        let commits = 0;
+        do await this.#committer.whenDone('disk');
+        while ((commits += 1) < COMMITS_MAX && isWanted() && !isSynced(this.#store));
+      } catch {
+        // The step fails too, or repeats what was rolled back and commits that itself.
       }
+      const pending = round === 0 && isWanted() && !this.#store.hasEnded ? onDurable?.() : undefined;
+      if (pending === undefined) break;
+      await pending;
     }
     if (!isWanted() || this.#store.hasEnded) throw engineClosed();
     try {
@@ -53,17 +59,6 @@ export class StoreSteps {
       const failure = applyFailure(error as Error, this.#store.poison !== undefined);
       if (isWanted()) this.#committer.afterFailedApply(failure);
       throw failure;
-    }
-  }
-
-  async #commit(isWanted: () => boolean): Promise<void> {
-    try {
-      // The commit runs in the background. The step needs another if more was written meanwhile, as at the end of a segment.
-      let commits = 0;
-      do await this.#committer.whenDone('disk');
-      while ((commits += 1) < COMMITS_MAX && isWanted() && !isSynced(this.#store));
-    } catch {
-      // The step fails too, or repeats what was rolled back and commits that itself.
     }
   }
 }

@@ -3,7 +3,7 @@ import type { Environment, SingleNodeEngine } from '@htkv/engine';
 import { ShippingPort, type ClusterSeat } from '@htkv/engine/internal';
 import { errorCode } from '@htkv/state';
 import { checkKnownOptions } from '@htkv/store';
-import { checkFunction, checkNumber, realTime, SHARD_KEYS } from '@htkv/store/internal';
+import { checkFunction, checkNumber, SHARD_KEYS } from '@htkv/store/internal';
 
 import { backupFailure } from '../base/failure.ts';
 import {
@@ -341,7 +341,7 @@ export function reporterOf(
   onFailure: ContinuousBackupOptions['onFailure'],
   { monotonicTime, warn }: Environment,
 ): (error: Error) => void {
-  if (onFailure !== undefined) return (error) => realTime.nextTick(() => onFailure(error));
+  if (onFailure !== undefined) return (error) => queueMicrotask(() => onFailure(error));
   const warnedAt = new Map<string | undefined, number>();
   return (error) => {
     const code = errorCode(error);

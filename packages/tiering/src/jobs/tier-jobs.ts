@@ -340,7 +340,7 @@ export class TierJobs {
         await this.#next(() => this.#inTurn(run));
       } catch (error) {
         // The next run tries again. A listener that throws must not end the runs.
-        if (!signal.aborted) realTime.nextTick(() => onFailure(error as Error));
+        if (!signal.aborted) queueMicrotask(() => onFailure(error as Error));
       }
     }
   }

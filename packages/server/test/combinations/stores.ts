@@ -63,9 +63,10 @@ export const STORES: Readonly<Record<string, Column>> = {
   '`open(path)`': {
     refuses: { ...NO_USERS, ...NO_FILES },
     async open(dataDir, use) {
+      // The peer owns the directory, because its backup is closed last.
+      const peer = use(await openDatabase(dataDir, { ...CONFIG, durability: 'disk' })).store;
       const { store } = use(await openDatabase(dataDir, CONFIG));
-      const peer = use(await openShared({ ...CONFIG, dataDir }));
-      return { store, root: store, peer, engines: [store as SharedStore] };
+      return { store, root: peer, peer, engines: [store as SharedStore] };
     },
   },
   "`open(':memory:')`": {

@@ -38,6 +38,7 @@ export class ChangeEvents extends Readable {
   #next: ReturnType<Batches['next']> | undefined;
   /** The rest of the text of the present changes. */
   #pieces: Iterator<Uint8Array, void> | undefined;
+  #sentPosition: Position | undefined;
   #isWaiting = false;
   #hasEnded = false;
 
@@ -60,9 +61,9 @@ export class ChangeEvents extends Readable {
     this.#options = options;
     this.#batches = watch.batches();
     this.#next = this.#batches.next();
-    this.#timer = setInterval(() => this.#isIdle && this.push(this.#positionEvent), SILENCE_MS);
+    this.#timer = setInterval(() => this.#isIdle && this.push(this.#positionEvent()), SILENCE_MS);
     // So that a client that loses its connection before the first event misses nothing.
-    this.push(this.#positionEvent);
+    this.push(this.#positionEvent());
   }
 
   /** Ends the events, and with them the response. */
@@ -111,10 +112,10 @@ export class ChangeEvents extends Readable {
       this.#next = undefined;
       if (done === true) {
         // Compaction may have removed the last position that an idle client got.
-        if (this.#isIdle) this.push(this.#positionEvent);
+        if (this.#isIdle && this.#watch.position !== this.#sentPosition) this.push(this.#positionEvent());
         return this.#end();
       }
-      this.#pieces = joined(this.#textOf(visible(value), this.#positionEvent));
+      this.#pieces = joined(this.#textOf(visible(value), this.#positionEvent()));
       hold(
         value.reduce((sum, each) => sum + each.key.length + (each.type === 'set' ? each.value.length : 0), 0),
       );
@@ -145,8 +146,9 @@ export class ChangeEvents extends Readable {
   }
 
   /** An id without data makes no event, but is where the client begins when it connects again. */
-  get #positionEvent(): string {
-    return `id: ${this.#watch.position}\n\n`;
+  #positionEvent(): string {
+    this.#sentPosition = this.#watch.position;
+    return `id: ${this.#sentPosition}\n\n`;
   }
 
   *#textOf(changes: readonly Item[], last: string): Generator<string, void, undefined> {

@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 
 import { CommitThread, NodeFileSystem, type FileSystem, type StartCommitRunner } from '@htkv/storage';
+import { hasThreadBacklog } from '@htkv/storage/internal';
 import { realTime } from '@htkv/store/internal';
 
 export interface Environment {
@@ -14,6 +15,8 @@ export interface Environment {
   readonly randomBytes: (count: number) => Uint8Array;
   /** Starts the background commit thread; undefined if there is none, whatever `workerThreads` says. */
   readonly startCommitThread: StartCommitRunner | undefined;
+  /** @internal Whether the commit threads of closed stores are piling up. */
+  readonly hasThreadBacklog?: () => boolean;
   /** Runs `task` after what is running and already queued. */
   readonly soon: (task: () => void) => void;
   /** Runs `task` after `delayMs` and keeps the process alive until then; the result cancels. */
@@ -45,6 +48,7 @@ export function nodeEnvironment(): Environment {
     systemTime: followDate(),
     monotonicTime: realTime.now,
     startCommitThread: (memory, onDone) => new CommitThread(memory, onDone),
+    hasThreadBacklog,
     randomBytes: (count) => new Uint8Array(randomBytes(count)),
     soon: realTime.soon,
     later: realTime.later,

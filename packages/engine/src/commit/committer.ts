@@ -156,7 +156,8 @@ export class Committer {
     if (!this.#store.progress.isDirty) return;
     this.timers.startInterval(now);
     // Only the commit thread keeps the interval if the caller now blocks the event loop.
-    if (!this.#isEnding) this.#store.expectCommits();
+    const mayDefer = this.#environment.hasThreadBacklog?.() === true && this.#store.progress.isQuicklyWritten;
+    if (!this.#isEnding && !mayDefer) this.#store.expectCommits();
     const waited = now - this.timers.undurableSince;
     // If the clock was set back, commit now rather than wait until it has caught up.
     const isDue = waited >= this.#fsyncIntervalMs || waited < 0;

@@ -45,7 +45,15 @@ beforeAll(() => {
 });
 
 afterEach(() => {
-  for (const directory of ['data', 'kv-data', 'kv-backup', 'kv-restored', 'namespaces', 'shards', 'snapshots'])
+  for (const directory of [
+    'data',
+    'kv-data',
+    'kv-backup',
+    'kv-restored',
+    'namespaces',
+    'shards',
+    'snapshots',
+  ])
     trial.remove(directory);
 });
 

@@ -1,9 +1,8 @@
 /** Proves that a transaction recognises conflicts with its own outside writes, and never confuses them with contention. */
 import { BaseStore, prefixed, type KvStore } from '@htkv/store';
+import { isTrackingWrites, KeyLocks, OutsideWrites } from '@htkv/store/internal';
 import { describe, expect, test } from 'vitest';
 
-import { KeyLocks } from '../../src/transaction/key-locks.ts';
-import { isTrackingWrites, OutsideWrites } from '../../src/transaction/outside-writes.ts';
 import { openEngine } from '../open-engine.ts';
 
 class OptimisticStore extends BaseStore {

@@ -144,7 +144,7 @@ describe.for(Object.keys(LOCATIONS))('%s', (name) => {
     const late: Promise<unknown>[] = [
       db.get('a'),
       db.put('a', 2),
-      db.entries().toArray(),
+      Promise.resolve(db.entries().toArray()),
       users.put('Joan'),
       queue.add(2),
       db.lock('leader'),

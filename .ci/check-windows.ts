@@ -75,8 +75,9 @@ async function usePackage(wine: Wine, clone: string, isAll: boolean): Promise<vo
   if (!isAll) await wine.run([...NPM, ...QUIETLY, 'rebuild', '--ignore-scripts'], project);
   writeFileSync(join(project, 'app.mjs'), readmeProgram());
   const commands: readonly (readonly [command: string, printed: RegExp])[] = [
-    ['node app.mjs', /name: 'Ada'/],
-    [String.raw`node_modules\.bin\htkvctl backup -d kv-data .\all.backup`, /all\.backup/],
+    ['node app.mjs', /email: 'ada@example\.com'/],
+    [String.raw`node_modules\.bin\htkvctl put -d data greeting hello`, /^/],
+    [String.raw`node_modules\.bin\htkvctl backup -d data .\all.backup`, /all\.backup/],
     [String.raw`node_modules\.bin\htkvctl restore .\all.backup restored`, /restored/],
     [String.raw`node_modules\.bin\htkvctl get -d restored greeting`, /^hello/],
     [String.raw`node_modules\.bin\htkv-server --version`, /^\d+\.\d+\.\d+/],

@@ -15,13 +15,13 @@ const manifest = parseJson(read('package.json')) as Omit<Manifest, 'exports'> & 
 };
 const published = workspacePackages().filter((each) => each.manifest.private !== true);
 
-test('`hightower-kv/x` is `@htkv/x`, and `hightower-kv` is the engine', () => {
+test('`hightower-kv/x` is `@htkv/x`, and `hightower-kv` is `@htkv/open`', () => {
   const names = published
     .flatMap(({ manifest: { name, exports = {} } }) =>
       Object.keys(exports).map((key) => name.replace('@htkv', '.') + key.slice(1)),
     )
     .filter((name) => !name.endsWith('/internal'));
-  const targets = ['./engine', ...names.toSorted()].map((name) => {
+  const targets = ['./open', ...names.toSorted()].map((name) => {
     const target = `./dist/${name.slice(2)}/index`;
     return { 'module-sync': `${target}.js`, require: `${target}.cjs`, default: `${target}.js` };
   });

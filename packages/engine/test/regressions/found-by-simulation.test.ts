@@ -76,7 +76,9 @@ test('a put that a failing background step has written does not share the fate o
   store.commit(false);
   committer.afterFailedApply(new Error('the step failed'));
   expect([store.progress.writtenSequence, store.progress.durableSequence]).toEqual([1, 0]);
-  const later = resultOf(engine.put('later', 'value'));
+  // Not a put, whose call of `afterApply` would separate the two as well.
+  store.apply([{ type: 'set', key: Uint8Array.of(1), value: Uint8Array.of(1), version: 2, timestamp: 0 }]);
+  const later = resultOf(committer.whenDone('disk'));
   machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC' });
   expect(await machine.runUntil(Promise.all([written, later]))).toEqual(['applied', 'STORAGE_NO_SPACE']);
 });

@@ -20,5 +20,5 @@ await runScript(() => {
     runCommand('go', ['install', source], { environment: { ...process.env, GOBIN: folder } });
   }
   const environment = { ...process.env, HTKV_VERSITYGW: program };
-  runTool('vitest/vitest.mjs', ['run', 'packages/tiering/test/s3/real-server'], { environment, show: true });
+  runTool('vitest/vitest.mjs', ['run', 'packages/backup/test/s3/real-server'], { environment, show: true });
 });

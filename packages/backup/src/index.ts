@@ -1,4 +1,7 @@
-export type { BackupLocation, BucketOptions, BucketSettings } from './bucket/open-bucket.ts';
+export type { BackupLocation, BucketOptions } from './bucket/open-bucket.ts';
+export type { BucketSettings } from '@htkv/object-store/internal';
+export { restoreFile } from './file/restore-file.ts';
+export type { FileRestoreOptions, FileRestoreReport } from './file/restore-file.ts';
 export type { BackupKeys } from './format/piece.ts';
 export { listBackups } from './restore/list-backups.ts';
 export type { BackupLine, BackupSource, TimeRange } from './restore/list-backups.ts';

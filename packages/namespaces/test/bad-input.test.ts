@@ -110,7 +110,7 @@ test('a device that is full while a snapshot is saved', async () => {
   await app.set('k', 'other');
   const file = await open(`${directory}/file`);
   const full = Object.assign(new Error('no space left on device'), { code: 'ENOSPC' });
-  const writing = vi.spyOn(Object.getPrototypeOf(file), 'writeFile').mockRejectedValue(full);
+  const writing = vi.spyOn(Object.getPrototypeOf(file), 'write').mockRejectedValue(full);
   await file.close();
   await expect(storage.saveNamespace('app', 'file')).rejects.toMatchObject({
     code: 'NAMESPACES_SAVE_FAILED',

@@ -65,8 +65,8 @@ test('every code has the prefix of its package', () => {
     if (owners.some((each) => each.startsWith('packages/base/'))) continue;
     const prefix = code.slice(0, code.indexOf('_')).toLowerCase();
     const owner = ['validation', 'invariant'].includes(prefix) ? 'base' : prefix;
-    // The codes that all stores share were released with the engine's prefix.
-    const folders = owner === 'engine' ? [owner, 'store'] : [owner];
+    // The codes that all stores share were released with the engine's prefix, and those of object stores with the tier's.
+    const folders = [owner, { engine: 'store', tiering: 'object-store' }[owner] ?? owner];
     expect(
       owners.some((each) => folders.some((folder) => each.startsWith(`packages/${folder}/`))),
       `${code} in ${path}`,

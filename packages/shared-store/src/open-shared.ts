@@ -4,14 +4,13 @@ import { resolve } from 'node:path';
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 import { BACKUP_PORT, type BackupPort, type BackupResponder } from '@htkv/engine/internal';
 import { checkKnownOptions } from '@htkv/store';
+import { TIMER_MS_MAX } from '@htkv/store/internal';
 
 import { SharedBackupPort } from './backup-port.ts';
 import { Membership } from './membership.ts';
 import { LinkedStore, type SharedStore } from './shared-store.ts';
 
 const TIMEOUT_MS = 30_000;
-/** Timers have 32 bits. */
-const TIMER_MS_MAX = 2 ** 31 - 1;
 /** Options that cannot hold for an engine that changes hands. */
 const REFUSED = new Set(['readOnly', 'follower', 'errorIfExists', 'clock', 'inlineSync']);
 

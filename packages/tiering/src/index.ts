@@ -1,7 +1,6 @@
 export type { GarbageReport } from './jobs/garbage.ts';
 export type { MoveReport } from './jobs/mover.ts';
-export type { ObjectStore } from './objects/object-store.ts';
-export type { S3Credentials, S3Options } from './objects/s3-options.ts';
+export type { ObjectStore, S3Credentials, S3Options } from '@htkv/object-store/internal';
 export type { TierSettings, TieringOptions } from './settings/options.ts';
 export { decodePlace } from './format/pointer.ts';
 export type { Place } from './format/pointer.ts';

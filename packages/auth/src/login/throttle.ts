@@ -12,6 +12,7 @@
 import { createHash } from 'node:crypto';
 
 import { errorCode, type SingleInput } from '@htkv/engine';
+import { backOff } from '@htkv/store/internal';
 
 import type { AuthStore } from '../base/auth-store.ts';
 import { change } from '../base/change.ts';
@@ -149,7 +150,7 @@ export function waitMs(attempts: Attempts, now: number, policy: CheckedThrottle)
 function delayMs(failures: number, policy: CheckedThrottle): number {
   if (failures < policy.freeAttempts) return 0;
   if (failures >= policy.failuresMax) return policy.forgetAfterMs;
-  return Math.min(policy.delayMsMax, policy.delayMs * 2 ** (failures - policy.freeAttempts));
+  return backOff(policy.delayMs, policy.delayMsMax, failures - policy.freeAttempts);
 }
 
 /**

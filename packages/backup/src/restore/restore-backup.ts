@@ -3,13 +3,13 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { prefixed, SingleNodeEngine, type KvStore } from '@htkv/engine';
-import { fillDirectory, remove, type KeySpace } from '@htkv/engine/internal';
-import { ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
+import { remove, type KeySpace } from '@htkv/engine/internal';
+import { ArgumentTypeError, CodedError } from '@htkv/state';
 import { checkKnownOptions, keyBytes, type BytesLike } from '@htkv/store';
 import { hasMembers, shown, wholeOf } from '@htkv/store/internal';
 import { TieredStore, type TieringOptions } from '@htkv/tiering';
 
-import { backupFailure } from '../base/failure.ts';
+import { fillTarget } from '../base/restore-target.ts';
 import { chooseSource } from './choose-source.ts';
 import { copyRange } from './copy-range.ts';
 import { POINT_OPTION_NAMES, runRestore, type RestorePoint, type RestoreReport } from './restore-run.ts';
@@ -51,26 +51,7 @@ const MEMORY_BUDGET = 32 * 1024 * 1024;
 export async function restoreBackup(options: RestoreOptions): Promise<RestoreReport> {
   checkKnownOptions(options, [...POINT_OPTION_NAMES, 'dataDir', 'maxLogSize'], 'options');
   const { dataDir, maxLogSize } = options;
-  if (typeof dataDir !== 'string' || dataDir === '' || dataDir.includes('\0'))
-    throw new ArgumentTypeError(`expected dataDir to be the path of a directory, got ${shown(dataDir)}`);
-  const unusable = (cause: unknown): Error => {
-    const code = errorCode(cause) === 'ENOSPC' ? 'STORAGE_NO_SPACE' : 'STORAGE_IO';
-    return new CodedError(code, `cannot fill ${dataDir}: ${errorCode(cause)}`, {
-      details: { path: dataDir },
-      cause,
-    });
-  };
-  const taken = (): Error =>
-    backupFailure(
-      'BACKUP_TARGET_TAKEN',
-      `expected ${dataDir} to be an empty directory or a new name; nothing was done`,
-      { path: dataDir },
-    );
-  const unreadable = (_: string, cause: unknown): Error =>
-    errorCode(cause) === 'ENOTDIR' ? taken() : unusable(cause);
-  return fillDirectory(dataDir, { taken, unreadable, unwritable: unusable }, (directory) =>
-    build(options, directory, maxLogSize),
-  );
+  return fillTarget(dataDir, (directory) => build(options, directory, maxLogSize));
 }
 
 /** Restores into the temporary directory, checks the store, and removes it. Rejects as {@link restoreBackup} does. */

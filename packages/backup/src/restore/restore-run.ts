@@ -5,6 +5,7 @@ import { ArgumentRangeError, ArgumentTypeError, CodedError, errorCode } from '@h
 import { REPLICA_KEYS, shown } from '@htkv/store/internal';
 
 import { backupFailure, isLoss, objectDamaged, objectMissing, shownTime } from '../base/failure.ts';
+import { checkSignal } from '../base/restore-target.ts';
 import { missingSnapshot, type Branch, type Catalog, type Snapshot } from '../bucket/catalog.ts';
 import { BUCKET_OPTION_NAMES, openBucket, type Bucket } from '../bucket/open-bucket.ts';
 import { leaseName, parseLine } from '../format/names.ts';
@@ -67,9 +68,7 @@ export async function runRestore(point: RestorePoint, site: Site): Promise<Resto
     throw new ArgumentTypeError(`expected line to be a text, got ${shown(line)}`);
   if (typeof allowUnencrypted !== 'boolean')
     throw new ArgumentTypeError(`expected allowUnencrypted to be a boolean, got ${shown(allowUnencrypted)}`);
-  if (signal !== undefined && !(signal instanceof AbortSignal))
-    throw new ArgumentTypeError(`expected signal to be an AbortSignal, got ${shown(signal)}`);
-  signal?.throwIfAborted();
+  checkSignal(signal);
   const bucket = await openBucket(point.from, point);
   const now = site.environment?.systemTime() ?? Date.now();
   const lease = leaseName(now);

@@ -3,7 +3,7 @@ import type { Environment, SingleNodeEngine } from '@htkv/engine';
 import { ShippingPort, type ClusterSeat } from '@htkv/engine/internal';
 import { errorCode } from '@htkv/state';
 import { checkKnownOptions } from '@htkv/store';
-import { checkFunction, checkNumber, SHARD_KEYS } from '@htkv/store/internal';
+import { backOff, checkFunction, checkNumber, SHARD_KEYS, TIMER_MS_MAX } from '@htkv/store/internal';
 
 import { backupFailure } from '../base/failure.ts';
 import {
@@ -60,7 +60,6 @@ export interface ContinuousBackup extends AsyncDisposable {
   close(options?: { readonly timeoutMs?: number | undefined }): Promise<void>;
 }
 
-const TIMER_MS_MAX = 2 ** 31 - 1;
 /** How long a store that was backed up before waits for its bucket at the start. */
 const START_WAIT_MS = 5000;
 const RETRY_MS_MAX = 30_000;
@@ -263,7 +262,7 @@ class RunningBackup implements ContinuousBackup {
     try {
       await this.#shipper.round(isAwaited);
     } catch (error) {
-      this.#retryMs = Math.min(RETRY_MS_MAX, 2 * this.#retryMs || intervalMs / 2);
+      this.#retryMs = backOff(this.#retryMs || intervalMs / 4, RETRY_MS_MAX);
       this.#retryAt = this.#monotonic + this.#retryMs;
       this.#noteResult('changes', error as Error);
       throw error;

@@ -6,6 +6,7 @@ import { isAbsolute } from 'node:path';
 import { nodeEnvironment, type Environment } from '@htkv/engine';
 import { ShippingPort, type BackupPort, type BackupRequest } from '@htkv/engine/internal';
 import { CodedError, errorCode } from '@htkv/state';
+import { backOff } from '@htkv/store/internal';
 
 import { backupFailure, isLoss } from '../base/failure.ts';
 import { openBucket } from '../bucket/open-bucket.ts';
@@ -206,7 +207,7 @@ class RelayedBackup implements ContinuousBackup {
     try {
       this.#own = await startBackup(engine, this.#options, this.#port.seat);
     } catch (error) {
-      this.#retryMs = Math.min(RETRY_MS_MAX, 2 * this.#retryMs || TICK_MS);
+      this.#retryMs = backOff(this.#retryMs, RETRY_MS_MAX) || TICK_MS;
       this.#retryAt = this.#monotonic + this.#retryMs;
       // Another node may reach the bucket.
       await this.#port.release().catch(() => undefined);

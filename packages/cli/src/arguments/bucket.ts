@@ -11,7 +11,7 @@ import {
   NO_BUCKET,
   NO_CREDENTIALS,
   TIER_VARIABLES,
-  type TierVariable,
+  type Variable,
   type VariableSource,
 } from '@htkv/tiering/internal';
 
@@ -88,7 +88,7 @@ export async function openBucket(engine: SingleNodeEngine, bucket: Bucket): Prom
 function variablesOf(
   env: Io['env'],
   command: Command | undefined,
-  withoutFlag?: TierVariable['option'],
+  withoutFlag?: Variable['option'],
 ): VariableSource {
   return {
     env,
@@ -98,17 +98,17 @@ function variablesOf(
   };
 }
 
-function variablesFor(use: BucketUse): readonly TierVariable[] {
+function variablesFor(use: BucketUse): readonly Variable[] {
   return TIER_VARIABLES.filter(
     ({ concerns }) => concerns === 'bucket' || (concerns === 'jobs' && use === 'write'),
   );
 }
 
-function optionOf(variable: TierVariable): Option {
+function optionOf(variable: Variable): Option {
   const { syntax, help, name } = variable;
   return new Option(`${flagName(variable)} <${syntax.placeholder}>`, `${help} (${name})`);
 }
 
-function flagText(command: Command, variable: TierVariable): string | undefined {
+function flagText(command: Command, variable: Variable): string | undefined {
   return command.getOptionValue(optionOf(variable).attributeName()) as string | undefined;
 }

@@ -1,6 +1,7 @@
 /** The bytes of a backup: of a store, of a folder of stores, or from a server. */
 import { join } from 'node:path';
 
+import { folderBackup, totalOf } from '@htkv/backup/internal';
 import { CodedError, type SingleNodeEngine } from '@htkv/engine';
 import type { BackupContents } from '@htkv/engine/internal';
 
@@ -19,7 +20,6 @@ import type { ServerLocation, StoreLocation } from '../context/store-location.ts
 import { isNodeDirectory, valuesAtOtherNodes } from '../store/node-directory.ts';
 import { askServer } from '../store/server-admin.ts';
 import { withoutControls } from '../terminal/printable.ts';
-import { folderBackup, totalOf } from './folder-backup.ts';
 
 export interface BackupSource {
   readonly location: StoreLocation;

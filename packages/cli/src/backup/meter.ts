@@ -1,12 +1,13 @@
 /** Shows how many bytes of a backup have passed, and ends the work there if the command is interrupted. */
+import type { OnBytes } from '@htkv/backup/internal';
+import { CodedError, errorCode } from '@htkv/engine';
+
 import type { CommandContext } from '../context/command-context.ts';
 import { progressOf } from '../context/progress.ts';
 import { readableBytes } from '../print/plain-table.ts';
 import { interrupted } from '../terminal/failure.ts';
 
-/** `total` is known while a file is read, and not while it is written. Rejects with `CLI_INTERRUPTED`. */
-export type OnBytes = (done: number, total: number | undefined) => Promise<void>;
-
+/** Also gives a damaged file the error code of the command line. */
 export async function withMeter<Result>(
   context: CommandContext,
   signal: AbortSignal,
@@ -22,20 +23,11 @@ export async function withMeter<Result>(
         total === undefined ? `${readableBytes(done)} written` : 'of the backup verified',
       );
     });
+  } catch (error) {
+    if (errorCode(error) !== 'BACKUP_DAMAGED') throw error;
+    const { message, details, cause } = error as CodedError;
+    throw new CodedError('CLI_BACKUP_DAMAGED', message, { details, cause });
   } finally {
     await progress.end();
-  }
-}
-
-export async function* metered(
-  chunks: AsyncIterable<Uint8Array>,
-  onBytes: OnBytes,
-  total?: number,
-): AsyncGenerator<Uint8Array, void, undefined> {
-  let done = 0;
-  for await (const chunk of chunks) {
-    done += chunk.length;
-    await onBytes(done, total);
-    yield chunk;
   }
 }

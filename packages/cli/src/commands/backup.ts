@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 
+import { metered, verifyFolderBackup, type OnBytes, type VerifiedFile } from '@htkv/backup/internal';
 import type { Command } from 'commander';
 import { CodedError } from '@htkv/engine';
 import {
@@ -14,10 +15,8 @@ import {
 } from '@htkv/engine/internal';
 
 import { addBucketOptions, findBucket, hasBucketFlags } from '../arguments/bucket.ts';
-import type { VerifiedFile } from '../backup/backup-file.ts';
 import { withBackupOf, type BackupSource, type BackupStream } from '../backup/backup-source.ts';
-import { verifyFolderBackup } from '../backup/folder-backup.ts';
-import { metered, withMeter, type OnBytes } from '../backup/meter.ts';
+import { withMeter } from '../backup/meter.ts';
 import {
   addAnyStoreCommand,
   jsonOption,

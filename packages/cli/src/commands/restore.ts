@@ -108,6 +108,7 @@ async function fromFile(
   const options = command.opts<RestoreOptions>();
   const { env, stdin } = context.io;
   const target = pathOf(directory, env);
+  const maxLogSize = logSizeOf(options);
   const bucket = findBucket(env, command);
   const {
     entries,
@@ -117,9 +118,9 @@ async function fromFile(
     buildDirectory(target, async (dataDir, scratch) => {
       const path = name === STANDARD_STREAM ? undefined : pathOf(name, env);
       if (path !== undefined && !statSync(path).isFIFO())
-        return restoreFile({ context, file: path, dataDir, options, signal });
+        return restoreFile(context, { file: path, dataDir, maxLogSize, signal });
       const file = await spool(path === undefined ? stdin : createReadStream(path), scratch, signal);
-      return restoreFile({ context, file, dataDir, options, signal }).catch((error: unknown) => {
+      return restoreFile(context, { file, dataDir, maxLogSize, signal }).catch((error: unknown) => {
         if (error instanceof Error) error.message = error.message.replace(file, path ?? 'standard input');
         throw error;
       });

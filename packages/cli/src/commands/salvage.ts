@@ -1,4 +1,5 @@
 /** `salvage`: copies what can still be read of a damaged store into a new one. The damaged store is not changed. */
+import { mendAccess, mendAfterLoss } from '@htkv/backup/internal';
 import { CodedError, surveyFiles, type SingleNodeEngine } from '@htkv/engine';
 import { salvageInto, type SalvageLoss, type SalvageReport } from '@htkv/engine/internal';
 
@@ -15,7 +16,6 @@ import { requireOneStore } from '../context/store-folder.ts';
 import { jsonEntry } from '../print/json-entry.ts';
 import { buildStore } from '../store/build-store.ts';
 import { logSizeFor, logSizeOf, logSizeOption, type LogSizeOption } from '../store/log-size.ts';
-import { mendAccess, mendAfterLoss } from '../store/mend-after-loss.ts';
 import { counted } from '../terminal/counted.ts';
 import { interrupted } from '../terminal/failure.ts';
 import { pathOf } from '../terminal/file-argument.ts';

@@ -1,13 +1,9 @@
 /** Builds a new store, which opens only once it is complete and checked. */
-import { checkFiles, SingleNodeEngine } from '@htkv/engine';
+import { fillStore, type NewStore } from '@htkv/backup/internal';
+import { errorCode, type CodedError, type SingleNodeEngine } from '@htkv/engine';
 
 import { damageFound, interrupted } from '../terminal/failure.ts';
 import { buildDirectory } from './build-directory.ts';
-
-export interface NewStore {
-  readonly dataDir: string;
-  readonly maxLogSize?: number | undefined;
-}
 
 /**
  * Builds the store with `fill`. An aborted signal ends in `CLI_INTERRUPTED`. The event loop
@@ -18,34 +14,16 @@ export function buildStore<Result>(
   signal: AbortSignal,
   fill: (engine: SingleNodeEngine) => Promise<Result>,
 ): Promise<Result> {
-  return buildDirectory(target, (directory) => fillStore({ dataDir: directory, maxLogSize }, signal, fill));
+  return buildDirectory(target, (directory) =>
+    fillStore({ dataDir: directory, maxLogSize }, signal, fill),
+  ).catch((error: unknown) => {
+    throw fillFailure(error, signal);
+  });
 }
 
-/** Creates a store, fills it, closes it and checks it. */
-export async function fillStore<Result>(
-  store: NewStore,
-  signal: AbortSignal,
-  fill: (engine: SingleNodeEngine) => Promise<Result>,
-): Promise<Result> {
-  const engine = await SingleNodeEngine.open(store);
-  let result: Result;
-  try {
-    result = await fill(engine);
-  } finally {
-    await engine.close();
-  }
-  await requireUndamaged(store.dataDir, signal);
-  return result;
-}
-
-async function requireUndamaged(directory: string, signal: AbortSignal): Promise<void> {
-  let damages = 0;
-  for (const { findings } of checkFiles(directory)) {
-    // Lets the event loop run, so that an interruption is noticed.
-    await new Promise((resolved) => setImmediate(resolved));
-    if (signal.aborted) throw interrupted();
-    damages += findings.filter(({ severity }) => severity === 'damage').length;
-  }
-  if (damages > 0) throw damageFound(damages);
-  if (signal.aborted) throw interrupted();
+/** Gives the errors of {@link fillStore} the codes of the command line. */
+export function fillFailure(error: unknown, signal: AbortSignal): unknown {
+  if (signal.aborted && error === signal.reason) return interrupted();
+  const damages = errorCode(error) === 'STORAGE_CORRUPT' && (error as CodedError).details['damages'];
+  return typeof damages === 'number' ? damageFound(damages) : error;
 }

@@ -27,7 +27,7 @@ export function encodeCborEntry({ key, value, version, timestamp, expiresAt }: T
 }
 
 /** A parser for what {@link encodeCborEntry} has written. */
-export function writtenCborParser(): CborEntries {
+function writtenCborParser(): CborEntries {
   return new CborEntries(cborCodec, { keepsVersions: true }, new ImportNotes(OPTION_NAMES));
 }
 

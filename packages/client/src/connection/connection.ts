@@ -5,6 +5,7 @@
  * cannot record such keys, the write is sent without one, and is not retried once it may have been applied.
  */
 import { CodedError } from '@htkv/store';
+import { backOff } from '@htkv/store/internal';
 
 import { toBase64Url } from '../wire/wire.ts';
 import { clientClosed, commitUnknown, refused, unreachable } from './client-failure.ts';
@@ -164,7 +165,7 @@ export class Connection {
         if (isRetried) this.leave(url);
         if (isRetried && attempt % this.#addresses.count === 0) {
           await pause(pauseMs, signal);
-          pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX);
+          pauseMs = backOff(pauseMs, PAUSE_MS_MAX);
         }
         call.signal?.throwIfAborted();
         const isTooLate = mayBeMade && Date.now() - beganAt > REPEATABLE_MS;

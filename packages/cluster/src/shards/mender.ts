@@ -14,7 +14,7 @@ import {
   type BatchCommand,
   type SingleCommand,
 } from '@htkv/state';
-import { mayBeRefused } from '@htkv/store/internal';
+import { backOff, mayBeRefused } from '@htkv/store/internal';
 
 import { clusterFailure, NeedsRefill } from '../base/failure.ts';
 import { decodeEntry, isClockReset } from '../log/entry.ts';
@@ -128,7 +128,7 @@ export class Mender {
     } catch (error) {
       if (!isDamage(error)) throw error;
     } finally {
-      this.#nextAttemptAt = tasks.now() + Math.min(PAUSE_MS_MAX, PAUSE_MS * 2 ** this.#attempts);
+      this.#nextAttemptAt = tasks.now() + backOff(PAUSE_MS, PAUSE_MS_MAX, this.#attempts);
       this.#attempts += 1;
     }
     if (!this.#look()) tasks.warn('mended the damage of this replica from the other nodes');
@@ -146,7 +146,7 @@ export class Mender {
     if (keys.length === 0) return false;
     let loss = (this.blockedBy = lossOf(index, keys));
     let hasWarned = false;
-    for (let pauseMs = BLOCKED_PAUSE_MS; ; pauseMs = Math.min(BLOCKED_PAUSE_MS_MAX, 2 * pauseMs)) {
+    for (let pauseMs = BLOCKED_PAUSE_MS; ; pauseMs = backOff(pauseMs, BLOCKED_PAUSE_MS_MAX)) {
       const { names, canRefill, running, isComplete } = await this.#sources(index);
       if (running.some(({ lastLoss }) => isSameLoss(loss, lastLoss))) break;
       let isConclusive = isComplete;

@@ -2,10 +2,8 @@
  * Timers for the durations that the application sets: delays, leases and timeouts. They use the global timers, so a test's fake
  * clock controls them.
  */
-import { isFakeTimer, realTime } from '@htkv/store/internal';
+import { isFakeTimer, realTime, TIMER_MS_MAX } from '@htkv/store/internal';
 
-/** Timers have 32 bits. */
-export const TIMER_MS_MAX: number = 2 ** 31 - 1;
 /** How often a pending timer checks whether fake timers were installed or removed. */
 const CHECK_MS = 500;
 /** Turns of the event loop without a change of the fake date, after which a test has stopped advancing it. */

@@ -1,6 +1,7 @@
 /** Waits for an entry to go: a lock, or the ticket of an earlier waiter. */
 import { errorCode } from '@htkv/state';
 import type { Entry, KvStore, Position } from '@htkv/store';
+import { backOff } from '@htkv/store/internal';
 
 import { hasFakeTimers, startAlarm, untilClockStops } from '../base/timers.ts';
 
@@ -67,7 +68,7 @@ export class Blocker {
   /** Returns how long to wait before reading the entry again. */
   #note({ version, timestamp, expiresAt = Infinity }: Head): number {
     const now = performance.now();
-    if (version === this.#version) this.#retryMs = Math.min(RETRY_MS_MAX, 2 * this.#retryMs);
+    if (version === this.#version) this.#retryMs = backOff(this.#retryMs, RETRY_MS_MAX);
     else
       [this.#version, this.#staleAt, this.#retryMs] = [
         version,

@@ -1,5 +1,6 @@
 /** One run of a job: its lease, its handler, and the commit that says how it ended. */
 import { CodedError, errorCode } from '@htkv/state';
+import { backOff } from '@htkv/store/internal';
 
 import { Lease } from '../base/lease.ts';
 import { isClosed } from '../base/store-failure.ts';
@@ -71,7 +72,7 @@ export async function runAttempt(
     task.onError(error, context);
   }
   lease.stop();
-  for (let retryMs = RETRY_MS_FIRST; ; retryMs = Math.min(RETRY_MS_MAX, 2 * retryMs)) {
+  for (let retryMs = RETRY_MS_FIRST; ; retryMs = backOff(retryMs, RETRY_MS_MAX)) {
     try {
       // After a failure of the store, the earlier try may have been applied.
       if (!(await store()) && !hasFailed && retryMs === RETRY_MS_FIRST)

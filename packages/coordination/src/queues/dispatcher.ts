@@ -5,6 +5,7 @@
  */
 import { errorCode } from '@htkv/state';
 import type { StoreWatch } from '@htkv/store';
+import { backOff } from '@htkv/store/internal';
 
 import { isClosed } from '../base/store-failure.ts';
 import { hasFakeTimers, Sleep, untilClockStops } from '../base/timers.ts';
@@ -103,7 +104,7 @@ export class Dispatcher {
         else {
           for (const { task } of this.#members) task.onError(error);
           if (this.#members.size > 0) await this.#sleep.atMost(retryMs);
-          retryMs = Math.min(FAILURE_MS_MAX, 2 * retryMs);
+          retryMs = backOff(retryMs, FAILURE_MS_MAX);
         }
       }
     }

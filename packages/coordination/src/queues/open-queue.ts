@@ -8,13 +8,13 @@ import {
   checkStore,
   encodingOf,
   joinTransaction,
+  TIMER_MS_MAX,
   unsupported,
   warnOnce,
   type AnyTransaction,
   type PrefixedTransaction,
 } from '@htkv/store/internal';
 
-import { TIMER_MS_MAX } from '../base/timers.ts';
 import { TransactionAdds } from './add-in-transaction.ts';
 import type { JobContext, Task } from './attempt.ts';
 import { decodeLetter, messageOf } from './dead-letter.ts';

@@ -6,7 +6,14 @@ import type { Durability } from '@htkv/replication';
 import { ArgumentTypeError } from '@htkv/state';
 import { SEGMENT_SIZE_MAX, SEGMENT_SIZE_MIN } from '@htkv/storage';
 import { checkKnownOptions } from '@htkv/store';
-import { checkDurability, checkInteger, checkNumber, shown, warnOnce } from '@htkv/store/internal';
+import {
+  checkDurability,
+  checkInteger,
+  checkNumber,
+  shown,
+  TIMER_MS_MAX,
+  warnOnce,
+} from '@htkv/store/internal';
 
 import { defaultBudgets, ORDER_BUDGET_MIN } from './memory-budget.ts';
 
@@ -276,16 +283,16 @@ export function checkConfig(config: StoreConfig = {}): CheckedConfig {
   checkInteger('fsyncIntervalMs', checked.fsyncIntervalMs, 0, 60_000);
   checkInteger('workerThreads', checked.workerThreads, 0, 1);
   checkNumber('indexLoadFactor', checked.indexLoadFactor, 0.1, 0.9);
-  checkInteger('compactionIntervalMs', checked.compactionIntervalMs, 0, 2 ** 31 - 1);
+  checkInteger('compactionIntervalMs', checked.compactionIntervalMs, 0, TIMER_MS_MAX);
   checkNumber('compactionGarbageRatio', checked.compactionGarbageRatio, 0.1, 0.9);
   checkInteger('tombstoneGraceMs', checked.tombstoneGraceMs, 0, Number.MAX_SAFE_INTEGER);
   checkInteger('historyMs', checked.historyMs, 0, Number.MAX_SAFE_INTEGER);
   checkInteger('historyBytes', checked.historyBytes, 0, Number.MAX_SAFE_INTEGER);
   checkInteger('sparseIndexEvery', checked.sparseIndexEvery, 8, 4096);
-  checkInteger('scrubIntervalMs', checked.scrubIntervalMs, 0, 2 ** 31 - 1);
+  checkInteger('scrubIntervalMs', checked.scrubIntervalMs, 0, TIMER_MS_MAX);
   checkInteger('scrubBytesPerSecond', checked.scrubBytesPerSecond, 64 * 1024, 1024 * 1024 * 1024);
   checkInteger('ballastBytes', checked.ballastBytes, 0, BALLAST_BYTES_MAX);
-  checkInteger('expirySweepIntervalMs', checked.expirySweepIntervalMs, 0, 2 ** 31 - 1);
+  checkInteger('expirySweepIntervalMs', checked.expirySweepIntervalMs, 0, TIMER_MS_MAX);
   checkInteger('expirySweepKeysPerSecond', checked.expirySweepKeysPerSecond, 100, 1_000_000);
   checkNumber('bloomFalsePositiveRate', checked.bloomFalsePositiveRate, 0.001, 0.5);
   for (const option of BOOLEANS) {

@@ -12,6 +12,7 @@
  */
 import { errorCode } from '@htkv/state';
 import type { LogStore } from '@htkv/storage';
+import { backOff } from '@htkv/store/internal';
 
 import type { Environment } from '../base/environment.ts';
 
@@ -103,7 +104,7 @@ export class BackgroundTasks {
       isUnderWay = false;
       if (rest === undefined) return;
       start(rest === 'retry' ? retryMs : rest);
-      retryMs = rest === 'retry' ? Math.min(2 * retryMs, RETRY_MS_MAX) : RETRY_MS;
+      retryMs = rest === 'retry' ? backOff(retryMs, RETRY_MS_MAX) : RETRY_MS;
     };
     return { start };
   }

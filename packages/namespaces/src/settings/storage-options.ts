@@ -2,6 +2,7 @@
 import { checkKnownOptions, checkReleasedOptions } from '@htkv/engine/store';
 import type { KvStore } from '@htkv/engine';
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+import { TIMER_MS_MAX } from '@htkv/store/internal';
 
 import type { EngineOptions } from '../backing/engine-folder.ts';
 import { checkCount } from '../base/namespace-config.ts';
@@ -50,9 +51,6 @@ const NAMES = [
 ];
 
 const AUTOSAVE_NAMES = ['namespaceName', 'intervalMs', 'filenamePattern', 'keep'];
-
-/** The longest delay that a timer accepts. */
-const INTERVAL_MS_MAX = 2_147_483_647;
 
 /** Throws a `TypeError` or `RangeError` for an invalid option. */
 export function checkStorageOptions(options: StorageOptions): void {
@@ -105,6 +103,6 @@ export function checkNamespaceAutosave(given: NamespaceAutosave): void {
 }
 
 function checkInterval(intervalMs: unknown): void {
-  checkCount(intervalMs, 'intervalMs', INTERVAL_MS_MAX);
+  checkCount(intervalMs, 'intervalMs', TIMER_MS_MAX);
   if (intervalMs === 0) throw new ArgumentRangeError('expected intervalMs to be at least 1, got 0');
 }

@@ -9,8 +9,7 @@ import { existsSync } from 'node:fs';
 import { link, mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 
-import { nodeEnvironment } from '@htkv/engine';
-import { retriedAsync } from '@htkv/engine/internal';
+import { replaceFile, retriedAsync } from '@htkv/engine/internal';
 import { ArgumentRangeError, ArgumentTypeError, errorCode } from '@htkv/state';
 
 import { noSnapshotDir, saveFailed, snapshotNotFound } from '../base/failure.ts';
@@ -49,21 +48,14 @@ export class SnapshotFiles {
     const unfinished = `${path}.${crypto.randomUUID()}${UNFINISHED}`;
     try {
       await mkdir(this.#required, { recursive: true, mode: 0o700 });
-      const file = await open(unfinished, 'wx', 0o600);
-      try {
-        for await (const chunk of chunks) await file.writeFile(chunk);
-        await file.sync();
-      } finally {
-        await file.close();
-      }
-      const renamed = this.#renamed.then(() =>
-        retriedAsync(async () => rename(unfinished, await this.#storedPathOf(name))),
-      );
-      this.#renamed = renamed.catch(() => undefined);
-      await renamed;
-      await nodeEnvironment().fileSystem.syncDirectorySoon?.(this.#required);
+      await replaceFile(unfinished, chunks, () => {
+        const renamed = this.#renamed.then(() =>
+          retriedAsync(async () => rename(unfinished, await this.#storedPathOf(name))),
+        );
+        this.#renamed = renamed.catch(() => undefined);
+        return renamed;
+      });
     } catch (error) {
-      await retriedAsync(() => rm(unfinished, { force: true })).catch(() => undefined);
       throw saveFailed(path, error);
     }
   }

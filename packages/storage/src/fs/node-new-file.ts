@@ -8,6 +8,7 @@ import { CodedError, errorCode } from '@htkv/base';
 import { foreignFile, isSystemFailure, wrapFailure } from '../base/failure.ts';
 import { parseStoreFileName } from '../format/file-names.ts';
 import { syncDirectoryInBackground } from './node-files.ts';
+import { writeAndSync } from './node-replace-file.ts';
 import { retried, retriedAsync } from './retry.ts';
 
 export interface NewFile<Result> {
@@ -57,8 +58,7 @@ async function writeAndRename<Result>(
     fstatSync(file.fd, { bigint: true }).ino;
   let result: Result;
   try {
-    for await (const chunk of content.chunks) await file.appendFile(chunk);
-    await file.sync();
+    await writeAndSync(file, content.chunks);
     result = await content.verify({ path: partial, bytes: (await file.stat()).size, chunks: chunksOf(file) });
     if (!isOwn()) throw fileExists(partial);
     giveName(partial, path);

@@ -6,6 +6,7 @@ import { errorCode } from '@htkv/state';
 
 import type { Awaitable } from '../base/awaitable.ts';
 import type { Position } from '../base/commit.ts';
+import { backOff } from '../base/delays.ts';
 import { realTime } from '../base/real-time.ts';
 import type { KvStore, StoreWatch } from './kv-store.ts';
 import type { Change, WatchOptions } from '../watch/change.ts';
@@ -63,7 +64,7 @@ export class ResumingWatch {
         this.#endStream();
       }
       // Neither the attempt to resume nor the first restart waits for a timer.
-      await (failures > 1 ? this.#sleep(Math.min(RETRY_MS_MAX, 2 ** failures)) : Promise.resolve());
+      await (failures > 1 ? this.#sleep(backOff(1, RETRY_MS_MAX, failures)) : Promise.resolve());
     }
   }
 

@@ -8,8 +8,7 @@
  * ```
  */
 import { crc32 } from 'node:zlib';
-
-import { tieringFailure } from '../base/failure.ts';
+import { tieringFailure } from '@htkv/object-store/internal';
 
 export const HEADER_BYTES = 32;
 export const TRAILER_BYTES = 32;

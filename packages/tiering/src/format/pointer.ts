@@ -7,8 +7,7 @@
  * ```
  */
 import type { Entry } from '@htkv/engine';
-
-import { tieringFailure } from '../base/failure.ts';
+import { tieringFailure } from '@htkv/object-store/internal';
 
 /** A decoded pointer. */
 export interface Place {

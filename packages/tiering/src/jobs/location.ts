@@ -1,7 +1,7 @@
 /** A store knows where its objects are. Values that moved to a second location would split it: no setting would read them all. */
+import { tieringFailure } from '@htkv/object-store/internal';
 import { errorCode } from '@htkv/state';
 
-import { tieringFailure } from '../base/failure.ts';
 import { fewAtATime } from '../base/few-at-a-time.ts';
 import { UnreadableKeys } from '../base/lost-keys.ts';
 import { allPointers } from './scans.ts';

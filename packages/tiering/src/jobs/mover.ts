@@ -11,10 +11,10 @@
  * pointer lacks its value.
  */
 import { randomBytes } from 'node:crypto';
+import { tieringFailure } from '@htkv/object-store/internal';
 import { equalBytes, type SetCommand } from '@htkv/state';
+import { Slices } from '@htkv/store/internal';
 
-import { tieringFailure } from '../base/failure.ts';
-import { Slices } from '../base/slices.ts';
 import { TRAILER_BYTES } from '../format/object-format.ts';
 import { PackedObject, type MovingValue } from '../format/packed-object.ts';
 import { encodePointer } from '../format/pointer.ts';

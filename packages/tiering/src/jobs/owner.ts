@@ -6,9 +6,9 @@
  * A claim is durable in the store before it is uploaded, so the bucket never has a later one of this store than the store knows.
  */
 import { randomBytes, randomUUID } from 'node:crypto';
+import { tieringFailure } from '@htkv/object-store/internal';
 import { errorCode, firstForm, utf8 } from '@htkv/state';
 
-import { tieringFailure } from '../base/failure.ts';
 import type { PrefixClaim } from '../local/records.ts';
 import { requireObjects } from './location.ts';
 import type { TierContext } from './tier-context.ts';

@@ -1,8 +1,8 @@
 /** Scans of the entries below a tier, in key order: their headers, their pointers, and the values that these point to. */
 import { errorCode, type EntryHead } from '@htkv/engine';
 import type { KeySpace } from '@htkv/engine/internal';
+import { Slices } from '@htkv/store/internal';
 
-import { Slices } from '../base/slices.ts';
 import type { MovingValue } from '../format/packed-object.ts';
 import { decodePlace, isPointer, type Place } from '../format/pointer.ts';
 import { enginesOf, holdersOf, namespaceHoldersOf, type Holder } from '../local/holders.ts';

@@ -1,9 +1,10 @@
 /** What the reads and the jobs of a tier share. */
+import type { Requests } from '@htkv/object-store/internal';
+
 import type { SpareMemory } from '../base/spare-memory.ts';
 import type { Backend } from '../local/backend.ts';
 import type { ReadAges } from '../local/read-ages.ts';
 import type { Records } from '../local/records.ts';
-import type { Requests } from '../objects/requests.ts';
 import type { ColdValues } from '../read/cold-values.ts';
 import type { CheckedSettings } from '../settings/options.ts';
 

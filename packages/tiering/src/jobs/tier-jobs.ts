@@ -5,11 +5,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { checkKnownOptions } from '@htkv/engine/store';
 import { ArgumentTypeError, errorCode } from '@htkv/state';
-import { realTime, untilAborted } from '@htkv/store/internal';
+import { realTime, TIMER_MS_MAX, untilAborted } from '@htkv/store/internal';
 
 import { enginesOf } from '../local/holders.ts';
 import type { Figures, ValueCount } from '../local/records.ts';
-import { TIMER_MS_MAX } from '../objects/requests.ts';
 import { adoptOrphans, GarbageCollector, type GarbageReport } from './garbage.ts';
 import { storeUncertain } from '../base/failure.ts';
 import { isLostValue, UnreadableKeys } from '../base/lost-keys.ts';

@@ -1,7 +1,7 @@
 /** Checks that the object store has every value that an entry points to. */
+import { tieringFailure } from '@htkv/object-store/internal';
 import { CodedError, errorCode } from '@htkv/state';
 
-import { tieringFailure } from '../base/failure.ts';
 import { fewAtATime } from '../base/few-at-a-time.ts';
 import { readObject } from '../format/object-format.ts';
 import type { ObjectRecord } from '../local/records.ts';

@@ -6,9 +6,9 @@
 import { crc32 } from 'node:zlib';
 import type { ApplyOutcome, KvStore, SingleInput } from '@htkv/engine';
 import type { TierPort } from '@htkv/engine/internal';
+import { tieringFailure } from '@htkv/object-store/internal';
 import type { SetCommand } from '@htkv/state';
 
-import { tieringFailure } from '../base/failure.ts';
 import { TIERING, type Backend } from './backend.ts';
 import type { Holder } from './holders.ts';
 

@@ -5,10 +5,9 @@
  */
 import type { ReadMarks, SingleNodeEngine } from '@htkv/engine';
 import type { KeySpace } from '@htkv/engine/internal';
-import { realTime } from '@htkv/store/internal';
+import { tierClosed } from '@htkv/object-store/internal';
+import { realTime, TIMER_MS_MAX } from '@htkv/store/internal';
 
-import { tierClosed } from '../base/failure.ts';
-import { TIMER_MS_MAX } from '../objects/requests.ts';
 import type { CheckedSettings } from '../settings/options.ts';
 
 const STAMPS = 255;

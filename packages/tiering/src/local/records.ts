@@ -8,10 +8,10 @@
  * So each object that may exist has a record. One that a crash has left `writing` is garbage.
  */
 import type { KvStore } from '@htkv/engine';
+import { tieringFailure } from '@htkv/object-store/internal';
 import { firstForm } from '@htkv/state';
 import { TIER_KEYS } from '@htkv/store/internal';
 
-import { tieringFailure } from '../base/failure.ts';
 import type { StoredSettings } from '../settings/options.ts';
 import { deletion, TIERING, type Backend } from './backend.ts';
 import { enginesOf } from './holders.ts';

@@ -5,14 +5,13 @@
  */
 import { crc32 } from 'node:zlib';
 
+import { tieringFailure, type Requests } from '@htkv/object-store/internal';
 import { behindZeros } from '@htkv/state';
+import { Slices } from '@htkv/store/internal';
 
-import { tieringFailure } from '../base/failure.ts';
 import { fewAtATime } from '../base/few-at-a-time.ts';
-import { Slices } from '../base/slices.ts';
 import type { SpareMemory } from '../base/spare-memory.ts';
 import type { Place } from '../format/pointer.ts';
-import type { Requests } from '../objects/requests.ts';
 import { BLOCK_BYTES, BlockCache } from './block-cache.ts';
 
 /** Maximum gap between two values that are read with one request: reading the gap takes less time than another request. */

@@ -4,9 +4,8 @@
  */
 import type { Entry } from '@htkv/state';
 import type { StoreRange } from '@htkv/engine';
-import { JSON_WARNING } from '@htkv/store/internal';
+import { JSON_WARNING, Slices } from '@htkv/store/internal';
 
-import { Slices } from '../base/slices.ts';
 import { valueBytesOf } from '../format/pointer.ts';
 
 /** Entries, and bytes of their values, that are read as one group; fewer at first, as many ranges are left early. */

@@ -1,10 +1,8 @@
 /** The settings of a tier, with their defaults. */
 import { checkReleasedOptions } from '@htkv/engine/store';
+import { S3_OPTION_NAMES, type ObjectStore, type S3Options } from '@htkv/object-store/internal';
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
 import { AUTH_KEYS } from '@htkv/store/internal';
-
-import type { ObjectStore } from '../objects/object-store.ts';
-import { S3_OPTION_NAMES, type S3Options } from '../objects/s3-options.ts';
 
 export interface TierSettings {
   /** Values that were neither written nor read for so long move to the object store. A day unless given. */

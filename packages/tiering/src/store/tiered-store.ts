@@ -10,10 +10,10 @@ import {
 } from '@htkv/engine';
 import { tierPortOf, type TierPort } from '@htkv/engine/internal';
 import { checkReleasedOptions, PartOfStore } from '@htkv/engine/store';
+import { openS3, Requests, tierClosed } from '@htkv/object-store/internal';
 import { ArgumentTypeError, isExpired } from '@htkv/state';
 import { NAMESPACE_KEYS, type OffloadingStore } from '@htkv/store/internal';
 
-import { tierClosed } from '../base/failure.ts';
 import { isLostValue, withKeys } from '../base/lost-keys.ts';
 import { SpareMemory } from '../base/spare-memory.ts';
 import { decodePlace } from '../format/pointer.ts';
@@ -23,8 +23,6 @@ import { ClusterBackend } from '../local/cluster-backend.ts';
 import { enginesOf, holdersOf, namespaceKeysOf, type LocatedEntry } from '../local/holders.ts';
 import { ReadAges } from '../local/read-ages.ts';
 import { NO_FIGURES, Records, type Figures } from '../local/records.ts';
-import { Requests } from '../objects/requests.ts';
-import { openS3 } from '../objects/s3-objects.ts';
 import { ColdValues } from '../read/cold-values.ts';
 import { checkOptionNames, checkSettings, withGiven, type TieringOptions } from '../settings/options.ts';
 import { NamespaceView } from './namespace-view.ts';

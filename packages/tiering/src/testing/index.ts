@@ -1,2 +1,2 @@
-export type { ObjectStoreFault } from './memory-objects.ts';
-export { MemoryObjects } from './memory-objects.ts';
+export type { ObjectStoreFault } from '@htkv/object-store/internal';
+export { MemoryObjects } from '@htkv/object-store/internal';

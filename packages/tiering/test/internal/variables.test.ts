@@ -1,10 +1,10 @@
 /** Proves that every option of a tier has a variable, that the page lists them, and that only what is given is set. */
 import { readFileSync } from 'node:fs';
 
+import { S3_OPTION_NAMES } from '@htkv/object-store/internal';
 import { bucketFrom, flagName, TIER_VARIABLES } from '@htkv/tiering/internal';
 import { expect, test } from 'vitest';
 
-import { S3_OPTION_NAMES } from '../../src/objects/s3-options.ts';
 import { checkSettings } from '../../src/settings/options.ts';
 
 const KEYS = { S3_BUCKET: 'cold', AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'secret' };

@@ -1,5 +1,5 @@
 /** Turns the pages of a provider into one listing that has each name once, and that is either complete or fails. */
-import { tieringFailure } from '../base/failure.ts';
+import { tieringFailure } from './failure.ts';
 import type { ObjectStore } from './object-store.ts';
 
 export type ListedObject = readonly [name: string, bytes: number];

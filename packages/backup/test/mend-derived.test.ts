@@ -11,7 +11,7 @@ import { systemKeysOf } from '@htkv/engine/internal';
 import { StorageManager, type Namespace } from '@htkv/namespaces';
 import { expect, test } from 'vitest';
 
-import { mendDerived } from '../src/store/mend-derived.ts';
+import { mendDerived } from '../src/file/mend-derived.ts';
 
 const ENGINE = { memoryBudget: 2 ** 20, workerThreads: 0, ballastBytes: 0, durability: 'memory' } as const;
 const KINDS = ['an engine', 'a namespace', 'a namespace over a view', 'a folder'] as const;

@@ -13,10 +13,10 @@ import {
   backupEnd,
   FOLDER_START,
   notWhole,
-  verifyBackup,
+  verifyDigest,
+  type OnBytes,
   type VerifiedFile,
 } from './backup-file.ts';
-import type { OnBytes } from './meter.ts';
 
 const LENGTH_BYTES = 4;
 
@@ -42,14 +42,14 @@ export async function* folderBackup(
 
 /**
  * Verifies the digest of the file, then calls `use` with the snapshot of each store, which it must read to its end. Returns the
- * totals. Rejects with `CLI_BACKUP_DAMAGED`, and as `use` does.
+ * totals. Rejects with `BACKUP_DAMAGED`, and as `use` does.
  */
 export async function readFolderBackup(
   path: string,
   onBytes: OnBytes,
   use: (snapshot: AsyncGenerator<Uint8Array, void, undefined>, index: number) => Promise<BackupContents>,
 ): Promise<VerifiedFile> {
-  const { entries: stores, bytes } = await verifyBackup(path, onBytes, FOLDER_START);
+  const { entries: stores, bytes } = await verifyDigest(path, onBytes, FOLDER_START);
   const file = await open(path);
   let offset = FOLDER_START.length;
   const next = async (length: number): Promise<Buffer> => {

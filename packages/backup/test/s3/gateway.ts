@@ -6,7 +6,6 @@ import { connect, createServer, type AddressInfo } from 'node:net';
 import { delimiter, join } from 'node:path';
 
 import { until } from '@htkv/development/real-time';
-import { loopback } from './s3-server.ts';
 
 export const BUCKET = 'cold';
 export const CREDENTIALS = { accessKeyId: 'htkvtest', secretAccessKey: 'htkvtestsecret' };
@@ -50,7 +49,7 @@ export class Gateway {
   }
 
   get endpoint(): string {
-    return loopback(this.port);
+    return Object.assign(new URL('http://127.0.0.1:8080'), { port: String(this.port) }).origin;
   }
 
   async start(): Promise<void> {

@@ -3,8 +3,8 @@
  * all of them, and makes requests to the endpoint only. The one exception is the default chain of credentials, if that is requested.
  */
 import type * as Client from '@aws-sdk/client-s3';
+import { TIMER_MS_MAX } from '@htkv/store/internal';
 
-import { TIMER_MS_MAX } from './requests.ts';
 import { endpointOf, isPathStyle, type S3Options } from './s3-options.ts';
 
 export const ATTEMPTS_MAX = 3;

@@ -1,6 +1,6 @@
 /**
- * Objects in a bucket of S3, or of a compatible server, through the client of AWS. That is loaded here, and only if a tier is
- * opened with a bucket.
+ * Objects in a bucket of S3, or of a compatible server, through the client of AWS. That is loaded here, and only when a bucket
+ * is opened.
  */
 import { createHash } from 'node:crypto';
 import type { Readable } from 'node:stream';
@@ -8,9 +8,9 @@ import { finished } from 'node:stream/promises';
 
 import type * as Client from '@aws-sdk/client-s3';
 import { errorCode } from '@htkv/state';
+import { Slices } from '@htkv/store/internal';
 
-import { tieringFailure } from '../base/failure.ts';
-import { Slices } from '../base/slices.ts';
+import { tieringFailure } from './failure.ts';
 import { LIST_PAGE, type Cursor, type Page, type PagedObjectStore } from './listing.ts';
 import type { ObjectStore } from './object-store.ts';
 import type { Timeouts } from './requests.ts';
@@ -110,7 +110,10 @@ class S3Objects implements PagedObjectStore {
   remove(name: string, signal: AbortSignal): Promise<void> {
     return withCode('remove', name, signal, async () => {
       const command = new this.#s3.DeleteObjectCommand(this.#target(name));
-      await this.#writing.send(command, { abortSignal: signal });
+      await this.#writing.send(command, { abortSignal: signal }).catch((error: Error) => {
+        // Google Cloud Storage reports an object that is already gone.
+        if (error.name !== 'NoSuchKey') throw error;
+      });
     });
   }
 

@@ -1,5 +1,5 @@
 /**
- * What the tier needs of an object store: whole objects are written once, parts of them are read, names are removed.
+ * What a cold tier and a continuous backup need of an object store: whole objects are written once, parts of them are read, names are removed.
  *
  * Failures are errors with a code of `TIERING_*`; none of the calls takes longer than `signal` allows. An
  * implementation makes no requests but those of these calls.

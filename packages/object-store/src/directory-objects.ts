@@ -1,12 +1,12 @@
 /** A directory as an object store. An object appears by a rename, after it was synced, so it is whole or absent. */
+import { randomBytes } from 'node:crypto';
+import { existsSync, lstatSync } from 'node:fs';
 import { mkdir, open, readdir, rename, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { nodeEnvironment } from '@htkv/engine';
-import { retriedAsync, syncDirectory } from '@htkv/engine/internal';
+import { replaceFile, retriedAsync, syncDirectory } from '@htkv/engine/internal';
 import { CodedError, errorCode } from '@htkv/state';
-import type { ObjectStore } from '@htkv/tiering';
 
-import { newToken } from '../format/names.ts';
+import type { ObjectStore } from './object-store.ts';
 
 const UNFINISHED = /\.[0-9a-f]{12}\.partial$/;
 /** An unfinished file of this age was left by a crash. */
@@ -23,21 +23,16 @@ export class DirectoryObjects implements ObjectStore {
 
   put(name: string, bytes: Uint8Array): Promise<void> {
     const path = join(this.location, name);
-    const partial = `${path}.${newToken()}.partial`;
-    return this.#coded('write', name, async () => {
-      try {
-        await withFile(this.#create(partial), async (file) => {
-          // `writeFile` would wait for the event loop after each half MiB.
-          for (let done = 0; done < bytes.length;) done += (await file.write(bytes, done)).bytesWritten;
-          await file.sync();
-        });
-        await retriedAsync(() => rename(partial, path));
-      } catch (error) {
-        await retriedAsync(() => rm(partial, { force: true }));
-        throw error;
-      }
-      await nodeEnvironment().fileSystem.syncDirectorySoon?.(dirname(path));
-    });
+    const partial = `${path}.${randomBytes(6).toString('hex')}.partial`;
+    const write = (): Promise<void> =>
+      replaceFile(partial, [bytes], () => retriedAsync(() => rename(partial, path)));
+    return this.#coded('write', name, () =>
+      write().catch(async (error: unknown) => {
+        if (errorCode(error) !== 'ENOENT' || dirname(path) === this.location) throw error;
+        await this.#makeFolder(dirname(path));
+        await write();
+      }),
+    );
   }
 
   read(name: string, offset: number, length: number): Promise<Uint8Array> {
@@ -67,7 +62,7 @@ export class DirectoryObjects implements ObjectStore {
     return this.#coded('list', 'the objects', async () => {
       const entries = (await readdir(this.location)).sort().filter((entry) => entry >= after.split('/')[0]!);
       for (const entry of entries) {
-        const inside = FOLDER.test(entry) ? await readdir(join(this.location, entry)) : undefined;
+        const inside = FOLDER.test(entry) ? await namesIn(join(this.location, entry)) : undefined;
         const names =
           inside?.map((name) => `${entry}/${name}`).sort() ?? (entry.startsWith('restoring-') ? [entry] : []);
         const found = await Promise.all(
@@ -96,18 +91,11 @@ export class DirectoryObjects implements ObjectStore {
     return undefined;
   }
 
-  /** The first object of a line creates its folder. */
-  async #create(path: string): Promise<FileHandle> {
-    try {
-      return await open(path, 'wx', 0o600);
-    } catch (error) {
-      if (errorCode(error) !== 'ENOENT' || dirname(path) === this.location) throw error;
-    }
-    await mkdir(dirname(path), { mode: 0o700 }).catch((error: unknown) => {
+  async #makeFolder(path: string): Promise<void> {
+    await mkdir(path, { mode: 0o700 }).catch((error: unknown) => {
       if (errorCode(error) !== 'EEXIST') throw error;
     });
     syncDirectory(this.location);
-    return open(path, 'wx', 0o600);
   }
 
   async #coded<Result>(action: string, what: string, call: () => Promise<Result>): Promise<Result> {
@@ -121,6 +109,16 @@ export class DirectoryObjects implements ObjectStore {
       throw new CodedError(code, `cannot ${action} ${what} in ${this.location}: ${reason}`, { cause });
     }
   }
+}
+
+/** None if `folder` is a file, or was removed since it was listed. */
+function namesIn(folder: string): Promise<string[]> {
+  return readdir(folder).catch((error: unknown) => {
+    const isGone =
+      errorCode(error) === 'ENOENT' && lstatSync(folder, { throwIfNoEntry: false }) === undefined;
+    if (errorCode(error) === 'ENOTDIR' || (isGone && existsSync(dirname(folder)))) return [];
+    throw error;
+  });
 }
 
 async function withFile<Result>(

@@ -1,5 +1,5 @@
 /** Lets the event loop run between parts of a long job. */
-import { realTime } from '@htkv/store/internal';
+import { realTime } from './real-time.ts';
 
 const SLICE_MS = 5;
 

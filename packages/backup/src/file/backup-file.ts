@@ -16,7 +16,8 @@ import {
   type SnapshotPosition,
 } from '@htkv/engine';
 
-import { inputFailure } from '../terminal/failure.ts';
+/** Reports progress; a rejection ends the work. `total` is known while a file is read, and not while it is written. */
+export type OnBytes = (done: number, total: number | undefined) => Promise<void>;
 
 const BACKUP_START = 'htkv-backup 1\n';
 /** The header line of a folder backup. It has the same length as `BACKUP_START`. */
@@ -82,8 +83,8 @@ export async function statedLogSize(start: SnapshotChunks): Promise<number | und
   return maxLogSize;
 }
 
-/** Reads the whole file once and verifies it. Throws `CLI_BACKUP_DAMAGED` or `CLI_INPUT`. */
-export async function verifyBackup(
+/** Reads the whole file once and verifies it. Throws `BACKUP_DAMAGED` or `STORAGE_IO`. */
+export async function verifyDigest(
   path: string,
   onBytes: (done: number, total: number) => Promise<void>,
   header: string = BACKUP_START,
@@ -112,7 +113,7 @@ export async function verifyBackup(
     return { entries: Number(said[1]), bytes, body };
   } catch (error) {
     if (error instanceof CodedError || errorCode(error) === undefined) throw error;
-    throw inputFailure(`cannot read the backup ${path}`, error);
+    throw unreadable(path, error);
   }
 }
 
@@ -128,7 +129,7 @@ async function textOf(path: string, start: number, end: number): Promise<string>
 
 function laterFormat(path: string, format: string): CodedError {
   return new CodedError(
-    'CLI_BACKUP_DAMAGED',
+    'BACKUP_DAMAGED',
     `${path} is damaged, or in the format ${format} of a later version`,
     {
       details: { path },
@@ -136,8 +137,28 @@ function laterFormat(path: string, format: string): CodedError {
   );
 }
 
+export function unreadable(path: string, cause: unknown): CodedError {
+  return new CodedError('STORAGE_IO', `cannot read the backup ${path} (${errorCode(cause)})`, {
+    details: { path },
+    cause,
+  });
+}
+
 export function notWhole(path: string): CodedError {
-  return new CodedError('CLI_BACKUP_DAMAGED', `${path} is no backup, or not whole, or was changed`, {
+  return new CodedError('BACKUP_DAMAGED', `${path} is no backup, or not whole, or was changed`, {
     details: { path },
   });
+}
+
+export async function* metered(
+  chunks: AsyncIterable<Uint8Array>,
+  onBytes: OnBytes,
+  total?: number,
+): AsyncGenerator<Uint8Array, void, undefined> {
+  let done = 0;
+  for await (const chunk of chunks) {
+    done += chunk.length;
+    await onBytes(done, total);
+    yield chunk;
+  }
 }

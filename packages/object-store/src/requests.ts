@@ -3,16 +3,15 @@
  * progress. So a healthy bucket serves any amount of reads, and one that hangs fails every caller in time.
  */
 import { errorCode } from '@htkv/state';
+import { TIMER_MS_MAX } from '@htkv/store/internal';
 
-import { tierClosed } from '../base/failure.ts';
+import { tierClosed } from './failure.ts';
 import { LIST_PAGE, listAll, type ListedObject, type PagedObjectStore } from './listing.ts';
 import type { ObjectStore } from './object-store.ts';
 
 const READS_MAX = 24;
 /** A request that reports no progress has one time-out per this many bytes. */
 const BYTES_PER_TIMEOUT = 4 * 1024 * 1024;
-/** Timers have 32 bits, and a longer one would fire at once. */
-export const TIMER_MS_MAX: number = 2 ** 31 - 1;
 
 export interface Timeouts {
   readonly readTimeoutMs: number;

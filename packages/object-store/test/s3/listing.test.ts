@@ -3,12 +3,12 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-import type { ObjectStore } from '@htkv/tiering';
+import type { ObjectStore } from '@htkv/object-store/internal';
 import { expect, onTestFinished, test } from 'vitest';
 
-import { listAll } from '../../src/objects/listing.ts';
-import { Requests } from '../../src/objects/requests.ts';
-import { openS3 } from '../../src/objects/s3-objects.ts';
+import { listAll } from '../../src/listing.ts';
+import { Requests } from '../../src/requests.ts';
+import { openS3 } from '../../src/s3-objects.ts';
 import { loopback } from './s3-server.ts';
 
 /** Responses by `token T`, `after NAME` or `first`. Any other request gets the first page again. */

@@ -1,0 +1,38 @@
+/** What restores of files and of continuous backups share. */
+import { fillDirectory } from '@htkv/engine/internal';
+import { ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
+import { shown } from '@htkv/store/internal';
+
+import { backupFailure } from './failure.ts';
+
+/** As {@link fillDirectory}. Rejects with `BACKUP_TARGET_TAKEN` unless the directory is missing or empty. */
+export async function fillTarget<Result>(
+  dataDir: string,
+  build: (directory: string) => Promise<Result>,
+): Promise<Result> {
+  if (typeof dataDir !== 'string' || dataDir === '' || dataDir.includes('\0'))
+    throw new ArgumentTypeError(`expected dataDir to be the path of a directory, got ${shown(dataDir)}`);
+  const unusable = (cause: unknown): Error => {
+    const code = errorCode(cause) === 'ENOSPC' ? 'STORAGE_NO_SPACE' : 'STORAGE_IO';
+    return new CodedError(code, `cannot fill ${dataDir}: ${errorCode(cause)}`, {
+      details: { path: dataDir },
+      cause,
+    });
+  };
+  const taken = (): Error =>
+    backupFailure(
+      'BACKUP_TARGET_TAKEN',
+      `expected ${dataDir} to be an empty directory or a new name; nothing was done`,
+      { path: dataDir },
+    );
+  const unreadable = (_: string, cause: unknown): Error =>
+    errorCode(cause) === 'ENOTDIR' ? taken() : unusable(cause);
+  return fillDirectory(dataDir, { taken, unreadable, unwritable: unusable }, build);
+}
+
+/** Throws a `TypeError`, or the reason of an aborted signal. */
+export function checkSignal(signal: AbortSignal | undefined): void {
+  if (signal !== undefined && !(signal instanceof AbortSignal))
+    throw new ArgumentTypeError(`expected signal to be an AbortSignal, got ${shown(signal)}`);
+  signal?.throwIfAborted();
+}

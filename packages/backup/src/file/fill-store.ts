@@ -1,0 +1,45 @@
+/** Fills a new store, and reads it back. */
+import { checkFiles, CodedError, SingleNodeEngine } from '@htkv/engine';
+import { realTime } from '@htkv/store/internal';
+
+export interface NewStore {
+  readonly dataDir: string;
+  readonly maxLogSize?: number | undefined;
+}
+
+/** Creates a store, fills it, closes it and checks it. */
+export async function fillStore<Result>(
+  store: NewStore,
+  signal: AbortSignal | undefined,
+  fill: (engine: SingleNodeEngine) => Promise<Result>,
+): Promise<Result> {
+  const engine = await SingleNodeEngine.open(store);
+  let result: Result;
+  try {
+    result = await fill(engine);
+  } finally {
+    await engine.close();
+  }
+  await requireUndamaged(store.dataDir, signal);
+  return result;
+}
+
+async function requireUndamaged(directory: string, signal: AbortSignal | undefined): Promise<void> {
+  let damages = 0;
+  for (const { findings } of checkFiles(directory)) {
+    // Lets the event loop run, so that an interruption is noticed.
+    await realTime.nextTurn();
+    signal?.throwIfAborted();
+    damages += findings.filter(({ severity }) => severity === 'damage').length;
+  }
+  if (damages > 0) throw storeDamaged(damages);
+  signal?.throwIfAborted();
+}
+
+export function storeDamaged(damages: number): CodedError {
+  return new CodedError(
+    'STORAGE_CORRUPT',
+    'the new store does not have what was written to it; check the disk and the backup',
+    { details: { damages } },
+  );
+}

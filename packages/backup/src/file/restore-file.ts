@@ -1,0 +1,169 @@
+/** Fills a new directory from a backup of any kind. */
+import { createReadStream, statSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { CodedError, errorCode, type BackupReport, type SingleNodeEngine } from '@htkv/engine';
+import { installBackup, type BackupContents } from '@htkv/engine/internal';
+import { ArgumentTypeError } from '@htkv/state';
+import { checkKnownOptions } from '@htkv/store';
+
+import { checkSignal, fillTarget } from '../base/restore-target.ts';
+import {
+  beginsSnapshot,
+  isFolderBackup,
+  metered,
+  statedLogSize,
+  unreadable,
+  verifyDigest,
+  type OnBytes,
+} from './backup-file.ts';
+import { fillStore, storeDamaged } from './fill-store.ts';
+import { readFolderBackup } from './folder-backup.ts';
+import { mendAfterLoss } from './mend-after-loss.ts';
+
+export interface FileRestoreOptions {
+  /** A file from `engine.backup()` or `htkvctl backup`. */
+  readonly file: string;
+  /** A directory that is empty or does not exist. */
+  readonly dataDir: string;
+  /** Default: that of the original, or twice the size of the file if that is more. */
+  readonly maxLogSize?: number | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface FileRestoreReport extends Omit<BackupReport, 'bytes'> {
+  /** What an operator has to know, such as the repairs for keys that the backup skipped. */
+  readonly warnings: readonly string[];
+}
+
+interface Run extends FileRestoreOptions {
+  readonly onBytes: OnBytes;
+  readonly notes: string[];
+}
+
+const LOG_BYTES_MAX = 2 ** 40;
+
+const SAVED_NAMESPACES =
+  'the file is one of saveAll or saveNamespace: this store has its raw records, and no namespaces; loadAll of a StorageManager restores those';
+
+const NO_HIGHEST_VERSION =
+  'this backup is of an older release, and lacks the versions of deleted keys: those may be given again, also as fencing tokens';
+
+/**
+ * Restores a backup file into `dataDir`, which opens only once it is complete and checked. Rejects with `BACKUP_DAMAGED`,
+ * `BACKUP_TARGET_TAKEN`, or `STORAGE_IO` if the file cannot be read; the directory is then left as it was.
+ */
+export async function restoreFile(options: FileRestoreOptions): Promise<FileRestoreReport> {
+  checkKnownOptions(options, ['file', 'dataDir', 'maxLogSize', 'signal'], 'options');
+  const { file, signal } = options;
+  if (typeof file !== 'string') throw new ArgumentTypeError('file must be the path of a backup file');
+  checkSignal(signal);
+  return fillTarget(options.dataDir, (dataDir) =>
+    unpackFile({ ...options, dataDir }, async () => signal?.throwIfAborted()).catch((error: Error) => {
+      throw error !== signal?.reason && 'syscall' in error ? unreadable(file, error) : error;
+    }),
+  );
+}
+
+/** Writes directly to `dataDir`, which the caller removes after a failure. */
+export async function unpackFile(options: FileRestoreOptions, onBytes: OnBytes): Promise<FileRestoreReport> {
+  const run: Run = { ...options, onBytes, notes: [] };
+  return { ...(await restoreAnyKind(run)), warnings: run.notes };
+}
+
+function restoreAnyKind(run: Run): Promise<BackupContents> {
+  const { file, onBytes } = run;
+  if (isFolderBackup(file)) return restoreFolder(run);
+  const { size } = statSync(file);
+  // Records take more space in a log than in a backup.
+  return beginsSnapshot(file)
+    ? restoreStore(run, metered(createReadStream(file), onBytes, size), 2 * size)
+    : restoreEntries(run, 2 * size);
+}
+
+async function restoreFolder(run: Run): Promise<BackupContents> {
+  const restored = await readFolderBackup(run.file, run.onBytes, async (snapshot, index) => {
+    const notes: string[] = [];
+    const contents = await restoreStore(
+      { ...run, notes, dataDir: join(run.dataDir, String(index)) },
+      snapshot,
+      0,
+    );
+    run.notes.push(...notes.map((note) => `store ${index}: ${note}`));
+    return contents;
+  });
+  run.notes.push(`a folder of ${restored.stores} ${restored.stores === 1 ? 'store' : 'stores'}`);
+  return restored;
+}
+
+async function restoreStore(
+  { file, dataDir, maxLogSize: given, signal, notes }: Run,
+  snapshot: AsyncGenerator<Uint8Array, void, undefined>,
+  logBytesMin: number,
+): Promise<BackupContents> {
+  const first = await snapshot.next();
+  const start = first.done === true ? [] : [first.value];
+  async function* whole(): AsyncGenerator<Uint8Array, void, undefined> {
+    yield* start;
+    yield* snapshot;
+  }
+  try {
+    const maxLogSize = given ?? logSizeFor(Math.max(logBytesMin, (await statedLogSize(start)) ?? 0));
+    return await fillStore({ dataDir, maxLogSize }, signal, async (engine) => {
+      const contents = await installBackup(engine, whole());
+      if (contents.skipped !== undefined) notes.push(...(await mendAfterLoss(engine, contents.skipped)));
+      if (holdsSavedNamespaces(engine)) notes.push(SAVED_NAMESPACES);
+      return contents;
+    });
+  } catch (cause) {
+    if (errorCode(cause) !== 'STATE_MALFORMED_SNAPSHOT') throw cause;
+    const message = `${file} is not whole, or was changed: ${(cause as Error).message} (STATE_MALFORMED_SNAPSHOT)`;
+    throw new CodedError('BACKUP_DAMAGED', message, { details: { path: file }, cause });
+  } finally {
+    await snapshot.return();
+  }
+}
+
+/** The format `htkv-backup 1`, which has nothing but entries. */
+async function restoreEntries(
+  { file, dataDir, maxLogSize: given, signal, onBytes, notes }: Run,
+  logBytesMin: number,
+): Promise<BackupContents> {
+  const { readCborEntries } = await import('./cbor-entries.ts');
+  const backup = await verifyDigest(file, onBytes);
+  notes.push(NO_HIGHEST_VERSION);
+  return fillStore({ dataDir, maxLogSize: given ?? logSizeFor(logBytesMin) }, signal, async (engine) => {
+    let done = 0;
+    for await (const entries of readCborEntries(backup.body())) {
+      const commands = entries.map(({ key, value, version, timestamp, expiresAt }) => ({
+        type: 'set' as const,
+        key,
+        value,
+        version,
+        timestamp,
+        expiresAt,
+      }));
+      await engine.submitBatch(commands, { durability: 'os', atomic: 'perItem' });
+      done += entries.length;
+      await onBytes(done, backup.entries);
+    }
+    await engine.flush();
+    // The digest is valid, so the file was written with a wrong number of entries.
+    if (done !== backup.entries) throw storeDamaged(1);
+    return { entries: done };
+  });
+}
+
+function logSizeFor(bytes: number): number | undefined {
+  return Math.min(bytes, LOG_BYTES_MAX) || undefined;
+}
+
+/**
+ * A file of `saveAll` is a portable snapshot too. Its first record, under a key of three zero bytes, names
+ * its first namespace.
+ */
+function holdsSavedNamespaces(engine: SingleNodeEngine): boolean {
+  // A value in object storage cannot be read here, and such a file has none.
+  if (engine.stats().hasValuesOutside) return false;
+  return /^\{"name":".*","config":/s.test(new TextDecoder().decode(engine.get(new Uint8Array(3))));
+}

@@ -1,0 +1,21 @@
+/** What the cold tier and continuous backup share. Internal: it may change in each version. */
+export { tierClosed, tieringFailure } from '../failure.ts';
+export { MemoryObjects } from '../memory-objects.ts';
+export type { ObjectStoreFault } from '../memory-objects.ts';
+export type { ObjectStore } from '../object-store.ts';
+export { openLocation } from '../open-location.ts';
+export type { BucketSettings } from '../open-location.ts';
+export { Requests } from '../requests.ts';
+export { openS3 } from '../s3-objects.ts';
+export { S3_OPTION_NAMES } from '../s3-options.ts';
+export type { S3Credentials, S3Options } from '../s3-options.ts';
+export {
+  ACCESS_VARIABLES,
+  accessFrom,
+  flagName,
+  NO_CREDENTIALS,
+  oneOf,
+  S3_VARIABLES,
+  s3OptionsFrom,
+} from '../variables.ts';
+export type { Syntax, Variable, VariableSource } from '../variables.ts';

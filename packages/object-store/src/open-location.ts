@@ -1,0 +1,85 @@
+/** Chooses the object store for a location: an S3 bucket, a directory, or an object store of the caller. */
+import { resolve, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { makeDirectory } from '@htkv/engine/internal';
+import { ArgumentRangeError, ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
+import { checkKnownOptions } from '@htkv/store';
+import { hasMembers, shown } from '@htkv/store/internal';
+
+import { DirectoryObjects } from './directory-objects.ts';
+import type { ObjectStore } from './object-store.ts';
+import type { Timeouts } from './requests.ts';
+import { openS3 } from './s3-objects.ts';
+import { S3_OPTION_NAMES, type S3Options } from './s3-options.ts';
+import { ACCESS_VARIABLES, NO_CREDENTIALS, s3OptionsFrom } from './variables.ts';
+
+/** How to reach the bucket of an `s3:` URL. */
+export type BucketSettings = Partial<Omit<S3Options, 'bucket' | 'prefix'>>;
+
+const SETTING_NAMES: readonly string[] = S3_OPTION_NAMES.filter(
+  (name) => name !== 'bucket' && name !== 'prefix',
+);
+
+export interface LocationOptions {
+  readonly s3: BucketSettings | undefined;
+  readonly timeouts: Timeouts;
+  /** The store that will be written to the location. With it, a missing directory is created. */
+  readonly dataDir: string | undefined;
+}
+
+/** Makes no request. Rejects with a `TypeError` or `RangeError`. */
+export async function openLocation(
+  location: string | URL | ObjectStore,
+  { s3, timeouts, dataDir }: LocationOptions,
+): Promise<ObjectStore> {
+  const text = location instanceof URL ? location.href : location;
+  if (typeof text === 'string' && /^s3:\/\//i.test(text)) return openS3(s3OptionsOf(text, s3), timeouts);
+  if (s3 !== undefined) throw new ArgumentRangeError('expected the option s3 only with a URL s3://');
+  if (hasMembers<ObjectStore>(text, 'put', 'read', 'remove') && typeof text.list === 'function') return text;
+  // One letter before a colon is a drive of Windows. Any other scheme may come with a password, so it is not shown.
+  if (
+    typeof text !== 'string' ||
+    text === '' ||
+    text.includes('\0') ||
+    /^(?!file:)[a-z][\w+.-]+:/i.test(text)
+  )
+    throw new ArgumentTypeError('expected s3://bucket/prefix, a directory, or an ObjectStore with list');
+  const directory = /^file:/i.test(text) ? fileURLToPath(text) : resolve(text);
+  // Beside other files the store would no longer open.
+  if (dataDir !== undefined && `${directory}${sep}`.startsWith(`${resolve(dataDir)}${sep}`))
+    throw new ArgumentRangeError(
+      `expected the directory of a backup to be outside of the store in ${dataDir}`,
+    );
+  try {
+    if (dataDir !== undefined) makeDirectory(directory);
+  } catch (cause) {
+    throw new CodedError('TIERING_BUCKET_MISSING', `cannot create ${directory}: ${errorCode(cause)}`, {
+      cause,
+    });
+  }
+  return new DirectoryObjects(directory);
+}
+
+function s3OptionsOf(url: string, settings: BucketSettings = {}): S3Options {
+  checkKnownOptions(settings, SETTING_NAMES, 's3');
+  const [, bucket, path = ''] = /^s3:\/\/([\w.-]+)(?:\/+([^?#]*?)\/*)?$/i.exec(url) ?? [];
+  if (bucket === undefined)
+    throw new ArgumentRangeError('expected s3://bucket/prefix, without credentials or a query');
+  const given = Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));
+  const location = { ...given, bucket, prefix: path === '' ? '' : `${path}/` };
+  if (settings.credentials !== undefined)
+    return { region: 'us-east-1', credentials: settings.credentials, ...location };
+  const found = s3OptionsFrom(
+    {
+      env: { ...process.env, S3_BUCKET: bucket },
+      wrong: (name, expected, text) =>
+        new ArgumentRangeError(`expected ${name} to be ${expected}, got ${shown(text)}`),
+    },
+    ACCESS_VARIABLES,
+  );
+  if (found !== undefined) return { ...found, ...location };
+  throw new CodedError(
+    'TIERING_DENIED',
+    `no credentials for the bucket ${bucket}: give s3.credentials, or set ${NO_CREDENTIALS}`,
+  );
+}

@@ -40,7 +40,7 @@ const OTHER_COMMANDS = ['inspect', 'salvage', 'restore', 'user', 'apikey', 'comp
 const COMMANDS = [...STORE_COMMANDS, ...OTHER_COMMANDS];
 /** As the program lists them. */
 const NAMES =
-  'put, get, delete, has, list, scan, keys, count, watch, import, export, bench, stats, segments, space, inspect, ' +
+  'put, get, delete, has, list, scan, keys, count, watch, console, collection, queue, import, export, bench, stats, segments, space, inspect, ' +
   'compact, checkpoint, check, salvage, backup, backups, restore, upgrade, tier, cluster, unlock, reset-clock, list-users, user, apikey, rewrap, ' +
   'shell, completion';
 const GROUPS = [

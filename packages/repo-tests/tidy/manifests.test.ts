@@ -117,7 +117,10 @@ const ofCluster = ['@nats-io/jetstream', '@nats-io/transport-node'];
 const fromOutside: Readonly<Record<string, readonly string[]>> = {
   // Its bundle has the packages of the workspace inside, and takes what they take.
   'apps/htkv-server': [...[...ofServer, ...ofCluster, 'bcryptjs'].toSorted(), '@aws-sdk/client-s3'],
-  'apps/htkvctl': ['@clack/prompts', 'bcryptjs', 'cbor-x', 'cli-table3', 'commander', '@aws-sdk/client-s3'],
+  'apps/htkvctl': [
+    ...[...ofServer, '@clack/prompts', 'bcryptjs', 'cli-table3', 'commander'].toSorted(),
+    '@aws-sdk/client-s3',
+  ],
   // Each is needed by one entry point only, and installed by those who use that.
   'packages/adapters': ['abstract-level', 'keyv', 'unstorage'],
   'packages/auth': ['cbor-x'],

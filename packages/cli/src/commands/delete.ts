@@ -21,6 +21,7 @@ import { confirmOrRefuse } from '../context/prompts.ts';
 import { confirmDone, say } from '../context/say.ts';
 import { changeStoreAt, directoryOf, readStoreAt, type StoreLocation } from '../context/store-location.ts';
 import { grouped } from '../print/plain-table.ts';
+import { foldersCutBy, managedFolderOf, warnOfRawWrites } from '../store/raw-writes.ts';
 import { allOption, hiddenIn, partsOf, showsAll, type AllOption } from '../store/visible-keys.ts';
 import { counted } from '../terminal/counted.ts';
 import { conditionFailed, keyNotFound, usage } from '../terminal/failure.ts';
@@ -81,10 +82,11 @@ export const addDelete: CommandDefinition = (program, context) => {
         )
           return store.delete(key, { ifVersion, durability: 'disk' });
         if (ignoreMissing !== true) throw keyNotFound();
-        return 'removed';
+        return undefined;
       });
-      if (json === true) await stdout.writeJson({ outcome });
+      if (json === true) await stdout.writeJson({ outcome: outcome ?? 'removed' });
       if (outcome === 'conflict') throw conditionFailed();
+      if (outcome !== undefined) await warnOfRawWrites(context, [managedFolderOf(key)]);
       if (json !== true) await confirmDone(context, 'removed, on disk');
     });
 };
@@ -99,7 +101,8 @@ async function deleteRange(
   const isAll = showsAll(location, options);
   const found = await readStoreAt(location, async (store) => {
     const count = await store.count(range);
-    return { count, hidden: directoryOf(location) === undefined ? 0 : await hiddenIn(store, range) };
+    const cut = await foldersCutBy(store, range);
+    return { count, cut, hidden: directoryOf(location) === undefined ? 0 : await hiddenIn(store, range) };
   });
   if (found.count === 0 && options.ignoreMissing !== true) throw keyNotFound();
   // A range that holds nothing but records of users and API keys can only mean these.
@@ -108,6 +111,7 @@ async function deleteRange(
   if (found.count > 0) {
     const hidden = records === 0 ? '' : `, ${grouped(records)} of them of users and API keys`;
     const question = `Delete ${counted(grouped(found.count - spared), 'keys')}${hidden}? There is no way back.`;
+    await warnOfRawWrites(context, found.cut);
     await confirmOrRefuse(context, question, options.yes === true);
   }
   const parts = spared > 0 ? partsOf(range) : [range];

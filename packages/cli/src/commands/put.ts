@@ -17,6 +17,7 @@ import {
 } from '../context/command-context.ts';
 import { confirmDone, say } from '../context/say.ts';
 import { changeStoreAt } from '../context/store-location.ts';
+import { managedFolderOf, warnOfRawWrites } from '../store/raw-writes.ts';
 import { conditionFailed } from '../terminal/failure.ts';
 
 interface PutOptions extends EncodingOptions, JsonOption {
@@ -78,6 +79,7 @@ export const addPut: CommandDefinition = (program, context) => {
       );
       if (options.json === true) await stdout.writeJson({ outcome });
       if (outcome === 'conflict') throw conditionFailed();
+      await warnOfRawWrites(context, [managedFolderOf(key)]);
       if (options.json === true) return;
       await confirmDone(context, 'on disk');
     });

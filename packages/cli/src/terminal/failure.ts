@@ -121,5 +121,11 @@ export function reportedCode(error: unknown): string {
 /** The line that is printed for an error, with its line end. */
 export function errorLine(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error);
-  return `error: ${withoutControls(message)} (${reportedCode(error)})\n`;
+  return `error: ${withoutControls(message)}${adviceFor(error)} (${reportedCode(error)})\n`;
+}
+
+/** The message of a held lock recommends `open`, which does not help every command. */
+function adviceFor(error: unknown): string {
+  if (errorCode(error) !== 'STORAGE_LOCKED' || !('pid' in ((error as CodedError).details ?? {}))) return '';
+  return '. put, delete, import, queue and console can write next to a program that uses open(); for other commands, stop the program or use --url';
 }

@@ -49,7 +49,7 @@ export function* shownPieces(bytes: Uint8Array): Generator<string, void, undefin
 }
 
 /** `value` as JSON that no terminal takes for a command and no program for several lines. */
-export function jsonText(value: object | string): string {
+export function jsonText(value: object | string | number | boolean | null): string {
   const text = JSON.stringify(value);
   if (!BEYOND_ASCII.test(text)) return text;
   let safe = '';

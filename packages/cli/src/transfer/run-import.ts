@@ -9,10 +9,12 @@ import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { changeStoreAt, directoryOf, readStoreAt, type StoreLocation } from '../context/store-location.ts';
 import { isForeignAuthRecord } from '../store/auth-keys.ts';
+import { warnOfRawWrites } from '../store/raw-writes.ts';
 import { inputFailure, keyTaken, usage } from '../terminal/failure.ts';
 import { EntryDigest } from './entry-digest.ts';
 import { hasExpired, importEntries, type Existing } from './import-entries.ts';
 import { openImportSource } from './import-source.ts';
+import { ImportedFolders } from './imported-folders.ts';
 import { readResumeFile, removeResumeFile, writeResumeFile, type ImportState } from './resume-file.ts';
 
 export interface ImportRequest {
@@ -54,7 +56,7 @@ export const runImport: Run = async (context, request, notes, signal) => {
   const { location, path, resume, existing, keepsVersions } = request;
   // A file can be read twice: then nothing at all is changed if one of its keys is there.
   if (existing === 'fail' && path !== undefined && request.skip === 0 && resume === undefined) {
-    const { existing: taken } = await dryRun(context, request, notes, signal);
+    const { existing: taken } = await countEntries(context, request, notes, signal, new ImportedFolders());
     if (taken > 0) throw keyTaken();
     notes.clear();
   }
@@ -66,6 +68,7 @@ export const runImport: Run = async (context, request, notes, signal) => {
   const skip = state.entries;
   let done = skip;
   let isDone = false;
+  const folders = new ImportedFolders();
   try {
     const count = await changeStoreAt(location, state.storeId === undefined, async (store) => {
       const directory = directoryOf(location);
@@ -73,7 +76,7 @@ export const runImport: Run = async (context, request, notes, signal) => {
       if (state.storeId !== undefined && state.storeId !== storeId) {
         throw usage(`${resume} is of an import into another store`);
       }
-      return importEntries(store, entries, {
+      const imported = await importEntries(store, folders.track(store, entries), {
         skip,
         digest,
         keepsVersions,
@@ -91,6 +94,8 @@ export const runImport: Run = async (context, request, notes, signal) => {
           await progress.at(source.doneBytes(), source.totalBytes, `${durable} entries on disk`);
         },
       });
+      if (!signal.aborted) await folders.acceptNew(store);
+      return imported;
     });
     isDone = !signal.aborted;
     if (resume !== undefined && isDone) removeResumeFile(resume);
@@ -99,6 +104,7 @@ export const runImport: Run = async (context, request, notes, signal) => {
     return { entries: count.done - skipped - kept - leftOut, expired, skipped, stale, existing: kept };
   } finally {
     await progress.end();
+    if (done > skip) await warnOfRawWrites(context, folders.suspect);
     if (!isDone && done > 0) {
       await say(context, `${done} entries of the file are on disk: continue with --skip ${done}`);
     }
@@ -107,6 +113,20 @@ export const runImport: Run = async (context, request, notes, signal) => {
 
 /** Reads everything, and creates and changes nothing. */
 export const dryRun: Run = async (context, request, notes, signal) => {
+  const folders = new ImportedFolders();
+  const result = await countEntries(context, request, notes, signal, folders);
+  await folders.acceptNew();
+  await warnOfRawWrites(context, folders.suspect);
+  return result;
+};
+
+async function countEntries(
+  context: CommandContext,
+  request: ImportRequest,
+  notes: ImportNotes,
+  signal: AbortSignal,
+  folders: ImportedFolders,
+): Promise<ImportResult> {
   const source = await openImportSource(request.path, context.io.stdin, { ...request, notes, signal });
   const progress = progressOf(context);
   const countAll = async (store?: KvStore): Promise<ImportResult> => {
@@ -114,7 +134,7 @@ export const dryRun: Run = async (context, request, notes, signal) => {
     let entries = 0;
     let expired = 0;
     let existing = 0;
-    for await (const some of noted(source.entries, notes)) {
+    for await (const some of folders.track(store, noted(source.entries, notes))) {
       if (signal.aborted) break;
       const taken = some
         .slice(Math.max(0, request.skip - read))
@@ -138,7 +158,7 @@ export const dryRun: Run = async (context, request, notes, signal) => {
   } finally {
     await progress.end();
   }
-};
+}
 
 /** Notes what an import puts where something else is expected. */
 async function* noted(

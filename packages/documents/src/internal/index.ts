@@ -5,3 +5,6 @@ export { PLAIN_VALUES, PlainValues } from '../collections/plain-values.ts';
 export type { LocalStore } from '../collections/plain-values.ts';
 export { markIndexes } from '../indexes/after-loss.ts';
 export type { CursorOptions } from '../indexes/cursor.ts';
+export { COLLECTIONS, StoredCollection } from '../browsing/stored-collection.ts';
+export type { CollectionSummary } from '../browsing/stored-collection.ts';
+export { ENCRYPTED, UNREADABLE, valueAsJson } from '../browsing/stored-values.ts';

@@ -3,6 +3,8 @@
  * three cases: the store has never had API keys, and this machine may do everything; the server was opened to
  * everyone, who may read and write; or a token is needed.
  */
+import { hash, timingSafeEqual } from 'node:crypto';
+
 import type { AuthService } from '@htkv/auth';
 import { mayHaveHadUsers } from '@htkv/auth/internal';
 import type { ClusterStore } from '@htkv/cluster';
@@ -25,6 +27,8 @@ export interface AccessOptions {
   /** The origins of other sites whose pages may send requests. */
   readonly origins: readonly string[];
   readonly counts: SharedCounts;
+  /** If set, this token may read and write, and every other request is refused. */
+  readonly onlyToken?: string | undefined;
 }
 
 /** A long-running request, whose permission is rechecked while it runs. */
@@ -37,6 +41,7 @@ export interface LongRequest {
 
 const THIS_MACHINE = new Caller(['admin']);
 const EVERYONE = new Caller(['write']);
+const LINK_HOLDER = new Caller(['write'], 'link');
 
 /** How often the tokens of long requests are checked. */
 const RECHECK_MS = 400;
@@ -96,6 +101,11 @@ export class AccessControl {
   async identify(request: FastifyRequest): Promise<void> {
     const { exchange } = request;
     const { authorization } = exchange;
+    const { onlyToken } = this.#options;
+    if (onlyToken !== undefined) {
+      exchange.caller = linkHolder(authorization, onlyToken);
+      return;
+    }
     exchange.caller = await (authorization === undefined
       ? this.#withoutToken(request)
       : this.#check(authorization));
@@ -183,4 +193,10 @@ export class AccessControl {
       'without a token, proxies, pages of other sites and other names of this machine are refused';
     throw new HttpFailure(403, 'SERVER_FOREIGN_REQUEST', reason);
   }
+}
+
+function linkHolder(authorization: string | undefined, token: string): Caller {
+  const digestOf = (text: string): Uint8Array => hash('sha256', text, 'buffer');
+  if (timingSafeEqual(digestOf(authorization ?? ''), digestOf(`Bearer ${token}`))) return LINK_HOLDER;
+  throw unauthenticated('open the link that htkvctl console printed');
 }

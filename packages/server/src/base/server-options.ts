@@ -6,6 +6,7 @@ import type { KvStore } from '@htkv/engine';
 import type { StorageManager } from '@htkv/namespaces';
 import type { TieredStore } from '@htkv/tiering';
 
+import type { PrivateConsole } from './private-console.ts';
 import type { ServedStore } from './served-store.ts';
 import type { StoreEngines } from './store-engines.ts';
 
@@ -77,6 +78,7 @@ export interface ResolvedOptions extends ServerOptions {
   readonly store: ServedStore;
   readonly engines: StoreEngines;
   readonly cluster: ClusterStore | undefined;
+  readonly privateConsole?: PrivateConsole | undefined;
 }
 
 export interface KvServer extends AsyncDisposable {

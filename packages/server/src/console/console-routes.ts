@@ -15,7 +15,9 @@ const HEADERS = {
   'cache-control': 'no-cache',
 };
 
-export function addConsoleRoutes(server: HttpServer): void {
+export function addConsoleRoutes(server: HttpServer, isPrivate: boolean): void {
+  const page = isPrivate ? CONSOLE_PAGE.replace('<body>', '<body data-private>') : CONSOLE_PAGE;
+
   // The program prints the root URL, so that redirects to the console.
   server.route({
     method: 'GET',
@@ -28,7 +30,7 @@ export function addConsoleRoutes(server: HttpServer): void {
     method: 'GET',
     url: '/console',
     schema: { hide: true },
-    handler: (_request, reply) => reply.headers(HEADERS).type('text/html; charset=utf-8').send(CONSOLE_PAGE),
+    handler: (_request, reply) => reply.headers(HEADERS).type('text/html; charset=utf-8').send(page),
   });
 
   server.route<{ Params: { readonly name: string } }>({

@@ -1,25 +1,32 @@
 /** `/console/session`: what the caller's token allows, so that the console offers only that. */
+import type { PrivateConsole } from '../base/private-console.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { findingsOf } from '../observation/store-damage.ts';
 
 /** `server` has to identify callers. The response is the `Session` of the page. */
-export function addSessionRoute(server: HttpServer, context: ServerContext): void {
+export function addSessionRoute(
+  server: HttpServer,
+  context: ServerContext,
+  privateConsole: PrivateConsole | undefined,
+): void {
   const { engines, namespaces, cluster } = context;
   server.route({
     method: 'GET',
     url: '/console/session',
     schema: { hide: true },
     handler: async ({ exchange: { caller } }, reply) => {
+      const mode = await privateConsole?.mode();
       const grants = [undefined, ...(namespaces?.listNamespaces() ?? [])].map((namespace) => ({
         namespace,
         read: outermost(caller.prefixesFor('read', namespace)),
-        write: outermost(caller.prefixesFor('write', namespace)),
+        write: mode === 'read-only' ? [] : outermost(caller.prefixesFor('write', namespace)),
       }));
       const findings = findingsOf(await engines.stats(), namespaces);
       return reply.header('cache-control', 'no-store').send({
         keyId: caller.keyId,
         scopes: caller.scopes,
+        mode,
         hasNamespaces: namespaces !== undefined,
         isNode: cluster !== undefined,
         ...(findings.length > 0 && { isDamaged: true }),

@@ -19,6 +19,8 @@ import { RequestPermission } from '../access/request-permission.ts';
 import { guardRoutes } from '../access/route-guard.ts';
 import type { ServedStore } from '../base/served-store.ts';
 import type { ResolvedOptions } from '../base/server-options.ts';
+import { addCollectionRoutes } from '../console/collection-routes.ts';
+import { addQueueRoutes } from '../console/queue-routes.ts';
 import { addSessionRoute } from '../console/session-route.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import { SharedCounts } from '../counts/shared-counts.ts';
@@ -58,6 +60,8 @@ const DATA_ROUTES = [
   addTreeRoutes,
   addBatchRoutes,
   addWatchRoutes,
+  addCollectionRoutes,
+  addQueueRoutes,
 ] as const;
 
 /** Records of users and API keys. */
@@ -161,7 +165,7 @@ export async function addGuardedRoutes(
   // The main thread handles the remaining routes.
   if (thread.handOn !== undefined) return;
   addStatsRoutes(server, context);
-  addSessionRoute(server, context);
+  addSessionRoute(server, context, options.privateConsole);
   addAdminRoutes(server, context);
   addTierRoutes(server, context);
   addBackupRoute(server, context);

@@ -11,6 +11,7 @@ import { closeAtFirstKey } from '../access/first-key.ts';
 import { DEFAULT_LIMITS, type CheckedLimits } from '../access/limits.ts';
 import { checkMasterKey, masterKeyNeeded } from '../access/master-key-check.ts';
 import { isLoopback } from '../access/request-source.ts';
+import type { PrivateConsole } from '../base/private-console.ts';
 import {
   DEFAULT_HOST,
   DEFAULT_PORT,
@@ -55,14 +56,24 @@ export async function startServer(
   settings: ServerOptions,
   thread: ThreadPart,
   placeholder?: AsyncDisposable,
+  privateConsole?: PrivateConsole,
 ): Promise<ThreadServer> {
-  const options = await resolved(settings);
+  const options = { ...(await resolved(settings)), privateConsole };
+  const isPrivate = privateConsole !== undefined;
   const { store, engines, cluster, auth, namespaces, backup, isOpen = false, origins = [], tls } = options;
   const { host = DEFAULT_HOST, port = DEFAULT_PORT, version = PACKAGE_VERSION } = options;
   const limits: CheckedLimits = { ...DEFAULT_LIMITS, ...given(options.limits ?? {}) };
-  const access = new AccessControl({ store, cluster, auth, isOpen, origins, counts: thread.counts });
+  const access = new AccessControl({
+    store,
+    cluster,
+    auth,
+    isOpen,
+    origins,
+    counts: thread.counts,
+    onlyToken: privateConsole?.token,
+  });
   const since = cluster?.position ?? 0;
-  const isLockedOut = await requireSafe(access, options, host, thread);
+  const isLockedOut = !isPrivate && (await requireSafe(access, options, host, thread));
   for (const layer of [store, namespaces ?? {}]) endInlineSyncs(layer);
 
   const server = createHttpServer(options, limits, thread);
@@ -70,14 +81,16 @@ export async function startServer(
   if (isLockedOut) server.log.warn(`${LOCKED_OUT}: make one with ${keyMaker}, or start with --trust-local`);
   const unused = unusedConnections(server);
   const open = openSockets(server);
-  await describeRoutes(server, version, cluster !== undefined);
+  if (!isPrivate) await describeRoutes(server, version, cluster !== undefined);
   if (origins.length > 0) {
     await server.register(cors, { origin: [...origins], methods: [...METHODS], exposedHeaders: '*' });
   }
-  await server.register(async (scope) =>
-    addHealthRoutes(scope as HttpServer, { store, engines, cluster, namespaces, backup, version }),
-  );
-  await server.register(async (scope) => addConsoleRoutes(scope as HttpServer));
+  // The health checks need no token.
+  if (!isPrivate)
+    await server.register(async (scope) =>
+      addHealthRoutes(scope as HttpServer, { store, engines, cluster, namespaces, backup, version }),
+    );
+  await server.register(async (scope) => addConsoleRoutes(scope as HttpServer, isPrivate));
   await server.register(async (scope) =>
     addGuardedRoutes(scope as HttpServer, options, access, limits, thread),
   );
@@ -87,7 +100,7 @@ export async function startServer(
   await server.listen(listenOptions);
   reloadCertificate(server, tls);
   // Only the main thread runs jobs.
-  if (thread.handOn === undefined) startChecks(server, options);
+  if (thread.handOn === undefined && !isPrivate) startChecks(server, options);
   if (namespaces !== undefined) void logUnnamed(namespaces, server.log);
   if (cluster !== undefined && !isOpen && !access.isClosed)
     server.server.once('close', closeAtFirstKey(cluster.replica, access, since, server.log));

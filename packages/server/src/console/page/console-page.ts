@@ -1,13 +1,18 @@
-/** The console. The fragment of the URL names what is shown: a tab, or `keys/KEY/NAMESPACE` with a hexadecimal key. */
+/** The console. The fragment of the URL names what is shown: `TAB` or `TAB/ITEM/NAMESPACE`. A key as the item is hexadecimal. */
+import { hexOfText } from './bytes.ts';
 import { changeView } from './change-view.ts';
+import { collectionView } from './collection-view.ts';
 import { discardDrafts, hasDrafts } from './drafts.ts';
 import { button, element, isConfirmed, notices, notify } from './elements.ts';
+import { keepUpdated } from './keep-updated.ts';
 import { KeySpace } from './key-space.ts';
 import { KeyView } from './key-view.ts';
 import { namespaceView } from './namespace-view.ts';
 import { nodeView } from './node-view.ts';
+import { queueView } from './queue-view.ts';
 import { askJson, hasStatus, hasToken, setToken, TOKEN_REFUSED, type Session } from './server.ts';
 import { signInView, TOKEN_NOT_VALID } from './sign-in-view.ts';
+import { spaceField } from './space-field.ts';
 import { statisticsView } from './statistics-view.ts';
 import { userView } from './user-view.ts';
 
@@ -17,6 +22,16 @@ interface Tab {
   readonly view: () => HTMLElement | Promise<HTMLElement>;
 }
 
+const MODES: Readonly<Record<NonNullable<Session['mode']>, string>> = {
+  joined: 'Connected to the application',
+  alone: 'The application is not running',
+  'read-only': 'Read-only: another program holds the store and does not share it',
+};
+const MODE_UPDATE_MS = 2000;
+const LINK_NEEDED = 'Open the link that htkvctl console printed. It changes each time the command starts.';
+
+/** Whether `htkvctl console` serves the page. A server's page ignores tokens in links, with which others could sign a user in. */
+const isPrivate = 'private' in document.body.dataset;
 const nav = element('nav');
 const account = element('div', { className: 'account' });
 const damage = element(
@@ -49,6 +64,7 @@ function leaveView(): AbortSignal {
 
 async function show(): Promise<void> {
   const signal = leaveView();
+  if (isPrivate) takeTokenOfLink();
   try {
     const session = await askJson<Session>('console/session');
     if (signal.aborted) return;
@@ -59,7 +75,8 @@ async function show(): Promise<void> {
         element('a', { href: linkTo(tab), ariaCurrent: tab === chosen ? 'page' : 'false' }, tab.name),
       ),
     );
-    showAccount(session);
+    if (isPrivate) showMode(session, signal);
+    else showAccount(session);
     damage.hidden = session.isDamaged !== true;
     const view = await chosen.view();
     if (!signal.aborted) main.replaceChildren(view);
@@ -72,13 +89,42 @@ async function show(): Promise<void> {
   }
 }
 
-function tabsOf({ scopes, grants, hasNamespaces, isNode }: Session, signal: AbortSignal): Tab[] {
+/** Removes the token from the address bar. */
+function takeTokenOfLink(): void {
+  const token = /^#token=(\w+)$/.exec(location.hash)?.[1];
+  if (token === undefined) return;
+  setToken(token);
+  history.replaceState(undefined, '', '#collections');
+}
+
+function tabsOf({ scopes, grants, hasNamespaces, isNode, mode }: Session, signal: AbortSignal): Tab[] {
   const spaces = grants.map((grant) => new KeySpace(grant));
   const outside = spaces.find(({ namespace }) => namespace === undefined);
   const isAdmin = scopes.includes('admin');
+  const folderTab = (name: string, view: typeof queueView): Tab => {
+    const tab = name.toLowerCase();
+    const root = hexOfText(`${tab}/`);
+    const own = spaces.filter(
+      (space) => space.mayRead(root) || space.readable.some((each) => each.startsWith(root)),
+    );
+    return {
+      name,
+      isOffered: own.length > 0,
+      view: async () => {
+        const { space, item } = linkedIn(own);
+        return element('div', {}, spaceField(tab, space, own), await view(space, item, signal));
+      },
+    };
+  };
   return [
     { name: 'Keys', isOffered: true, view: () => keyView(spaces) },
-    { name: 'Changes', isOffered: outside !== undefined, view: () => changeView(outside!, signal) },
+    folderTab('Collections', collectionView),
+    folderTab('Queues', queueView),
+    {
+      name: 'Changes',
+      isOffered: outside !== undefined && mode !== 'read-only',
+      view: () => changeView(outside!, signal),
+    },
     {
       name: 'Namespaces',
       isOffered: hasNamespaces && (isAdmin || spaces.some((space) => space !== outside)),
@@ -98,19 +144,35 @@ function linkTo({ name }: Tab): string {
   return `#${name.toLowerCase()}`;
 }
 
+/** The space and the item that the URL names, or else the first space. */
+function linkedIn(spaces: readonly KeySpace[]): { readonly space: KeySpace; readonly item: string } {
+  const [, item = '', namespace] = location.hash.split('/').map(decodeURIComponent);
+  const space = spaces.find((each) => each.namespace === namespace);
+  if (space !== undefined) return { space, item };
+  if (namespace !== undefined) notify(`The namespace ${namespace} does not exist, or may not be read.`);
+  return { space: spaces[0]!, item: '' };
+}
+
 async function keyView(spaces: readonly KeySpace[]): Promise<HTMLElement> {
-  const [, key = '', name] = location.hash.split('/');
-  const namespace = name === undefined ? undefined : decodeURIComponent(name);
-  const linked = spaces.find((each) => each.namespace === namespace);
-  const space = linked ?? spaces[0];
-  if (space === undefined) return element('p', {}, 'This API key may read no keys.');
-  if (linked === undefined && namespace !== undefined)
-    notify(`The namespace ${namespace} does not exist, or may not be read.`);
+  if (spaces.length === 0) return element('p', {}, 'This API key may read no keys.');
+  const { space, item: key } = linkedIn(spaces);
   // A link may be older than the token.
-  const isShown = space === linked && /^(?:[0-9a-f]{2})+$/.test(key) && space.mayRead(key);
+  const isShown = /^(?:[0-9a-f]{2})+$/.test(key) && space.mayRead(key);
   const view = new KeyView(space, spaces);
   await view.show(isShown ? key : undefined);
   return view.root;
+}
+
+function showMode(first: Session, signal: AbortSignal): void {
+  const [text, problem] = [element('span', { className: 'quiet' }), element('span', { role: 'alert' })];
+  account.replaceChildren(text, problem);
+  const update = async (): Promise<void> => {
+    const { mode } = await askJson<Session>('console/session');
+    text.textContent = MODES[mode!];
+    // The views offer other buttons now.
+    if (!signal.aborted && (mode === 'read-only') !== (first.mode === 'read-only')) void show();
+  };
+  void keepUpdated(update, problem, MODE_UPDATE_MS, signal);
 }
 
 function showAccount({ keyId, scopes }: Session): void {
@@ -129,7 +191,9 @@ function showSignIn(problem: string): void {
   nav.replaceChildren();
   account.replaceChildren();
   damage.hidden = true;
-  main.replaceChildren(signInView(problem, () => void show()));
+  main.replaceChildren(
+    isPrivate ? element('p', { role: 'alert' }, LINK_NEEDED) : signInView(problem, () => void show()),
+  );
 }
 
 /** Leaves nothing of the store in the page. */

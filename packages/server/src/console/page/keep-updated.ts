@@ -1,5 +1,9 @@
 /** Refreshes a view at intervals while it is shown. */
 
+/** A slow update, such as a count of a million keys, is followed by a pause this many times as long. */
+const PAUSE_FACTOR = 10;
+const PAUSE_MS_MAX = 15_000;
+
 /** Resolves after the first `update`. The message of a failed one is shown in `state`, until one succeeds. */
 export async function keepUpdated(
   update: () => Promise<void>,
@@ -8,11 +12,13 @@ export async function keepUpdated(
   signal: AbortSignal,
 ): Promise<void> {
   if (signal.aborted) return;
+  const beganAt = performance.now();
   try {
     await update();
     state.textContent = '';
   } catch (error) {
     state.textContent = (error as Error).message;
   }
-  setTimeout(() => void keepUpdated(update, state, intervalMs, signal), intervalMs);
+  const pauseMs = Math.min(PAUSE_FACTOR * (performance.now() - beganAt), PAUSE_MS_MAX);
+  setTimeout(() => void keepUpdated(update, state, intervalMs, signal), Math.max(intervalMs, pauseMs));
 }

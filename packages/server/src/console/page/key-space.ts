@@ -1,5 +1,6 @@
 /** The keys of one namespace, or those outside of namespaces, as far as the token reaches. Keys and prefixes are hexadecimal. */
 import { hexOfText, wholeCharacters } from './bytes.ts';
+import { confirmRawWrite } from './raw-writes.ts';
 import { ask, askJson, hasStatus, type Grant } from './server.ts';
 
 export interface TreeItem {
@@ -55,7 +56,25 @@ export class KeySpace {
 
   /** The link to a key, or to the space itself. */
   linkTo(key = ''): string {
-    return `#keys/${key}${this.namespace === undefined ? '' : `/${encodeURIComponent(this.namespace)}`}`;
+    return this.linkToName('keys', key);
+  }
+
+  /** The link to an item of a tab. */
+  linkToName(tab: string, name: string): string {
+    const parts = [tab, name.toWellFormed(), ...(this.namespace === undefined ? [] : [this.namespace])];
+    return `#${parts.map(encodeURIComponent).join('/')}`;
+  }
+
+  /** Calls one of the routes for collections and queues. */
+  readForConsole<Answer>(route: string, query: Readonly<Record<string, string>>): Promise<Answer> {
+    return askJson(`${this.#base}console/${route}?${new URLSearchParams(query)}`);
+  }
+
+  /** Resolves with the number of jobs that were still dead. */
+  async changeDeadJobs(action: 'retry' | 'discard', name: string, ids: readonly string[]): Promise<number> {
+    return (
+      await askJson<{ count: number }>(`${this.#base}console/dead-jobs/${action}`, 'POST', { name, ids })
+    ).count;
   }
 
   readTree(
@@ -79,6 +98,7 @@ export class KeySpace {
 
   /** Resolves with the number of keys that were deleted. */
   async deleteFolder(prefix: string): Promise<number> {
+    await confirmRawWrite(prefix);
     return (await askJson<{ deleted: number }>(this.#rangePath('entries', prefix), 'DELETE')).deleted;
   }
 
@@ -118,7 +138,8 @@ export class KeySpace {
   }
 
   /** Resolves with false, and writes nothing, if the key has another version than `version`; without one, if it exists. */
-  writeIf(key: string, content: Content, version: string | undefined): Promise<boolean> {
+  async writeIf(key: string, content: Content, version: string | undefined): Promise<boolean> {
+    await confirmRawWrite(key);
     const condition = version === undefined ? { 'if-none-match': '*' } : { 'if-match': version };
     return isConditionMet(this.write(key, content, condition));
   }
@@ -130,7 +151,8 @@ export class KeySpace {
   }
 
   /** Resolves with false, and deletes nothing, if the key has another version. */
-  deleteIf(key: string, version: string): Promise<boolean> {
+  async deleteIf(key: string, version: string): Promise<boolean> {
+    await confirmRawWrite(key);
     return isConditionMet(ask(this.#valuePath(key), { method: 'DELETE', headers: { 'if-match': version } }));
   }
 

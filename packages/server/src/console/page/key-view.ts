@@ -6,6 +6,7 @@ import { entryView, newEntryView, type PanelContext } from './entry-view.ts';
 import { folderView } from './folder-view.ts';
 import type { KeySpace } from './key-space.ts';
 import { KeyTree } from './key-tree.ts';
+import { spaceField } from './space-field.ts';
 
 const TYPING_MS = 150;
 
@@ -44,11 +45,10 @@ export class KeyView {
     });
     const create = button('New key', () => this.#showKey(NEW_KEY), { hidden: space.writable.length === 0 });
     const tools = element('div', { className: 'row' }, this.#search, create);
-    const hasChoice = spaces.some(({ namespace }) => namespace !== undefined);
     const list = element(
       'section',
       {},
-      ...(hasChoice ? [spaceField(space, spaces)] : []),
+      spaceField('keys', space, spaces),
       tools,
       this.#drafts,
       this.#tree.root,
@@ -121,17 +121,4 @@ export class KeyView {
     this.#drafts.replaceChildren(...(links.length === 0 ? [] : ['Not saved:', ...links]));
     this.#drafts.hidden = links.length === 0;
   }
-}
-
-function spaceField(chosen: KeySpace, spaces: readonly KeySpace[]): HTMLElement {
-  const options = spaces.map((space) =>
-    element(
-      'option',
-      { value: space.linkTo(), selected: space === chosen },
-      space.namespace === undefined ? 'No namespace' : `Namespace ${space.namespace}`,
-    ),
-  );
-  const field = element('select', { ariaLabel: 'Namespace' }, ...options);
-  field.addEventListener('change', () => (location.hash = field.value));
-  return element('div', { className: 'row' }, field);
 }

@@ -11,6 +11,8 @@ export interface Session {
   /** Absent without a token. */
   readonly keyId?: string;
   readonly scopes: readonly string[];
+  /** Only under `htkvctl console`. */
+  readonly mode?: 'joined' | 'read-only' | 'alone';
   readonly hasNamespaces: boolean;
   /** Whether the server is a node of a cluster. */
   readonly isNode: boolean;

@@ -1,0 +1,140 @@
+/** `collection`: lists collections and prints their documents as JSON. It needs no definitions, and changes nothing. */
+import type { Command } from 'commander';
+import {
+  COLLECTIONS,
+  ENCRYPTED,
+  PLAIN_VALUES,
+  StoredCollection,
+  UNREADABLE,
+  type CollectionSummary,
+} from '@htkv/documents/internal';
+import { CodedError, type KvStore } from '@htkv/engine';
+
+import {
+  addAnyStoreCommand,
+  addCommand,
+  jsonOption,
+  storeLocationOf,
+  type CommandContext,
+  type CommandDefinition,
+  type JsonOption,
+} from '../context/command-context.ts';
+import { say } from '../context/say.ts';
+import { holdStoreAt } from '../context/store-location.ts';
+import { printRows, type RowColumn } from '../print/print-rows.ts';
+import { foldersBelow } from '../store/folders.ts';
+import { unlessForbidden } from '../store/raw-writes.ts';
+import { readValues } from '../store/read-values.ts';
+import { counted } from '../terminal/counted.ts';
+import { keyNotFound, notInStore } from '../terminal/failure.ts';
+import { jsonText } from '../terminal/printable.ts';
+
+const LIST = 'htkvctl collection list --data-dir ./data';
+const GET = `htkvctl collection get --data-dir ./data users 1
+htkvctl collection get --data-dir ./data orders '["ada", 7]'`;
+const EXPORT = 'htkvctl collection export --data-dir ./data users | jq .value.email';
+const NAME = `the collection; ${PLAIN_VALUES} for the plain values of open()`;
+
+const COLUMNS: readonly RowColumn<CollectionSummary>[] = [
+  { title: 'name', align: 'left', of: ({ name }) => name },
+  { title: 'documents', align: 'right', of: ({ documents }) => documents },
+  {
+    title: 'indexes',
+    align: 'left',
+    of: ({ indexes }) =>
+      indexes
+        .map(({ name, unique, ready }) => name + (unique ? ' (unique)' : '') + (ready ? '' : ' (not ready)'))
+        .join(', ') || '-',
+  },
+];
+
+export const addCollection: CommandDefinition = (program, context) => {
+  const { io, stdout } = context;
+  const group = addCommand(program, 'collection', `${LIST}\n${GET}\n${EXPORT}`)
+    .summary('list collections, and print documents as JSON')
+    .description('List collections, and print their documents as JSON. Works while the application runs.');
+
+  addAnyStoreCommand(group, 'list', LIST)
+    .summary('list the collections')
+    .description(
+      `List the collections with their document counts and indexes. ${PLAIN_VALUES} has the plain values of open().`,
+    )
+    .addOption(jsonOption('one line of JSON for each collection'))
+    .action(async (options: JsonOption, command: Command) => {
+      const rows = await readValues(io, storeLocationOf(command, context), async (store) => {
+        const found: (CollectionSummary | undefined)[] = [];
+        for await (const folder of foldersBelow(store, COLLECTIONS))
+          found.push(await StoredCollection.inFolder(folder)?.summary(store));
+        return found.filter((summary) => summary !== undefined);
+      });
+      await printRows(context, options, COLUMNS, rows);
+      if (rows.length === 0) await say(context, 'the store has no collections');
+    });
+
+  addAnyStoreCommand(group, 'get', GET)
+    .summary('print one document')
+    .description('Print the document with KEY as JSON. Exit code 3 if there is none.')
+    .argument('<name>', NAME)
+    .argument('<key>', 'tried as JSON, such as 7, "7" or ["ada", 7], and then as a string')
+    .addOption(jsonOption('{"key":1,"value":{...}}, as export does'))
+    .action(async (name: string, key: string, options: JsonOption, command: Command) => {
+      const collection = new StoredCollection(name);
+      const found = await readValues(io, storeLocationOf(command, context), async (store) => {
+        const document = await collection.find(store, key);
+        if (document === undefined) await requireCollection(store, collection);
+        return document;
+      });
+      if (found === undefined) throw keyNotFound();
+      await stdout.write(`${jsonText(options.json === true ? found : found.value)}\n`);
+      await reportUndecoded(context, Number(found.value === ENCRYPTED), Number(found.value === UNREADABLE));
+    });
+
+  addAnyStoreCommand(group, 'export', EXPORT)
+    .summary('print all documents as JSON lines')
+    .description(
+      'Print each document as one line, {"key":1,"value":{...}}, in key order. This output cannot be imported; ' +
+        'to copy a collection, use htkvctl export --prefix.',
+    )
+    .argument('<name>', NAME)
+    .addOption(jsonOption('JSON lines, which is the default'))
+    .action(async (name: string, _options: JsonOption, command: Command) => {
+      const print = (store: KvStore): Promise<void> => printAll(context, store, new StoredCollection(name));
+      await readValues(io, storeLocationOf(command, context), print, holdStoreAt);
+    });
+};
+
+async function printAll(
+  context: CommandContext,
+  store: KvStore,
+  collection: StoredCollection,
+): Promise<void> {
+  await requireCollection(store, collection);
+  let [encrypted, unreadable] = [0, 0];
+  for await (const [key, entry] of store.fullEntries({ prefix: collection.prefix })) {
+    const document = collection.decode(key, entry);
+    if (document.value === ENCRYPTED) encrypted += 1;
+    if (document.value === UNREADABLE) unreadable += 1;
+    await context.stdout.writeJson(document);
+  }
+  await reportUndecoded(context, encrypted, unreadable);
+}
+
+async function requireCollection(store: KvStore, collection: StoredCollection): Promise<void> {
+  const exists = await unlessForbidden(collection.summary(store, { countMax: 1 }).then(Boolean));
+  if (exists === false) throw notInStore('such collection, or it is empty; see htkvctl collection list');
+}
+
+async function reportUndecoded(
+  context: CommandContext,
+  encrypted: number,
+  unreadable: number,
+): Promise<void> {
+  if (encrypted > 0)
+    await say(
+      context,
+      `${counted(encrypted, 'documents')} encrypted; only the application has the master key`,
+    );
+  if (unreadable === 0) return;
+  const message = `${counted(unreadable, 'entries')} unreadable; to remove one, pass the rawKey that collection export prints to htkvctl delete --hex`;
+  throw new CodedError('ENGINE_NOT_DECODABLE', message);
+}

@@ -1,0 +1,169 @@
+/** `queue`: lists queues and their dead jobs, and retries or discards those. */
+import type { Command } from 'commander';
+import type { QueueCounts } from '@htkv/coordination';
+import { QueueBrowser, QUEUES } from '@htkv/coordination/internal';
+import { valueAsJson } from '@htkv/documents/internal';
+import type { KvStore } from '@htkv/engine';
+
+import { wholeNumber } from '../arguments/range-options.ts';
+import {
+  addAnyStoreCommand,
+  addCommand,
+  jsonOption,
+  storeLocationOf,
+  type CommandContext,
+  type CommandDefinition,
+  type JsonOption,
+} from '../context/command-context.ts';
+import { confirmOrRefuse } from '../context/prompts.ts';
+import { say } from '../context/say.ts';
+import { changeStoreAt, holdStoreAt } from '../context/store-location.ts';
+import { readableTime } from '../print/plain-table.ts';
+import { printRows, type RowColumn } from '../print/print-rows.ts';
+import { foldersBelow } from '../store/folders.ts';
+import { readValues } from '../store/read-values.ts';
+import { counted } from '../terminal/counted.ts';
+import { notInStore, usage } from '../terminal/failure.ts';
+import { interruptible } from '../terminal/interruption.ts';
+import { jsonText, withoutControls } from '../terminal/printable.ts';
+
+type Action = 'retry' | 'discard';
+type QueueRow = QueueCounts & { readonly name: string };
+
+interface DeadOptions extends JsonOption {
+  readonly limit?: number;
+}
+
+interface ChangeOptions extends JsonOption {
+  readonly all?: boolean;
+  readonly yes?: boolean;
+}
+
+const LIST = 'htkvctl queue list --data-dir ./data';
+const DEAD = 'htkvctl queue dead --data-dir ./data mails';
+/** Concurrent changes share a sync. */
+const JOBS_AT_ONCE = 100;
+
+const COLUMNS: readonly RowColumn<QueueRow>[] = (
+  ['name', 'waiting', 'delayed', 'running', 'dead'] as const
+).map((title) => ({ title, align: title === 'name' ? 'left' : 'right', of: (row) => row[title] }));
+
+export const addQueue: CommandDefinition = (program, context) => {
+  const group = addCommand(program, 'queue', `${LIST}\n${DEAD}\n${exampleOf('retry')}`)
+    .summary('list queues, and retry or discard dead jobs')
+    .description('List queues and their dead jobs, and retry or discard those.');
+
+  addAnyStoreCommand(group, 'list', LIST)
+    .summary('list the queues')
+    .description('List the queues with their numbers of waiting, delayed, running and dead jobs.')
+    .addOption(jsonOption('one line of JSON for each queue'))
+    .action(async (options: JsonOption, command: Command) => {
+      const rows = await readValues(context.io, storeLocationOf(command, context), async (store) => {
+        const found: QueueRow[] = [];
+        for await (const folder of foldersBelow(store, QUEUES)) {
+          const browser = QueueBrowser.inFolder(store, folder);
+          if (browser !== undefined) found.push({ name: browser.name, ...(await browser.queue.counts()) });
+        }
+        return found;
+      });
+      await printRows(context, options, COLUMNS, rows);
+      if (rows.length === 0) await say(context, 'no queues have jobs');
+    });
+
+  addAnyStoreCommand(group, 'dead', DEAD)
+    .summary('list dead jobs with their errors')
+    .description(
+      'Print one line for each dead job: id, time of failure, attempts, error and data, separated by tabs.',
+    )
+    .argument('<name>', 'the queue')
+    .option('--limit <count>', 'print at most this many jobs', wholeNumber)
+    .addOption(jsonOption('one line of JSON for each job'))
+    .action(async (name: string, options: DeadOptions, command: Command) => {
+      const print = (store: KvStore): Promise<void> =>
+        printDead(context, new QueueBrowser(store, name), options);
+      await readValues(context.io, storeLocationOf(command, context), print, holdStoreAt);
+    });
+
+  addChange(group, context, 'retry')
+    .summary('run dead jobs again')
+    .description(
+      'Queue dead jobs again, with all their attempts. Exit code 3 if an id is not that of a dead job.',
+    );
+  addChange(group, context, 'discard')
+    .summary('delete dead jobs')
+    .description('Delete dead jobs. Exit code 3 if an id is not that of a dead job.')
+    .option('-y, --yes', 'with --all, do not ask for confirmation');
+};
+
+function exampleOf(action: Action): string {
+  return ['welcome-7', '--all']
+    .map((jobs) => `htkvctl queue ${action} --data-dir ./data mails ${jobs}`)
+    .join('\n');
+}
+
+async function printDead(
+  context: CommandContext,
+  browser: QueueBrowser,
+  { limit, json }: DeadOptions,
+): Promise<void> {
+  let count = 0;
+  for await (const job of browser.deadJobs({ limit })) {
+    const data = valueAsJson(job.data);
+    const error = job.code === undefined ? job.error : `${job.error} (${job.code})`;
+    const cells = [job.id, readableTime(job.failedAt), String(job.attempts), error].map(withoutControls);
+    if (json === true) await context.stdout.writeJson({ ...job, data });
+    else await context.stdout.write(`${cells.join('\t')}\t${jsonText(data)}\n`);
+    count += 1;
+  }
+  if (count === 0 && limit !== 0)
+    await say(context, `no dead jobs in a queue named ${jsonText(browser.name)}`);
+}
+
+function addChange(group: Command, context: CommandContext, action: Action): Command {
+  return addAnyStoreCommand(group, action, exampleOf(action))
+    .argument('<name>', 'the queue')
+    .argument('[ids...]', 'ids of dead jobs')
+    .option('--all', 'all dead jobs of the queue')
+    .addOption(jsonOption('{"count":1,"missing":[]}'))
+    .action(
+      async (name: string, ids: string[], { all = false, yes, json }: ChangeOptions, command: Command) => {
+        if (all === ids.length > 0) throw usage(`${action} requires either job ids or --all`);
+        const location = storeLocationOf(command, context);
+        if (all && action === 'discard')
+          await confirmOrRefuse(
+            context,
+            `Discard all dead jobs of ${jsonText(name)}? This cannot be undone.`,
+            yes === true,
+          );
+        await interruptible(context.io, async (signal) => {
+          const { count, missing } = await changeStoreAt(location, false, (store) =>
+            changeJobs(new QueueBrowser(store, name), action, all ? undefined : [...new Set(ids)], signal),
+          );
+          if (json === true) await context.stdout.writeJson({ count, missing });
+          else
+            await say(context, counted(count, action === 'retry' ? 'jobs queued again' : 'jobs discarded'));
+          if (missing.length > 0)
+            throw notInStore(`dead job for ${missing.length} of the ids; see htkvctl queue dead`);
+        });
+      },
+    );
+}
+
+/** Without `given`, changes all dead jobs in the order of their ids, so a job that dies again is not retried twice. */
+async function changeJobs(
+  browser: QueueBrowser,
+  action: Action,
+  given: string[] | undefined,
+  signal: AbortSignal,
+): Promise<{ count: number; missing: string[] }> {
+  const result = { count: 0, missing: [] as string[] };
+  for (let ids: string[] = []; !signal.aborted;) {
+    ids =
+      given?.splice(0, JOBS_AT_ONCE) ?? (await browser.deadIds({ after: ids.at(-1), limit: JOBS_AT_ONCE }));
+    if (ids.length === 0) break;
+    const changed = await Promise.all(ids.map((id) => browser.queue[action](id)));
+    result.count += changed.filter(Boolean).length;
+    if (given !== undefined) result.missing.push(...ids.filter((_, index) => !changed[index]));
+  }
+  return result;
+}

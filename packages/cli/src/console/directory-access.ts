@@ -1,0 +1,182 @@
+/**
+ * Reaches a store for hours without owning it. An owner would lock out a plain engine, and would impose its own engine
+ * options on a restarted application. So calls go through the application if it shares the store. Otherwise reads use a
+ * read-only snapshot, and a write takes the lock only for its duration.
+ */
+import { readdirSync, statSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+
+import { CodedError, errorCode, lockHolderOf, SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { isMissingFile } from '@htkv/engine/internal';
+import type { ConsoleMode } from '@htkv/server/internal';
+import { isShared, LinkedStore, Membership } from '@htkv/shared-store/internal';
+import { realTime } from '@htkv/store/internal';
+
+import { toleratesDamage } from '../context/damage-tolerance.ts';
+import { changeStore } from '../context/open-store.ts';
+
+export type Source = LinkedStore | SingleNodeEngine;
+
+/** A snapshot is kept for at least this long, and for ten times as long as it took to open. */
+const SNAPSHOT_MS = 500;
+/** An application may be paused in a debugger. */
+const CALL_TIMEOUT_MS = 10_000;
+const ATTEMPTS_MAX = 5;
+/** `STORAGE_IO` is reported for a directory that was deleted and created again. */
+const GONE: ReadonlySet<unknown> = new Set([
+  'STORAGE_LOCKED',
+  'STORAGE_IO',
+  'ENGINE_CLOSED',
+  'CLIENT_CLOSED',
+]);
+
+export class DirectoryAccess {
+  readonly #dataDir: string;
+  readonly #tolerateDamage = toleratesDamage();
+  #source: Source | undefined;
+  /** When the source has to be checked again. */
+  #expiresAt = 0;
+  /** The state of the files when the snapshot was opened; undefined if a writer was running. */
+  #files: string | undefined;
+  #renewal: Promise<Source> | undefined;
+  #writes: Promise<unknown> = Promise.resolve();
+  #isClosed = false;
+
+  constructor(dataDir: string) {
+    this.#dataDir = resolve(dataDir);
+  }
+
+  /** The source that was used last, which may be outdated. */
+  get latest(): Source | undefined {
+    return this.#source;
+  }
+
+  async mode(): Promise<ConsoleMode> {
+    await this.#writes;
+    return this.#mode();
+  }
+
+  async source(): Promise<Source> {
+    if (this.#isClosed) throw new CodedError('ENGINE_CLOSED', 'the console has stopped');
+    if (this.#source !== undefined && realTime.now() < this.#expiresAt) return this.#source;
+    return (this.#renewal ??= this.#renew().finally(() => (this.#renewal = undefined)));
+  }
+
+  async read<Result>(use: (source: Source) => Result | Promise<Result>): Promise<Result> {
+    for (let attempt = 1; ; attempt += 1) {
+      const source = await this.source();
+      try {
+        return await use(source);
+      } catch (error) {
+        this.recover(source, error, attempt);
+      }
+    }
+  }
+
+  /** Throws `error`, unless the read should be repeated because its source has gone. */
+  recover(source: Source, error: unknown, attempt: number): void {
+    const isOutdated = source !== this.#source || this.#expiresAt === 0;
+    if (attempt === ATTEMPTS_MAX || !(isOutdated || isMissingFile(error) || GONE.has(errorCode(error))))
+      throw error;
+    if (source === this.#source) this.#expire();
+  }
+
+  /** Runs one write at a time. Rejects with `STORAGE_READ_ONLY` next to a program that does not share the store. */
+  write<Result>(use: (store: KvStore) => Promise<Result>): Promise<Result> {
+    const result = this.#writes.then(async () => {
+      const mode = this.#isLocked() ? await this.#mode() : 'alone';
+      if (mode === 'read-only') throw new CodedError('STORAGE_READ_ONLY', 'another program holds the store');
+      if (mode === 'joined') return use(await this.source());
+      try {
+        return await changeStore(this.#dataDir, false, use);
+      } finally {
+        await this.#renewal?.catch(() => undefined);
+        this.#expire();
+      }
+    });
+    this.#writes = result.catch(() => undefined);
+    return result;
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.allSettled([this.#writes, this.#renewal]);
+    await this.#source?.close();
+  }
+
+  async #mode(): Promise<ConsoleMode> {
+    // An application may have started since the snapshot.
+    const probe = this.#source instanceof SingleNodeEngine ? await this.#join() : undefined;
+    if (probe !== undefined) this.#expire();
+    await probe?.close();
+    // The read detects an owner that has just ended.
+    const isJoined = await this.read(async (source) => {
+      await source.has('');
+      return source instanceof LinkedStore;
+    });
+    if (isJoined) return 'joined';
+    return this.#isLocked() ? 'read-only' : 'alone';
+  }
+
+  #isLocked(): boolean {
+    return (lockHolderOf(this.#dataDir)?.verdict ?? 'gone') !== 'gone';
+  }
+
+  #expire(): void {
+    [this.#expiresAt, this.#files] = [0, undefined];
+  }
+
+  async #renew(): Promise<Source> {
+    const [old, beganAt] = [this.#source, realTime.now()];
+    const guest = await this.#join();
+    const source = guest ?? (await this.#snapshot());
+    const now = realTime.now();
+    this.#source = source;
+    this.#expiresAt = guest === undefined ? now + Math.max(SNAPSHOT_MS, 10 * (now - beganAt)) : Infinity;
+    if (old !== source) await old?.close();
+    return source;
+  }
+
+  async #snapshot(): Promise<SingleNodeEngine> {
+    const dataDir = this.#dataDir;
+    const files = this.#isLocked() ? undefined : stateOfFiles(dataDir);
+    if (this.#source instanceof SingleNodeEngine && files !== undefined && files === this.#files)
+      return this.#source;
+    const config = { dataDir, readOnly: true, createIfMissing: false, tolerateDamage: this.#tolerateDamage };
+    const engine = await SingleNodeEngine.open(config);
+    this.#files = files;
+    return engine;
+  }
+
+  /** Joins as a member that never takes over. Undefined if no owner listens. */
+  async #join(): Promise<LinkedStore | undefined> {
+    if (!isShared(this.#dataDir)) return undefined;
+    const membership = new Membership({
+      dataDir: this.#dataDir,
+      open: () => Promise.reject(new CodedError('STORAGE_LOCKED', 'the application has closed the store')),
+      timeoutMs: 0,
+      callTimeoutMs: CALL_TIMEOUT_MS,
+      askBackup: async () => undefined,
+    });
+    try {
+      await membership.link();
+      return new LinkedStore(membership, { isOrdered: true, durability: 'disk' });
+    } catch {
+      await membership.close();
+      return undefined;
+    }
+  }
+}
+
+/** Undefined if the directory cannot be read, which opening the store reports. */
+function stateOfFiles(dataDir: string): string | undefined {
+  try {
+    const states = ['.', ...readdirSync(dataDir)].map((name) => {
+      const { ino, size, mtimeMs } = statSync(join(dataDir, name));
+      return `${name} ${ino} ${size} ${mtimeMs}`;
+    });
+    return states.join('\n');
+  } catch {
+    return undefined;
+  }
+}

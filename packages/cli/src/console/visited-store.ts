@@ -1,0 +1,118 @@
+/** A {@link DirectoryAccess} as the `KvStore` that the console's server uses. */
+import { Readable } from 'node:stream';
+
+import { CodedError, SingleNodeEngine, type EngineStats } from '@htkv/engine';
+import {
+  BaseStore,
+  type BytesLike,
+  type Commit,
+  type CommitOptions,
+  type DurabilityOption,
+  type Entry,
+  type ExpiryWatch,
+  type ExpiryWatchOptions,
+  type KvStore,
+  type Position,
+  type RangeOptions,
+  type SingleInput,
+  type StoreRange,
+  type StoreSupport,
+  type StoreWatch,
+  type WatchOptions,
+} from '@htkv/store';
+
+import type { DirectoryAccess } from './directory-access.ts';
+
+export class VisitedStore extends BaseStore {
+  readonly supports: StoreSupport = {
+    writes: true,
+    ranges: true,
+    watch: true,
+    synchronous: false,
+    systemKeys: true,
+  };
+  readonly #access: DirectoryAccess;
+  readonly #keysOf: (store: KvStore) => KvStore;
+
+  /** `keysOf` selects a space of system keys. */
+  constructor(access: DirectoryAccess, keysOf: (store: KvStore) => KvStore = (store) => store) {
+    super();
+    this.#access = access;
+    this.#keysOf = keysOf;
+  }
+
+  getEntry(key: BytesLike): Promise<Entry | undefined> {
+    return this.#access.read((source) => this.#keysOf(source).getEntry(key));
+  }
+
+  override count(range?: RangeOptions): Promise<number> {
+    return this.#access.read((source) => this.#keysOf(source).count(range));
+  }
+
+  fullEntries(range: RangeOptions = {}): StoreRange<[key: Uint8Array, entry: Entry]> {
+    return this.#range(range, (store, rest) => store.fullEntries(rest));
+  }
+
+  override versions(range: RangeOptions = {}): StoreRange<[key: Uint8Array, version: number]> {
+    return this.#range(range, (store, rest) => store.versions(rest));
+  }
+
+  commit(commands: readonly SingleInput[], options?: CommitOptions): Promise<Commit> {
+    return this.#access.write((store) => this.#keysOf(store).commit(commands, options));
+  }
+
+  override clear(range?: RangeOptions, options?: DurabilityOption): Promise<number> {
+    return this.#access.write((store) => this.#keysOf(store).clear(range, options));
+  }
+
+  watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
+  watch(options?: WatchOptions<Position>): StoreWatch;
+  watch(options?: WatchOptions<Position>): ExpiryWatch<Position> {
+    const { latest } = this.#access;
+    if (latest !== undefined && !(latest instanceof SingleNodeEngine))
+      return this.#keysOf(latest).watch(options);
+    // The page tries again, and the application may be back by then.
+    this.#access.source().catch(() => undefined);
+    throw new CodedError(
+      'ENGINE_UNSUPPORTED',
+      'following changes requires a running application that uses open()',
+    );
+  }
+
+  override system(name: string): KvStore {
+    return new VisitedStore(this.#access, (store) => this.#keysOf(store).system(name));
+  }
+
+  stats(): Promise<EngineStats> {
+    return this.#access.read((source) => source.stats());
+  }
+
+  close(): Promise<void> {
+    return this.#access.close();
+  }
+
+  /** If the source is replaced, continues after the last key in the new one. */
+  #range<Item extends [Uint8Array, unknown]>(
+    range: RangeOptions,
+    read: (store: KvStore, rest: RangeOptions) => StoreRange<Item>,
+  ): StoreRange<Item> {
+    const [access, keysOf] = [this.#access, this.#keysOf];
+    async function* all(): AsyncGenerator<Item, void, undefined> {
+      const rest = { ...range, limit: range.limit ?? Infinity };
+      for (let attempt = 1; ; attempt += 1) {
+        const source = await access.source();
+        try {
+          for await (const item of read(keysOf(source), { ...rest })) {
+            rest[range.reverse === true ? 'lt' : 'gt'] = item[0];
+            rest.limit -= 1;
+            yield item;
+          }
+          return;
+        } catch (error) {
+          access.recover(source, error, attempt);
+        }
+      }
+    }
+    return { [Symbol.asyncIterator]: all, toArray: () => Readable.from(all()).toArray() };
+  }
+}

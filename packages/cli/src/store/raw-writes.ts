@@ -1,0 +1,65 @@
+/** Warns when `put`, `delete` or `import` changes keys that a collection or a queue maintains. */
+import { Buffer } from 'node:buffer';
+
+import { errorCode, type KvStore, type RangeOptions } from '@htkv/engine';
+
+import type { CommandContext } from '../context/command-context.ts';
+import { say } from '../context/say.ts';
+
+const MANAGED =
+  /^(?:collections\/[^/]*\/(?=d#?\/)|queues\/[^/]+\/(?=(?:pending|running|dead|data|counts|due|ids|next)\/))/;
+const FIRST_BYTES: ReadonlySet<number | undefined> = new Set(Buffer.from('cq'));
+
+/** The folder of the collection or queue that maintains `key`, such as `collections/users/`. */
+export function managedFolderOf(key: Uint8Array): string | undefined {
+  return FIRST_BYTES.has(key[0]) ? MANAGED.exec(Buffer.from(key).toString())?.[0] : undefined;
+}
+
+/** The collections and queues of which `range` has some keys but not all. Those can only be at its two ends. */
+export async function foldersCutBy(store: KvStore, range: RangeOptions): Promise<string[]> {
+  const ends = await endsOf(store, range);
+  const isOutside = (key: Uint8Array): boolean =>
+    Buffer.compare(key, ends[0]!) < 0 || Buffer.compare(key, ends.at(-1)!) > 0;
+  const cut: string[] = [];
+  for (const prefix of new Set(ends.flatMap((key) => managedFolderOf(key) ?? []))) {
+    if ((await unlessForbidden(endsOf(store, { prefix })))?.some(isOutside) !== false) cut.push(prefix);
+  }
+  return cut;
+}
+
+/** A token may cover only a part of a folder. */
+export function unlessForbidden<Result>(read: Result | Promise<Result>): Promise<Result | undefined> {
+  return Promise.resolve(read).catch((error: unknown) => {
+    if (errorCode(error) !== 'SERVER_FORBIDDEN') throw error;
+    return undefined;
+  });
+}
+
+export async function warnOfRawWrites(
+  context: CommandContext,
+  folders: Iterable<string | undefined>,
+): Promise<void> {
+  for (const folder of folders)
+    if (folder !== undefined) await say(context, `warning: ${warningFor(folder)}`);
+}
+
+function warningFor(folder: string): string {
+  if (folder.startsWith('queues/')) {
+    return (
+      `${folder} holds a queue, and raw changes can leave its counts wrong and its jobs stuck. Use "htkvctl queue retry" or ` +
+      '"htkvctl queue discard" instead. After a raw deletion, "htkvctl queue discard NAME ID" frees the id of a job.'
+    );
+  }
+  const unreadable = 'Delete any entry that "htkvctl collection export" reports as unreadable';
+  if (folder === 'collections/htkv.values/')
+    return `${folder} holds the plain values of open(), and a raw value can make reads fail. ${unreadable}.`;
+  return (
+    `${folder} holds a collection, and raw changes bypass its indexes, so queries can fail or be wrong. ` +
+    `${unreadable}, then call repair() on the collection in your application.`
+  );
+}
+
+async function endsOf(store: KvStore, range: RangeOptions): Promise<Uint8Array[]> {
+  const first = await store.keys({ ...range, limit: 1 }).toArray();
+  return [...first, ...(await store.keys({ ...range, limit: 1, reverse: true }).toArray())];
+}

@@ -1,0 +1,44 @@
+/** Tracks the collections and queues that an import writes to. Only a whole one that the store did not have needs no warning. */
+import type { KvStore } from '@htkv/engine';
+import type { TransferEntry } from '@htkv/transfer/internal';
+
+import { managedFolderOf, unlessForbidden } from '../store/raw-writes.ts';
+
+type Batches = AsyncIterable<readonly TransferEntry[]>;
+
+export class ImportedFolders {
+  /** The folders that need a warning. */
+  readonly suspect: Set<string> = new Set();
+  readonly #new: string[] = [];
+
+  /** Passes the entries on, and looks at each folder before its first entry is written. */
+  async *track(store: KvStore | undefined, batches: Batches): Batches {
+    for await (const entries of batches) {
+      for (const { key, isLeftOut } of entries) {
+        const prefix = isLeftOut === true ? undefined : managedFolderOf(key);
+        if (prefix === undefined || this.suspect.has(prefix)) continue;
+        this.suspect.add(prefix);
+        const keys =
+          store === undefined ? [] : await unlessForbidden(store.keys({ prefix, limit: 1 }).toArray());
+        if (keys?.length === 0) this.#new.push(prefix);
+      }
+      yield entries;
+    }
+  }
+
+  /** Call this after the last entry. A dry run has written nothing to check, and passes no store. */
+  async acceptNew(store?: KvStore): Promise<void> {
+    for (const folder of this.#new) {
+      // A failed check must not fail an import that has succeeded.
+      if (store === undefined || (await isUsable(store, folder).catch(() => false)))
+        this.suspect.delete(folder);
+    }
+  }
+}
+
+async function isUsable(store: KvStore, folder: string): Promise<boolean> {
+  const { QueueBrowser, QUEUES } = await import('@htkv/coordination/internal');
+  if (folder.startsWith(QUEUES)) return QueueBrowser.inFolder(store, folder)?.isConsistent() ?? true;
+  const { StoredCollection } = await import('@htkv/documents/internal');
+  return StoredCollection.inFolder(folder)?.isConsistent(store) ?? true;
+}

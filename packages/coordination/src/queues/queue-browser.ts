@@ -1,0 +1,96 @@
+/** Reads a queue without the application's options, for the command line and the console. */
+import { prefixed, type KvStore } from '@htkv/store';
+import { catchDamage } from '@htkv/store/internal';
+
+import { decodeLetter, type DeadLetter } from './dead-letter.ts';
+import { DATA, DEAD, PENDING, prefixOf, RUNNING, textOf, timeText } from './job-key.ts';
+import { openQueue } from './open-queue.ts';
+import type { DeadJob, DeadJobsOptions, Queue } from './queue.ts';
+import type { QueueCounts } from './tally.ts';
+
+/** Each queue has one folder below this prefix, such as `queues/mails/`. */
+export const QUEUES = 'queues/';
+
+export class QueueBrowser {
+  readonly name: string;
+  readonly folder: string;
+  readonly queue: Pick<Queue<unknown>, 'counts' | 'retry' | 'discard'>;
+  readonly #keys: KvStore;
+
+  /** Throws a `TypeError` or `RangeError` for an invalid name. */
+  constructor(store: KvStore, name: string) {
+    this.queue = openQueue(store, name);
+    this.name = name;
+    this.folder = `${QUEUES}${encodeURIComponent(name)}/`;
+    this.#keys = prefixed(store, this.folder);
+  }
+
+  /** Undefined if no queue name maps to this folder. */
+  static inFolder(store: KvStore, folder: string): QueueBrowser | undefined {
+    try {
+      const browser = new QueueBrowser(store, decodeURIComponent(folder.slice(QUEUES.length, -1)));
+      return browser.folder === folder ? browser : undefined;
+    } catch (error) {
+      if (error instanceof URIError || error instanceof TypeError || error instanceof RangeError)
+        return undefined;
+      throw error;
+    }
+  }
+
+  /** Counting dead jobs can visit every one. If there are `limit` or more, each count stops there, and the result has `limit`. */
+  async quickCounts(limit: number): Promise<QueueCounts & { readonly limit?: number }> {
+    const dead = await this.#keys.count({ prefix: DEAD, limit });
+    if (dead < limit) return this.queue.counts();
+    const later = prefixOf('timed') + timeText(Date.now() + 1);
+    const waiting = await this.#keys.count({ prefix: PENDING, lt: later, limit });
+    const delayed = await this.#keys.count({ prefix: PENDING, gte: later, limit });
+    return { waiting, delayed, running: await this.#keys.count({ prefix: RUNNING, limit }), dead, limit };
+  }
+
+  async deadIds(options: DeadJobsOptions): Promise<string[]> {
+    return (await this.#keys.keys(deadRange(options)).toArray()).map(idOf);
+  }
+
+  /** Holds the data of one job at a time. It is undefined if it is missing or damaged. */
+  async *deadJobs(
+    options: DeadJobsOptions,
+  ): AsyncGenerator<DeadJob<Uint8Array | undefined>, void, undefined> {
+    for await (const [key, { value, timestamp }] of this.#keys.fullEntries(deadRange(options))) {
+      const id = idOf(key);
+      const { attempts, error, code } = letterOf(value);
+      const data = await catchDamage(
+        () => this.#keys.get(DATA + id),
+        () => undefined,
+      );
+      yield { id, attempts, error, code, failedAt: timestamp, data };
+    }
+  }
+
+  /** Whether the counts, the states of the jobs and their data agree. Requires that no worker runs. */
+  async isConsistent(): Promise<boolean> {
+    const { waiting, delayed, running, dead } = await this.queue.counts();
+    let jobs = 0;
+    for (const prefix of [PENDING, RUNNING, DEAD]) jobs += await this.#keys.count({ prefix });
+    return jobs === waiting + delayed + running + dead && jobs === (await this.#keys.count({ prefix: DATA }));
+  }
+}
+
+function deadRange({ after = '', limit }: DeadJobsOptions): object {
+  return { prefix: DEAD, gt: DEAD + after, limit };
+}
+
+function idOf(key: Uint8Array): string {
+  return textOf(key).slice(DEAD.length);
+}
+
+/** A letter that was overwritten is still listed, so that it can be discarded. */
+function letterOf(value: Uint8Array): DeadLetter {
+  try {
+    const letter = decodeLetter(value);
+    const { attempts, error, code = '' } = letter;
+    if (typeof attempts === 'number' && typeof error === 'string' && typeof code === 'string') return letter;
+  } catch {
+    // Not JSON.
+  }
+  return { attempts: 0, error: 'the stored error is unreadable' };
+}

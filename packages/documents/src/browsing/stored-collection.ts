@@ -1,0 +1,129 @@
+/** Reads a collection without its schema, key function and index definitions, for the command line and the console. */
+import { Buffer } from 'node:buffer';
+import { joinBytes, KEY_BYTES_MAX, utf8 } from '@htkv/state';
+import { encodings, type KvStore } from '@htkv/store';
+
+import { checkDeclaration } from '../collections/declaration.ts';
+import { CollectionCodec } from '../collections/keys.ts';
+import { asCatalog } from '../indexes/catalog.ts';
+import { CATALOG, indexPrefixOf } from '../indexes/layout.ts';
+import { jsonFormOf, parseKey, type Json } from './json-form.ts';
+import { documentAsJson, UNREADABLE } from './stored-values.ts';
+
+/** Each collection has one folder below this prefix, such as `collections/users/`. */
+export const COLLECTIONS = 'collections/';
+
+export interface DocumentJson {
+  readonly key: Json;
+  readonly value: Json;
+  readonly expiresAt?: number | undefined;
+  /** Only for an unreadable entry: its key in the store, in hexadecimal. */
+  readonly rawKey?: string | undefined;
+}
+
+export interface CollectionSummary {
+  readonly name: string;
+  readonly documents: number;
+  readonly indexes: readonly { readonly name: string; readonly unique: boolean; readonly ready: boolean }[];
+}
+
+const ENTRIES_AT_ONCE = 1000;
+
+const codec = new CollectionCodec(encodings.bytes);
+
+export class StoredCollection {
+  readonly name: string;
+  /** The prefix of its documents. */
+  readonly prefix: Uint8Array;
+  readonly catalogKey: Uint8Array;
+
+  constructor(name: string) {
+    this.name = name;
+    this.prefix = utf8(checkDeclaration(name, {}).prefix);
+    this.catalogKey = joinBytes(indexPrefixOf(this.prefix), utf8(CATALOG));
+  }
+
+  /** Undefined if no collection name maps to this folder. */
+  static inFolder(folder: string): StoredCollection | undefined {
+    const name = folder
+      .slice(COLLECTIONS.length, -1)
+      .replaceAll(/%(25|2F|D[\dA-F]{3})/g, (_, code: string) =>
+        String.fromCharCode(Number.parseInt(code, 16)),
+      );
+    return checkDeclaration(name, {}).prefix.startsWith(folder) ? new StoredCollection(name) : undefined;
+  }
+
+  /** Undefined if it has neither documents nor indexes. */
+  async summary(
+    store: KvStore,
+    options: { readonly countMax?: number; readonly withIndexes?: boolean } = {},
+  ): Promise<CollectionSummary | undefined> {
+    const documents = await store.count({ prefix: this.prefix, limit: options.countMax });
+    const catalog = options.withIndexes === false ? undefined : asCatalog(await store.get(this.catalogKey));
+    if (documents === 0 && catalog === undefined) return undefined;
+    const indexes = catalog?.indexes.map(({ name, unique, isComplete }) => ({
+      name,
+      unique,
+      ready: isComplete,
+    }));
+    return { name: this.name, documents, indexes: indexes ?? [] };
+  }
+
+  /** Looks up a key that a person has typed: first as its JSON form, then as a string, then as a bigint. */
+  async find(store: KvStore, text: string, bytesMax?: number): Promise<DocumentJson | undefined> {
+    for (const parse of [parseKey, String, ...(/^-?\d+$/.test(text) ? [BigInt] : [])]) {
+      const key = orUndefined(() => joinBytes(this.prefix, codec.key(parse(text)) as Uint8Array));
+      if (key === undefined || key.length > KEY_BYTES_MAX) continue;
+      const entry = await store.getEntry(key);
+      if (entry !== undefined) return this.decode(key, entry, bytesMax);
+    }
+    return undefined;
+  }
+
+  /** `key` includes {@link prefix}. An entry whose key is invalid is unreadable, and its key is shown as bytes. */
+  decode(
+    key: Uint8Array,
+    { value, expiresAt }: { readonly value: Uint8Array; readonly expiresAt?: number | undefined },
+    bytesMax?: number,
+  ): DocumentJson {
+    const own = key.subarray(this.prefix.length);
+    const decoded = orUndefined(() => jsonFormOf(codec.decodeKey(own)));
+    const json = decoded === undefined ? UNREADABLE : documentAsJson(value, bytesMax);
+    const rawKey = json === UNREADABLE ? Buffer.from(key).toString('hex') : undefined;
+    return { key: decoded ?? jsonFormOf(own), value: json, expiresAt, rawKey };
+  }
+
+  /**
+   * Whether all documents decode, and all index entries have their documents. Missing entries cannot be found without
+   * the index functions, unless all are missing. O(documents + entries).
+   */
+  async isConsistent(store: KvStore): Promise<boolean> {
+    const { prefix, catalogKey } = this;
+    let documents = 0;
+    for await (const [key, entry] of store.fullEntries({ prefix })) {
+      if (this.decode(key, entry).value === UNREADABLE) return false;
+      documents += 1;
+    }
+    const stored = await store.get(catalogKey);
+    const catalog = asCatalog(stored);
+    if (catalog === undefined || catalog.indexes.length === 0)
+      return catalog !== undefined || stored === undefined;
+    // The ids of indexes are digits, which sort before the catalog.
+    const range = { prefix: indexPrefixOf(prefix), lt: catalogKey, limit: ENTRIES_AT_ONCE };
+    for (let gt: Uint8Array | undefined; ;) {
+      const entries = await store.entries({ ...range, gt }).toArray();
+      if (entries.length === 0) return gt !== undefined || documents === 0;
+      if ((await store.hasMany(entries.map(([, key]) => joinBytes(prefix, key)))).includes(false))
+        return false;
+      gt = entries.at(-1)![0];
+    }
+  }
+}
+
+function orUndefined<Result>(convert: () => Result): Result | undefined {
+  try {
+    return convert();
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,138 @@
+/** Proves in Chromium that documents can be found and dead jobs retried, and that stored text is never read as HTML. */
+import { openQueue } from '@htkv/coordination';
+import { until } from '@htkv/development/real-time';
+import { collection } from '@htkv/documents';
+import { serveConsole, type ConsoleMode } from '@htkv/server/internal';
+import type { Browser, Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+
+import { served } from '../served.ts';
+import { servedWithKeys } from '../with-keys.ts';
+import { addDeadJobs, addDocuments } from './application-data.ts';
+import { launchBrowser, openConsole } from './browser.ts';
+
+const HTML = '<img src=x onerror=alert(1)>/#%';
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await launchBrowser();
+});
+afterAll(() => browser?.close());
+
+const button = (within: Page | Locator, name: string): Locator =>
+  within.getByRole('button', { name, exact: true });
+const openTab = (page: Page, name: string): Promise<void> => page.getByRole('link', { name }).click();
+
+test('documents are paged, looked up and shown as JSON', async () => {
+  await using server = await served();
+  await addDocuments(server.engine, HTML, 60, { [HTML]: HTML, at: new Date(0) });
+  await addDocuments(server.engine, 'large', 1, { text: 'word '.repeat(20_000) });
+  await (
+    await collection(server.engine, 'secrets', { encryption: { masterKey: new Uint8Array(32) } })
+  ).put({});
+  const page = await openConsole(browser, server.url);
+  await openTab(page, 'Collections');
+  await button(page, 'Next').click();
+  await button(page, '59').click();
+  expect(JSON.parse(await page.locator('pre').innerText())).toEqual({
+    id: 59,
+    [HTML]: HTML,
+    at: { $date: '1970-01-01T00:00:00.000Z' },
+  });
+  expect(await page.locator('th').allInnerTexts()).toEqual(['Key', 'id', HTML, 'at']);
+  expect([await page.locator('tbody tr').count(), await page.locator('img').count()]).toEqual([10, 0]);
+  await button(page, 'Previous').click();
+  await button(page, '0').waitFor();
+  for (const [key, result] of [
+    ['55', 'Key 55'],
+    ['60', 'No document has this key'],
+  ] as const) {
+    await page.getByRole('searchbox').fill(key);
+    await page.keyboard.press('Enter');
+    await page.getByText(result).waitFor();
+  }
+  await page.getByRole('button', { name: 'large' }).click();
+  await button(page, '0').click();
+  await page.locator('pre', { hasText: 'word word' }).waitFor();
+  await page.getByRole('button', { name: 'secrets' }).click();
+  await page.reload();
+  await page.getByText('Encrypted').waitFor();
+});
+
+test('counts are live, and dead jobs are retried and discarded', async () => {
+  await using server = await served();
+  await addDeadJobs(server.engine, HTML, [HTML, ...Array.from({ length: 52 }, (_, index) => `job-${index}`)]);
+  const page = await openConsole(browser, server.url);
+  const counts = (expected: string): Promise<unknown> =>
+    until(async () => (await page.locator('.queues td').allInnerTexts()).join(' ') === `${HTML} ${expected}`);
+  await openTab(page, 'Queues');
+  await page.locator('summary', { hasText: HTML }).click();
+  await page.locator('pre', { hasText: HTML }).waitFor();
+  await button(page, 'Discard').first().click();
+  expect(await page.locator('img').count()).toBe(0);
+  await button(page.getByRole('dialog'), 'Cancel').click();
+  await button(page, 'Retry').first().click();
+  await counts('1 0 0 52');
+  await page.locator('summary', { hasText: HTML }).waitFor({ state: 'detached' });
+  await button(page, 'Next').click();
+  await button(page, 'Discard these 2').click();
+  await button(page.getByRole('dialog'), 'Discard').click();
+  await openQueue(server.engine, HTML).add(1, { delay: 3_600_000 });
+  await counts('1 1 0 50');
+});
+
+test('a token is offered only what it may use, and a server takes no token from a link', async () => {
+  await using server = await servedWithKeys();
+  for (const name of ['mails', 'other']) await addDeadJobs(server.engine, name, ['a']);
+  const token = (await server.keyWith('read:queues/mails/')).headers.authorization.slice(7);
+  const page = await openConsole(browser, server.url);
+  await page.goto(`${server.url}/console#token=abc`);
+  await page.reload();
+  await page.getByLabel('Token').fill(token);
+  expect(page.url()).toContain('#token=abc');
+  await page.keyboard.press('Enter');
+  await openTab(page, 'Queues');
+  await page.locator('summary').waitFor();
+  expect(await page.locator('nav a').allInnerTexts()).toEqual(['Keys', 'Queues', 'Changes']);
+  expect(await page.getByRole('main').getByRole('button').allInnerTexts()).toEqual(['mails']);
+});
+
+test('a private console needs its link, and says when it is read-only', async () => {
+  await using server = await served();
+  await addDeadJobs(server.engine, 'mails', ['a']);
+  let mode: ConsoleMode = 'joined';
+  await using own = await serveConsole(server.engine, 0, async () => mode);
+  const page = await openConsole(browser, new URL(own.url).origin);
+  await page.getByText('Open the link').waitFor();
+  await page.goto(own.url);
+  await page.getByText('No collections').waitFor();
+  expect(page.url()).not.toContain('token');
+  await openTab(page, 'Queues');
+  await button(page, 'Retry').waitFor();
+  mode = 'read-only';
+  await page.getByText('Read-only').waitFor();
+  await button(page, 'Retry').waitFor({ state: 'detached' });
+});
+
+test('the Keys page asks before it deletes a key of a collection or a queue', async () => {
+  await using server = await served();
+  await addDocuments(server.engine, 'users', 1);
+  await addDeadJobs(server.engine, 'mails', ['a']);
+  const page = await openConsole(browser, server.url);
+  for (const [prefix, remedy] of [
+    ['collections/users/d/', 'repair()'],
+    ['queues/mails/dead/', 'Queues page'],
+  ] as const) {
+    const [key] = server.engine.keys({ prefix });
+    await page.goto('about:blank');
+    await page.goto(`${server.url}/console#keys/${Buffer.from(key!).toString('hex')}`);
+    for (const answer of ['Cancel', 'Change anyway']) {
+      await button(page, 'Delete').click();
+      await page.getByRole('dialog').getByText(remedy).waitFor();
+      expect(server.engine.has(key!)).toBe(true);
+      await button(page, answer).click();
+      await page.locator('dialog').waitFor({ state: 'detached' });
+    }
+    await until(() => !server.engine.has(key!));
+  }
+});

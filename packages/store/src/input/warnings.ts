@@ -67,6 +67,10 @@ const given = new Set<string>();
 export function warnOnce(code: string, message: string): void {
   if (given.has(message) || given.size >= WARNINGS_MAX) return;
   given.add(message);
+  emitWarning(code, message);
+}
+
+export function emitWarning(code: string, message: string): void {
   // Browsers have only a console.
   const { process: runtime, console: log } = globalThis as Partial<typeof globalThis>;
   if (runtime?.emitWarning === undefined) log?.warn(`[${code}] ${message}`);

@@ -7,6 +7,7 @@ import { errorCode, type ApplyOutcome, type DeleteCommand } from '@htkv/state';
 
 import { isPromise, wait, type Awaitable, type Steps } from '../base/awaitable.ts';
 import { catchDamage } from '../base/damage.ts';
+import { BatchSplitter } from './batch-splitter.ts';
 
 /** Maximum number of keys in one unit: about half a second under the writer lock. */
 const KEYS_AT_ONCE = 262_144;
@@ -55,6 +56,7 @@ export function* clearInBatches(
   submit: SubmitDeletes,
   bytesMax: number = BYTES_PER_BATCH,
 ): Steps<number> {
+  const splitter = new BatchSplitter();
   let count = 0;
   let isDone = false;
   try {
@@ -68,7 +70,7 @@ export function* clearInBatches(
         deletes.push({ type: 'delete', key: next.value, ifPresent: true });
         bytes += next.value.length;
       }
-      if (deletes.length > 0) count += countRemoved(yield* wait(submitPastDamage(deletes, submit)));
+      count += countRemoved(yield* splitter.submit(deletes, (part) => submitPastDamage(part, submit)));
     }
   } finally {
     if (!isDone) yield keys.return?.();

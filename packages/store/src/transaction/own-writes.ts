@@ -1,8 +1,9 @@
 /** The writes of a transaction so far, the last one of each key, and how its reads show them. */
 import { compareBytes, copyBytes, isExpired, type SingleCommand } from '@htkv/state';
 
-import { isInside, type CheckedRange, type KeyRange } from '../input/range.ts';
+import type { CheckedRange } from '../input/range.ts';
 import { ByKey } from './by-key.ts';
+import { itemAt, rankOf, withItem, type SortedTree } from './sorted-tree.ts';
 
 export interface OwnWrite {
   readonly key: Uint8Array;
@@ -21,10 +22,13 @@ export interface TransactionEntry {
 
 export class OwnWrites {
   readonly #writes = new ByKey<OwnWrite>();
+  /** Built by the first range that is read after a write; most transactions never need it. */
+  #sorted: SortedTree<OwnWrite>;
 
   /** Takes ownership of the bytes. */
   add(write: OwnWrite): void {
     this.#writes.set(write);
+    this.#sorted &&= withItem(this.#sorted, write);
   }
 
   get isEmpty(): boolean {
@@ -35,12 +39,9 @@ export class OwnWrites {
     return this.#writes.find(key);
   }
 
-  /** The writes in a range, in key order or reversed. O(writes log writes). */
-  within(range: KeyRange, reverse: boolean): OwnWrite[] {
-    const sorted = this.#writes.all
-      .filter(({ key }) => isInside(key, range))
-      .sort((left, right) => compareBytes(left.key, right.key));
-    return reverse ? sorted.reverse() : sorted;
+  /** @internal */
+  get sorted(): SortedTree<OwnWrite> {
+    return (this.#sorted ??= this.#writes.all.reduce<SortedTree<OwnWrite>>(withItem, undefined));
   }
 
   /** The writes as commands, which share their bytes. */
@@ -70,31 +71,40 @@ export type Item = [key: Uint8Array, value: Uint8Array];
 
 /** The own writes in a range, merged into the entries of the store as these are read. */
 export class MergedWrites {
-  readonly #writes: readonly OwnWrite[];
+  readonly count: number;
+  readonly #writes: SortedTree<OwnWrite>;
+  /** The rank of the first write to merge. */
+  readonly #first: number;
   readonly #reverse: boolean;
   readonly #now: number;
   #next = 0;
 
   /** Takes the writes that exist now; `now` decides which of them have expired. */
   constructor(writes: OwnWrites, { keys, reverse }: CheckedRange, now: number) {
-    this.#writes = writes.within(keys, reverse);
+    const { sorted } = writes;
+    const start = keys.lower === undefined ? 0 : rankOf(sorted, keys.lower, !keys.lowerInclusive);
+    const end =
+      keys.upper === undefined ? (sorted?.size ?? 0) : rankOf(sorted, keys.upper, keys.upperInclusive);
+    this.count = Math.max(0, end - start);
+    this.#writes = sorted;
+    this.#first = reverse ? end - 1 : start;
     this.#reverse = reverse;
     this.#now = now;
   }
 
-  get count(): number {
-    return this.#writes.length;
+  get #current(): OwnWrite {
+    return itemAt(this.#writes, this.#first + (this.#reverse ? -this.#next : this.#next));
   }
 
   /** Whether there is nothing left to merge. */
   get isOver(): boolean {
-    return this.#next === this.#writes.length;
+    return this.#next === this.count;
   }
 
   /** The writes before an entry of the store, and the entry, unless a write has replaced it. */
   *upTo(item: Item): Generator<Item, void, undefined> {
     for (; !this.isOver; this.#next += 1) {
-      const write = this.#writes[this.#next]!;
+      const write = this.#current;
       const order = compareBytes(write.key, item[0]) * (this.#reverse ? -1 : 1);
       if (order > 0) break;
       yield* this.#shown(write);
@@ -107,7 +117,7 @@ export class MergedWrites {
 
   /** The writes after the last entry. */
   *rest(): Generator<Item, void, undefined> {
-    for (; !this.isOver; this.#next += 1) yield* this.#shown(this.#writes[this.#next]!);
+    for (; !this.isOver; this.#next += 1) yield* this.#shown(this.#current);
   }
 
   *#shown(write: OwnWrite): Generator<Item, void, undefined> {

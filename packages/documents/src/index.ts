@@ -1,12 +1,14 @@
 export { collection } from './collections/collection.ts';
-export type { Collection, CollectionTransaction } from './collections/collection.ts';
+export type { Collection, CollectionIndex, CollectionTransaction } from './collections/collection.ts';
+export { isDocumentError } from './collections/document-error.ts';
+export type { DocumentError } from './collections/document-error.ts';
 export { compressed } from './encodings/compressed.ts';
 export { encrypted, reencode } from './encodings/encrypted.ts';
 export type { EncryptionOptions } from './encodings/encrypted.ts';
 export { structured } from './encodings/structured.ts';
 export type { DocumentPage } from './indexes/cursor.ts';
 export type { IndexDefinition } from './indexes/definitions.ts';
-export type { DocumentIndex, IndexRange } from './indexes/document-index.ts';
+export type { DocumentIndex, IndexRange, PagedIndex, QueryResults } from './indexes/document-index.ts';
 export { indexed } from './indexes/indexed-store.ts';
 export type { IndexedDocuments, IndexedStore, IndexedTransaction } from './indexes/indexed-store.ts';
 export type { IndexFault } from './indexes/inspection.ts';

@@ -340,7 +340,10 @@ test('bad input changes nothing', async () => {
     () => users.by.email.get(undefined as never),
     () => users.by.email.count({ eq: undefined }),
     () => users.by.email.page({ eq: 'a', prefix: 'a' }),
-    () => users.by.email.page({ offset: 1 } as never),
+    () => users.by.email.page({ skip: 1 } as never),
+    () => users.by.email.page({ offset: '1' as never }),
+    () => users.clear({ offset: 1 } as never),
+    () => users.reencode({ applySchema: 1 as never }),
   ];
   for (const call of calls) expect(await codeOf(call()), String(call)).toBe('VALIDATION_TYPE');
   expect(engine.size).toBe(1);

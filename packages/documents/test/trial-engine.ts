@@ -26,7 +26,7 @@ export function warningsOfTest(): unknown[] {
   const codes: unknown[] = [];
   const spy = vi
     .spyOn(process, 'emitWarning')
-    .mockImplementation((_, options) => void codes.push(errorCode(options)));
+    .mockImplementation((warning, options) => void codes.push(errorCode(options ?? warning)));
   onTestFinished(() => spy.mockRestore());
   return codes;
 }

@@ -1,7 +1,7 @@
 /** The interface of a database. */
 import type { HttpStoreOptions } from '@htkv/client';
 import type { Lock, LockOptions, Queue, QueueOptions } from '@htkv/coordination';
-import type { Collection, DocumentPage } from '@htkv/documents';
+import type { Collection, DocumentPage, QueryResults } from '@htkv/documents';
 import type { CollectionKey, CollectionOptions, CursorOptions, TermsOf } from '@htkv/documents/internal';
 import type { SharedOptions } from '@htkv/shared-store';
 import type {
@@ -13,7 +13,6 @@ import type {
   KvStore,
   Position,
   RangeOptions,
-  StoreRange,
   TransactionOptions,
   WatchOptions,
 } from '@htkv/store';
@@ -36,6 +35,11 @@ type Bounds = {
 
 export interface KeyRange extends Bounds, Pick<RangeOptions, 'reverse' | 'limit' | 'signal'> {}
 
+interface Offset {
+  /** How many results to skip. A page with a `cursor` continues there instead. */
+  readonly offset?: number | undefined;
+}
+
 export interface KeyFilter extends Bounds, Pick<WatchOptions<Position>, 'since' | 'signal' | 'persistent'> {
   readonly key?: CollectionKey | undefined;
 }
@@ -54,7 +58,7 @@ interface ValueCalls<WriteOptions> {
     change: (value: Value | undefined) => Value,
     options?: WriteOptions,
   ): Promise<Value>;
-  entries<Value = unknown>(range?: KeyRange): StoreRange<[key: CollectionKey, value: Value]>;
+  entries<Value = unknown>(range?: KeyRange & Offset): QueryResults<[key: CollectionKey, value: Value]>;
 }
 
 /** Collections and queues join it with `in(tx)`. Await each write before reading what it has written. */
@@ -76,7 +80,9 @@ export interface Database extends ValueCalls<ExpiryOptions>, AsyncDisposable {
   /** Resolves with false if the key was absent. */
   delete(key: CollectionKey, options?: DurabilityOption): Promise<boolean>;
   /** To continue, repeat the call with the page's `cursor`. */
-  page<Value = unknown>(range?: KeyRange & CursorOptions): Promise<DocumentPage<CollectionKey, Value>>;
+  page<Value = unknown>(
+    range?: KeyRange & Offset & CursorOptions,
+  ): Promise<DocumentPage<CollectionKey, Value>>;
   /** Deletes a range, and resolves with the number of keys. An `undefined` bound is a `TypeError`. */
   clear(range?: KeyRange, options?: DurabilityOption): Promise<number>;
   watch<Value = unknown>(

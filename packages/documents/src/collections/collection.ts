@@ -8,14 +8,13 @@ import {
   type ExpiryOptions,
   type KvStore,
   type Position,
-  type StoreRange,
   type TransactionOptions,
   type WatchOptions,
 } from '@htkv/store';
 import { EncodedStore, type AnyTransaction, type EncodedExpiryChange } from '@htkv/store/internal';
 
 import type { DocumentPage, CursorOptions } from '../indexes/cursor.ts';
-import type { PagedIndex } from '../indexes/document-index.ts';
+import type { PagedIndex, QueryResults } from '../indexes/document-index.ts';
 import { Documents, type IndexCare } from '../indexes/indexed-store.ts';
 import { IndexLayout } from '../indexes/layout.ts';
 import type { Expiry } from '../indexes/transaction-writes.ts';
@@ -26,6 +25,7 @@ import {
   type PartBounds,
   type CollectionKey,
   type CollectionRange,
+  type QueryRange,
   type TermsRange,
 } from './keys.ts';
 import { OpenCollection } from './open-collection.ts';
@@ -40,27 +40,34 @@ interface WatchFilter<Key>
   readonly key?: Key | undefined;
 }
 
+/** An index of a collection, such as `users.by.email`. */
+export interface CollectionIndex<Document, Key, Term> extends PagedIndex<
+  Key,
+  Document,
+  Term,
+  TermsRange<Term>
+> {
+  /** The distinct terms in a range, in order. Reads no document. */
+  terms(range?: TermsRange<Term>): QueryResults<Term>;
+}
+
 /** The calls of a collection that a transaction has too. A write that rejects has written nothing. */
 interface DocumentCalls<Document, Key, IndexTerms, Input, WriteOptions> {
   /** The indexes. Their results are sorted by term and then by key, and have each document once unless `distinct` is false. */
-  readonly by: {
-    readonly [Name in keyof IndexTerms]: PagedIndex<
-      Key,
-      Document,
-      IndexTerms[Name],
-      TermsRange<IndexTerms[Name]>
-    >;
-  };
+  readonly by: { readonly [Name in keyof IndexTerms]: CollectionIndex<Document, Key, IndexTerms[Name]> };
   get(key: Key): Promise<Document | undefined>;
   has(key: Key): Promise<boolean>;
-  entries(range?: CollectionRange<Key>): StoreRange<[key: Key, document: Document]>;
+  entries(range?: QueryRange<Key>): QueryResults<[key: Key, document: Document]>;
+  keys(range?: QueryRange<Key>): QueryResults<Key>;
+  values(range?: QueryRange<Key>): QueryResults<Document>;
+  count(range?: QueryRange<Key>): Promise<number>;
   /** Inserts or replaces a document, and resolves with its key. Rejects with `DOCUMENTS_INVALID` and `DOCUMENTS_NOT_UNIQUE`. */
   put(document: Input, options?: WriteOptions & KeyOption<Key>): Promise<Key>;
   /** The same, but rejects with `DOCUMENTS_EXISTS` instead of replacing. */
   add(document: Input, options?: WriteOptions & KeyOption<Key>): Promise<Key>;
   /**
    * Replaces a document by what `change` makes of it, atomically, and resolves with that. `change` may be called more than once,
-   * and must keep the key. It returns the schema's input: `DOCUMENTS_INVALID` if the schema would alter a member that it has left alone.
+   * and must keep the key. It returns the schema's input: `DOCUMENTS_INVALID` if the schema would transform a stored value again, or remove it.
    * The expiry time is kept unless another is given. An absent key is `ENGINE_KEY_ABSENT`.
    */
   update(key: Key, change: (document: Document) => Input, options?: WriteOptions): Promise<Document>;
@@ -71,17 +78,16 @@ export interface CollectionTransaction<Document, Key = string, IndexTerms = obje
   extends DocumentCalls<Document, Key, IndexTerms, Input, Expiry>, AnyTransaction {
   /** False if there was no such document. */
   delete(key: Key): Promise<boolean>;
+  /** Deletes the documents of a range, and resolves with their number. */
+  clear(range?: CollectionRange<Key>): Promise<number>;
 }
 
 /** `IndexTerms` has the type of the terms of each index, such as `{ email: string }`. `Input` is what the schema accepts. */
 export interface Collection<Document, Key = string, IndexTerms = object, Input = Document>
   extends DocumentCalls<Document, Key, IndexTerms, Input, ExpiryOptions>, IndexCare<Key> {
   getMany(keys: Iterable<Key>): Promise<(Document | undefined)[]>;
-  keys(range?: CollectionRange<Key>): StoreRange<Key>;
-  values(range?: CollectionRange<Key>): StoreRange<Document>;
   /** In the order of the keys. The same call with the page's `cursor` continues. */
-  page(range?: CollectionRange<Key> & CursorOptions): Promise<DocumentPage<Key, Document>>;
-  count(range?: CollectionRange<Key>): Promise<number>;
+  page(range?: QueryRange<Key> & CursorOptions): Promise<DocumentPage<Key, Document>>;
   /** Puts all documents or none, and resolves with their keys. */
   putMany(documents: Iterable<Input>, options?: ExpiryOptions): Promise<Key[]>;
   /** False if there was no such document. */
@@ -100,8 +106,11 @@ export interface Collection<Document, Key = string, IndexTerms = object, Input =
   ): Promise<Result>;
   /** This collection in a transaction of the same store, or of another of its collections. */
   in(transaction: AnyTransaction): CollectionTransaction<Document, Key, IndexTerms, Input>;
-  /** Rewrites every document with the current version, compression and master key, and resolves with their number. */
-  reencode(): Promise<number>;
+  /**
+   * Rewrites every document with the current version, compression and master key, and resolves with their number. With `applySchema`,
+   * documents of the current version pass through the schema too. If some are invalid, it rewrites the others and then rejects.
+   */
+  reencode(options?: { readonly applySchema?: boolean | undefined }): Promise<number>;
 }
 
 /**

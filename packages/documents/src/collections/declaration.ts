@@ -20,7 +20,7 @@ type Of<Document> = (document: Document) => Term | null | undefined;
 type Each<Document> = (document: Document) => Iterable<Term | null | undefined> | null | undefined;
 
 /** A function for the term of a document, alone or with options. It must depend on nothing but the document. */
-type CollectionIndex<Document> =
+type IndexOption<Document> =
   | Of<Document>
   | (Pick<IndexDefinition<Document>, 'unique' | 'version' | 'standby'> &
       (
@@ -28,7 +28,7 @@ type CollectionIndex<Document> =
         | { readonly each: Each<Document>; readonly of?: undefined }
       ));
 
-type CollectionIndexes<Document> = Readonly<Record<string, CollectionIndex<Document>>>;
+type CollectionIndexes<Document> = Readonly<Record<string, IndexOption<Document>>>;
 
 type StoredTerm<Given> = Given extends readonly unknown[]
   ? { readonly [At in keyof Given]: Exclude<Given[At], undefined> }
@@ -57,7 +57,7 @@ export interface CollectionOptions<Document, Key extends CollectionKey, Indexes,
   readonly ttl?: number | undefined;
   /** 0 unless given, and needs `migrate`. Raise it when the documents change their shape; the indexes are then built again. */
   readonly version?: number | undefined;
-  /** Makes a current document of one that was stored with a lower `version`, at each read. It must depend on nothing else. */
+  /** Makes a current document of one that was stored with a lower `version`, at each read. It must depend on nothing else. Annotate `document` with its old type. */
   migrate?(this: void, document: unknown, version: number): NoInfer<Input>;
   readonly compression?: boolean | undefined;
   /** With `required`, reads refuse a document that is not encrypted. Set it from the start, or after `reencode()`. */
@@ -137,7 +137,7 @@ function escaped(name: string): string {
   );
 }
 
-function definitionOf(name: string, index: CollectionIndex<unknown>, documentVersion: number): object {
+function definitionOf(name: string, index: IndexOption<unknown>, documentVersion: number): object {
   const what = `the index ${JSON.stringify(name)}`;
   const given = typeof index === 'function' ? { of: index } : index;
   checkKnownOptions(given, ['of', 'each', 'unique', 'version', 'standby'], what);

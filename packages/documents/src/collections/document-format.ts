@@ -10,10 +10,12 @@
 import { Buffer } from 'node:buffer';
 import { CodedError, joinBytes } from '@htkv/state';
 import type { Encoding } from '@htkv/store';
+import { isPromise } from '@htkv/store/internal';
 
 import { compressed, STORED } from '../encodings/compressed.ts';
 import { encrypted, type EncryptionOptions } from '../encodings/encrypted.ts';
 import { decodeAfter, structured } from '../encodings/structured.ts';
+import { migrationFailures } from '../indexes/failed-migrations.ts';
 import { migrated } from './revision.ts';
 import { invalid, type Validate } from './schema.ts';
 
@@ -30,6 +32,15 @@ export interface FormatOptions {
 export interface DocumentFormat extends Encoding<unknown> {
   /** A read cannot wait for an asynchronous schema, and skips it after `migrate`. With `canWait` the result may be a promise. */
   decode(bytes: Uint8Array, canWait?: boolean): unknown;
+  /** The document as it was written, whatever its version. */
+  stored(bytes: Uint8Array): StoredVersion;
+  readonly version: number;
+  readonly migrate: FormatOptions['migrate'];
+}
+
+interface StoredVersion {
+  readonly document: unknown;
+  readonly version: number;
 }
 
 const PLAIN = 1;
@@ -44,26 +55,30 @@ const deflating = compressed(cbor) as typeof cbor;
 /** Takes documents that are validated. Writing throws `DOCUMENTS_INVALID` for what would not come back as it is. */
 export function documentFormat(options: FormatOptions): DocumentFormat {
   const cipher = options.encryption && (encrypted('bytes', options.encryption) as Encoding<Uint8Array>);
+  const stored = (bytes: Uint8Array): StoredVersion => {
+    if (bytes[0] === PLAIN && options.requiresEncryption)
+      throw new CodedError(
+        'CRYPTO_DECRYPT_FAILED',
+        'the document is not encrypted, and the collection requires that',
+      );
+    if (bytes[0] === PLAIN) return decodeBody(bytes, 1);
+    if (bytes[0] !== ENCRYPTED) throw notDecodable();
+    if (cipher !== undefined) return decodeBody(cipher.decode(bytes.subarray(1)), 0);
+    throw new CodedError(
+      'CRYPTO_KEY_UNKNOWN',
+      'the document is encrypted, and the collection was opened without encryption',
+    );
+  };
   return {
     encode(document) {
       const plain = encodePlain(document, options);
       if (cipher === undefined) return plain;
       return joinBytes(Uint8Array.of(ENCRYPTED), cipher.encode(plain.subarray(1)) as Uint8Array);
     },
-    decode(bytes, canWait = false) {
-      if (bytes[0] === PLAIN && options.requiresEncryption)
-        throw new CodedError(
-          'CRYPTO_DECRYPT_FAILED',
-          'the document is not encrypted, and the collection requires that',
-        );
-      if (bytes[0] === PLAIN) return decodeBody(bytes, 1, options, canWait);
-      if (bytes[0] !== ENCRYPTED) throw notDecodable();
-      if (cipher !== undefined) return decodeBody(cipher.decode(bytes.subarray(1)), 0, options, canWait);
-      throw new CodedError(
-        'CRYPTO_KEY_UNKNOWN',
-        'the document is encrypted, and the collection was opened without encryption',
-      );
-    },
+    decode: (bytes, canWait = false) => current(stored(bytes), options, canWait),
+    stored,
+    version: options.version,
+    migrate: options.migrate,
   };
 }
 
@@ -85,21 +100,38 @@ function encodePlain(document: unknown, { version, compression }: FormatOptions)
   return bytes;
 }
 
-function decodeBody(bytes: Uint8Array, start: number, options: FormatOptions, canWait: boolean): unknown {
+function decodeBody(bytes: Uint8Array, start: number): StoredVersion {
   const contentAt = start + VERSION_BYTES;
   if (bytes.length <= contentAt) throw notDecodable();
   let version = 0;
   for (let at = start; at < contentAt; at += 1) version = 256 * version + bytes[at]!;
-  if (version > options.version) {
-    const message = `the document has version ${version}, and this program knows ${options.version}`;
-    throw new CodedError('DOCUMENTS_VERSION_UNKNOWN', message, { details: { version } });
-  }
   const document =
     bytes[contentAt] === STORED
       ? decodeAfter(bytes, contentAt + 1)
       : deflating.decode(bytes.subarray(contentAt));
+  return { document, version };
+}
+
+function current({ document, version }: StoredVersion, options: FormatOptions, canWait: boolean): unknown {
   if (version === options.version) return document;
-  return migrated(document, (old) => options.migrate!(old, version), options.validate, canWait);
+  if (version > options.version) {
+    const message = `the document has version ${version}, and this program knows ${options.version}`;
+    throw new CodedError('DOCUMENTS_VERSION_UNKNOWN', message, { details: { version } });
+  }
+  try {
+    const result = migrated(document, (old) => options.migrate!(old, version), options.validate, canWait);
+    return isPromise(result) ? result.then(undefined, failMigration) : result;
+  } catch (error) {
+    return failMigration(error);
+  }
+}
+
+/** Rethrows the application's own error, unless the document's key cannot be added to it. */
+export function failMigration(thrown: unknown): never {
+  const message = "the migration has thrown; see the error's cause";
+  const error = Object.isExtensible(thrown) ? (thrown as Error) : invalid([{ message }], message, thrown);
+  migrationFailures.add(error);
+  throw error;
 }
 
 function unstorablePath(document: unknown): (string | number)[] {

@@ -2,19 +2,15 @@
 import { randomUUID } from 'node:crypto';
 import { types } from 'node:util';
 import { ArgumentTypeError, errorCode, joinBytes } from '@htkv/state';
-import {
-  encodings,
-  type BytesLike,
-  type Encoding,
-  type KeyPart,
-  type KvStore,
-  type RangeOptions,
-} from '@htkv/store';
+import { encodings, type BytesLike, type Encoding, type KeyPart, type RangeOptions } from '@htkv/store';
 import { checkRangeNames, encodeTuple, EntryCodec, kindOf } from '@htkv/store/internal';
 
 import { copyOf } from '../encodings/structured.ts';
 import type { TermRange } from '../indexes/bound-types.ts';
-import { END_OF_TERMS, type RangeSyntax } from '../indexes/document-index.ts';
+import type { RangeSyntax } from '../indexes/document-index.ts';
+import { isMigrationFailure } from '../indexes/failed-migrations.ts';
+import { END_OF_TERMS } from '../indexes/index-scan.ts';
+import type { DocumentFormat } from './document-format.ts';
 
 export type CollectionKey = string | number | bigint | Date | readonly [KeyPart, KeyPart, ...KeyPart[]];
 export type Term = NonNullable<KeyPart> | readonly [KeyPart | undefined, ...(KeyPart | undefined)[]];
@@ -45,15 +41,20 @@ export interface PartBounds<Whole> {
 export interface CollectionRange<Whole>
   extends PartBounds<Whole>, Pick<RangeOptions, 'reverse' | 'limit' | 'signal'> {}
 
-export interface TermsRange<Whole> extends CollectionRange<Whole> {
+export interface QueryRange<Whole> extends CollectionRange<Whole> {
+  /** How many results to skip. A page with a `cursor` continues there instead. */
+  readonly offset?: number | undefined;
+}
+
+export interface TermsRange<Whole> extends QueryRange<Whole> {
   /** Exactly this term. */
   readonly eq?: Whole | undefined;
 }
 
-const BOUNDS = ['gt', 'gte', 'lt', 'lte', 'prefix', 'startsWith'];
-const SELECTORS = new Set(['eq', 'prefix', 'startsWith']);
-const KEY_NAMES = [...BOUNDS, 'reverse', 'limit', 'signal'];
-const TERM_NAMES = [...KEY_NAMES, 'eq', 'distinct'];
+export const BOUNDS: readonly string[] = ['gt', 'gte', 'lt', 'lte', 'prefix', 'startsWith'];
+export const SELECTORS: ReadonlySet<string> = new Set(['eq', 'prefix', 'startsWith']);
+export const KEY_NAMES: readonly string[] = [...BOUNDS, 'reverse', 'limit', 'signal'];
+const TERM_NAMES = [...KEY_NAMES, 'eq', 'distinct', 'offset'];
 /** Higher than the byte that begins any part, and than the one after the terms of an entry. */
 const AFTER_ALL = Uint8Array.of(0xff);
 
@@ -77,9 +78,9 @@ const KEYS: Encoding<unknown> = {
 
 /** Any coded error of reading a document has its `key`. */
 export class CollectionCodec extends EntryCodec<unknown, unknown, unknown, unknown> {
-  readonly #format: Encoding<unknown>;
+  readonly #format: DocumentFormat;
 
-  constructor(format: Encoding<unknown>) {
+  constructor(format: DocumentFormat) {
     super(KEYS, format);
     this.#format = format;
   }
@@ -105,9 +106,26 @@ export class CollectionCodec extends EntryCodec<unknown, unknown, unknown, unkno
     }
   }
 
+  draftsOf(value: Uint8Array): unknown[] | undefined {
+    const format = this.#format;
+    let drafts: unknown[] | undefined;
+    try {
+      const { document, version } = format.stored(value);
+      if (version !== format.version) drafts = [document];
+      if (version < format.version) drafts!.unshift(format.migrate!(copyOf(document), version));
+    } catch {
+      // The caller has this error from reading the document.
+    }
+    return drafts;
+  }
+
   about(error: unknown, key: BytesLike | undefined): unknown {
-    if (key === undefined || errorCode(error) === undefined) return error;
-    return withKey(error as Error, this.decodeKey(key));
+    if (key === undefined || (errorCode(error) === undefined && !isMigrationFailure(error))) return error;
+    try {
+      return withKey(error as Error, this.decodeKey(key));
+    } catch (notAKey) {
+      return notAKey;
+    }
   }
 }
 
@@ -127,39 +145,6 @@ export const TERM_RANGES: RangeSyntax = {
 /** As a missing bound it would select every document. */
 export function undefinedBound(name: string): Error {
   return new ArgumentTypeError(`expected ${name} to have a value, got undefined; leave it out to select all`);
-}
-
-/**
- * Keys are sorted by type first, so a bound of another type selects all of them or none. Rejects with a `TypeError` for such a
- * bound, and for an undefined one. Reads two keys for each part of a bound, `within` the given bounds.
- */
-export async function checkBoundsToClear(
-  store: KvStore,
-  range: object,
-  within: RangeOptions = {},
-): Promise<void> {
-  const bounds = Object.entries(range).filter(([name]) => BOUNDS.includes(name));
-  for (const [name, bound] of bounds) if (bound === undefined) throw undefinedBound(name);
-  for (const [name, bound] of copyOf(bounds) as [string, unknown][]) {
-    const parts = SELECTORS.has(name) ? [] : partsOf(bound);
-    for (const [at, part] of parts.entries()) {
-      const prefix = encodeTuple(parts.slice(0, at));
-      for (const reverse of [false, true]) {
-        const [key] = await store.keys({ ...within, prefix, reverse, limit: 1 }).toArray();
-        const stored = key && encodings.tuple.decode(key)[at];
-        if (stored === undefined || stored === null || typeOf(stored) === typeOf(part)) continue;
-        throw new ArgumentTypeError(
-          `expected ${name} to have the type of the keys, ${typeOf(stored)}, got ${typeOf(part)}; convert it, or limit the range with a prefix`,
-        );
-      }
-    }
-  }
-}
-
-function typeOf(part: KeyPart): string {
-  if (typeof part !== 'object') return typeof part;
-  if (part === null) return 'null';
-  return types.isDate(part) ? 'Date' : 'bytes';
 }
 
 export function partsOf(given: unknown): KeyPart[] {

@@ -1,34 +1,40 @@
 /** The calls of a collection. Each validates documents and finds their keys, and leaves the rest to indexed documents. */
-import { ArgumentTypeError, CodedError, equalBytes } from '@htkv/state';
+import { ArgumentTypeError, CodedError, equalBytes, errorCode } from '@htkv/state';
 import {
-  boundsOf,
   checkKnownOptions,
-  checkRange,
+  checkReleasedOptions,
   type Awaitable,
+  type BytesLike,
   type DurabilityOption,
   type ExpiryOptions,
-  type StoreRange,
   type TransactionOptions,
 } from '@htkv/store';
 import {
   checkFunction,
+  checkIterable,
   finishBeforeClose,
   isContention,
   isPromise,
+  joinTransaction,
   kindOf,
   warnOnce,
   whenReady,
-  wholeOf,
   type AnyTransaction,
 } from '@htkv/store/internal';
 
-import { rewrite } from '../encodings/encrypted.ts';
-import { pageOf, restOf, splitPage, type DocumentPage, type CursorOptions } from '../indexes/cursor.ts';
+import { copyOf } from '../encodings/structured.ts';
+import type { DocumentPage, CursorOptions } from '../indexes/cursor.ts';
+import type { QueryResults } from '../indexes/document-index.ts';
+import { isMigrationFailure } from '../indexes/failed-migrations.ts';
 import { expiryAfter, requirePresent, type Documents } from '../indexes/indexed-store.ts';
 import { checkExpiry, type Expiry } from '../indexes/transaction-writes.ts';
+import { boundsToClear } from './bounds-to-clear.ts';
 import type { Declaration } from './declaration.ts';
-import { checkBoundsToClear, sortableId, undefinedBound, withKey, type CollectionCodec } from './keys.ts';
-import { updated } from './revision.ts';
+import { KeyQueries } from './key-queries.ts';
+import { sortableId, undefinedBound, withKey } from './keys.ts';
+import { Maintenance } from './maintenance.ts';
+import { migrated, updated } from './revision.ts';
+import { WITHOUT_SCHEMA } from './schema.ts';
 
 export type Updater = (document: unknown) => unknown;
 type Keyed = [key: unknown, document: unknown];
@@ -62,6 +68,8 @@ export class OpenCollection {
   readonly by: Documents['by'];
   readonly #documents: Documents;
   readonly #declaration: Declaration;
+  readonly #queries: KeyQueries;
+  readonly #maintenance: Maintenance;
   #keyChecksLeft = KEY_CHECKS;
   readonly #root: object;
 
@@ -69,11 +77,15 @@ export class OpenCollection {
     this.by = documents.by;
     this.#documents = documents;
     this.#declaration = declaration;
-    this.#root = wholeOf(documents.store).store;
+    this.#queries = new KeyQueries(documents.layout);
+    this.#maintenance = new Maintenance(documents, declaration);
+    this.#root = documents.layout.root;
   }
 
   async get(key: unknown): Promise<unknown> {
-    const found = this.#documents.get(key);
+    const { codec, store } = this.#documents;
+    const bytes = codec.key(key);
+    const found = whenReady(store.get(bytes), (value) => value && codec.decodeValue(value, bytes));
     if (this.#keyChecksLeft === 0 || typeof key !== 'string' || !DIGITS.test(key)) return found;
     const document = await found;
     if (document === undefined) await this.#warnOfNumericKey(Number(key));
@@ -81,40 +93,34 @@ export class OpenCollection {
   }
 
   async getMany(keys: Iterable<unknown>): Promise<unknown[]> {
-    return this.#documents.getMany(keys);
+    const { codec, store } = this.#documents;
+    checkIterable(keys, 'keys');
+    const all = Array.from(keys, (key) => codec.key(key));
+    return (await store.getMany(all)).map((value, at) => value && codec.decodeValue(value, all[at]));
   }
 
   async has(key: unknown): Promise<boolean> {
     return this.#documents.has(key);
   }
 
-  entries(range?: object): StoreRange<Keyed> {
-    return this.#documents.entries(range);
+  entries(range?: object): QueryResults<Keyed> {
+    return this.#queries.entries(range);
   }
 
-  keys(range?: object): StoreRange<unknown> {
-    return this.#documents.keys(range);
+  keys(range?: object): QueryResults<unknown> {
+    return this.#queries.keys(range);
   }
 
-  values(range?: object): StoreRange<unknown> {
-    return this.#documents.values(range);
+  values(range?: object): QueryResults<unknown> {
+    return this.#queries.values(range);
   }
 
   async count(range?: object): Promise<number> {
-    return this.#documents.count(range);
+    return this.#queries.count(range);
   }
 
   async page(options?: CursorOptions): Promise<DocumentPage<unknown, unknown>> {
-    const { codec, store } = this.#documents;
-    const { range, position } = splitPage(options);
-    const { keys, reverse, signal, isEmpty } = restOf(checkRange(codec.range(range)), position);
-    const limit = isEmpty ? 0 : range.limit + 1;
-    const entries = await store.entries({ ...boundsOf(keys), reverse, signal, limit }).toArray();
-    const found = entries.map(([key, value], at) => {
-      const document = at < range.limit ? codec.decodeValue(value, key) : undefined;
-      return { entryKey: key, prefixBytes: 0, key, document };
-    });
-    return pageOf(found, range.limit, (key) => codec.decodeKey(key));
+    return this.#queries.page(options);
   }
 
   put(document: unknown, options?: DocumentOptions): Promise<unknown> {
@@ -142,15 +148,44 @@ export class OpenCollection {
     if (typeof documents !== 'object' || typeof documents?.[Symbol.iterator] !== 'function')
       throw new ArgumentTypeError(`expected the documents to be iterable, got ${kindOf(documents)}`);
     const own = { ...this.#expiryOf(options), durability: options.durability };
-    const { validate } = this.#declaration;
-    const valid = Array.from(documents, (document) => {
-      const each = validate(document);
-      return isPromise(each) ? started(() => each) : each;
+    const { codec, indexing } = this.#documents;
+    const given = Array.from(documents, (document, position) => {
+      const fail = (error: unknown): never => this.#failAt(error, document, position);
+      try {
+        const valid = this.#declaration.validate(document);
+        return { fail, valid: isPromise(valid) ? started(() => valid) : valid };
+      } catch (error) {
+        return fail(error);
+      }
     });
-    for (const [at, each] of valid.entries()) if (isPromise(each)) valid[at] = await each;
-    const entries = valid.map((document): Keyed => [this.#keyOf(document, undefined), document]);
-    await this.#documents.putMany(entries, own);
-    return entries.map(([key]) => key);
+    const [keys, entries] = [[] as unknown[], [] as [BytesLike, BytesLike][]];
+    for (const { valid, fail } of given) {
+      try {
+        const document = isPromise(valid) ? await valid : valid;
+        keys.push(this.#keyOf(document, undefined));
+        entries.push([codec.keyToWrite(keys.at(-1)), codec.valueToWrite(document)]);
+      } catch (error) {
+        fail(error);
+      }
+    }
+    await indexing.putMany(entries, own);
+    return keys;
+  }
+
+  /** Names the document of a `putMany` that `error` concerns. */
+  #failAt(error: unknown, document: unknown, position: number): never {
+    if (!/^(?:DOCUMENTS|VALIDATION)_/.test(errorCode(error) ?? '')) throw error;
+    const { message, details } = error as CodedError;
+    Object.assign(error as Error, {
+      message: `${message} (position ${position} of putMany)`,
+      details: { ...details, position },
+    });
+    try {
+      withKey(error as Error, this.#declaration.keyOf?.(document));
+    } catch {
+      // An invalid document may have no key.
+    }
+    throw error;
   }
 
   async #update(key: unknown, change: Updater, options: ExpiryOptions = {}): Promise<unknown> {
@@ -170,13 +205,17 @@ export class OpenCollection {
   async #clear(range: object = {}, options?: DurabilityOption): Promise<number> {
     const { codec, indexing } = this.#documents;
     const [bounds, own] = [codec.range(range), options && { ...options }];
-    await checkBoundsToClear(indexing, range);
-    return indexing.clear(bounds, own);
+    const [checked] = await Promise.all([
+      boundsToClear(indexing, range, bounds),
+      this.#queries.checkPrefix(range),
+    ]);
+    return indexing.clear(checked, own);
   }
 
   watch(options: object = {}): ReturnType<Documents['watch']> {
     checkKnownOptions(options, WATCH_NAMES, 'options');
     if ('key' in options && options.key === undefined) throw undefinedBound('key');
+    void this.#queries.checkPrefix(options);
     return this.#documents.watch(options);
   }
 
@@ -192,6 +231,7 @@ export class OpenCollection {
     const documents = this.#documents;
     const { codec } = documents;
     const inner = documents.in(transaction);
+    const queries = this.#queries.in(joinTransaction(documents.store, transaction));
     const put = (given: unknown, options: DocumentOptions | undefined = {}, isNew: boolean): unknown => {
       checkKnownOptions(options, [...EXPIRY_NAMES, 'key'], 'options');
       const [expiry, keyOption] = [this.#expiryOf(options), options.key];
@@ -211,6 +251,18 @@ export class OpenCollection {
     return {
       // Other stores find the transaction among its members.
       ...inner,
+      entries: (range?: object) => queries.entries(range),
+      keys: (range?: object) => queries.keys(range),
+      values: (range?: object) => queries.values(range),
+      count: (range?: object) => queries.count(range),
+      clear: (range: object = {}) => {
+        const [bounds, own] = [codec.range(range), copyOf(range) as object];
+        return documents.inTurn(transaction, async (write) => {
+          const keys = await queries.reader.keys(await boundsToClear(queries.reader, own, bounds)).toArray();
+          for (const key of keys) await write(key);
+          return keys.length;
+        });
+      },
       put: (document: unknown, options?: DocumentOptions) => put(document, options, false),
       add: (document: unknown, options?: DocumentOptions) => put(document, options, true),
       update: (key: unknown, change: Updater, options?: Expiry) =>
@@ -226,15 +278,12 @@ export class OpenCollection {
     };
   }
 
-  reencode(): Promise<number> {
-    const codec = this.#documents.codec as CollectionCodec;
-    return rewrite(this.#documents.indexing, async (value, key) => {
-      try {
-        return codec.valueToWrite(await this.#declaration.format.decode(value, true));
-      } catch (error) {
-        throw codec.about(error, key);
-      }
-    });
+  async reencode(options?: { readonly applySchema?: boolean }): Promise<number> {
+    checkReleasedOptions(options, 'reencode', { known: ['applySchema'] });
+    const { applySchema = false } = options ?? {};
+    if (typeof applySchema !== 'boolean')
+      throw new ArgumentTypeError(`applySchema must be a boolean, got ${kindOf(applySchema)}`);
+    return this.#maintenance.reencode(applySchema);
   }
 
   ready(): Promise<void> {
@@ -245,12 +294,13 @@ export class OpenCollection {
     return this.#documents.dropIndex(name);
   }
 
-  verify(): ReturnType<Documents['verify']> {
-    return this.#documents.verify();
+  async verify(): ReturnType<Documents['verify']> {
+    return this.#maintenance.withDocumentFaults(await this.#documents.verify());
   }
 
-  repair(): ReturnType<Documents['repair']> {
-    return this.#documents.repair();
+  async repair(): ReturnType<Documents['repair']> {
+    const { repaired, faults } = await this.#documents.repair();
+    return { repaired, faults: await this.#maintenance.withDocumentFaults(faults) };
   }
 
   keyOf(error: unknown): unknown {
@@ -298,6 +348,23 @@ export class OpenCollection {
     return { ttl: ttl === undefined && expiresAt === undefined ? this.#declaration.ttl : ttl, expiresAt };
   }
 
+  /** If the schema refuses the result of `migrate`, the change gets that result, so that it can correct the document. */
+  #changed(value: Uint8Array, key: Uint8Array, change: Updater): unknown {
+    const { format, validate } = this.#declaration;
+    try {
+      return updated(this.#documents.codec.decodeValue(value, key), change, validate);
+    } catch (error) {
+      if (
+        !isMigrationFailure(error) ||
+        errorCode(error) !== 'DOCUMENTS_INVALID' ||
+        validate === WITHOUT_SCHEMA
+      )
+        throw error;
+      const { document, version } = format.stored(value);
+      return migrated(document, (old) => change(format.migrate!(old, version)), validate, true);
+    }
+  }
+
   #updateIn(
     transaction: AnyTransaction,
     key: unknown,
@@ -306,11 +373,11 @@ export class OpenCollection {
   ): unknown {
     checkFunction(change, 'the change');
     const documents = this.#documents;
-    const { validate, keyOf } = this.#declaration;
-    const [[bytes, own], expiry] = [this.#ownKey(key), checkExpiry(options)];
+    const { keyOf } = this.#declaration;
+    const [[bytes], expiry] = [this.#ownKey(key), checkExpiry(options)];
     return documents.inTurn(transaction, async (write) => {
-      const entry = requirePresent(await documents.in(transaction).getEntry(own));
-      const document = await updated(entry.value, change, validate);
+      const entry = requirePresent(await joinTransaction(documents.store, transaction).getEntry(bytes));
+      const document = await this.#changed(entry.value, bytes, change);
       if (keyOf !== undefined && !equalBytes(this.#ownKey(keyOf(document))[0], bytes))
         throw new ArgumentTypeError(
           'expected the change to keep the key; to move a document, delete and put it in a transaction',

@@ -1,9 +1,7 @@
 /** The plain values of a database: a collection whose callers supply the keys. It never has indexes, so a put reads nothing first. */
 import { ArgumentTypeError } from '@htkv/state';
 import {
-  boundsOf,
   checkKnownOptions,
-  checkRange,
   prefixed,
   type DurabilityOption,
   type ExpiryOptions,
@@ -16,6 +14,7 @@ import {
   EncodedStore,
   finishBeforeClose,
   isPromise,
+  joinTransaction,
   wholeOf,
   type AnyTransaction,
 } from '@htkv/store/internal';
@@ -25,9 +24,12 @@ import { Documents, expiryAfter } from '../indexes/indexed-store.ts';
 import { IndexLayout } from '../indexes/layout.ts';
 import { IndexRegistry } from '../indexes/registry.ts';
 import { checkExpiry, type Expiry } from '../indexes/transaction-writes.ts';
+import { boundsToClear } from './bounds-to-clear.ts';
 import { checkDeclaration } from './declaration.ts';
-import { checkBoundsToClear, CollectionCodec, TERM_RANGES } from './keys.ts';
+import { KeyQueries } from './key-queries.ts';
+import { CollectionCodec, TERM_RANGES } from './keys.ts';
 import { isPermanent, OpenCollection, untilCommitted, WRITE_NAMES, type Updater } from './open-collection.ts';
+import { checkedChange } from './revision.ts';
 
 export const PLAIN_VALUES = 'htkv.values';
 
@@ -37,13 +39,15 @@ export interface LocalStore extends KvStore {
   readonly freeEngine?: Pick<KvReader, 'getInto'> | undefined;
 }
 
-/** Allocating an array for each value would cost as much as decoding it. */
-const scratch = new Uint8Array(4096);
+/** Allocating an array for each value would cost as much as decoding it. Above this length, a second lookup is negligible. */
+const SCRATCH_BYTES = 256 * 1024;
+let scratch: Uint8Array | undefined;
 
 export class PlainValues {
   readonly store: LocalStore;
   readonly #keys: ReturnType<typeof wholeOf>['keys'];
   readonly #collection: OpenCollection;
+  readonly #queries: KeyQueries;
   readonly #documents: Documents;
   /** The same documents, without the index catalog. */
   readonly #direct: EncodedStore<KvStore, unknown, unknown, unknown, unknown>;
@@ -61,6 +65,7 @@ export class PlainValues {
       TERM_RANGES,
     );
     this.#collection = new OpenCollection(this.#documents, declaration);
+    this.#queries = new KeyQueries(this.#documents.layout);
     this.#direct = new EncodedStore(view, codec);
   }
 
@@ -68,6 +73,7 @@ export class PlainValues {
     const { store, codec } = this.#direct;
     const bytes = codec.key(key);
     const engine = this.store.freeEngine;
+    scratch ??= new Uint8Array(SCRATCH_BYTES);
     const length = engine === undefined ? Infinity : engine.getInto(this.#keys.add(bytes), scratch);
     if (length === undefined) return undefined;
     const value = length <= scratch.length ? scratch.subarray(0, length) : await store.get(bytes);
@@ -118,12 +124,9 @@ export class PlainValues {
     return finishBeforeClose(this.store, this.#clear(range, options && { ...options }));
   }
 
-  /** Plain keys have mixed types, so a bound is refused only if the range contains keys of another type. */
   async #clear(range: object, options: DurabilityOption | undefined): Promise<number> {
     const { store, codec } = this.#direct;
-    const bounds = codec.range(range);
-    await checkBoundsToClear(store, range, boundsOf(checkRange(bounds).keys));
-    return store.clear(bounds, options);
+    return store.clear(await boundsToClear(store, range, codec.range(range), true), options);
   }
 
   watch(options?: object): ReturnType<OpenCollection['watch']> {
@@ -141,13 +144,19 @@ export class PlainValues {
   /** A wrong argument throws, so that it fails the transaction even if the call is not awaited. */
   #in(transaction: AnyTransaction): object {
     const [inner, documents] = [this.#direct.in(transaction), this.#documents];
+    const [{ codec }, bytes] = [documents, joinTransaction(documents.store, transaction)];
     return {
       // Other stores find the transaction among its members.
       ...inner,
+      entries: (range?: object) => this.#queries.in(bytes).entries(range),
       put: (key: unknown, value: unknown, options?: Expiry) => {
-        const [ownKey, ownValue, expiry] = [copyOf(key), copyOf(value), checkExpiry(options)];
+        const [ownKey, ownValue, expiry] = [
+          codec.keyToWrite(key),
+          codec.valueToWrite(value),
+          checkExpiry(options),
+        ];
         return Promise.resolve(
-          documents.inTurn(transaction, () => inner.put(ownKey, ownValue, isPermanent(expiry) ? {} : expiry)),
+          documents.inTurn(transaction, () => bytes.put(ownKey, ownValue, isPermanent(expiry) ? {} : expiry)),
         );
       },
       update: (key: unknown, change: Updater, options?: Expiry) =>
@@ -168,7 +177,7 @@ export class PlainValues {
     const inner = this.#direct.in(transaction);
     return this.#documents.inTurn(transaction, async () => {
       const entry = await inner.getEntry(key);
-      const value = change(entry?.value);
+      const value = checkedChange(entry?.value, change);
       if (value === undefined || isPromise(value)) {
         Promise.resolve(value).catch(() => undefined);
         throw new ArgumentTypeError(

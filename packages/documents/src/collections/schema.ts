@@ -5,7 +5,7 @@ import { isPromise } from '@htkv/store/internal';
 
 import { copyOf } from '../encodings/structured.ts';
 
-interface Issue {
+export interface Issue {
   readonly message: string;
   readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
 }
@@ -26,9 +26,11 @@ export interface Schema<Input, Output> {
 /** Returns what is to be stored. Throws, or rejects with, `DOCUMENTS_INVALID`. No promise unless the schema returns one. */
 export type Validate = (document: unknown) => Awaitable<unknown>;
 
+export const WITHOUT_SCHEMA: Validate = present;
+
 /** Throws a `TypeError`. */
 export function validatorOf(schema: Schema<unknown, unknown> | undefined): Validate {
-  if (schema === undefined) return (document) => present(document);
+  if (schema === undefined) return WITHOUT_SCHEMA;
   const standard = (schema as Partial<typeof schema> | null)?.['~standard'];
   if (standard?.version !== 1 || typeof standard.validate !== 'function')
     throw new ArgumentTypeError(
@@ -49,11 +51,11 @@ export function validatorOf(schema: Schema<unknown, unknown> | undefined): Valid
 }
 
 /** `issues` is not enumerable, and not in the message: what a schema says may quote the value. */
-export function invalid(issues: readonly Issue[], reason = "see the error's issues"): Error {
+export function invalid(issues: readonly Issue[], reason = "see the error's issues", cause?: unknown): Error {
   const members = [...new Set(issues.map(({ path }) => memberOf(path ?? [])))];
   const named = members.filter((member) => member !== '').slice(0, 5);
   const message = `the document is invalid${named.length === 0 ? '' : ` at ${named.join(', ')}`}: ${reason}`;
-  const error = new CodedError('DOCUMENTS_INVALID', message, { details: { member: members[0] } });
+  const error = new CodedError('DOCUMENTS_INVALID', message, { cause, details: { member: members[0] } });
   return Object.defineProperty(error, 'issues', { value: issues });
 }
 

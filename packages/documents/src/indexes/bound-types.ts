@@ -8,7 +8,8 @@ import { encodings, type KeyPart, type KvStore } from '@htkv/store';
 import { encodeTuple } from '@htkv/store/internal';
 
 import type { Terms } from './definitions.ts';
-import type { Index } from './layout.ts';
+import { termBytesOf, type Index } from './layout.ts';
+import { TextPrefixes } from './text-prefixes.ts';
 
 /** Bounds by name, and other options of a range. */
 export type TermRange = Readonly<Record<string, unknown>>;
@@ -19,6 +20,7 @@ export class BoundTypes {
   readonly #root: KvStore;
   /** Lists of types that the index is known to have. */
   readonly #confirmed = new Set<string>(['']);
+  readonly #prefixes = new TextPrefixes();
   #hasWarned = false;
 
   constructor(root: KvStore) {
@@ -32,6 +34,13 @@ export class BoundTypes {
       if (Array.isArray(bound) && !this.#confirmed.has(typesOf(bound as Terms))) return false;
     }
     return true;
+  }
+
+  /** Warns, in the background, of a string as the prefix of compound terms. */
+  checkPrefix(index: Index, range: object): void {
+    void this.#prefixes.check(range, `the terms of the index ${JSON.stringify(index.name)}`, (prefix) =>
+      this.#lastTerms(index, encodeTuple([prefix]).subarray(0, -1)),
+    );
   }
 
   /** The range that the program has meant. Reads an entry or two for each part of a bound. */
@@ -63,13 +72,11 @@ export class BoundTypes {
   }
 
   /** The terms of the last entry that begins with these bytes. */
-  async #lastTerms({ prefix, unique }: Index, start: Uint8Array): Promise<Terms | undefined> {
+  async #lastTerms(index: Index, start: Uint8Array): Promise<Terms | undefined> {
     try {
-      const range = { prefix: joinBytes(prefix, start), reverse: true, limit: 1 };
+      const range = { prefix: joinBytes(index.prefix, start), reverse: true, limit: 1 };
       const [entry] = await this.#root.entries(range).toArray();
-      return (
-        entry && encodings.tuple.decode(entry[0].subarray(prefix.length, unique ? -1 : -1 - entry[1].length))
-      );
+      return entry && encodings.tuple.decode(termBytesOf(index, ...entry));
     } catch {
       // The query reports what is wrong with the entries in its own range.
       return undefined;

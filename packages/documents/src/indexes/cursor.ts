@@ -2,7 +2,7 @@
 import { Buffer } from 'node:buffer';
 import { ArgumentRangeError, ArgumentTypeError, compareBytes, KEY_BYTES_MAX } from '@htkv/state';
 import type { CheckedRange } from '@htkv/store';
-import { checkRangeNames, isInside, rangeAfter, shown } from '@htkv/store/internal';
+import { checkInteger, checkRangeNames, isInside, rangeAfter, shown } from '@htkv/store/internal';
 
 export interface CursorOptions {
   /** The most items of the page, 100 unless given. */
@@ -39,6 +39,17 @@ export function splitPage<Options extends CursorOptions>(
   const { cursor, limit = LIMIT, ...range } = options ?? {};
   if (limit === 0) throw new ArgumentRangeError('expected the limit of a page to be at least 1, got 0');
   return { range: { ...(range as Options), limit }, position: positionOf(cursor) };
+}
+
+/** The limit that also covers the skipped results. */
+export function limitWith(limit: number, offset: number): number {
+  return Number.isSafeInteger(limit + offset) ? limit + offset : Number.POSITIVE_INFINITY;
+}
+
+/** Throws a `TypeError` or `RangeError`. */
+export function checkOffset(offset: unknown = 0): number {
+  checkInteger('offset', offset, 0, Number.MAX_SAFE_INTEGER);
+  return offset as number;
 }
 
 /** The rest of a range after a position, which may be outside of it: a cursor can only narrow a range. */

@@ -19,9 +19,25 @@ import {
 } from '@htkv/store/internal';
 
 import type { BoundTypes, TermRange } from './bound-types.ts';
-import { pageOf, splitPage, type FoundDocument, type DocumentPage, type CursorOptions } from './cursor.ts';
+import {
+  checkOffset,
+  pageOf,
+  splitPage,
+  type FoundDocument,
+  type DocumentPage,
+  type CursorOptions,
+} from './cursor.ts';
 import type { Terms } from './definitions.ts';
-import { completeIndex, countEntries, IndexScan, type Query, type QuerySource } from './index-scan.ts';
+import {
+  AFTER_TERMS,
+  END_OF_TERMS,
+  completeIndex,
+  countEntries,
+  IndexScan,
+  type Query,
+  type QuerySource,
+} from './index-scan.ts';
+import { textPrefixOf } from './text-prefixes.ts';
 
 /** Bounds of terms. Documents with the same terms are in the order of their keys. */
 export type IndexRange = EncodedRange<Terms>;
@@ -41,15 +57,20 @@ export interface Distinct {
   readonly distinct?: boolean | undefined;
 }
 
+/** The results of a query: iterate with `for await`, or collect them with `toArray()`. */
+export interface QueryResults<Item> extends StoreRange<Item> {
+  toArray(): Promise<Item[]>;
+}
+
 /** An index with pages and distinct results. */
 export interface PagedIndex<Key, Document, Term = Terms, Range = IndexRange> {
   /** The first document with exactly these terms; in a unique index, the only one. */
   get(terms: Term): Promise<Document | undefined>;
   /** The same call with the page's `cursor` continues, also among equal terms. */
   page(range?: Range & Distinct & CursorOptions): Promise<DocumentPage<Key, Document>>;
-  entries(range?: Range & Distinct): StoreRange<[key: Key, document: Document]>;
-  keys(range?: Range & Distinct): StoreRange<Key>;
-  values(range?: Range & Distinct): StoreRange<Document>;
+  entries(range?: Range & Distinct): QueryResults<[key: Key, document: Document]>;
+  keys(range?: Range & Distinct): QueryResults<Key>;
+  values(range?: Range & Distinct): QueryResults<Document>;
   count(range?: Range & Distinct): Promise<number>;
 }
 
@@ -61,9 +82,6 @@ export interface RangeSyntax {
   bounds(range: TermRange): RangeOptions;
 }
 
-/** After the terms of an entry comes 0, and after those of longer ones a higher byte. */
-export const END_OF_TERMS: Uint8Array = Uint8Array.of(0);
-const AFTER_TERMS = Uint8Array.of(1);
 const NAMES = [
   'gt',
   'gte',
@@ -102,10 +120,15 @@ export function pagedIndex(
 ): PagedIndex<unknown, unknown, unknown, object> {
   const { layout } = source;
   const decodeKey = (key: Uint8Array): unknown => layout.codec.decodeKey(key);
-  const queryOf = ({ distinct = false, ...range }: TermRange): Query => {
+  const queryOf = ({ distinct = false, offset, ...range }: TermRange): Query => {
     if (typeof distinct !== 'boolean')
       throw new ArgumentTypeError(`expected distinct to be a boolean, got ${shown(distinct)}`);
-    return { ...checkRange(syntax.bounds(range)), distinct };
+    return {
+      ...checkRange(syntax.bounds(range)),
+      distinct,
+      offset: checkOffset(offset),
+      yields: 'documents',
+    };
   };
   /** Checks and copies the range at once. */
   const prepare = (range: TermRange, toQuery = queryOf): (() => Awaitable<Query>) => {
@@ -125,38 +148,53 @@ export function pagedIndex(
     const index = latest?.isComplete === true ? latest : completeIndex(source, name);
     return whenReady(index, (current) => new IndexScan(source, current, query, position));
   };
-  const items = <Item>(range: TermRange, toItem: (found: FoundDocument) => Item): StoreRange<Item> => {
-    const query = prepare(range);
+  const termRange = (range: object): TermRange => {
+    const terms = syntax.terms(range);
+    const index = textPrefixOf(range) && layout.latest.indexes.find((each) => each.name === name);
+    if (index) types.checkPrefix(index, range);
+    return terms;
+  };
+  const items = <Item>(
+    range: object,
+    yields: Query['yields'],
+    toItem: (found: FoundDocument) => Item,
+  ): QueryResults<Item> => {
+    const query = prepare(termRange(range), (terms) => ({ ...queryOf(terms), yields }));
     return {
       async *[Symbol.asyncIterator]() {
-        for (const each = await scan(await query()); !each.isDone;)
-          for (const found of await each.next()) yield toItem(found);
+        for await (const batch of (await scan(await query())).batches())
+          for (const found of batch) yield toItem(found);
       },
       ...JSON_WARNING,
       toArray: async () => (await whenReady(whenReady(query(), scan), (each) => each.all())).map(toItem),
     };
   };
   return {
-    entries: (range = {}) => items(syntax.terms(range), ({ key, document }) => [decodeKey(key), document]),
-    keys: (range = {}) => items(syntax.terms(range), ({ key }) => decodeKey(key)),
-    values: (range = {}) => items(syntax.terms(range), ({ document }) => document),
+    entries: (range = {}) => items(range, 'documents', ({ key, document }) => [decodeKey(key), document]),
+    keys: (range = {}) => items(range, 'keys', ({ key }) => decodeKey(key)),
+    values: (range = {}) => items(range, 'documents', ({ document }) => document),
+    // Only a collection has no stale entries. It encodes terms as it does keys.
+    ...(layout.isStrict && {
+      terms: (range = {}) => items(range, 'terms', ({ document }) => decodeKey(document as Uint8Array)),
+    }),
     async get(given) {
       const started = whenReady(prepare({ terms: syntax.termsOf(given) }, exactQuery)(), scan);
       return (await whenReady(started, (each) => each.all()))[0]?.document;
     },
     async page(options) {
       const { range, position } = splitPage(options);
-      const started = whenReady(prepare(syntax.terms(range))(), (query) =>
+      const started = whenReady(prepare(termRange(range))(), (query) =>
         scan({ ...query, limit: query.limit + 1 }, position),
       );
       return pageOf(await whenReady(started, (each) => each.all()), range.limit, decodeKey);
     },
     async count(range = {}) {
-      const query = await prepare(syntax.terms(range))();
+      const query = await prepare(termRange(range))();
       if (layout.isStrict) return countEntries(source, name, query);
       // Other writes of the same keys leave stale entries, which only their documents show.
       let count = 0;
-      for (const each = await scan(query); !each.isDone;) count += (await each.next()).length;
+      for (const each = await scan({ ...query, yields: 'keys' }); !each.isDone;)
+        count += (await each.next()).length;
       return count;
     },
   };
@@ -173,6 +211,8 @@ function exactQuery({ terms }: TermRange): Query {
     signal: undefined,
     isEmpty: false,
     distinct: false,
+    offset: 0,
+    yields: 'documents',
     exactly: lower,
   };
 }

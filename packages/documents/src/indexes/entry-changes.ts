@@ -4,6 +4,7 @@ import type { Awaitable, TransactionEntry } from '@htkv/store';
 import { catchDamage, whenReady } from '@htkv/store/internal';
 
 import type { Index, IndexLayout } from './layout.ts';
+import { OpenLoop } from './open-loops.ts';
 import { readAll, readPastDamage, type VersionedReader } from './reads.ts';
 
 type StoredDocument = Pick<TransactionEntry, 'value' | 'expiresAt'>;
@@ -60,13 +61,20 @@ export function entryChanges(
 ): Awaitable<EntryChange[]> {
   if (indexes.length === 0 && !layout.isStrict) return [];
   const known = documents.map((document) => storedEntryKeys(layout, indexes, document));
-  if (indexes.length === 0) return [];
   const oldKeys =
-    layout.isStrict && known.includes(undefined) ? search(layout, indexes, documents, known) : known;
+    layout.isStrict && indexes.length > 0 && known.includes(undefined)
+      ? search(layout, indexes, documents, known)
+      : known;
   return whenReady(oldKeys, (found) => {
     const changes: EntryChange[] = [];
     const unique: UniqueEntry[] = [];
-    documents.forEach(({ key, after }, at) => {
+    documents.forEach(({ key, before, after }, at) => {
+      if (OpenLoop.areAny)
+        OpenLoop.beforeWrite(layout, reader, key, (name) => {
+          if (name === undefined) return before === undefined ? [] : [key];
+          return found[at]?.[indexes.findIndex((index) => index.name === name)] ?? [];
+        });
+      if (indexes.length === 0) return;
       const document = after && layout.codec.decodeValue(after.value, key);
       indexes.forEach((index, indexAt) => {
         const newKeys = after === undefined ? [] : layout.entryKeysToWrite(index, document, key);
@@ -225,11 +233,11 @@ export function claimOf(
   entryKey: Uint8Array,
   key: Uint8Array,
   owner: StoredDocument | undefined,
-): { readonly cause?: unknown } | undefined {
+): { readonly cause?: unknown; readonly keys?: Uint8Array[] } | undefined {
   if (owner === undefined) return undefined;
   try {
     const keys = layout.entryKeys(index, layout.codec.decodeValue(owner.value, key), key);
-    return keys.some((each) => equalBytes(each, entryKey)) ? {} : undefined;
+    return keys.some((each) => equalBytes(each, entryKey)) ? { keys } : undefined;
   } catch (cause) {
     return { cause };
   }

@@ -3,8 +3,11 @@ import { compareBytes, equalBytes, joinBytes, keyText, prefixEnd } from '@htkv/s
 import type { Awaitable, CheckedRange, KvStore, RangeOptions, StoreTransaction } from '@htkv/store';
 import { isInside, realTime, whenReady } from '@htkv/store/internal';
 
-import { restOf, type FoundDocument } from './cursor.ts';
-import type { Index, KnownCatalog, IndexLayout } from './layout.ts';
+import { ConfirmedEntries } from './confirmed-entries.ts';
+import { limitWith, restOf, type FoundDocument } from './cursor.ts';
+import { isMigrationFailure } from './failed-migrations.ts';
+import { termBytesOf, type Index, type KnownCatalog, type IndexLayout } from './layout.ts';
+import { OpenLoop } from './open-loops.ts';
 import { readAll } from './reads.ts';
 
 export interface QuerySource {
@@ -21,6 +24,10 @@ export interface QuerySource {
 export interface Query extends CheckedRange {
   /** Whether a document comes only at the first of its terms in the range. */
   readonly distinct: boolean;
+  /** How many results to skip. They are counted by their entries, so only a collection has it. */
+  readonly offset: number;
+  /** `keys` leaves out some documents. `terms` reads none, and returns one entry for each term. */
+  readonly yields: 'documents' | 'keys' | 'terms';
   /** Set if the range is that of exactly these terms, with the 0 after them. */
   readonly exactly?: Uint8Array;
 }
@@ -29,6 +36,12 @@ export interface Query extends CheckedRange {
 const ENTRIES_FIRST = 16;
 const ENTRIES_MAX = 256;
 const LIMIT_AT_ONCE = 1_024;
+
+/** After the terms of an entry comes 0, and after those of longer ones a higher byte. */
+export const END_OF_TERMS: Uint8Array = Uint8Array.of(0);
+export const AFTER_TERMS: Uint8Array = Uint8Array.of(1);
+
+type ListedEntry = [entryKey: Uint8Array, key: Uint8Array];
 
 export class IndexScan {
   readonly #source: QuerySource;
@@ -39,6 +52,11 @@ export class IndexScan {
   #entriesNext: number;
   /** Keys of the documents that were returned, if they must not come again. */
   readonly #returned: Set<string> | undefined;
+  readonly #confirmed: ConfirmedEntries | undefined;
+  readonly #continues: boolean;
+  #toSkip: number;
+  #lastTerms: Uint8Array | undefined;
+  #loop: OpenLoop | undefined;
 
   /** `index` may be outdated. `position` is where an earlier scan has ended. */
   constructor(source: QuerySource, index: Index, query: Query, position?: Uint8Array) {
@@ -48,7 +66,11 @@ export class IndexScan {
     this.#rest = restOf(query, position);
     this.#left = this.#rest.isEmpty ? 0 : query.limit;
     this.#entriesNext = query.limit <= LIMIT_AT_ONCE ? query.limit : ENTRIES_FIRST;
-    this.#returned = query.distinct && index.hasSeveral ? new Set() : undefined;
+    this.#continues = position !== undefined;
+    this.#toSkip = this.#continues ? 0 : query.offset;
+    if (!index.hasSeveral || query.yields === 'terms') return;
+    if (query.distinct) this.#returned = new Set();
+    else if (query.yields === 'keys') this.#confirmed = new ConfirmedEntries();
   }
 
   get isDone(): boolean {
@@ -61,26 +83,45 @@ export class IndexScan {
     return all;
   }
 
+  /** For a caller that may write between the results. */
+  async *batches(): AsyncGenerator<FoundDocument[], void, undefined> {
+    const { layout, reader } = this.#source;
+    const repeats = this.#query.yields === 'terms' || (this.#index.hasSeveral && !this.#query.distinct);
+    const remaining = (keys: readonly Uint8Array[]): Uint8Array[] => this.#within(keys, this.#rest);
+    this.#loop = new OpenLoop({ layout, reader, index: this.#index.name, repeats, remaining });
+    try {
+      while (!this.isDone) yield await this.next();
+    } finally {
+      this.#loop.close();
+    }
+  }
+
   /** Some more documents, or none. The catalog is read with them, so an index that was replaced or lost is noticed. */
   async next(): Promise<FoundDocument[]> {
     const { layout, reader, catalogFor } = this.#source;
     const index = this.#index;
-    const limit = this.#entriesNext;
+    const readsNone = this.#toSkip > 0 || this.#query.yields === 'terms';
+    const limit =
+      this.#toSkip > 0 ? Math.min(this.#toSkip + ENTRIES_FIRST, LIMIT_AT_ONCE) : this.#entriesNext;
     // A store that responds at once would keep the event loop from running.
-    if (limit === ENTRIES_MAX) await realTime.nextTurn();
+    if (limit === ENTRIES_MAX || limit === LIMIT_AT_ONCE) await realTime.nextTurn();
     const listed = this.#entries(limit);
     const entries = listed instanceof Promise ? await listed : listed;
     const keys = [layout.catalogKey];
-    for (const [, key] of entries) keys.push(layout.documentKey(key));
+    const places = readsNone ? [] : this.#addDocumentKeys(entries, keys);
     const read = readValues(reader, keys);
     const values = read instanceof Promise ? await read : read;
     if (catalogFor(values[0]).indexes.some((each) => isSame(each, index)))
-      return this.#take(entries, values, limit);
+      return this.#take(
+        entries,
+        places.map((place) => (place === undefined ? undefined : values[place])),
+        limit,
+      );
     this.#index = await completeIndex(this.#source, index.name);
     return [];
   }
 
-  #entries(limit: number): Awaitable<[Uint8Array, Uint8Array][]> {
+  #entries(limit: number): Awaitable<ListedEntry[]> {
     const { reader } = this.#source;
     const [index, { exactly }] = [this.#index, this.#query];
     if (exactly === undefined || !index.unique || this.#rest !== this.#query)
@@ -89,49 +130,101 @@ export class IndexScan {
     return whenReady(reader.get(entryKey), (key) => (key === undefined ? [] : [[entryKey, key]]));
   }
 
-  /** Each document is checked against its entry, since it may have changed between the two reads. */
-  #take(
-    entries: [Uint8Array, Uint8Array][],
-    values: (Uint8Array | undefined)[],
-    limit: number,
-  ): FoundDocument[] {
+  /** Adds the documents that have to be read to `keys`, each once, and returns the place of each entry's document. */
+  #addDocumentKeys(entries: ListedEntry[], keys: Uint8Array[]): (number | undefined)[] {
+    const add = (key: Uint8Array): number => keys.push(this.#source.layout.documentKey(key)) - 1;
+    if ((this.#returned ?? this.#confirmed) === undefined) return entries.map(([, key]) => add(key));
+    const places = new Map<string, number>();
+    return entries.map(([entryKey, key]) => {
+      const name = keyText(key);
+      if (this.#returned?.has(name) === true || this.#confirmed?.has(entryKey, key) === true)
+        return undefined;
+      if (!places.has(name)) places.set(name, add(key));
+      return places.get(name);
+    });
+  }
+
+  #take(entries: ListedEntry[], values: (Uint8Array | undefined)[], limit: number): FoundDocument[] {
     const found: FoundDocument[] = [];
+    const isSkipping = this.#toSkip > 0;
     let count = 0;
-    for (; count < entries.length && found.length < this.#left; count += 1) {
+    for (
+      ;
+      count < entries.length && (isSkipping ? this.#toSkip > 0 : found.length < this.#left);
+      count += 1
+    ) {
       const [entryKey, key] = entries[count]!;
-      const value = values[count + 1];
-      if (value === undefined || this.#returned?.has(keyText(key)) === true) continue;
       try {
-        const document = this.#source.layout.codec.decodeValue(value, key);
-        if (!this.#matches(entryKey, document, key)) continue;
+        const result = this.#resultOf(entryKey, key, values[count]);
+        if (result === undefined || this.#loop?.take(key, entryKey) === false) continue;
         this.#returned?.add(keyText(key));
-        found.push({ entryKey, prefixBytes: this.#index.prefix.length, key, document });
+        if (this.#query.yields === 'terms') this.#lastTerms = result.document as Uint8Array;
+        if (isSkipping) this.#toSkip -= 1;
+        else found.push(result);
       } catch (error) {
+        const isLookup = this.#query.exactly !== undefined && this.#index.unique;
+        if (isMigrationFailure(error) && !isLookup) this.#source.layout.skipWarnings.report(key, error);
+        else if (found.length === 0) throw error;
         // The documents before it come first, and the next call fails.
-        if (found.length === 0) throw error;
-        break;
+        else break;
       }
     }
     this.#left = count === entries.length && count < limit ? 0 : this.#left - found.length;
     if (this.#left === 0) return found;
-    this.#rest = restOf(this.#rest, entries[count - 1]![0].slice(this.#index.prefix.length));
+    this.#advance(entries[count - 1]![0]);
+    if (isSkipping) return found;
+    const wanted = found.length < count ? 2 * limit : Math.min(this.#left, 4 * limit);
     this.#entriesNext = Math.min(
       ENTRIES_MAX,
-      found.length < count ? 2 * limit : Math.min(this.#left, 4 * limit),
+      this.#lastTerms === undefined ? wanted : ENTRIES_FIRST * (found.length + 1),
     );
     return found;
   }
 
+  #advance(entryKey: Uint8Array): void {
+    const terms = this.#lastTerms;
+    this.#rest = restOf(this.#rest, entryKey.slice(this.#index.prefix.length));
+    if (terms !== undefined)
+      this.#rest = restOf(this.#rest, this.#query.reverse ? terms : joinBytes(terms, AFTER_TERMS));
+    if (this.#rest.isEmpty) this.#left = 0;
+  }
+
+  /** For `terms`, the result has their bytes in place of a document. */
+  #resultOf(entryKey: Uint8Array, key: Uint8Array, value: Uint8Array | undefined): FoundDocument | undefined {
+    let document: unknown;
+    if (this.#returned?.has(keyText(key)) === true) return undefined;
+    if (this.#query.yields === 'terms') {
+      const terms = termBytesOf(this.#index, entryKey, key);
+      if (this.#lastTerms !== undefined && equalBytes(terms, this.#lastTerms)) return undefined;
+      document = terms;
+    } else if (this.#toSkip === 0 && this.#confirmed?.take(entryKey, key) !== true) {
+      if (value === undefined) return undefined;
+      document = this.#source.layout.codec.decodeValue(value, key);
+      if (!this.#matches(entryKey, document, key)) return undefined;
+    }
+    return { entryKey, prefixBytes: this.#index.prefix.length, key, document };
+  }
+
+  /** Each document is checked against its entry, since it may have changed between the two reads. */
   #matches(entryKey: Uint8Array, document: unknown, key: Uint8Array): boolean {
-    const { length } = this.#index.prefix;
     const keys = this.#source.layout.entryKeys(this.#index, document, key);
     if (!keys.some((each) => equalBytes(each, entryKey))) return false;
-    if (this.#returned === undefined) return true;
-    // An earlier page may have had it.
+    if (keys.length === 1) return true;
     const order = this.#query.reverse ? -1 : 1;
-    return !keys.some(
-      (each) => compareBytes(each, entryKey) * order < 0 && isInside(each.subarray(length), this.#query.keys),
+    this.#confirmed?.add(
+      this.#within(keys, this.#query).filter((each) => compareBytes(each, entryKey) * order > 0),
+      key,
     );
+    if (this.#returned === undefined || !this.#continues) return true;
+    // An earlier page may have had it.
+    if (!this.#within(keys, this.#query).some((each) => compareBytes(each, entryKey) * order < 0))
+      return true;
+    this.#returned.add(keyText(key));
+    return false;
+  }
+
+  #within(entryKeys: readonly Uint8Array[], { keys }: CheckedRange): Uint8Array[] {
+    return entryKeys.filter((each) => isInside(each.subarray(this.#index.prefix.length), keys));
   }
 }
 
@@ -152,12 +245,12 @@ export async function countEntries(source: QuerySource, name: string, query: Que
     const count = query.isEmpty ? 0 : await countIn(source.reader, index, query);
     const counted = index;
     index = await completeIndex(source, name);
-    if (isSame(index, counted)) return count;
+    if (isSame(index, counted)) return Math.max(0, count - query.offset);
   }
 }
 
 async function countIn(reader: QuerySource['reader'], index: Index, query: Query): Promise<number> {
-  const { limit } = query;
+  const limit = limitWith(query.limit, query.offset);
   const range = rangeIn(index, query);
   const isDistinct = query.distinct && index.hasSeveral;
   if (!isDistinct && 'count' in reader) return reader.count({ ...range, limit });

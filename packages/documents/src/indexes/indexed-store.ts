@@ -26,6 +26,7 @@ import {
   type PagedIndex,
   type RangeSyntax,
 } from './document-index.ts';
+import { isMigrationFailure } from './failed-migrations.ts';
 import type { QuerySource } from './index-scan.ts';
 import { IndexingStore } from './indexing-writes.ts';
 import { inspect, type IndexFault } from './inspection.ts';
@@ -147,7 +148,7 @@ export class Documents
   readonly by: PagedIndexes<string, unknown, unknown>;
   /** The documents as bytes. Unlike those of `store`, its writes keep the indexes. */
   readonly indexing: KvStore;
-  readonly #layout: IndexLayout;
+  readonly layout: IndexLayout;
   readonly #registry: IndexRegistry;
   readonly #syntax: RangeSyntax;
   readonly #boundTypes: ReadonlyMap<string, BoundTypes>;
@@ -163,7 +164,7 @@ export class Documents
     const indexing = new IndexingStore(registry);
     super(layout.documents, layout.codec, indexing);
     this.indexing = indexing;
-    this.#layout = layout;
+    this.layout = layout;
     this.#registry = registry;
     this.#syntax = syntax;
     this.#boundTypes = new Map(
@@ -198,9 +199,9 @@ export class Documents
   }
 
   keyOf(error: unknown): unknown {
-    if (errorCode(error) === undefined) return undefined;
+    if (errorCode(error) === undefined && !isMigrationFailure(error)) return undefined;
     const { key } = error as { key?: unknown };
-    return key instanceof Uint8Array ? this.#layout.decodedKey(key) : key;
+    return key instanceof Uint8Array ? this.layout.decodedKey(key) : key;
   }
 
   override async transaction<Result>(
@@ -221,7 +222,7 @@ export class Documents
   }
 
   override in(transaction: AnyTransaction): UntypedTransaction {
-    return this.#over(joinTransaction(this.#layout.view, transaction) as PrefixedTransaction);
+    return this.#over(joinTransaction(this.layout.view, transaction) as PrefixedTransaction);
   }
 
   /** Runs `step` in turn with the other writes of a transaction. It writes through its argument; without a value, that deletes. */
@@ -229,14 +230,14 @@ export class Documents
     transaction: AnyTransaction,
     step: (write: (...given: Parameters<typeof documentWrite>) => Awaitable<void>) => Awaitable<Result>,
   ): Awaitable<Result> {
-    const { whole } = joinTransaction(this.#layout.view, transaction) as PrefixedTransaction;
+    const { whole } = joinTransaction(this.layout.view, transaction) as PrefixedTransaction;
     return inTurn(whole, () =>
       step((...given) => writeInTransaction(this.#registry, whole, documentWrite(...given))),
     );
   }
 
   async #inspect(mode: 'verify' | 'repair'): Promise<IndexFault<unknown>[]> {
-    const layout = this.#layout;
+    const layout = this.layout;
     const faults: IndexFault<unknown>[] = [];
     for (const name of await this.#registry.activeNames()) {
       // What stops the build is among the faults.
@@ -260,7 +261,7 @@ export class Documents
       return inTurn(whole, () => writeInTransaction(this.#registry, whole, own));
     };
     return {
-      ...encodedTransaction(this.#layout.ownKeysOf(inner), codec),
+      ...encodedTransaction(this.layout.ownKeysOf(inner), codec),
       by: this.#indexes(this.#sourceIn(inner)),
       put: (key, value, options) => write(codec.keyToWrite(key), codec.valueToWrite(value), options),
       delete: (key) => write(codec.key(key)),
@@ -279,7 +280,7 @@ export class Documents
   }
 
   #sourceIn(inner: PrefixedTransaction): QuerySource {
-    const [layout, registry, { whole }] = [this.#layout, this.#registry, inner];
+    const [layout, registry, { whole }] = [this.layout, this.#registry, inner];
     return {
       layout,
       reader: whole,

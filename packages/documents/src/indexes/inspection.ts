@@ -2,10 +2,11 @@
  * Compares an index with its documents, a few at a time and each time in a transaction, so writers can continue. A build, `verify`
  * and `repair` are made of these steps.
  */
-import { equalBytes, errorCode, keyText } from '@htkv/state';
-import type { DurabilityOption, StoreTransaction, TransactionEntry } from '@htkv/store';
-import { realTime } from '@htkv/store/internal';
+import { compareBytes, equalBytes, errorCode, joinBytes, keyText } from '@htkv/state';
+import { prefixed, type DurabilityOption, type StoreTransaction, type TransactionEntry } from '@htkv/store';
+import { mayBeTooLarge, realTime } from '@htkv/store/internal';
 
+import { ConfirmedEntries } from './confirmed-entries.ts';
 import { claimOf, SAFE_KEY_BYTES } from './entry-changes.ts';
 import type { Index, IndexLayout } from './layout.ts';
 import { readPastDamage } from './reads.ts';
@@ -17,6 +18,7 @@ export interface IndexFault<Key> {
    * its unique terms. `unreadable`: it cannot be decoded, or the function throws.
    */
   readonly kind: 'missing' | 'stale' | 'duplicate' | 'unreadable';
+  /** Empty for a fault of the document itself that no index has met. */
   readonly index: string;
   /** The document's key; undefined if that is damaged too. */
   readonly key: Key | undefined;
@@ -36,24 +38,25 @@ export interface InspectionStep {
   readonly faults: RawIndexFault[];
 }
 
-/** A build does not ask whether an entry is there, unless it has to know its owner. */
-type Mode = 'verify' | 'repair' | 'build';
+/** A build does not ask whether an entry is there, unless it has to know its owner. A retry takes the documents that a build has skipped. */
+type Mode = 'verify' | 'repair' | 'build' | 'retry';
 
-const KEYS_PER_STEP = 128;
 /** With a number of attempts, a transaction waits for no lock, so a write can wait for it inside another. */
 const ATTEMPTS = 100;
 
-/** Runs `step` until it has no conflict. */
+/** Runs `step` until it has no conflict, and its commit fits the store. */
 export async function runStep<Result>(
-  { root }: IndexLayout,
+  layout: IndexLayout,
   step: (transaction: StoreTransaction) => Promise<Result>,
   options?: DurabilityOption,
 ): Promise<Result> {
   for (;;) {
+    const { root, keysPerStep } = layout;
     try {
       return await root.transaction(step, { ...options, attempts: ATTEMPTS });
     } catch (error) {
-      if (errorCode(error) !== 'ENGINE_CONFLICT') throw error;
+      if (mayBeTooLarge(error) && keysPerStep > 1) layout.keysPerStep = keysPerStep / 2;
+      else if (errorCode(error) !== 'ENGINE_CONFLICT') throw error;
       await realTime.nextTurn();
     }
   }
@@ -76,17 +79,26 @@ export async function deleteStaleEntries(layout: IndexLayout, name: string): Pro
   await pass(layout, name, 'repair', inspectEntries);
 }
 
+/** Indexes the documents that the build has skipped and that a corrected `migrate` or schema can read now. O(skipped documents). */
+export async function retrySkipped(layout: IndexLayout, { id, name, unique }: Index): Promise<void> {
+  if ((await layout.root.keys({ prefix: layout.skippedPrefix(id), limit: 1 }).toArray()).length === 0) return;
+  const faults = await pass(layout, name, 'retry', inspectDocuments);
+  // The terms that were reserved for such a document may not be its real ones.
+  if (unique && faults.length > 0) await deleteStaleEntries(layout, name);
+}
+
 async function pass(
   layout: IndexLayout,
   name: string,
   mode: Mode,
-  inspectNext: typeof inspectDocuments,
+  inspectNext: typeof inspectEntries,
 ): Promise<RawIndexFault[]> {
   const faults: RawIndexFault[] = [];
+  const confirmed = new ConfirmedEntries();
   let after: Uint8Array | undefined;
   const next = async (transaction: StoreTransaction): Promise<InspectionStep> => {
     const index = layout.index(layout.read(await transaction.get(layout.catalogKey)), name);
-    return inspectNext(layout, transaction, index, after, mode);
+    return inspectNext(layout, transaction, index, after, mode, confirmed);
   };
   for (;;) {
     const step = await runStep(layout, next);
@@ -106,32 +118,55 @@ export async function inspectDocuments(
   after: Uint8Array | undefined,
   mode: Mode,
 ): Promise<InspectionStep> {
-  const limit = limitOf(transaction);
+  const limit = limitOf(layout, transaction);
+  const skippedPrefix = layout.skippedPrefix(index.id);
+  const source = mode === 'retry' ? prefixed(layout.root, skippedPrefix) : layout.documents;
   // Not a range of the transaction: a document that is added meanwhile is indexed by its writer.
-  const keys = await layout.documents.keys({ gt: after, limit }).toArray();
+  const keys = await source.keys({ gt: after, limit }).toArray();
   const documents = await readDocuments(layout, transaction, keys);
   const faults: RawIndexFault[] = [];
   const report = (kind: RawIndexFault['kind'], key: Uint8Array, error?: Error): void => {
     faults.push({ kind, index: index.name, key, ...(error && { error }) });
   };
-  const wanted: { entryKey: Uint8Array; key: Uint8Array; expiresAt: number | undefined }[] = [];
+  const skipped = new Set<Uint8Array>();
+  /** Returns the document's drafts if it has failed to migrate, and so must not stop the build. */
+  const skip = (
+    key: Uint8Array,
+    { value, expiresAt }: TransactionEntry,
+    cause: unknown,
+  ): unknown[] | undefined => {
+    const drafts = mode === 'verify' ? undefined : layout.codec.draftsOf?.(value);
+    if (drafts === undefined || skipped.has(key)) return drafts;
+    skipped.add(key);
+    if (mode !== 'retry') transaction.put(joinBytes(skippedPrefix, key), '', { expiresAt });
+    if (mode !== 'repair') layout.skipWarnings.report(key, cause);
+    return drafts;
+  };
+  const wanted: { entryKey: Uint8Array; key: Uint8Array; stored: TransactionEntry }[] = [];
   for (const [at, key] of keys.entries()) {
     const stored = documents[at];
     if (stored instanceof DamagedDocument) report('unreadable', key, stored.error);
     if (stored === undefined || stored instanceof DamagedDocument) continue;
+    let isDecoded = false;
     try {
-      const own = layout.entryKeysToWrite(index, layout.codec.decodeValue(stored.value, key), key);
+      const document = layout.codec.decodeValue(stored.value, key);
+      isDecoded = true;
+      const own = layout.entryKeysToWrite(index, document, key);
       // Only the store knows how long its keys can be.
       for (const entryKey of own) if (entryKey.length > SAFE_KEY_BYTES) await layout.root.has(entryKey);
-      for (const entryKey of own) wanted.push({ entryKey, key, expiresAt: stored.expiresAt });
+      for (const entryKey of own) wanted.push({ entryKey, key, stored });
     } catch (cause) {
       report('unreadable', key, layout.buildFailed(index, key, cause));
+      const drafts = skip(key, stored, cause) ?? [];
+      if (isDecoded) continue;
+      for (const entryKey of reservedKeys(layout, index, drafts, key)) wanted.push({ entryKey, key, stored });
     }
   }
   const entryKeys = mode === 'build' && !index.unique ? [] : wanted.map(({ entryKey }) => entryKey);
   const entries = await readPastDamage(transaction, entryKeys, () => undefined);
   const taken = new Map<string, Uint8Array>();
-  for (const [at, { entryKey, key, expiresAt }] of wanted.entries()) {
+  for (const [at, { entryKey, key, stored }] of wanted.entries()) {
+    const { expiresAt } = stored;
     const name = keyText(entryKey);
     const owner = taken.get(name) ?? entries[at]?.value;
     if (owner !== undefined && equalBytes(owner, key)) {
@@ -145,6 +180,8 @@ export async function inspectDocuments(
       if (claim !== undefined) {
         const error = layout.notUnique(index, owner, claim.cause);
         faults.push({ kind: 'duplicate', index: index.name, key, error, entryKey });
+        // The terms were unique before the migration.
+        if (index.isRepair === true || mode === 'retry') skip(key, stored, error);
         continue;
       }
     }
@@ -152,7 +189,25 @@ export async function inspectDocuments(
     report('missing', key);
     if (mode !== 'verify') transaction.put(entryKey, key, { expiresAt });
   }
-  return { last: keys.length === limit ? keys.at(-1) : undefined, faults };
+  if (mode === 'retry')
+    for (const key of keys) if (!skipped.has(key)) transaction.delete(joinBytes(skippedPrefix, key));
+  return {
+    last: keys.length === limit ? keys.at(-1) : undefined,
+    faults: mode === 'repair' ? faults : faults.filter(({ key }) => !skipped.has(key!)),
+  };
+}
+
+/** The unique terms of a skipped document, as far as they can be computed, so that no other document takes them. */
+function reservedKeys(layout: IndexLayout, index: Index, drafts: unknown[], key: Uint8Array): Uint8Array[] {
+  for (const draft of index.unique ? drafts : []) {
+    try {
+      const keys = layout.entryKeys(index, draft, key).filter(({ length }) => length <= SAFE_KEY_BYTES);
+      if (keys.length > 0) return keys;
+    } catch {
+      // The next draft may have the property.
+    }
+  }
+  return [];
 }
 
 /** Finds those of the next entries that match no document, and unless it only verifies, deletes them. */
@@ -162,21 +217,25 @@ async function inspectEntries(
   index: Index,
   after: Uint8Array | undefined,
   mode: Mode,
+  confirmed: ConfirmedEntries,
 ): Promise<InspectionStep> {
-  const limit = limitOf(transaction);
+  const limit = limitOf(layout, transaction);
   const listed = await layout.root.keys({ prefix: index.prefix, gt: after, limit }).toArray();
   const entries = await readPastDamage(transaction, listed, () => ({ value: undefined }));
-  const present = listed.flatMap((entryKey, at) => (entries[at] ? { entryKey, key: entries[at].value } : []));
+  const present = listed
+    .flatMap((entryKey, at) => (entries[at] ? { entryKey, key: entries[at].value } : []))
+    .filter(({ entryKey, key }) => key === undefined || !confirmed.take(entryKey, key));
   const keys = present.map(({ key = new Uint8Array() }) => key);
   const documents = await readDocuments(layout, transaction, keys);
   const faults: RawIndexFault[] = [];
   for (const [at, { entryKey, key }] of present.entries()) {
     const stored = documents[at];
-    if (
-      key !== undefined &&
-      (stored instanceof DamagedDocument || claimOf(layout, index, entryKey, key, stored))
-    )
-      continue;
+    if (key !== undefined) {
+      if (stored instanceof DamagedDocument || confirmed.take(entryKey, key)) continue;
+      const claim = claimOf(layout, index, entryKey, key, stored);
+      confirmed.add(claim?.keys?.filter((each) => compareBytes(each, entryKey) > 0) ?? [], key);
+      if (claim !== undefined) continue;
+    }
     faults.push({ kind: 'stale', index: index.name, key });
     if (mode !== 'verify') transaction.delete(entryKey);
   }
@@ -201,6 +260,6 @@ async function readDocuments(
 }
 
 /** Fewer keys conflict less with their writers. */
-function limitOf({ attempt }: StoreTransaction): number {
-  return Math.ceil(KEYS_PER_STEP / 2 ** (attempt - 1));
+function limitOf({ keysPerStep }: IndexLayout, { attempt }: StoreTransaction): number {
+  return Math.ceil(keysPerStep / 2 ** (attempt - 1));
 }

@@ -16,7 +16,7 @@ import {
 } from './catalog.ts';
 import type { CheckedDefinition } from './definitions.ts';
 import { IndexBuilds, warn } from './index-builds.ts';
-import { runStep } from './inspection.ts';
+import { retrySkipped, runStep } from './inspection.ts';
 import { cannotKeep, type Index, type KnownCatalog, type IndexLayout } from './layout.ts';
 
 /** A start also adds what was dropped. A write also drops the retired indexes that it cannot keep. */
@@ -61,7 +61,7 @@ export class IndexRegistry {
       (damage) => warn('the catalog of indexes is replaced, and they are built again', damage),
     );
     const known = layout.read(await root.get(catalogKey));
-    if (occasion === 'start') await this.#noteRetired(known);
+    if (occasion === 'start') await this.#checkAtStart(known);
     const attempts = known.indexes.map((index) => builds.attempt(index));
     // Entries that stay are deleted at the next start.
     if (known.catalog.obsolete.length > 0)
@@ -84,9 +84,7 @@ export class IndexRegistry {
     if (known === this.#accepted) return indexes;
     const retired = this.#retired(catalog);
     const missing = this.#missing(catalog, 'write').map(({ name }) => name);
-    const unknown = catalog.indexes.find(
-      ({ id, name }) => !indexes.some((each) => each.id === id) && ![...retired, ...missing].includes(name),
-    );
+    const unknown = unknownIndex(known, [...retired, ...missing]);
     if (unknown !== undefined) throw cannotKeep(unknown);
     if (retired.length + missing.length > 0) return undefined;
     if (indexes.some((index) => this.#isAwaited(index, 'write'))) return undefined;
@@ -137,6 +135,18 @@ export class IndexRegistry {
     return isDropped;
   }
 
+  async #checkAtStart(known: KnownCatalog): Promise<void> {
+    const { layout } = this;
+    await this.#noteRetired(known);
+    if (!layout.root.supports.writes) return;
+    const unknown = unknownIndex(known, this.#retired(known.catalog));
+    if (unknown !== undefined) warn('writes of these documents will fail', cannotKeep(unknown));
+    for (const index of layout.isStrict ? known.indexes : [])
+      await retrySkipped(layout, index).catch((error: unknown) =>
+        warn(`the index ${JSON.stringify(index.name)} may lack documents that once failed to migrate`, error),
+      );
+  }
+
   /** Warns of the retired indexes that this program needs, and records which of the others it has on standby. */
   async #noteRetired({ catalog, indexes }: KnownCatalog): Promise<void> {
     for (const index of indexes) {
@@ -169,6 +179,7 @@ export class IndexRegistry {
     const { root } = layout;
     for (const id of catalogOf(await root.get(layout.catalogKey)).obsolete) {
       await root.clear({ prefix: layout.entryPrefix(id) });
+      if (layout.isStrict) await root.clear({ prefix: layout.skippedPrefix(id) });
       await this.#change((catalog, transaction) => {
         transaction.delete(layout.progressKey(id));
         if (catalog.obsolete.includes(id))
@@ -255,4 +266,14 @@ export class IndexRegistry {
       return changed !== undefined;
     });
   }
+}
+
+/** An index of the store that this program cannot keep. */
+function unknownIndex(
+  { catalog, indexes }: KnownCatalog,
+  exempt: readonly string[],
+): StoredIndex | undefined {
+  return catalog.indexes.find(
+    ({ id, name }) => !indexes.some((each) => each.id === id) && !exempt.includes(name),
+  );
 }

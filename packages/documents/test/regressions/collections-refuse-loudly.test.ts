@@ -176,8 +176,13 @@ test('the steps of the manual roll back a release whose build has failed', async
   await old.put({ id: 1, email: 'ada' });
   const bad = await collection(engine, 'users', {
     ...options,
-    version: 1,
-    migrate: () => expect.unreachable(),
+    indexes: {
+      email: {
+        ...email,
+        version: 1,
+        of: (user: User) => (user.id === 1 ? expect.unreachable() : user.email),
+      },
+    },
   });
   expect(await codeOf(bad.put({ id: 2, email: 'ada' }))).toBe(FAILED);
   await expect(old.put({ id: 2, email: 'bob' })).rejects.toThrow(/^\D*has failed\D*$/);

@@ -163,6 +163,7 @@ test('a dropped index that an old release adds again stops no writer, unless its
   const [plain, warnings] = [plainIn(trialEngine()), warningsOfTest()];
   await indexed(plain, { email, city });
   const later = await indexed(plain, { city });
+  expect(warnings.splice(0)).toEqual(['DOCUMENTS_INDEX_UNKNOWN']);
   await later.dropIndex('email');
   const old = await indexed(plain, { email, city });
   await old.put([1], { email: 'ada' });

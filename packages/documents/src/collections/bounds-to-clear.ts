@@ -1,0 +1,75 @@
+/** Refuses ranges with which `clear` would delete more than the caller has meant. */
+import { types } from 'node:util';
+import { ArgumentTypeError, prefixEnd } from '@htkv/state';
+import { boundsOf, checkRange, encodings, type KeyPart, type KvStore, type RangeOptions } from '@htkv/store';
+import { encodeTuple } from '@htkv/store/internal';
+
+import { copyOf } from '../encodings/structured.ts';
+import { restOf } from '../indexes/cursor.ts';
+import { TEXT_PREFIX_ADVICE, textPrefixOf } from '../indexes/text-prefixes.ts';
+import { BOUNDS, partsOf, SELECTORS, undefinedBound } from './keys.ts';
+
+type KeyReader = Pick<KvStore, 'keys'>;
+
+/**
+ * The bounds to delete, given `range` and its `bounds` as bytes. Rejects with a `TypeError`. With `hasMixedKeys`, the type of a bound
+ * is compared only with the keys in the range.
+ */
+export async function boundsToClear(
+  store: KeyReader,
+  range: object,
+  bounds: RangeOptions,
+  hasMixedKeys = false,
+): Promise<RangeOptions> {
+  const [text, checked] = [textPrefixOf(range), checkRange({ ...bounds, reverse: false })];
+  await checkTypes(store, range, hasMixedKeys ? boundsOf(checked.keys) : {});
+  if (text === undefined) return bounds;
+  const prefix = encodeTuple([text]);
+  const longer = restOf(checked, prefixEnd(prefix));
+  let hasLonger = false;
+  for await (const key of longer.isEmpty
+    ? []
+    : store.keys({ ...boundsOf(longer.keys), signal: checked.signal })) {
+    hasLonger = true;
+    if (isCompound(key))
+      throw new ArgumentTypeError(
+        `clear() would also delete compound keys whose first part only begins with the prefix; ${TEXT_PREFIX_ADVICE}`,
+      );
+  }
+  // Such a key may be written while the others are deleted.
+  return hasLonger ? bounds : { ...bounds, prefix };
+}
+
+/** A text ends at its first 0. */
+function isCompound(key: Uint8Array): boolean {
+  return key.subarray(0, -1).includes(0);
+}
+
+/**
+ * Keys are sorted by type first, so a bound of another type selects all of them or none. Rejects with a `TypeError` for such a
+ * bound, and for an undefined one. Reads two keys for each part of a bound, `within` the given bounds.
+ */
+async function checkTypes(store: KeyReader, range: object, within: RangeOptions): Promise<void> {
+  const bounds = Object.entries(range).filter(([name]) => BOUNDS.includes(name));
+  for (const [name, bound] of bounds) if (bound === undefined) throw undefinedBound(name);
+  for (const [name, bound] of copyOf(bounds) as [string, unknown][]) {
+    const parts = SELECTORS.has(name) ? [] : partsOf(bound);
+    for (const [at, part] of parts.entries()) {
+      const prefix = encodeTuple(parts.slice(0, at));
+      for (const reverse of [false, true]) {
+        const [key] = await store.keys({ ...within, prefix, reverse, limit: 1 }).toArray();
+        const stored = key && encodings.tuple.decode(key)[at];
+        if (stored === undefined || stored === null || typeOf(stored) === typeOf(part)) continue;
+        throw new ArgumentTypeError(
+          `expected ${name} to have the type of the keys, ${typeOf(stored)}, got ${typeOf(part)}; convert it, or limit the range with a prefix`,
+        );
+      }
+    }
+  }
+}
+
+function typeOf(part: KeyPart): string {
+  if (typeof part !== 'object') return typeof part;
+  if (part === null) return 'null';
+  return types.isDate(part) ? 'Date' : 'bytes';
+}

@@ -1,0 +1,158 @@
+/** The passes over all documents of a collection: rewriting them, and checking each by itself. */
+import { CodedError, equalBytes, errorCode, keyText } from '@htkv/state';
+import type { BytesLike, Entry } from '@htkv/store';
+import { realTime } from '@htkv/store/internal';
+
+import { rewrite } from '../encodings/rewrite.ts';
+import { isMigrationFailure } from '../indexes/failed-migrations.ts';
+import type { Documents } from '../indexes/indexed-store.ts';
+import type { IndexFault } from '../indexes/inspection.ts';
+import { readPastDamage } from '../indexes/reads.ts';
+import type { Declaration } from './declaration.ts';
+import { failMigration } from './document-format.ts';
+import type { CollectionCodec } from './keys.ts';
+import { migrated } from './revision.ts';
+import { invalid } from './schema.ts';
+
+const KEYS_AT_ONCE = 128;
+/** Faults of one document, which do not stop the rewriting of the others. */
+const DOCUMENT_CODES: ReadonlySet<string | undefined> = new Set([
+  'DOCUMENTS_INVALID',
+  'DOCUMENTS_EXISTS',
+  'DOCUMENTS_NOT_UNIQUE',
+]);
+
+export class Maintenance {
+  readonly #documents: Documents;
+  readonly #codec: CollectionCodec;
+  readonly #declaration: Declaration;
+
+  constructor(documents: Documents, declaration: Declaration) {
+    this.#documents = documents;
+    this.#codec = documents.codec as CollectionCodec;
+    this.#declaration = declaration;
+  }
+
+  /** Rewrites all documents that it can, and then rejects with the error of the first that it could not. */
+  async reencode(appliesSchema: boolean): Promise<number> {
+    const moved = new Set<string>();
+    let failure: Error | undefined;
+    const convert = async (entry: Entry, key: Uint8Array): Promise<BytesLike | undefined> => {
+      if (moved.has(keyText(key))) return undefined;
+      const document = await this.#current(entry.value, appliesSchema).catch((error: unknown) => {
+        throw this.#codec.about(error, key);
+      });
+      const [value, target] = [this.#codec.valueToWrite(document), this.#migratedKey(document, entry, key)];
+      if (target === undefined) return value;
+      if (await this.#move(key, entry, target, value)) moved.add(keyText(target));
+      return undefined;
+    };
+    const count = await rewrite(this.#documents.indexing, convert, {
+      concerns: (error) => isMigrationFailure(error) || DOCUMENT_CODES.has(errorCode(error)),
+      report: (error, key) =>
+        void (failure ??= (Object.hasOwn(error, 'key') ? error : this.#codec.about(error, key)) as Error),
+    });
+    if (failure !== undefined) throw failure;
+    return count + moved.size;
+  }
+
+  /** `faults` of the indexes, followed by the other documents that cannot be read or are not under their keys. */
+  async withDocumentFaults(faults: IndexFault<unknown>[]): Promise<IndexFault<unknown>[]> {
+    const { store, layout } = this.#documents;
+    const all = [...faults];
+    const named = new Set(
+      faults.filter(({ kind }) => kind === 'unreadable').map(({ key }) => this.#nameOf(key)),
+    );
+    for (let gt: Uint8Array | undefined; ; await realTime.nextTurn()) {
+      const keys = await store.keys({ gt, limit: KEYS_AT_ONCE }).toArray();
+      const entries = await readPastDamage(store, keys, (damage) => ({ damage }));
+      for (const [at, entry] of entries.entries()) {
+        const error =
+          entry && ('damage' in entry ? entry.damage : await this.#faultOf(entry.value, keys[at]!));
+        const key = error && layout.decodedKey(keys[at]!);
+        if (error !== undefined && !named.has(this.#nameOf(key)))
+          all.push({ kind: 'unreadable', index: '', key, error });
+      }
+      if (keys.length < KEYS_AT_ONCE) return all;
+      gt = keys.at(-1);
+    }
+  }
+
+  async #faultOf(value: Uint8Array, key: Uint8Array): Promise<Error | undefined> {
+    try {
+      const document = await this.#current(value, false);
+      if (this.#migratedKey(document, { value }, key) === undefined) return undefined;
+      const message = 'migrate has changed its key; call reencode() to move it';
+      throw invalid([{ message }], message);
+    } catch (error) {
+      return this.#codec.about(error, key) as Error;
+    }
+  }
+
+  async #current(value: Uint8Array, appliesSchema: boolean): Promise<unknown> {
+    const { format, validate } = this.#declaration;
+    const stored = format.stored(value);
+    const isCurrent = stored.version === format.version;
+    let document = isCurrent ? stored.document : await format.decode(value, true);
+    if (isCurrent && !appliesSchema) return document;
+    try {
+      if (isCurrent) document = await migrated(document, (same) => same, validate, true);
+      // The commit would not say for which document the function of an index has thrown.
+      for (const { termsOf } of this.#documents.layout.latest.indexes) termsOf(document);
+      return document;
+    } catch (error) {
+      return failMigration(error);
+    }
+  }
+
+  /** The document's new key, if the migration has changed it. A `key` function that generates ids changes none. */
+  #migratedKey(document: unknown, { value }: Pick<Entry, 'value'>, key: Uint8Array): Uint8Array | undefined {
+    const target = this.#keyOf(document);
+    if (target === undefined || equalBytes(target, key)) return undefined;
+    const isTarget = (other: Uint8Array | undefined): boolean =>
+      other !== undefined && equalBytes(other, target);
+    const before = this.#keyOf(this.#declaration.format.stored(value).document);
+    return !isTarget(before) && isTarget(this.#keyOf(document)) ? target : undefined;
+  }
+
+  /** False if another writer has changed the document meanwhile. */
+  async #move(
+    key: Uint8Array,
+    { version, expiresAt }: Entry,
+    target: Uint8Array,
+    value: BytesLike,
+  ): Promise<boolean> {
+    const { indexing } = this.#documents;
+    const commands = [
+      { type: 'delete', key },
+      { type: 'set', key: target, value, expiresAt },
+    ] as const;
+    const conditions = [
+      { key, version },
+      { key: target, version: undefined },
+    ];
+    if ((await indexing.commit(commands, { atomic: 'allOrNothing', conditions })).applied) return true;
+    if ((await indexing.getEntry(key))?.version !== version) return false;
+    throw new CodedError(
+      'DOCUMENTS_EXISTS',
+      "the migration gives a document another document's key; delete one of them",
+    );
+  }
+
+  #keyOf(document: unknown): Uint8Array | undefined {
+    const { keyOf } = this.#declaration;
+    return keyOf && this.#bytesOf(() => keyOf(document));
+  }
+
+  #nameOf(key: unknown): string {
+    return keyText(this.#bytesOf(() => key) ?? new Uint8Array());
+  }
+
+  #bytesOf(key: () => unknown): Uint8Array | undefined {
+    try {
+      return this.#codec.key(key()) as Uint8Array;
+    } catch {
+      return undefined;
+    }
+  }
+}

@@ -1,4 +1,5 @@
 /** Proves each promise of a queue on an engine whose clock and timers the test moves. `model/` has the model test. */
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { setImmediate } from 'node:timers/promises';
 
 import {
@@ -389,6 +390,7 @@ test('a dead letter keeps the reason, whatever was thrown', async () => {
     [{ message: 'smtp', code: 550 }, 'smtp', '550'],
     [{ message: 'm'.repeat(3_000), code: 'c'.repeat(3_000) }, 'm'.repeat(2_000), 'c'.repeat(100)],
     [undefined, 'undefined'],
+    [{ status: 550, size: 1n }, '{"status":550,"size":"1"}'],
   ];
   const queue = openQueue<number>(engine, 'mails', { attempts: 1 });
   for (const index of cases.keys()) await queue.add(index, { id: String(index) });
@@ -414,6 +416,154 @@ test('data that cannot be decoded kills its job, which can still be listed', asy
   expect(() => dead!.data).toThrow('JSON');
 });
 
+test.for([true, false])(
+  'cancel deletes all but running jobs, and leaves nothing; with the keys of ids: %s',
+  async (hasIds) => {
+    const queue = openQueue(engine, 'mails', { attempts: 2 });
+    const { runs, worker } = byHand(queue);
+    const ids = [(await queue.add('retrying')).id];
+    await settle();
+    runs[0]!.reject(new Error('no'));
+    await queue.add('running', { id: 'running' });
+    await settle();
+    for (const options of [{}, { id: 'a' }, { id: 'a/b', delay: 9_000 }, { delay: 9_000 }])
+      ids.push((await queue.add('mail', options)).id);
+    // Folds the counts.
+    await openQueue(engine, 'mails')
+      .work(() => undefined)
+      .close();
+    if (!hasIds) await engine.clear({ prefix: 'queues/mails/ids/' });
+    const entries = vi.spyOn(engine, 'entries');
+    for (const id of ids)
+      expect([await queue.discard(id), await queue.cancel(id), await queue.cancel(id)]).toEqual([
+        false,
+        true,
+        false,
+      ]);
+    const prefixes = entries.mock.calls.map(([range]) =>
+      new TextDecoder().decode(range?.prefix as Uint8Array),
+    );
+    expect([prefixes.includes('queues/mails/pending/'), await queue.cancel('running')]).toEqual([
+      !hasIds,
+      false,
+    ]);
+    runs[1]!.resolve();
+    await worker.close();
+    expect([runs.length, engine.size]).toEqual([2, 0]);
+  },
+);
+
+test.for(['resolve', 'reject', 'lose'] as const)(
+  'the replacement of a running job waits for its attempt to %s',
+  async (end) => {
+    const { store, cut } = otherProcess();
+    const queue = openQueue(engine, 'mails', { leaseMs: 300 });
+    const first = byHand(openQueue(store, 'mails', { leaseMs: 300 }));
+    await queue.add('old', { id: 'a' });
+    await settle();
+    void first.worker.close();
+    const { runs } = byHand(queue);
+    for (const data of ['outdated', 'new']) await queue.add(data, { id: 'a', replace: true });
+    await pass(400);
+    expect([runs, first.runs[0]!.job.signal.aborted]).toEqual([[], false]);
+    if (end === 'lose') cut(true);
+    else first.runs[0]![end]();
+    await pass(700);
+    expect([runs, await queue.counts()]).toMatchObject([
+      [{ data: 'new', job: { attempt: 1 } }],
+      { ...NONE, running: 1 },
+    ]);
+  },
+);
+
+test('a transaction applies its calls for one id in order', async () => {
+  const queue = openQueue(engine, 'mails');
+  await engine.transaction((tx) => {
+    const jobs = queue.in(tx);
+    void jobs.add(1, { id: 'a', delay: 5_000 });
+    void jobs.cancel('a');
+    void jobs.add(2, { id: 'a' });
+    void jobs.add(3, { id: 'a', replace: true });
+    void jobs.add(4, { id: 'a' });
+  });
+  const { runs } = byHand(queue);
+  await settle();
+  expect([runs, await queue.counts()]).toMatchObject([[{ data: 3 }], { ...NONE, running: 1 }]);
+});
+
+test('close with a timeout hands a job back with its attempt', async () => {
+  const queue = openQueue(engine, 'mails', { attempts: 1 });
+  const { runs, errors, worker } = byHand(queue);
+  for (const job of ['first', 'second']) await queue.add(job);
+  await settle();
+  const closing = Promise.all([worker.close(), worker.close({ timeoutMs: 200 })]);
+  await pass(199);
+  expect(runs[0]!.job.signal.aborted).toBe(false);
+  await pass(1);
+  await closing;
+  const next = byHand(queue);
+  await settle();
+  expect([errorCode(runs[0]!.job.signal.reason), errors, next.runs]).toMatchObject([
+    'COORDINATION_WORKER_CLOSED',
+    [],
+    [{ data: 'first', job: { attempt: 1 } }],
+  ]);
+});
+
+test('warnings are limited by the minute, and those of jobs do not hide those of the store', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  const queue = openQueue<number>(engine, 'mails', { attempts: 1 });
+  queue.work((to) => Promise.reject(new Error(`no mailbox ${to}`)));
+  for (let round = 0; round < 2; round += 1) {
+    await vi.advanceTimersByTimeAsync(60_000);
+    for (let to = 0; to < 22; to += 1) await queue.add(to);
+    await settle();
+  }
+  await engine.put('queues/mails/pending/ready/0', '');
+  await pass(200);
+  expect([warn.mock.calls.length, warn.mock.calls[20]![0]]).toEqual([41, expect.stringContaining('2 more')]);
+});
+
+test('a delayed job runs when the system clock jumps past it', async () => {
+  const every = vi.spyOn(realTime, 'every');
+  const queue = openQueue(engine, 'mails');
+  await queue.add('mail', { delay: 3_600_000 });
+  const { runs } = byHand(queue);
+  await settle();
+  vi.setSystemTime(Date.now() + 7_200_000);
+  every.mock.lastCall![1]();
+  await settle();
+  expect(runs).toHaveLength(1);
+});
+
+test('dead letters that are deleted by hand leave the counts, and their ids can be freed', async () => {
+  const queue = openQueue(engine, 'mails', { attempts: 1 });
+  const worker = queue.work(() => Promise.reject(new Error('no')), { onError: () => undefined });
+  for (const id of ['a', 'b']) await queue.add(id, { id });
+  await settle();
+  await engine.clear({ prefix: 'queues/mails/dead/' });
+  expect([await queue.counts(), await queue.discard('a'), await queue.cancel('b')]).toEqual([
+    NONE,
+    true,
+    true,
+  ]);
+  await worker.close();
+  expect(engine.size).toBe(0);
+});
+
+test('each worker runs in the asynchronous context that has started it', async () => {
+  const [context, queue, seen] = [
+    new AsyncLocalStorage<string>(),
+    openQueue(engine, 'mails'),
+    [] as unknown[],
+  ];
+  for (const name of ['a', 'b'])
+    context.run(name, () => queue.work(() => new Promise(() => void seen.push(context.getStore()))));
+  for (const job of [1, 2]) await queue.add(job);
+  await settle();
+  expect(seen).toEqual(['a', 'b']);
+});
+
 test('bad input writes nothing', async () => {
   const queue = openQueue(engine, 'mails');
   const calls = [
@@ -422,13 +572,21 @@ test('bad input writes nothing', async () => {
       (options) => () => openQueue(engine, 'a', options as never),
     ),
     ...[undefined, { at: [new Date(0)] }, Promise.resolve(), Number.NaN].map((data) => () => queue.add(data)),
-    ...[{ delay: Number.NaN }, { delay: Infinity }, { id: '' }, { id: 1 }, { priority: 1 }, 5].map(
-      (options) => () => queue.add(1, options as never),
-    ),
+    ...[
+      { delay: Number.NaN },
+      { delay: Infinity },
+      { id: '' },
+      { id: 1 },
+      { priority: 1 },
+      { replace: true },
+      { id: 'a', replace: 1 },
+      5,
+    ].map((options) => () => queue.add(1, options as never)),
     ...[{ concurrency: 0 }, { timeoutMs: 0 }, { onError: 1 }, { limiter: {} }].map(
       (options) => () => queue.work(() => undefined, options as never),
     ),
     () => queue.in({} as never),
+    () => queue.cancel(''),
     () => queue.deadJobs({ limit: -1 }),
   ];
   const codes = await Promise.all(

@@ -1,5 +1,5 @@
 /** What a handle has started, and the order in which closing ends it. */
-import type { JobContext, Lock, QueueWorker } from '@htkv/coordination';
+import type { Lock, QueueWorker } from '@htkv/coordination';
 import { CodedError, type StoreWatch } from '@htkv/store';
 import { PendingCalls, realTime } from '@htkv/store/internal';
 
@@ -12,8 +12,6 @@ export class Lifetime {
   readonly writes: PendingCalls = new PendingCalls();
   readonly transactions: PendingCalls = new PendingCalls();
   readonly #workers = new Set<QueueWorker>();
-  /** Each aborts a running job. */
-  readonly #jobs = new Set<(reason: Error) => void>();
   readonly #locks = new Set<Lock>();
   readonly #lockWaits = new Set<AbortController>();
   /** Weak, because a watch does not report its end. */
@@ -46,34 +44,11 @@ export class Lifetime {
     if (this.#closing !== undefined) throw handleClosed();
     const worker = start();
     this.#workers.add(worker);
-    const close = async (): Promise<void> => {
-      await worker.close();
+    const close = async (options = {}): Promise<void> => {
+      await worker.close(options);
       this.#workers.delete(worker);
     };
     return { close, [Symbol.asyncDispose]: close };
-  }
-
-  /** Rejects, and aborts the job's signal, if `close()` gives up on the handler. */
-  async runJob(job: JobContext, handle: (job: JobContext) => unknown): Promise<void> {
-    const [closing, { promise: abandoned, reject }] = [new AbortController(), Promise.withResolvers<never>()];
-    const abort = (reason: Error): void => {
-      reject(reason);
-      closing.abort(reason);
-    };
-    let signal: AbortSignal | undefined;
-    const context = {
-      id: job.id,
-      attempt: job.attempt,
-      get signal() {
-        return (signal ??= AbortSignal.any([job.signal, closing.signal]));
-      },
-    };
-    this.#jobs.add(abort);
-    try {
-      await Promise.race([abandoned, handle(context)]);
-    } finally {
-      this.#jobs.delete(abort);
-    }
   }
 
   /** `acquire` must stop waiting when its signal aborts. */
@@ -101,14 +76,8 @@ export class Lifetime {
     if (this.#workers.size > 0 || !this.transactions.isEmpty) {
       const jobs = Array.from(this.#workers, (worker) => worker.close());
       await withinGrace(Promise.all([...jobs, this.transactions.settled()]));
-      for (const abort of this.#jobs)
-        abort(
-          new CodedError(
-            'CLIENT_CLOSED',
-            `the job was still running ${GRACE_MS} ms after close(); await worker.close() first`,
-          ),
-        );
-      await withinGrace(Promise.all(jobs));
+      // The grace period is in real time, which a worker's own timeout is not under fake timers.
+      await Promise.all(Array.from(this.#workers, (worker) => worker.close({ timeoutMs: 0 })));
     }
     if (!this.writes.isEmpty) await this.writes.settled();
     if (this.#locks.size + this.#lockWaits.size > 0) {

@@ -11,7 +11,6 @@ import { collection } from '@htkv/documents';
 import { PLAIN_VALUES, PlainValues } from '@htkv/documents/internal';
 import { ArgumentRangeError } from '@htkv/state';
 import { checkKnownOptions, checkRange } from '@htkv/store';
-import { checkFunction } from '@htkv/store/internal';
 
 import { connect } from './connect.ts';
 import type { Database, Location, OpenOptions } from './database.ts';
@@ -44,16 +43,7 @@ class OpenDatabase extends PlainValues {
   }
 
   queue<Data>(name: string, options?: QueueOptions<Data>): Queue<Data> {
-    const queue = openQueue(this.store, name, options);
-    const work = queue.work.bind(queue);
-    const lifetime = this.#lifetime;
-    queue.work = (handler, workOptions) => {
-      checkFunction(handler, 'the handler');
-      return lifetime.startWorker(() =>
-        work((data, job) => lifetime.runJob(job, (own) => handler(data, own)), workOptions),
-      );
-    };
-    return queue;
+    return openQueue(this.store, name, options);
   }
 
   async lock(name: string, options: LockOptions = {}): Promise<Lock> {

@@ -129,8 +129,10 @@ test('stores in memory are private, leave no files, and are freed without close'
   expect([await run(cwd, program), readdirSync(cwd)]).toEqual(['freed', []]);
 });
 
-test('close aborts a job that outlasts the grace period', async () => {
-  const db = await open(':memory:');
+test('close hands back a job that outlasts the grace period', async () => {
+  const dataDir = freshDirectory();
+  const db = await open(dataDir);
+  await using other = await open(dataDir);
   const [started, onError] = [Promise.withResolvers<AbortSignal>(), vi.fn<(error: unknown) => void>()];
   await db.queue('jobs').add(1);
   db.queue('jobs').work((_, { signal }) => new Promise(() => started.resolve(signal)), { onError });
@@ -140,9 +142,10 @@ test('close aborts a job that outlasts the grace period', async () => {
   const closing = db.close();
   later.mock.calls.find(([delayMs]) => delayMs === 10_000)![1]();
   await closing;
-  expect([signal.reason, ...onError.mock.calls.map(([error]) => error)]).toMatchObject([
-    { code: 'CLIENT_CLOSED' },
-    { code: 'CLIENT_CLOSED' },
+  expect([signal.reason, onError.mock.calls, await other.queue('jobs').counts()]).toMatchObject([
+    { code: 'COORDINATION_WORKER_CLOSED' },
+    [],
+    { waiting: 1, running: 0 },
   ]);
 });
 

@@ -38,7 +38,10 @@ function onTimersReplaced(task: () => void): () => void {
   return cancel;
 }
 
-/** Like {@link startTimer}, for a waiter that reads the clock again when it wakes. It wakes early if the timers are replaced. */
+/**
+ * Like {@link startTimer}, for a waiter that reads the clock again when it wakes. It wakes early if the timers are replaced, or if the
+ * system clock passes the due time first, as after a suspend.
+ */
 export function startAlarm(delayMs: number, wake: () => void): () => void {
   const cancel = (): void => {
     for (const stop of timers) stop();
@@ -47,7 +50,11 @@ export function startAlarm(delayMs: number, wake: () => void): () => void {
     cancel();
     wake();
   };
-  const timers = [startTimer(delayMs, ring), onTimersReplaced(ring)];
+  const [set, dueAt] = [setTimeout, Date.now() + delayMs];
+  const check = (): void => {
+    if (setTimeout !== set || Date.now() > dueAt) ring();
+  };
+  const timers = [startTimer(delayMs, ring), realTime.every(CHECK_MS, check)];
   return cancel;
 }
 

@@ -6,14 +6,14 @@ import { Lease } from '../base/lease.ts';
 import { isClosed } from '../base/store-failure.ts';
 import { Sleep, startTimer } from '../base/timers.ts';
 import { DATA, type JobState } from './job-key.ts';
-import { leaseLost, type StoredJobs } from './stored-jobs.ts';
+import { leaseLost, type Ending, type StoredJobs } from './stored-jobs.ts';
 
 export interface JobContext {
   /** The same in every attempt: the key for making the handler's effects idempotent. */
   readonly id: string;
   /** 1 for the first attempt. */
   readonly attempt: number;
-  /** Aborts when the time is up or the lease is lost. From then on the attempt has failed, whatever the handler returns. */
+  /** Aborts when the time is up, the lease is lost, or the worker hands the job back. From then on the attempt has failed, whatever the handler returns. */
   readonly signal: AbortSignal;
 }
 
@@ -23,6 +23,22 @@ export interface Task {
   readonly timeoutMs: number | undefined;
   /** Gets the reason of each failed attempt, and without a context the failures of the store. */
   readonly onError: (error: unknown, context?: JobContext) => void;
+  /** Gets the reason again if the attempt turns out to be the last, because the job was replaced. */
+  readonly onReplaced: (error: unknown) => void;
+}
+
+/** Lets a worker that closes stop its attempts. */
+export class Interruption {
+  reason: Error | undefined;
+  readonly listeners: Set<(reason: Error) => void> = new Set();
+
+  trigger(): void {
+    this.reason ??= new CodedError(
+      'COORDINATION_WORKER_CLOSED',
+      'the worker was closed before the job had finished; the job will run again',
+    );
+    for (const listener of this.listeners) listener(this.reason);
+  }
 }
 
 export interface ClaimedJob {
@@ -41,6 +57,7 @@ export async function runAttempt(
   jobs: StoredJobs,
   { job, key, sentAt }: ClaimedJob,
   task: Task,
+  interruption: Interruption,
 ): Promise<void> {
   const renew = async (): Promise<boolean> => {
     const isHeld = await jobs.renew(key);
@@ -55,27 +72,36 @@ export async function runAttempt(
       return lease.signal;
     },
   };
-  let store = (): Promise<boolean> => jobs.finish(key, job);
-  let hasFailed = false;
+  let store = (): Promise<Ending> => jobs.finish(key, job);
+  let failure: { readonly error: unknown } | undefined;
   try {
     const data = await jobs.store.get(DATA + job.id);
     if (data === undefined) throw new CodedError('ENGINE_KEY_ABSENT', 'the data of the job was deleted');
     if (lease.leftMs <= 0) lease.end(leaseLost('it ran out before the handler began'));
-    if (lease.reason === undefined) await withinTime(task, lease, () => task.handle(data, context));
+    if (interruption.reason !== undefined) lease.end(interruption.reason);
+    if (lease.reason === undefined)
+      await withinTime(task, lease, interruption, () => task.handle(data, context));
     // A handler may return early because its signal has aborted.
     if (lease.reason !== undefined) throw lease.reason;
   } catch (error) {
-    // A job that blocks the event loop costs those beside it their leases, as one that kills the process does.
-    const isLost = errorCode(lease.reason) === 'COORDINATION_LEASE_LOST';
-    store = () => (isLost ? jobs.recover(key, undefined, job, error) : jobs.fail(key, job, error));
-    hasFailed = true;
-    task.onError(error, context);
+    if (lease.reason !== undefined && lease.reason === interruption.reason)
+      store = () => jobs.handBack(key, job);
+    else {
+      // A job that blocks the event loop costs those beside it their leases, as one that kills the process does.
+      const isLost = errorCode(lease.reason) === 'COORDINATION_LEASE_LOST';
+      store = () => (isLost ? jobs.recover(key, undefined, job, error) : jobs.fail(key, job, error));
+      failure = { error };
+      task.onError(error, context);
+    }
   }
   lease.stop();
   for (let retryMs = RETRY_MS_FIRST; ; retryMs = backOff(retryMs, RETRY_MS_MAX)) {
     try {
+      const ending = await store();
+      if (ending === 'replaced' && failure !== undefined && job.attempts < jobs.rules.attempts)
+        task.onReplaced(failure.error);
       // After a failure of the store, the earlier try may have been applied.
-      if (!(await store()) && !hasFailed && retryMs === RETRY_MS_FIRST)
+      if (ending === 'lost' && failure === undefined && retryMs === RETRY_MS_FIRST)
         task.onError(leaseLost('it had run out when the handler returned'), context);
       return;
     } catch (error) {
@@ -86,20 +112,25 @@ export async function runAttempt(
 }
 
 /** A handler that is late runs on, but the worker no longer waits for it. */
-async function withinTime({ timeoutMs }: Task, lease: Lease, handle: () => unknown): Promise<void> {
-  if (timeoutMs === undefined) return void (await handle());
-  const { promise: late, reject } = Promise.withResolvers<never>();
-  const cancelTimer = startTimer(timeoutMs, () => {
-    const error = new CodedError(
-      'COORDINATION_JOB_TIMEOUT',
-      `the handler has not returned within ${timeoutMs} ms`,
-    );
-    reject(error);
-    lease.end(error);
-  });
+async function withinTime(
+  { timeoutMs }: Task,
+  lease: Lease,
+  { listeners }: Interruption,
+  handle: () => unknown,
+): Promise<void> {
+  const { promise: stopped, resolve } = Promise.withResolvers<void>();
+  const stop = (reason: Error): void => {
+    resolve();
+    lease.end(reason);
+  };
+  const timeOut = (): void =>
+    stop(new CodedError('COORDINATION_JOB_TIMEOUT', `the handler has not returned within ${timeoutMs} ms`));
+  const cancelTimer = timeoutMs === undefined ? undefined : startTimer(timeoutMs, timeOut);
+  listeners.add(stop);
   try {
-    await Promise.race([late, handle()]);
+    await Promise.race([stopped, handle()]);
   } finally {
-    cancelTimer();
+    listeners.delete(stop);
+    cancelTimer?.();
   }
 }

@@ -57,10 +57,27 @@ function chainOf(error: unknown): unknown[] {
 function ownMessageOf(error: unknown): string {
   const message = memberOf(error, 'message');
   try {
-    return typeof message === 'string' ? message : String(error);
+    if (typeof message === 'string') return message;
+    const isPlain =
+      typeof error === 'object' &&
+      (memberOf(error, 'toString') === undefined || String(error as unknown).includes('[object Object]'));
+    return isPlain ? jsonOf(error) : String(error);
   } catch {
     return '';
   }
+}
+
+/** Tolerates cycles and bigints. */
+function jsonOf(value: unknown): string {
+  const seen = new Set<unknown>();
+  const text = JSON.stringify(value, (_, member: unknown) => {
+    if (typeof member === 'bigint') return String(member);
+    if (typeof member !== 'object' || member === null) return member;
+    if (seen.has(member)) return undefined;
+    seen.add(member);
+    return member;
+  }) as string | undefined;
+  return text ?? '';
 }
 
 function memberOf(value: unknown, name: string | number): unknown {

@@ -5,11 +5,11 @@
  */
 import { errorCode } from '@htkv/state';
 import type { StoreWatch } from '@htkv/store';
-import { backOff } from '@htkv/store/internal';
+import { backOff, realTime } from '@htkv/store/internal';
 
 import { isClosed } from '../base/store-failure.ts';
-import { hasFakeTimers, Sleep, untilClockStops } from '../base/timers.ts';
-import { runAttempt, type Task } from './attempt.ts';
+import { hasFakeTimers, Sleep, startTimer, untilClockStops } from '../base/timers.ts';
+import { Interruption, runAttempt, type Task } from './attempt.ts';
 import { Candidates, type Candidate } from './candidates.ts';
 import { PENDING, prefixOf, runningKey, stateOf, textOf } from './job-key.ts';
 import { Recovery } from './recovery.ts';
@@ -17,6 +17,7 @@ import type { StoredJobs } from './stored-jobs.ts';
 
 interface Member {
   readonly task: Task;
+  readonly interruption: Interruption;
   /** Its claims and attempts that are under way. */
   readonly running: Set<Promise<void>>;
 }
@@ -35,6 +36,8 @@ const FAILURE_MS_MAX = 5_000;
 const CLAIMS_MAX = 256;
 /** The last worker tidies the counts, but does not wait for a store that is unreachable. */
 const LAST_FOLD_MS_MAX = 200;
+/** How long closing waits for the store to take jobs back. Otherwise their leases run out. */
+const HAND_BACK_MS_MAX = 5_000;
 
 export class Dispatcher {
   readonly #jobs: StoredJobs;
@@ -72,23 +75,37 @@ export class Dispatcher {
     };
   }
 
-  /** Adds a worker. The result removes it, and resolves when its jobs have ended. */
-  add(task: Task, concurrency: number): () => Promise<void> {
-    const member: Member = { task, running: new Set() };
+  /** Adds a worker. The result removes it, and resolves when its jobs have ended or, after `timeoutMs`, are handed back. */
+  add(task: Task, concurrency: number): (timeoutMs?: number) => Promise<void> {
+    const member: Member = { task, interruption: new Interruption(), running: new Set() };
     this.#members.add(member);
     this.#free.set(member, concurrency);
     if (this.#isRunning) this.#sleep.wake();
     else void this.#run();
-    return async () => {
-      this.#members.delete(member);
-      this.#free.delete(member);
-      this.#sleep.wake();
-      await Promise.all(member.running);
-      if (this.#members.size > 0) return;
-      const sleep = new Sleep();
-      void this.#jobs.tally.fold().then(() => sleep.wake());
-      await sleep.atMost(LAST_FOLD_MS_MAX);
+    let removing: Promise<void> | undefined;
+    const { promise: abandoned, resolve: abandon } = Promise.withResolvers<void>();
+    return (timeoutMs) => {
+      removing ??= Promise.race([this.#remove(member), abandoned]);
+      if (timeoutMs === undefined) return removing;
+      const interrupt = (): (() => void) => {
+        member.interruption.trigger();
+        return realTime.later(HAND_BACK_MS_MAX, abandon);
+      };
+      let cancel: () => void =
+        timeoutMs === 0 ? interrupt() : startTimer(timeoutMs, () => (cancel = interrupt()));
+      return removing.finally(() => cancel());
     };
+  }
+
+  async #remove(member: Member): Promise<void> {
+    this.#members.delete(member);
+    this.#free.delete(member);
+    this.#sleep.wake();
+    await Promise.all(member.running);
+    if (this.#members.size > 0) return;
+    const sleep = new Sleep();
+    void this.#jobs.tally.fold().then(() => sleep.wake());
+    await sleep.atMost(LAST_FOLD_MS_MAX);
   }
 
   async #run(): Promise<void> {
@@ -150,7 +167,8 @@ export class Dispatcher {
     const claiming = this.#jobs.claim(prefixOf(area) + state, key);
     const running = claiming
       .then(
-        (isWon) => (isWon ? runAttempt(this.#jobs, { job, key, sentAt }, member.task) : undefined),
+        (isWon) =>
+          isWon ? runAttempt(this.#jobs, { job, key, sentAt }, member.task, member.interruption) : undefined,
         () => undefined,
       )
       .finally(() => {

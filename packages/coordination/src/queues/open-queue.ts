@@ -1,6 +1,13 @@
 /** A queue's public calls: they check their arguments, and turn the program's data into bytes and back. */
 import { ArgumentRangeError, ArgumentTypeError, CodedError, withOwnBytes } from '@htkv/state';
-import { checkKnownOptions, prefixed, valueBytes, type Encoding, type KvStore } from '@htkv/store';
+import {
+  checkKnownOptions,
+  checkReleasedOptions,
+  prefixed,
+  valueBytes,
+  type Encoding,
+  type KvStore,
+} from '@htkv/store';
 import {
   checkFunction,
   checkInteger,
@@ -10,17 +17,17 @@ import {
   joinTransaction,
   TIMER_MS_MAX,
   unsupported,
-  warnOnce,
+  wholeOf,
   type AnyTransaction,
   type PrefixedTransaction,
 } from '@htkv/store/internal';
 
-import { TransactionAdds } from './add-in-transaction.ts';
 import type { JobContext, Task } from './attempt.ts';
-import { decodeLetter, messageOf } from './dead-letter.ts';
+import { decodeLetter } from './dead-letter.ts';
 import { Dispatcher } from './dispatcher.ts';
+import { FailureWarnings } from './failure-warnings.ts';
+import { jobEncoding, PLAIN_JSON } from './job-encoding.ts';
 import { DATA, DEAD, textOf } from './job-key.ts';
-import { PLAIN_JSON } from './plain-json.ts';
 import type {
   AddedJob,
   AddOptions,
@@ -33,6 +40,7 @@ import type {
 } from './queue.ts';
 import { newJob, StoredJobs, type NewJob } from './stored-jobs.ts';
 import type { QueueCounts } from './tally.ts';
+import { TransactionJobs } from './transaction-jobs.ts';
 
 /** What the objects of one queue with the same rules share. */
 interface QueueParts {
@@ -40,10 +48,13 @@ interface QueueParts {
   readonly dispatcher: Dispatcher;
 }
 
+/** A store that closes its workers before it closes itself. */
+interface WorkerOwner {
+  startWorker?(start: () => QueueWorker): QueueWorker;
+}
+
 const NAME_LENGTH_MAX = 256;
 const ID_LENGTH_MAX = 512;
-/** Messages of handlers may all differ, and must not use up the warnings of the whole thread. */
-const WARNINGS_MAX = 20;
 const LEASE_MS_MIN = 100;
 /** A hundred years. */
 const DELAY_MS_MAX = 100 * 365 * 86_400_000;
@@ -51,7 +62,7 @@ const DELAY_MS_MAX = 100 * 365 * 86_400_000;
 /** Weak, because a program may open a queue for each of its ever new tenants. */
 const opened = new WeakMap<KvStore, Map<string, WeakRef<QueueParts>>>();
 const forgotten = new FinalizationRegistry<() => void>((forget) => forget());
-const addsOfTransactions = new WeakMap<object, Map<KvStore, TransactionAdds>>();
+const jobsOfTransactions = new WeakMap<object, Map<KvStore, TransactionJobs>>();
 
 /**
  * The queue of this name in `store`. It reads and writes nothing yet, and needs no closing. Throws a `TypeError` or `RangeError`, and
@@ -84,7 +95,7 @@ export function openQueue<Data = unknown>(
     opened.set(store, ofStore.set(key, new WeakRef(parts)));
     forgotten.register(parts, forgetter(ofStore, key));
   }
-  return new StoredQueue(name, parts, encodingOf(encoding, 'encoding') as Encoding<Data>);
+  return new StoredQueue(name, parts, jobEncoding(encodingOf(encoding, 'encoding')) as Encoding<Data>);
 }
 
 function forgetter(ofStore: Map<string, WeakRef<QueueParts>>, key: string): () => void {
@@ -92,30 +103,42 @@ function forgetter(ofStore: Map<string, WeakRef<QueueParts>>, key: string): () =
 }
 
 class StoredQueue<Data> implements Queue<Data> {
-  readonly #name: string;
   readonly #parts: QueueParts;
   readonly #encoding: Encoding<Data>;
-  readonly #warnings = new Set<string>();
+  readonly #jobWarnings: FailureWarnings;
+  readonly #workerWarnings: FailureWarnings;
 
   constructor(name: string, parts: QueueParts, encoding: Encoding<Data>) {
-    this.#name = name;
+    this.#jobWarnings = new FailureWarnings(name, 'the last attempt of a job has failed');
+    this.#workerWarnings = new FailureWarnings(name, 'a worker has met an error');
     this.#parts = parts;
     this.#encoding = encoding;
   }
 
   async add(data: Data, options: AddOptions = {}): Promise<AddedJob> {
     const job = this.#newJob(data, options);
+    if (options.replace === true) return this.#atomically((jobs) => jobs.replace(job));
     return { id: job.id, added: await this.#parts.jobs.add(job) };
   }
 
-  in(transaction: AnyTransaction): Pick<Queue<Data>, 'add'> {
-    const { store, tally } = this.#parts.jobs;
-    const joined = joinTransaction(store, transaction) as PrefixedTransaction;
-    const all = addsOfTransactions.get(joined.whole) ?? new Map<KvStore, TransactionAdds>();
-    const adds = all.get(store) ?? new TransactionAdds(joined, joined.whole, tally);
-    addsOfTransactions.set(joined.whole, all.set(store, adds));
-    // Throws rather than rejects, so that a wrong job fails the transaction also if the call is not awaited.
-    return { add: (data, options = {}) => adds.add(this.#newJob(data, options), options.id !== undefined) };
+  async cancel(id: string): Promise<boolean> {
+    checkId(id);
+    return this.#atomically((jobs) => jobs.cancel(id));
+  }
+
+  in(transaction: AnyTransaction): Pick<Queue<Data>, 'add' | 'cancel'> {
+    const jobs = this.#jobsIn(transaction);
+    // These throw rather than reject, so that a wrong argument fails the transaction also if the call is not awaited.
+    return {
+      add: (data, options = {}) => {
+        const job = this.#newJob(data, options);
+        return options.replace === true ? jobs.replace(job) : jobs.add(job);
+      },
+      cancel: (id) => {
+        checkId(id);
+        return jobs.cancel(id);
+      },
+    };
   }
 
   work(handler: (data: Data, job: JobContext) => unknown, options: WorkOptions = {}): QueueWorker {
@@ -132,15 +155,16 @@ class StoredQueue<Data> implements Queue<Data> {
         this.#warn(failure, undefined);
       }
     };
+    const inContext = currentContext();
     const task: Task = {
-      handle: (bytes, job) => handler(this.#encoding.decode(bytes), job),
+      handle: (bytes, job) => inContext(() => handler(this.#encoding.decode(bytes), job)),
       timeoutMs,
-      onError: (error, job) => void report(error, job),
+      onError: (error, job) => void inContext(() => report(error, job)),
+      onReplaced:
+        options.onError === undefined ? (error) => this.#jobWarnings.report(error) : () => undefined,
     };
-    const remove = this.#parts.dispatcher.add(task, concurrency);
-    let closing: Promise<void> | undefined;
-    const close = (): Promise<void> => (closing ??= remove());
-    return { close, [Symbol.asyncDispose]: close };
+    const start = (): QueueWorker => workerOf(this.#parts.dispatcher.add(task, concurrency));
+    return (wholeOf(this.#parts.jobs.store).store as WorkerOwner).startWorker?.(start) ?? start();
   }
 
   counts(): Promise<QueueCounts> {
@@ -175,12 +199,31 @@ class StoredQueue<Data> implements Queue<Data> {
 
   async discard(id: string): Promise<boolean> {
     checkId(id);
-    return this.#parts.jobs.discard(id);
+    const { jobs } = this.#parts;
+    if (await jobs.discard(id)) return true;
+    return (
+      (await jobs.store.has(DATA + id)) && this.#atomically((each) => each.cancel(id, ['dead', 'orphan']))
+    );
+  }
+
+  #atomically<Result>(change: (jobs: TransactionJobs) => Promise<Result>): Promise<Result> {
+    return this.#parts.jobs.store.transaction((transaction) => change(this.#jobsIn(transaction)));
+  }
+
+  #jobsIn(transaction: AnyTransaction): TransactionJobs {
+    const { jobs } = this.#parts;
+    const joined = joinTransaction(jobs.store, transaction) as PrefixedTransaction;
+    const all = jobsOfTransactions.get(joined.whole) ?? new Map<KvStore, TransactionJobs>();
+    const own = all.get(jobs.store) ?? new TransactionJobs(joined, joined.whole, jobs);
+    jobsOfTransactions.set(joined.whole, all.set(jobs.store, own));
+    return own;
   }
 
   #newJob(data: Data, options: AddOptions): NewJob {
-    checkKnownOptions(options, ['delay', 'id'], 'options');
-    const { delay = 0, id } = options;
+    checkKnownOptions(options, ['delay', 'id', 'replace'], 'options');
+    const { delay = 0, id, replace = false } = options;
+    if (typeof replace !== 'boolean') throw new ArgumentTypeError('replace must be a boolean');
+    if (replace && id === undefined) throw new ArgumentTypeError('replace requires the id of the job');
     checkNumber('delay', delay, -DELAY_MS_MAX, DELAY_MS_MAX);
     if (id !== undefined) checkId(id);
     const encoded = this.#encoding.encode(data);
@@ -204,13 +247,27 @@ class StoredQueue<Data> implements Queue<Data> {
   }
 
   #warn(error: unknown, job: JobContext | undefined): void {
-    if (job !== undefined && job.attempt < this.#parts.jobs.rules.attempts) return;
-    const what = job === undefined ? 'a worker has met an error' : 'the last attempt of a job has failed';
-    const message = `queue ${JSON.stringify(this.#name)}: ${what}: ${messageOf(error)}`;
-    if (this.#warnings.size === WARNINGS_MAX) return;
-    this.#warnings.add(message);
-    warnOnce('COORDINATION_QUEUE_FAILURE', message);
+    if (job === undefined) this.#workerWarnings.report(error);
+    else if (job.attempt >= this.#parts.jobs.rules.attempts) this.#jobWarnings.report(error);
   }
+}
+
+function workerOf(remove: (timeoutMs?: number) => Promise<void>): QueueWorker {
+  return {
+    async close(options?: { readonly timeoutMs?: number | undefined }) {
+      checkReleasedOptions(options, 'close of a worker', { known: ['timeoutMs'] });
+      const timeoutMs = options?.timeoutMs;
+      if (timeoutMs !== undefined) checkNumber('timeoutMs', timeoutMs, 0, Infinity);
+      return remove(timeoutMs);
+    },
+    [Symbol.asyncDispose]: () => remove(),
+  };
+}
+
+/** Runs tasks in the caller's asynchronous context, where the runtime has one. Workers share a dispatcher, which has that of the first. */
+function currentContext(): (task: () => unknown) => unknown {
+  const { process: runtime } = globalThis as Partial<typeof globalThis>;
+  return runtime?.getBuiltinModule?.('node:async_hooks').AsyncLocalStorage.snapshot() ?? ((task) => task());
 }
 
 function checkId(id: unknown): void {

@@ -22,6 +22,8 @@ export interface AddOptions {
   readonly delay?: number | undefined;
   /** While a job with this id is in the queue, also as a dead letter, another is not added. Generated unless given. */
   readonly id?: string | undefined;
+  /** Replaces the job with this `id`, if there is one. A running job is replaced when its attempt ends, and is not retried. */
+  readonly replace?: boolean | undefined;
 }
 
 export interface AddedJob {
@@ -43,7 +45,12 @@ export interface WorkOptions {
 }
 
 export interface QueueWorker extends AsyncDisposable {
-  /** Takes no more jobs, and resolves when the running ones have ended. Idempotent, and never rejects. */
+  /**
+   * Takes no more jobs, and resolves when the running ones have ended. After `timeoutMs` it aborts their signals and hands them back
+   * to the queue, without counting the attempt. May be called again, and rejects only for an invalid `timeoutMs`.
+   */
+  close(options: { readonly timeoutMs?: number | undefined }): Promise<void>;
+  /** Waits for the running jobs, however long they take. */
   close(): Promise<void>;
 }
 
@@ -72,8 +79,10 @@ export interface DeadJobsOptions {
 export interface Queue<Data> {
   /** Resolves when the job has the store's durability. */
   add(data: Data, options?: AddOptions): Promise<AddedJob>;
-  /** Adds jobs if and only if a transaction of the same store commits. That waits for `add`, which need not be awaited. */
-  in(transaction: AnyTransaction): Pick<Queue<Data>, 'add'>;
+  /** Deletes a waiting, delayed or dead job. False if there is none with this id, or if it is running. */
+  cancel(id: string): Promise<boolean>;
+  /** Changes jobs if and only if a transaction of the same store commits. That waits for the calls, which need not be awaited. */
+  in(transaction: AnyTransaction): Pick<Queue<Data>, 'add' | 'cancel'>;
   /** Starts a worker, which keeps the process alive until it or the store is closed. A job is done when `handler` resolves. */
   work(handler: (data: Data, job: JobContext) => unknown, options?: WorkOptions): QueueWorker;
   counts(): Promise<QueueCounts>;

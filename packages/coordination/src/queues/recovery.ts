@@ -56,8 +56,8 @@ export class Recovery {
 
   async #recover(key: string, version: number, job: JobState): Promise<void> {
     const error = leaseLost('its worker has ended, or has stalled');
-    if (await this.#jobs.recover(key, version, job, error)) this.#onLost(job, error);
-    else this.expectLease();
+    if ((await this.#jobs.recover(key, version, job, error)) === 'lost') this.expectLease();
+    else this.#onLost(job, error);
   }
 
   /** A time that the store has reached; 0 if it takes no write. */

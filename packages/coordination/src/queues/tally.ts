@@ -5,7 +5,7 @@
  */
 import type { KvStore, SingleInput } from '@htkv/store';
 
-import { DEAD, newStamp, prefixOf, RUNNING, textOf, timeText } from './job-key.ts';
+import { DEAD, newStamp, PENDING, prefixOf, RUNNING, textOf, timeText } from './job-key.ts';
 
 export interface QueueCounts {
   /** Jobs that the next free worker can take. */
@@ -42,6 +42,8 @@ const WRITES_PER_FOLD = 128;
 /** The most keys of each kind in one fold. */
 const FOLD_KEYS_MAX = 1_000;
 const READINGS_MAX = 5;
+/** Fewer pending jobs than this are counted by their keys, which is right even after keys were deleted by hand. */
+const EXACT_JOBS_MAX = 1_000;
 
 export const FINISHED: Difference = { total: -1, timed: 0 };
 
@@ -68,7 +70,7 @@ export class Tally {
     this.#store = store;
   }
 
-  async counts(): Promise<QueueCounts> {
+  async counts(triesLeft: number = READINGS_MAX): Promise<QueueCounts> {
     const store = this.#store;
     const now = Date.now();
     const timed = prefixOf('timed');
@@ -80,17 +82,26 @@ export class Tally {
       if (reading.keys.length === 0 || readings === READINGS_MAX || (await store.has(reading.keys[0]!)))
         break;
     }
-    const [leased, dead, dueSoon] = await Promise.all([
+    const limit = EXACT_JOBS_MAX;
+    const [leased, dead, dueSoon, runnable, later] = await Promise.all([
       store.count({ prefix: RUNNING }),
       store.count({ prefix: DEAD }),
       store.count(thisSecond),
+      // The timed jobs sort last.
+      store.count({ prefix: PENDING, lt: thisSecond.gte, limit }),
+      store.count({ prefix: timed, gte: thisSecond.gte, limit }),
     ]);
     // Jobs that came due while nothing was written.
     for (let left = reading.keys.length; left > FOLD_KEYS_MAX; left -= FOLD_KEYS_MAX) await this.fold();
-    const live = Math.max(0, reading.total - dead);
-    const running = Math.min(live, leased);
-    const delayed = Math.min(live - running, Math.max(0, reading.timed + dueSoon));
-    return { waiting: live - running - delayed, delayed, running, dead };
+    const delayed = later < limit ? later : Math.max(limit, reading.timed + dueSoon);
+    const expected = reading.total - dead - leased - delayed;
+    const waiting = runnable < limit ? runnable : Math.max(limit, expected);
+    if (runnable + leased > 0 || later === limit || expected === 0)
+      return { waiting, delayed, running: leased, dead };
+    // Either a job has moved between the reads, and the queue only seems idle, or the total is wrong.
+    if (triesLeft > 0) return this.counts(triesLeft - 1);
+    await this.#recount().catch(() => undefined);
+    return { waiting, delayed, running: leased, dead };
   }
 
   /** To be called with each difference. By chance, so that processes which write only once also do their share. */
@@ -103,14 +114,36 @@ export class Tally {
     return (this.#folding = this.#folding.then(() => this.#fold()).catch(() => undefined));
   }
 
+  /** Corrects the total of an idle queue. Writes nothing if a job moves meanwhile. */
+  async #recount(): Promise<void> {
+    const store = this.#store;
+    const ranges = await Promise.all(
+      [COUNTS, PENDING, RUNNING].map(async (prefix) => ({
+        prefix,
+        versions: await store.versions({ prefix, limit: EXACT_JOBS_MAX }).toArray(),
+      })),
+    );
+    const jobs =
+      ranges[1]!.versions.length + ranges[2]!.versions.length + (await store.count({ prefix: DEAD }));
+    const total = jobs - (await this.#read(Date.now(), undefined)).total;
+    if (total !== 0)
+      await store.commit([countCommand({ total, timed: 0 })], { ranges, durability: 'memory' });
+  }
+
   async #fold(): Promise<void> {
     const { keys, byDue, ...sum } = await this.#read(Date.now(), FOLD_KEYS_MAX);
     const isZero = sum.total === 0 && sum.timed === 0;
     if (keys.length < (isZero ? 1 : 2)) return;
     const commands: SingleInput[] = keys.map((key) => ({ type: 'delete', key, ifPresent: true }));
     if (!isZero) commands.push(countCommand(sum, SUM + newStamp()));
-    for (const [due, jobs] of byDue)
-      commands.push({ type: 'set', key: DUE + newStamp(due), value: String(jobs) });
+    for (const [due, added] of byDue) {
+      // Cancelled jobs are subtracted from the keys that have counted them, which would otherwise stay until they are due.
+      const earlier =
+        added < 0 ? await this.#store.entries({ prefix: DUE + timeText(due), limit: 4 }).toArray() : [];
+      const jobs = earlier.reduce((count, [, value]) => count + Number(textOf(value)), added);
+      for (const [key] of earlier) commands.push({ type: 'delete', key, ifPresent: true });
+      if (jobs !== 0) commands.push({ type: 'set', key: DUE + newStamp(due), value: String(jobs) });
+    }
     await this.#store.commit(commands, { atomic: 'allOrNothing', durability: 'memory', freesRoom: true });
   }
 

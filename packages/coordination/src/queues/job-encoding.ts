@@ -1,0 +1,66 @@
+/**
+ * The encoding of job data. Nothing records it, but JSON and the CBOR of `structured()` can be told apart, except for a few short numbers:
+ * `5` in JSON is -22 in CBOR. Those are written in a longer form that only their own encoding accepts.
+ */
+import { ArgumentTypeError, joinBytes } from '@htkv/state';
+import { encodings, valueBytes, type Encoding } from '@htkv/store';
+
+/** CBOR's tag 55799, which decoders ignore. */
+const SELF_DESCRIBED = Uint8Array.of(0xd9, 0xd9, 0xf7);
+const JSON_STARTS: ReadonlySet<number | undefined> = new Set(valueBytes('{["-0123456789tfn'));
+
+/** Also refuses a `Date`, and all else with `toJSON`: the handler would get text where its type promises an object. */
+export const PLAIN_JSON: Encoding<unknown> = {
+  encode(data) {
+    const text = encodings.json.encode(data);
+    requirePlain(data, 'data');
+    return text;
+  },
+  decode: (bytes) => encodings.json.decode(bytes),
+};
+
+/** `structured()` also reads the JSON jobs that are still waiting. Other encodings stay as they are. */
+export function jobEncoding(encoding: Encoding<unknown>): Encoding<unknown> {
+  if (encoding === PLAIN_JSON || encoding.encode === encodings.json.encode) {
+    return {
+      encode(data) {
+        const text = encoding.encode(data) as string;
+        return typeof data === 'number' && isAmbiguous(valueBytes(text)) ? `${text} ` : text;
+      },
+      decode: (bytes) => encoding.decode(bytes),
+    };
+  }
+  if (!(Symbol.for('htkv.decodes-cbor') in Object(encoding.decode))) return encoding;
+  return {
+    encode(data) {
+      const bytes = valueBytes(encoding.encode(data));
+      return isAmbiguous(bytes) ? joinBytes(SELF_DESCRIBED, bytes) : bytes;
+    },
+    decode(bytes) {
+      try {
+        if (JSON_STARTS.has(bytes[0]) && !isAmbiguous(bytes)) return encodings.json.decode(bytes);
+      } catch {
+        // It is CBOR with the same first byte.
+      }
+      return encoding.decode(bytes);
+    },
+  };
+}
+
+/** Whether the bytes begin with a digit, and are one whole integer in CBOR. */
+function isAmbiguous(bytes: Uint8Array): boolean {
+  const digit = (bytes[0] ?? 0) - 0x30;
+  return digit >= 0 && digit <= 9 && bytes.length === Math.max(1, digit - 6);
+}
+
+function requirePlain(value: unknown, path: string): void {
+  if (typeof value !== 'object' || value === null) return;
+  if (typeof (value as { readonly toJSON?: unknown }).toJSON === 'function') {
+    const advice = 'convert it, or open the queue with structured(), in the workers first';
+    throw new ArgumentTypeError(
+      `expected plain JSON, got a Date or another object with toJSON at ${path}: ${advice}`,
+    );
+  }
+  for (const [name, member] of Object.entries(value))
+    if (typeof member === 'object') requirePlain(member, `${path}.${name}`);
+}

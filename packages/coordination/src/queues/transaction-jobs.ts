@@ -1,0 +1,95 @@
+/** Adds, replaces and cancels jobs in a transaction. Adding without an id reads nothing, so it never makes the transaction run again. */
+import type { Awaitable, StoreTransaction } from '@htkv/store';
+import { isPromise, partOf, whenReady } from '@htkv/store/internal';
+
+import { DATA, DEAD, idKeys, NEXT, pendingKey, prefixOf, timeOf } from './job-key.ts';
+import { locateJob, type JobPlace } from './locate-job.ts';
+import type { AddedJob } from './queue.ts';
+import { dueOf, encodeSuccessor, type NewJob, type StoredJobs } from './stored-jobs.ts';
+import { countCommand, differenceOf, type Difference } from './tally.ts';
+
+/** What one transaction changes in one queue. */
+export class TransactionJobs {
+  readonly #transaction: StoreTransaction;
+  readonly #whole: object;
+  readonly #jobs: StoredJobs;
+  /** The last call for each id. Two that were under way together would not see each other. */
+  readonly #calls = new Map<string, Promise<unknown>>();
+  /** One difference for all jobs that are due in the same second. */
+  readonly #counts = new Map<number | undefined, { readonly key: string; readonly sum: Difference }>();
+
+  /** `transaction` has the keys of the queue, and is a view of `whole`. */
+  constructor(transaction: StoreTransaction, whole: object, jobs: StoredJobs) {
+    this.#transaction = transaction;
+    this.#whole = whole;
+    this.#jobs = jobs;
+  }
+
+  add(job: NewJob): Promise<AddedJob> {
+    const { id, stamp } = job;
+    return this.#inTurn(id, () =>
+      whenReady(id !== stamp && this.#transaction.has(DATA + id), (isTaken) => {
+        if (!isTaken) this.#write(job);
+        return { id, added: !isTaken };
+      }),
+    );
+  }
+
+  replace(job: NewJob): Promise<AddedJob> {
+    return this.#withPlace(job.id, (place) => {
+      if (place?.state === 'running') this.#transaction.put(NEXT + place.job.stamp, encodeSuccessor(job));
+      else {
+        if (place !== undefined) this.#remove(job.id, place);
+        this.#write(job);
+      }
+      return { id: job.id, added: true };
+    });
+  }
+
+  /** False unless the job is in one of these states. */
+  cancel(id: string, states: readonly JobPlace['state'][] = ['pending', 'dead', 'orphan']): Promise<boolean> {
+    return this.#withPlace(id, (place) => {
+      if (place === undefined || !states.includes(place.state)) return false;
+      this.#remove(id, place);
+      return true;
+    });
+  }
+
+  #withPlace<Result>(id: string, change: (place: JobPlace | undefined) => Result): Promise<Result> {
+    return this.#inTurn(id, () => locateJob(this.#jobs.store, this.#transaction, id).then(change));
+  }
+
+  #inTurn<Result>(id: string, call: () => Awaitable<Result>): Promise<Result> {
+    const result = this.#calls.get(id)?.then(call, call) ?? call();
+    if (!isPromise(result)) return Promise.resolve(result);
+    this.#calls.set(id, result as Promise<Result>);
+    return partOf(this.#whole, result as Promise<Result>);
+  }
+
+  #write(job: NewJob): void {
+    this.#transaction.put(DATA + job.id, job.data);
+    for (const key of [pendingKey(job.area, job), ...idKeys(job)]) this.#transaction.put(key, '');
+    this.#count(differenceOf(1, dueOf(job)));
+  }
+
+  #remove(id: string, place: JobPlace): void {
+    const keys = 'key' in place ? [place.key, ...idKeys(place.job)] : [DEAD + id];
+    for (const key of [DATA + id, ...keys]) this.#transaction.delete(key);
+    // The tally drops an orphan when it recounts.
+    if (place.state === 'orphan') return;
+    const isTimed = 'key' in place && place.key.startsWith(prefixOf('timed'));
+    this.#count(
+      isTimed ? { ...differenceOf(-1, timeOf(place.job.stamp)), timed: -1 } : differenceOf(-1, undefined),
+    );
+  }
+
+  #count(difference: Difference): void {
+    const before = this.#counts.get(difference.due);
+    const { total = 0, timed = 0 } = before?.sum ?? {};
+    const sum = { ...difference, total: total + difference.total, timed: timed + difference.timed };
+    const count = countCommand(sum, before?.key);
+    this.#transaction.put(count.key, count.value);
+    this.#counts.set(difference.due, { key: count.key, sum });
+    if (before === undefined) void this.#jobs.tally.foldSometimes();
+  }
+}

@@ -530,7 +530,7 @@ test('a delayed job runs when the system clock jumps past it', async () => {
   await queue.add('mail', { delay: 3_600_000 });
   const { runs } = byHand(queue);
   await settle();
-  vi.setSystemTime(Date.now() + 7_200_000);
+  vi.setSystemTime(1_800_007_200_000);
   every.mock.lastCall![1]();
   await settle();
   expect(runs).toHaveLength(1);

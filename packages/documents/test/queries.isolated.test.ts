@@ -7,6 +7,12 @@ import { codeOf, trialEngine, warningsOfTest } from './trial-engine.ts';
 
 const numbers = (length: number): number[] => Array.from({ length }, (_, at) => at);
 
+async function iterated(range: AsyncIterable<number>): Promise<number[]> {
+  const items: number[] = [];
+  for await (const item of range) items.push(item);
+  return items;
+}
+
 async function itemsOf(count: number) {
   const items = await collection(trialEngine(), 'items', {
     key: (item: { id: number; price: number }) => item.id,
@@ -47,7 +53,7 @@ test('offset skips results of every query, and a cursor overrides it', async () 
       const range = { ...options, reverse, offset, limit: 5 };
       const { keys, cursor } = await source.page(range);
       const next = cursor === undefined ? [] : (await source.page({ ...range, cursor })).keys;
-      expect([keys, next, await Array.fromAsync(source.keys(range)), await source.count(range)]).toEqual([
+      expect([keys, next, await iterated(source.keys(range)), await source.count(range)]).toEqual([
         rest.slice(0, 5),
         rest.slice(5, 10),
         keys,
@@ -61,7 +67,7 @@ test('terms lists each term once', async () => {
   const { by } = await itemsOf(100);
   expect([
     await by.tag.terms().toArray(),
-    await Array.fromAsync(by.tag.terms({ reverse: true, offset: 1, limit: 2 })),
+    await iterated(by.tag.terms({ reverse: true, offset: 1, limit: 2 })),
     await by.tag.terms({ gt: 0, lte: 2 }).toArray(),
     await by.tag.terms({ eq: 1, reverse: true }).toArray(),
     await by.price.terms().toArray(),

@@ -11,6 +11,7 @@ const MESSAGE_LENGTH_MAX = 2_000;
 const CODE_LENGTH_MAX = 100;
 /** The most errors in one message. Causes may form a cycle. */
 const ERRORS_MAX = 8;
+const OPAQUE = '[object Object]';
 const WITHOUT_SPACE: DeadLetter = {
   attempts: 0,
   error: 'the namespace had no space for the reason',
@@ -58,10 +59,8 @@ function ownMessageOf(error: unknown): string {
   const message = memberOf(error, 'message');
   try {
     if (typeof message === 'string') return message;
-    const isPlain =
-      typeof error === 'object' &&
-      (memberOf(error, 'toString') === undefined || String(error as unknown).includes('[object Object]'));
-    return isPlain ? jsonOf(error) : String(error);
+    const text = memberOf(error, 'toString') === undefined ? OPAQUE : String(error);
+    return typeof error === 'object' && text.includes(OPAQUE) ? jsonOf(error) : text;
   } catch {
     return '';
   }

@@ -30,7 +30,7 @@ export function jobEncoding(encoding: Encoding<unknown>): Encoding<unknown> {
       decode: (bytes) => encoding.decode(bytes),
     };
   }
-  if (!(Symbol.for('htkv.decodes-cbor') in Object(encoding.decode))) return encoding;
+  if (!(Symbol.for('htkv.decodes-cbor') in Object(Reflect.get(encoding, 'decode')))) return encoding;
   return {
     encode(data) {
       const bytes = valueBytes(encoding.encode(data));

@@ -62,8 +62,8 @@ export class TransactionJobs {
   #inTurn<Result>(id: string, call: () => Awaitable<Result>): Promise<Result> {
     const result = this.#calls.get(id)?.then(call, call) ?? call();
     if (!isPromise(result)) return Promise.resolve(result);
-    this.#calls.set(id, result as Promise<Result>);
-    return partOf(this.#whole, result as Promise<Result>);
+    this.#calls.set(id, result);
+    return partOf(this.#whole, result);
   }
 
   #write(job: NewJob): void {

@@ -139,17 +139,17 @@ export class KeyQueries {
   ): QueryResults<Item> {
     const [layout, query] = [this.#layout, { ...this.#check(range), reads, toItem }];
     const scan = (): KeyScan<Item> => new KeyScan(layout, this.reader, query);
-    return {
+    const results = {
       ...JSON_WARNING,
       [Symbol.asyncIterator]: () => scan().iterate(),
       toArray: () => alsoAsPromise(scan().all()),
-      // JavaScript programs use the ranges of an engine without `await`.
-      ...(this.reader === layout.documents &&
-        layout.root.supports.synchronous && {
-          [Symbol.iterator]: () => scan().iterateSync(),
-          count: () => this.#count(query),
-        }),
     };
+    if (this.reader !== layout.documents || !layout.root.supports.synchronous) return results;
+    // JavaScript programs use the ranges of an engine without `await`.
+    return Object.assign(results, {
+      [Symbol.iterator]: () => scan().iterateSync(),
+      count: () => this.#count(query),
+    });
   }
 }
 

@@ -8,8 +8,8 @@ const CHECKS = 16;
 export const TEXT_PREFIX_ADVICE =
   'use prefix: [text] to match the whole first part, or startsWith: [text] to match its beginning';
 
-export function textPrefixOf(range: object | undefined): string | undefined {
-  const prefix = (range as { readonly prefix?: unknown } | undefined)?.prefix;
+export function textPrefixOf(range: { readonly prefix?: unknown } | undefined): string | undefined {
+  const prefix = range?.prefix;
   return typeof prefix === 'string' ? prefix : undefined;
 }
 

@@ -144,7 +144,7 @@ export class KeyQueries {
       [Symbol.asyncIterator]: () => scan().iterate(),
       toArray: () => alsoAsPromise(scan().all()),
     };
-    if (this.reader !== layout.documents || !layout.root.supports.synchronous) return results;
+    if (this.reader !== layout.documents || !layout.isSynchronous) return results;
     // JavaScript programs use the ranges of an engine without `await`.
     return Object.assign(results, {
       [Symbol.iterator]: () => scan().iterateSync(),

@@ -3,6 +3,8 @@ import { ArgumentTypeError, CodedError, equalBytes, errorCode } from '@htkv/stat
 import {
   checkKnownOptions,
   checkReleasedOptions,
+  keyBytes,
+  valueBytes,
   type Awaitable,
   type BytesLike,
   type DurabilityOption,
@@ -17,6 +19,7 @@ import {
   isPromise,
   joinTransaction,
   kindOf,
+  setCommand,
   warnOnce,
   whenReady,
   type AnyTransaction,
@@ -314,7 +317,18 @@ export class OpenCollection {
     const valid = this.#declaration.validate(given);
     const document = isPromise(valid) ? await valid : valid;
     const key = this.#keyOf(document, keyOption);
-    if ((await this.#documents.put(key, document, { ttl, expiresAt, durability, ifAbsent })) === 'applied')
+    const { codec, indexing } = this.#documents;
+    // The codec's bytes are new, so they need no copy.
+    const command = setCommand(
+      indexing,
+      keyBytes(codec.keyToWrite(key)),
+      valueBytes(codec.valueToWrite(document)),
+      { ttl, expiresAt, durability, ifAbsent },
+    );
+    if (
+      (await indexing.commitOwned([command], durability === undefined ? {} : { durability })).outcomes[0] ===
+      'applied'
+    )
       return key;
     throw exists(key);
   }

@@ -121,12 +121,12 @@ function differences(
  * takes a request, writing it again is cheaper.
  */
 function isKnownToExist(
-  { root }: IndexLayout,
+  { root, isSynchronous }: IndexLayout,
   entryKey: Uint8Array,
   key: Uint8Array,
   expiresAt: number | undefined,
 ): boolean {
-  if (!root.supports.synchronous) return false;
+  if (!isSynchronous) return false;
   const entry = catchDamage(
     () => root.getEntry(entryKey),
     () => undefined,

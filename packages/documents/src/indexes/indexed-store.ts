@@ -147,7 +147,7 @@ export class Documents
 {
   readonly by: PagedIndexes<string, unknown, unknown>;
   /** The documents as bytes. Unlike those of `store`, its writes keep the indexes. */
-  readonly indexing: KvStore;
+  readonly indexing: IndexingStore;
   readonly layout: IndexLayout;
   readonly #registry: IndexRegistry;
   readonly #syntax: RangeSyntax;

@@ -149,6 +149,20 @@ test('close hands back a job that outlasts the grace period', async () => {
   ]);
 });
 
+test('a loop does not return the values that it adds, and a slip destroys none', async () => {
+  await using db = await open(':memory:');
+  await db.putMany(Array.from({ length: 300 }, (_, key) => [key, [key]]));
+  const writes = [
+    (key: number) => db.put(key, 1),
+    (key: number) => db.update(key, () => 1),
+    (key: number) => db.transaction((tx) => tx.put(key, 1)),
+  ];
+  let count = 0;
+  for await (const _ of db.entries({ limit: 400 })) await writes[count % 3]!(1_000 + (count += 1));
+  await expect(db.update(1, (list) => (list as number[]).push(2))).rejects.toThrow('whole document');
+  expect([count, (await db.page({ offset: 1, limit: 1 })).items]).toEqual([300, [[1]]]);
+});
+
 test('a ttl follows each fake clock, even one that begins in the past', async () => {
   onTestFinished(() => void vi.useRealTimers());
   for (const location of [':memory:', freshDirectory()]) {

@@ -78,9 +78,9 @@ const KEYS: Encoding<unknown> = {
 
 /** Any coded error of reading a document has its `key`. */
 export class CollectionCodec extends EntryCodec<unknown, unknown, unknown, unknown> {
-  readonly #format: DocumentFormat;
+  readonly #format: DocumentFormat | Encoding<unknown>;
 
-  constructor(format: DocumentFormat) {
+  constructor(format: DocumentFormat | Encoding<unknown>) {
     super(KEYS, format);
     this.#format = format;
   }
@@ -108,6 +108,7 @@ export class CollectionCodec extends EntryCodec<unknown, unknown, unknown, unkno
 
   draftsOf(value: Uint8Array): unknown[] | undefined {
     const format = this.#format;
+    if (!('stored' in format)) return undefined;
     let drafts: unknown[] | undefined;
     try {
       const { document, version } = format.stored(value);

@@ -3,7 +3,9 @@ import { ArgumentTypeError } from '@htkv/state';
 import {
   checkKnownOptions,
   prefixed,
+  type BytesLike,
   type DurabilityOption,
+  type EntryInput,
   type ExpiryOptions,
   type KvReader,
   type KvStore,
@@ -11,10 +13,13 @@ import {
 } from '@htkv/store';
 import {
   checkFunction,
+  checkIterable,
   EncodedStore,
   finishBeforeClose,
   isPromise,
   joinTransaction,
+  putBatch,
+  whenReady,
   wholeOf,
   type AnyTransaction,
 } from '@htkv/store/internal';
@@ -22,6 +27,7 @@ import {
 import { copyOf } from '../encodings/structured.ts';
 import { Documents, expiryAfter } from '../indexes/indexed-store.ts';
 import { IndexLayout } from '../indexes/layout.ts';
+import { OpenLoop } from '../indexes/open-loops.ts';
 import { IndexRegistry } from '../indexes/registry.ts';
 import { checkExpiry, type Expiry } from '../indexes/transaction-writes.ts';
 import { boundsToClear } from './bounds-to-clear.ts';
@@ -87,6 +93,7 @@ export class PlainValues {
   }
 
   async put(key: unknown, value: unknown, options?: ExpiryOptions): Promise<void> {
+    if (this.#hasLoops) return this.putMany([[key, value]], options);
     const { codec } = this.#direct;
     await this.store.put(
       this.#keys.add(codec.keyToWrite(key)),
@@ -96,7 +103,15 @@ export class PlainValues {
   }
 
   async putMany(entries: Iterable<readonly [unknown, unknown]>, options?: ExpiryOptions): Promise<void> {
-    await this.#direct.putMany(entries, checkWrite(options));
+    const { store, codec } = this.#direct;
+    checkIterable(entries, 'entries');
+    const encoded = Array.from(entries, (entry): EntryInput => {
+      if (!Array.isArray(entry)) throw new ArgumentTypeError('putMany requires [key, value] pairs');
+      return [codec.keyToWrite(entry[0]), codec.valueToWrite(entry[1])];
+    });
+    const { commands } = putBatch(encoded, checkWrite(options) ?? {}, this.#documents.indexing);
+    const { existed } = await store.commit(commands, { durability: options?.durability });
+    if (this.#hasLoops) for (const [at, { key }] of commands.entries()) this.#noteWrite(key, existed[at]!);
   }
 
   async delete(key: unknown, options: DurabilityOption = {}): Promise<boolean> {
@@ -156,7 +171,13 @@ export class PlainValues {
           checkExpiry(options),
         ];
         return Promise.resolve(
-          documents.inTurn(transaction, () => bytes.put(ownKey, ownValue, isPermanent(expiry) ? {} : expiry)),
+          documents.inTurn(transaction, () => {
+            bytes.put(ownKey, ownValue, isPermanent(expiry) ? {} : expiry);
+            // A read of the transaction could make it conflict.
+            return this.#hasLoops
+              ? whenReady(documents.store.has(ownKey), (existed) => this.#noteWrite(ownKey, existed))
+              : undefined;
+          }),
         );
       },
       update: (key: unknown, change: Updater, options?: Expiry) =>
@@ -172,6 +193,15 @@ export class PlainValues {
     };
   }
 
+  get #hasLoops(): boolean {
+    return OpenLoop.areAnyOver(this.#documents.layout);
+  }
+
+  /** Keeps a new key out of the loops that are running. */
+  #noteWrite(key: BytesLike, existed: boolean): void {
+    if (!existed) OpenLoop.noteWrite(this.#documents.layout, this.store, key as Uint8Array, () => []);
+  }
+
   #updateIn(transaction: AnyTransaction, key: unknown, change: Updater, expiry: Expiry): unknown {
     checkFunction(change, 'the change');
     const inner = this.#direct.in(transaction);
@@ -184,6 +214,7 @@ export class PlainValues {
           'the function of update must return the new value synchronously; use a transaction to await or delete',
         );
       }
+      if (this.#hasLoops) this.#noteWrite(this.#direct.codec.key(key), entry !== undefined);
       inner.put(key, value, isPermanent(expiry) ? {} : expiryAfter(entry ?? {}, expiry));
       return value;
     });

@@ -69,8 +69,8 @@ export function entryChanges(
     const changes: EntryChange[] = [];
     const unique: UniqueEntry[] = [];
     documents.forEach(({ key, before, after }, at) => {
-      if (OpenLoop.areAny)
-        OpenLoop.beforeWrite(layout, reader, key, (name) => {
+      if (OpenLoop.areAnyOver(layout))
+        OpenLoop.noteWrite(layout, reader, key, (name) => {
           if (name === undefined) return before === undefined ? [] : [key];
           return found[at]?.[indexes.findIndex((index) => index.name === name)] ?? [];
         });

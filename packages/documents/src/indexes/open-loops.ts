@@ -31,12 +31,12 @@ export class OpenLoop {
   readonly #written = new Map<string, Set<string> | undefined>();
   readonly #remove: () => void;
 
-  static get areAny(): boolean {
-    return loops.size > 0;
+  static areAnyOver({ indexPrefix }: IndexLayout): boolean {
+    return loops.size > 0 && loops.has(keyText(indexPrefix));
   }
 
-  /** Call it before the commit. It does no harm if the commit then fails. */
-  static beforeWrite(layout: IndexLayout, writer: object, key: Uint8Array, keysIn: KeysIn): void {
+  /** Call it before the write resolves; for an index, before the commit. It does no harm if the commit then fails. */
+  static noteWrite(layout: IndexLayout, writer: object, key: Uint8Array, keysIn: KeysIn): void {
     for (const reference of loops.get(keyText(layout.indexPrefix)) ?? []) {
       const loop = reference.deref();
       if (loop === undefined || loop.#written.has(keyText(key))) continue;

@@ -5,6 +5,7 @@ import { errorCode } from '@htkv/state';
 import { VALUE_BYTES_MAX } from '@htkv/store';
 
 import { checkDeclaration } from '../collections/declaration.ts';
+import type { DocumentFormat } from '../collections/document-format.ts';
 import { compressed, STORED } from '../encodings/compressed.ts';
 import { decodeAfter, structured } from '../encodings/structured.ts';
 import { jsonFormOf, type Json } from './json-form.ts';
@@ -17,17 +18,16 @@ const TOO_LARGE: Json = { $tooLarge: true };
 /** A bigint may take up this fraction of the size limit. */
 const BIGINT_SHARE = 1 / 1024;
 
-const { format } = checkDeclaration('', {});
-const sample = Uint8Array.from(format.encode(0) as Uint8Array);
 /** An unencrypted document is a header, followed by a value of `compressed(structured())`. */
-const HEADER_BYTES = sample.length - (compressed(structured()).encode(0) as Uint8Array).length;
+let plain: { readonly format: DocumentFormat; readonly header: Uint8Array } | undefined;
 
 /** A document as it is stored, whatever its version. `bytesMax` limits its uncompressed size. */
 export function documentAsJson(bytes: Uint8Array, bytesMax: number = VALUE_BYTES_MAX): Json {
+  const { format, header } = (plain ??= plainFormat());
   try {
     // Without a master key, this throws the reason.
-    if (bytes[0] !== sample[0]) return jsonFormOf(format.decode(bytes));
-    const content = expanded(bytes.subarray(HEADER_BYTES), bytesMax);
+    if (bytes[0] !== header[0]) return jsonFormOf(format.decode(bytes));
+    const content = expanded(bytes.subarray(header.length), bytesMax);
     return content.length > bytesMax ? TOO_LARGE : cborAsJson(content, bytesMax);
   } catch (error) {
     if (errorCode(error) === 'CRYPTO_KEY_UNKNOWN') return ENCRYPTED;
@@ -59,4 +59,10 @@ function cborAsJson(bytes: Uint8Array, bytesMax: number): Json {
 /** The decoder of `compressed` has no adjustable limit. */
 function expanded(bytes: Uint8Array, maxOutputLength: number): Uint8Array {
   return bytes[0] === STORED ? bytes.subarray(1) : inflateRawSync(bytes.subarray(1), { maxOutputLength });
+}
+
+function plainFormat(): NonNullable<typeof plain> {
+  const { format } = checkDeclaration('', {});
+  const contentBytes = (compressed(structured()).encode(0) as Uint8Array).length;
+  return { format, header: Uint8Array.from(format.encode(0) as Uint8Array).subarray(0, -contentBytes) };
 }

@@ -4,6 +4,7 @@ import { openQueue } from '@htkv/coordination';
 import { QueueBrowser } from '@htkv/coordination/internal';
 import { expect, test } from 'vitest';
 
+import { keyAt, LOCAL, servedPair } from '../cluster/served-cluster.ts';
 import { served } from '../served.ts';
 import { send, servedWithKeys } from '../with-keys.ts';
 import { addDeadJobs, addDocuments } from './application-data.ts';
@@ -74,6 +75,21 @@ test('each route keeps to the scopes of its token, in a namespace too', async ()
     items: [{ key: 0, value: { id: 0 } }],
   });
   expect((await narrow.send('GET /console/documents?name=ab/d/../../z')).status).toBe(403);
+});
+
+test('a node of a cluster retries a job, but not for a key that was revoked at another node', async () => {
+  const { a, b } = await servedPair();
+  await addDeadJobs(a.cluster, 'mails', ['a', 'b']);
+  const { keyId, headers } = await keyAt(a, 'write:queues/');
+  const retry = async (id: string): Promise<unknown> =>
+    (await b.send('POST /console/dead-jobs/retry', { name: 'mails', ids: [id] }, { ...headers, ...LOCAL }))
+      .json;
+  expect(await retry('a')).toEqual({ count: 1 });
+  expect((await a.send('GET /console/queues', undefined, headers)).json).toMatchObject({
+    items: [{ waiting: 1, dead: 1 }],
+  });
+  await a.auth.revokeApiKey(keyId);
+  expect(await retry('b')).toMatchObject({ code: 'SERVER_TOKEN' });
 });
 
 test('without API keys, a page of another site can neither read documents nor discard jobs', async () => {

@@ -1,11 +1,13 @@
 /** Proves that `collection` and `queue` work next to a running application, on its directory and through a server. */
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { until } from '@htkv/development/real-time';
+import { structured } from '@htkv/documents';
 import { SingleNodeEngine } from '@htkv/engine';
 import type { Database } from '@htkv/open';
 import { serveStore } from '@htkv/server';
 import { describe, expect, onTestFinished, test } from 'vitest';
 
-import { filledApplication } from '../application.ts';
+import { filledApplication, openApplication } from '../application.ts';
 import { runCommand, type Completed } from '../captured-io.ts';
 
 describe.for(['--data-dir', '--url'])('with %s', (option) => {
@@ -73,6 +75,18 @@ describe.for(['--data-dir', '--url'])('with %s', (option) => {
     expect((await run('queue discard mails job-0')).code).toBe(3);
     expect(await db.queue('mails').counts()).toMatchObject({ waiting: 104, dead: 0 });
   });
+});
+
+test('numbers that look alike in JSON and in CBOR are printed as they were added', async () => {
+  const dataDir = freshDirectory();
+  await using db = await openApplication(dataDir);
+  const queue = db.queue('numbers', { attempts: 1, encoding: structured() });
+  await db.queue('numbers').add(5);
+  await queue.add(-22);
+  queue.work(() => Promise.reject(new Error('no')), { onError: () => undefined });
+  await until(async () => (await queue.counts()).dead === 2);
+  const { stdout } = await runCommand(['queue', 'dead', 'numbers', '-d', dataDir]);
+  expect(stdout.match(/\S+$/gm)).toEqual(['5', '-22']);
 });
 
 test('a command that is locked out says what open() would allow', async () => {

@@ -63,7 +63,9 @@ test('deleting a range warns of the collections and queues that it cuts', async 
   const dataDir = freshDirectory();
   await using db = await filledApplication(dataDir);
   expect(await warnings(dataDir, 'delete --yes --prefix queues/mails/dead/')).toEqual(['queues/mails/']);
-  expect((await db.queue('mails').counts()).dead).toBe(0);
+  expect((await run(dataDir, 'queue discard mails job-1')).code).toBe(0);
+  expect(await db.queue('mails').add({}, { id: 'job-1' })).toMatchObject({ added: true });
+  expect(await db.queue('mails').counts()).toMatchObject({ waiting: 1, dead: 0 });
   expect(
     await warnings(dataDir, 'delete --yes --gte collections/users/d/ --lt queues/mails/data/job-2'),
   ).toEqual(['collections/users/', 'queues/mails/']);

@@ -531,7 +531,8 @@ test('a delayed job runs when the system clock jumps past it', async () => {
   const { runs } = byHand(queue);
   await settle();
   vi.setSystemTime(1_800_007_200_000);
-  every.mock.lastCall![1]();
+  // The leases that earlier tests have left start such timers too.
+  for (const [, check] of every.mock.calls.splice(0)) check();
   await settle();
   expect(runs).toHaveLength(1);
 });

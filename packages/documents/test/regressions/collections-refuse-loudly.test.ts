@@ -196,6 +196,7 @@ test('the steps of the manual roll back a release whose build has failed', async
 });
 
 test('a bound that is undefined, or of another type than the keys, clears nothing', async () => {
+  warningsOfTest();
   const engine = trialEngine();
   const days = await collection(engine, 'days', { key: (day: Date) => day, indexes: { text: String } });
   const pairs = await collection(engine, 'pairs', { key: (pair: [string, number]) => pair });
@@ -204,13 +205,14 @@ test('a bound that is undefined, or of another type than the keys, clears nothin
     ['a', 1],
     ['b', 1],
     ['b', 2],
-    ['c', 1],
+    ['cd', 1],
   ]);
   const calls = [
     ...['gt', 'gte', 'lt', 'lte'].flatMap((name) =>
       [undefined, null, '2021', 5].map((bound) => () => days.clear({ [name]: bound })),
     ),
     () => pairs.clear({ lt: ['b', '2'] as never }),
+    () => pairs.clear({ prefix: 'c' as never }),
     () => pairs.clear({ prefix: undefined }),
     () => pairs.count({ startsWith: undefined }),
     () => days.by.text.page({ prefix: undefined }),

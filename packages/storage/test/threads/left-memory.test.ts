@@ -23,3 +23,18 @@ test('memory that V8 counts itself is none of it', () => {
   left.add(new ArrayBuffer(1000));
   left.collectIfOver(0);
 });
+
+test('memory that a thread keeps through a collection counts until the thread has ended', async () => {
+  let collections = 0;
+  const left = new LeftMemory(() => (collections += 1));
+  const buffer = new SharedArrayBuffer(1000);
+  const closeStore = (): number => {
+    left.add(buffer);
+    left.collectIfOver(2500);
+    return collections;
+  };
+  const held = left.hold(1000, Promise.resolve());
+  expect(Array.from({ length: 5 }, closeStore)).toEqual([0, 0, 1, 1, 2]);
+  await held;
+  expect(Array.from({ length: 3 }, closeStore)).toEqual([2, 2, 3]);
+});

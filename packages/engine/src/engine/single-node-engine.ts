@@ -337,7 +337,7 @@ export class SingleNodeEngine
     return {
       ...stats,
       latestVersion: stats.highestVersion,
-      memoryBudgetWanted: budgetForLog(stats.logBytes, this.#config.memoryBudget),
+      memoryBudgetWanted: budgetForLog(stats.logBytes, this.#config.memoryBudget, stats.readCache.budget),
       scrub: this.#maintenance.scrubber.stats,
       damage: this.#maintenance.damage.stats,
       sweep: this.#maintenance.sweeper.stats,

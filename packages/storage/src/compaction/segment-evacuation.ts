@@ -21,6 +21,7 @@ import {
   type RecordHead,
 } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
+import { endBlindWrites } from '../index/reader/page-digests.ts';
 import { LiveMarks } from '../index/walk/live-marks.ts';
 import { RecordGroup } from '../index/walk/record-group.ts';
 import type { LogContext } from '../log/log-context.ts';
@@ -125,6 +126,8 @@ export class SegmentEvacuation {
     try {
       this.#step(bytes, forgetting);
     } catch (error) {
+      if (isDamage(error) && endBlindWrites(this.#context.control) && this.#marks !== undefined)
+        return this.#restart();
       if (!isDamage(error) || this.#isReturning || this.#marks !== undefined || this.#isDamaged) throw error;
       // Damaged garbage must not keep the segment: the index alone says which records to read.
       this.#isDamaged = true;

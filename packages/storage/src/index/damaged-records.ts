@@ -8,7 +8,7 @@ import { equalBytes } from '@htkv/base';
 import { isDamage, wrapFailure } from '../base/failure.ts';
 import { nameRecord, type NamedRecord } from '../format/damaged-item.ts';
 import { UNIT_LOG2 } from '../format/geometry.ts';
-import { newImage } from '../format/page-walk.ts';
+import { newImage, type LogImage } from '../format/page-walk.ts';
 import { RECORD_HEADER_BYTES, RecordType, typeBits } from '../format/record.ts';
 import { pathOf, readWhole } from '../fs/checked-io.ts';
 import { readAround } from '../fs/read-around.ts';
@@ -17,7 +17,8 @@ import { Field } from '../threads/store-fields.ts';
 import { LookupKey } from './hash/lookup-key.ts';
 import type { LogReader } from './reader/log-reader.ts';
 
-const PLAIN_SET = newImage(RECORD_HEADER_BYTES);
+/** Stands in for a record that is not read. */
+export const PLAIN_SET: LogImage = newImage(RECORD_HEADER_BYTES);
 PLAIN_SET.words[0] = (RECORD_HEADER_BYTES >>> UNIT_LOG2) | typeBits(RecordType.set);
 
 /** Whether the record at `address` was written with that key hash: a misplaced sector has the records of other keys. */

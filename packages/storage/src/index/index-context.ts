@@ -34,7 +34,7 @@ export function indexContext(
   const { identity, shared, control, segments, ring } = below;
   const { indexMemoryBudget, indexLoadFactor, keyHashSeed } = identity;
   const lookup = new LookupKey(keyHashSeed);
-  const cache = new ReadCache(readCacheOf(memory));
+  const cache = new ReadCache(readCacheOf(memory), below);
   const newReader = (): LogReader => new LogReader(segments, ring, lookup, cache);
   const reader = newReader();
   const cold =
@@ -50,7 +50,7 @@ export function indexContext(
     { ...walked, walk, files },
     growth?.orderedBytesMax,
   );
-  const direct = new DirectLookup(cells, ring, lookup);
+  const direct = new DirectLookup(cells, ring, lookup, cache);
   const counts = new KeyCounts(
     control,
     new ExpiryChanges(shared.deadlineChanges),

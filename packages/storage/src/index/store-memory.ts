@@ -7,6 +7,7 @@
 import { notShared } from '../base/failure.ts';
 import { AddressSpace } from '../format/address.ts';
 import { PAGE_LOG2_MAX, PAGES_MIN } from '../format/geometry.ts';
+import { pageTableWords } from '../segment/page-ring.ts';
 import { allocateOrRefuse, arrayOver, type Allocate } from '../threads/allocate.ts';
 import { newControlMemory } from '../threads/shared-memory.ts';
 import { capacityLog2Max, INDEX_WORDS, wordsOfTable, type IndexTables } from './hash/index-memory.ts';
@@ -19,9 +20,9 @@ import { TREE_BYTES_MIN } from './ordered/key-tree/tree-nodes.ts';
 export interface StoreMemory {
   /** Frames for pages of the log. */
   ring: ArrayBuffer | SharedArrayBuffer;
-  /** Records that were read from files. The ring leaves as much of its own memory unused. */
+  /** The table of the read cache. The ring leaves as much of its own memory unused. */
   readCache?: ArrayBuffer | SharedArrayBuffer;
-  /** For each page of the address space, the frame that holds it. */
+  /** For each page of the address space, the frame that holds it; see `segment/page-ring.ts`. */
   pageTable: Int32Array;
   /** The state words of the hash index. */
   index: Int32Array;
@@ -50,8 +51,8 @@ const WORD_BYTES = Int32Array.BYTES_PER_ELEMENT;
  * numbers on the hot paths. A larger budget is left to the system's cache of files.
  */
 const RING_BYTES_MAX = 2 ** 31 - 2 ** PAGE_LOG2_MAX;
-/** The read cache's share of the memory budget: at least one of {@link PAGES_MIN} frames. */
-const READ_CACHE_SHARE = 1 / 8;
+/** The share of the memory budget for the table of the read cache: a cell for about every 128 bytes of the ring. */
+const READ_CACHE_SHARE = 1 / 16;
 /** Initial size of each of the two tables of the hash index: enough for fifty thousand keys. */
 const TABLE_BYTES_FIRST = 2 ** 19;
 /** Initial size of the ordered index. */
@@ -66,14 +67,13 @@ export function planMemory(
 ): StoreMemory {
   const give = (bytes: number): ArrayBuffer | SharedArrayBuffer => allocateOrRefuse(allocate, bytes);
   const frames = Math.max(PAGES_MIN, Math.floor(Math.min(ringBytes, RING_BYTES_MAX) / 2 ** pageLog2));
-  const pages = 2 ** (32 - (pageLog2 - addresses.alignmentLog2));
   const tableBytesMax = wordsOfTable(capacityLog2Max(indexBytesMax / WORD_BYTES)) * WORD_BYTES;
   const tableBytes = Math.min(tableBytesMax, TABLE_BYTES_FIRST);
   const orderedBytes = Math.max(TREE_BYTES_MIN, Math.min(orderedBytesMax, ORDERED_BYTES_FIRST));
   return {
     ring: give(frames * 2 ** pageLog2),
-    readCache: give(Math.floor(frames * READ_CACHE_SHARE) * 2 ** pageLog2),
-    pageTable: arrayOver(give(pages * WORD_BYTES)),
+    readCache: give(Math.ceil(frames * READ_CACHE_SHARE) * 2 ** pageLog2),
+    pageTable: arrayOver(give(pageTableWords(pageLog2, addresses) * WORD_BYTES)),
     index: arrayOver(give(INDEX_WORDS * WORD_BYTES)),
     indexTables: { first: give(tableBytes), second: give(tableBytes) },
     ordered: arrayOver(give(orderedBytesMax === 0 ? 0 : orderedBytes)),

@@ -115,15 +115,20 @@ export class RecordView {
     upTo: number,
     asText: boolean,
   ): Uint8Array | string | undefined {
-    const plain = upTo === NEWEST ? this.#readPlain(key, asText) : UNKNOWN;
-    return plain === UNKNOWN ? this.#readAny(key, hasExpired, upTo, asText) : plain;
+    const { version } = this.#seqlock;
+    const word = this.#index.findDirectly(key, this.system);
+    const plain =
+      upTo === NEWEST && (version & 1) === 0 ? this.#readPlain(key, asText, version, word) : UNKNOWN;
+    return plain === UNKNOWN ? this.#readAny(key, hasExpired, upTo, asText, version, word) : plain;
   }
 
   /** The fast path, for plain records in memory and keys without a record; else {@link UNKNOWN}. */
-  #readPlain(key: Uint8Array, asText: boolean): Uint8Array | string | undefined {
-    const { version } = this.#seqlock;
-    if ((version & 1) === 1) return UNKNOWN;
-    const word = this.#index.findDirectly(key, this.system);
+  #readPlain(
+    key: Uint8Array,
+    asText: boolean,
+    version: number,
+    word: number,
+  ): Uint8Array | string | undefined {
     if (word < 0) return word === DirectResult.absent && this.#isDirectValid(version) ? undefined : UNKNOWN;
     const { words, bytes, pageBytes } = this.#ring;
     const length = valueLengthAt(words, word);
@@ -140,16 +145,19 @@ export class RecordView {
     return this.#seqlock.isAt(version) && this.#index.direct.isIntact;
   }
 
+  /** Continues a lookup that began at `firstVersion` of the seqlock, and whose fast path returned `firstWord`. */
   #readAny(
     key: Uint8Array,
     hasExpired: (expiresAt: number) => boolean,
     upTo: number,
     asText: boolean,
+    firstVersion: number,
+    firstWord: number,
   ): Uint8Array | string | undefined {
     const reader = this.#reader;
-    for (;;) {
-      const version = this.#seqlock.version;
-      const look = this.#look(key, version, upTo);
+    for (let isFirst = true; ; isFirst = false) {
+      const version = isFirst ? firstVersion : this.#seqlock.version;
+      const look = this.#look(key, version, upTo, isFirst ? firstWord : undefined);
       if (look !== Look.found || reader.isDelete) {
         if (this.#isValid(look, version)) return undefined;
         continue;
@@ -255,8 +263,15 @@ export class RecordView {
   }
 
   /** Moves the reader to the newest visible record of `key`. */
-  #look(key: Uint8Array, version: number, upTo: number): Look {
-    if (this.#index.find(key, this.system) === 0) return Look.absent;
+  #look(
+    key: Uint8Array,
+    version: number,
+    upTo: number,
+    word: number = this.#index.findDirectly(key, this.system),
+  ): Look {
+    const { cache } = this.#reader;
+    if (cache.needsPage && word === DirectResult.unknown) cache.tryAddPage();
+    if (this.#index.findAfter(word, key) === 0) return Look.absent;
     const isPending = (version & 1) === 1;
     return isPending || upTo !== NEWEST ? this.#skipInvisible(isPending, upTo) : Look.found;
   }

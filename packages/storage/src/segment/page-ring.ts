@@ -7,8 +7,14 @@
  * table that is being read. A page is evicted only once it is written, and its frame is zeroed before its
  * next use, so bytes that were never written read as zero.
  *
- * The last frames are lent to the read cache: they are never touched, so the system gives them no memory, and ring and
- * cache together stay within the memory budget. Only a batch that needs all frames takes them back.
+ * Frames also hold the copies of the read cache and the digests of pages on disk (`index/reader`), which compete with
+ * the log for them. The last frames are lent to the table of the read cache: they are never touched, so the system gives
+ * them no memory, and ring and table together stay within the memory budget. Only a batch that needs all frames takes
+ * them back.
+ *
+ * ```
+ * table: | frame of each page of the log | of each page of copies | first valid copy by slot | digest by page |
+ * ```
  *
  * One thread at a time loads and evicts pages. Readers take no lock; they validate an eviction counter (as
  * with a seqlock): read {@link evictions}, look up the frame, copy what they need, and ask {@link isAt}
@@ -33,6 +39,14 @@ const SYSTEM_PAGE_WORDS = 1024;
 const FORGOTTEN = -1;
 /** A new page counts as used until this share of all frames is loaded after it: the readers of the log need it next. */
 const NEW_SHARE = 1 / 4;
+/** In `#order`: the frame holds digests, and has no entry in the table. */
+const DIGESTS = -2;
+/** Serial numbers for the pages of the read cache. Their page numbers follow those of the log. */
+export const COPY_PAGES = 32_768;
+
+export function pageTableWords(pageLog2: number, { alignmentLog2, slotCount }: AddressSpace): number {
+  return 2 * 2 ** (32 - (pageLog2 - alignmentLog2)) + COPY_PAGES + slotCount;
+}
 
 export class PageRing {
   /** The frames as bytes, as words, and for all other access. */
@@ -51,6 +65,9 @@ export class PageRing {
   readonly #alignmentLog2: number;
   readonly #pageShift: number;
   readonly #inPageMask: number;
+  readonly #logPages: number;
+  /** @internal For each page of the log, one more than the word of its digest, or the negated count of reads without one. */
+  digests: Int32Array;
   /** For each page number 0, or one more than the frame that holds it. */
   #table: Int32Array;
   /** Page number by frame. */
@@ -81,6 +98,8 @@ export class PageRing {
     this.view = new DataView(ring);
     this.#buffer = Buffer.from(ring);
     this.#table = table;
+    this.#logPages = 1 << (32 - this.#pageShift);
+    this.digests = table.subarray(-this.#logPages);
     this.#order = control.pageOrder;
     this.#uses = control.pageUses;
     this.#counts = control.words;
@@ -93,7 +112,8 @@ export class PageRing {
     this.words = new Int32Array(nothing);
     this.view = new DataView(nothing);
     this.#buffer = Buffer.from(nothing);
-    this.#table = new Int32Array(nothing);
+    this.#table = this.words;
+    this.digests = this.words;
   }
 
   /** Frames that can hold pages. */
@@ -149,6 +169,43 @@ export class PageRing {
     return (frame - 1) * this.#pageWords + ((address & this.#inPageMask) << (this.#alignmentLog2 - 2));
   }
 
+  /** @internal */
+  pageOf(address: number): number {
+    return address >>> this.#pageShift;
+  }
+
+  /** @internal Word offset in the ring of a position of the read cache, or -1 if its page is not in memory. */
+  findCopy(position: number): number {
+    const frame = this.#table[this.#logPages + (position >>> 16)]!;
+    return frame === 0 ? -1 : (frame - 1) * this.#pageWords + ((position & 0xffff) << 2);
+  }
+
+  /** @internal A copy before this position belongs to an earlier segment in the slot of `address`. */
+  firstCopyFor(address: number): number {
+    return this.#table[this.#logPages + COPY_PAGES + this.addresses.slotOf(address)]!;
+  }
+
+  /** @internal */
+  holdsDigests(word: number): boolean {
+    return this.#order[word >>> this.#frameShift] === DIGESTS;
+  }
+
+  /** @internal O(frames). */
+  get copyFrames(): number {
+    return this.#order.reduce((count, page) => count + (page >= this.#logPages ? 1 : 0), 0);
+  }
+
+  /** @internal O(frames). */
+  get digestFrames(): number {
+    return this.#order.reduce((count, page) => count + (page === DIGESTS ? 1 : 0), 0);
+  }
+
+  /** @internal Keeps the page at `word` of the ring as long as a new one. */
+  renew(word: number): void {
+    this.#uses[word >>> this.#frameShift] =
+      this.#counts[PAGES_ENTERED]! + Math.floor(this.frames * NEW_SHARE);
+  }
+
   /** Records that a lookup has used the page at `word` of the ring. */
   noteUse(word: number): void {
     const frame = word >>> this.#frameShift;
@@ -178,6 +235,7 @@ export class PageRing {
   isAt(address: number, at: number, evictions: number): boolean {
     fence();
     if (Atomics.load(this.#counts, Word.pagesLeft) !== evictions) return false;
+    if (this.#order[at >>> (this.#frameShift + 2)]! >= this.#logPages) return true;
     const frame = Atomics.load(this.#table, address >>> this.#pageShift);
     return (frame - 1) * this.pageBytes + ((address & this.#inPageMask) << this.#alignmentLog2) === at;
   }
@@ -202,14 +260,24 @@ export class PageRing {
    * Loads the page of `address`, all zeros, unless it is in memory. The caller has made sure of a free frame.
    */
   enter(address: number): void {
-    this.#enter(address, undefined);
+    if (this.find(address) < 0) this.#enter(this.pageOf(address), undefined);
+  }
+
+  /** @internal Begins a page of the read cache. The caller has made sure of a free frame. */
+  enterCopies(serial: number): void {
+    this.#enter(this.#logPages + serial, undefined);
+  }
+
+  /** @internal Begins a frame of digests, and returns its first word. The caller has made sure of a free frame. */
+  enterDigests(): number {
+    return this.#enter(DIGESTS, undefined) * this.#pageWords;
   }
 
   /** Loads the page of `address` with `bytes` at its start. The caller has made sure of a free frame. */
   fill(address: number, bytes: Uint8Array): void {
     const isThere = this.find(address) >= 0;
     if (isThere) this.bytes.set(bytes, this.at(address & ~this.#inPageMask));
-    else this.#enter(address, bytes);
+    else this.#enter(this.pageOf(address), bytes);
   }
 
   /**
@@ -217,7 +285,16 @@ export class PageRing {
    * part of the log. Their frames are the next to be reused.
    */
   forget(address: number, count: number): void {
-    const first = address >>> this.#pageShift;
+    this.#forget(this.pageOf(address), count);
+  }
+
+  /** @internal Drops all pages of the read cache, so that its positions can begin again. */
+  forgetCopies(): void {
+    this.#forget(this.#logPages, COPY_PAGES);
+    this.#table.fill(0, this.#logPages + COPY_PAGES, -this.#logPages);
+  }
+
+  #forget(first: number, count: number): void {
     for (let page = first; page < first + count; page += 1) {
       const frame = this.#table[page]! - 1;
       if (frame < 0) continue;
@@ -226,9 +303,21 @@ export class PageRing {
     }
   }
 
-  /** Drops all pages of the segment in `slot`. */
+  /** Drops all pages of the segment in `slot`, and the copies of its records. */
   forgetSlot(slot: number): void {
     this.forget(this.addresses.addressAround(slot, 0), SLOT_BYTES / this.pageBytes);
+    Atomics.store(this.#table, this.#logPages + COPY_PAGES + slot, this.#counts[Word.nextCopy]!);
+  }
+
+  /** @internal Makes sure of a free frame. Returns false if all pages belong to the end of the segment that is `growing`. */
+  freeFrame(growing: { readonly slot: number; readonly bytes: number } | undefined): boolean {
+    const { addresses, pageBytes } = this;
+    this.evict(
+      1,
+      (page) =>
+        addresses.slotOf(page) !== growing?.slot || addresses.offsetOf(page) + pageBytes <= growing.bytes,
+    );
+    return this.freeFrames > 0;
   }
 
   /** Evicts pages until `wanted` frames are free, or until `isWritten` returns false for the next one. */
@@ -236,11 +325,11 @@ export class PageRing {
     if (this.freeFrames === 0 && wanted === 1) this.#skipToLeastUsed(isWritten);
     while (this.freeFrames < wanted && this.freeFrames < this.frames) {
       const left = this.#counts[Word.pagesLeft]!;
-      const page = this.#order[this.#frameAt(left)]!;
-      if (page !== FORGOTTEN) {
-        if (!isWritten((page << this.#pageShift) >>> 0)) return;
-        Atomics.store(this.#table, page, 0);
-      }
+      const frame = this.#frameAt(left);
+      const page = this.#order[frame]!;
+      if (!this.#canEvict(page, isWritten)) return;
+      if (page >= 0) Atomics.store(this.#table, page, 0);
+      this.#order[frame] = FORGOTTEN;
       Atomics.store(this.#counts, Word.pagesLeft, (left + 1) | 0);
     }
   }
@@ -267,7 +356,11 @@ export class PageRing {
     if (this.freeFrames === this.frames) return;
     const frame = this.#frameAt(last);
     const page = this.#order[frame]!;
-    if (page !== FORGOTTEN) Atomics.store(this.#table, page, frame + 1);
+    if (page >= 0) Atomics.store(this.#table, page, frame + 1);
+  }
+
+  #canEvict(page: number, isWritten: (pageAddress: number) => boolean): boolean {
+    return page < 0 || page >= this.#logPages || isWritten((page << this.#pageShift) >>> 0);
   }
 
   /** The frame that belongs to a count of loaded or evicted pages. */
@@ -290,7 +383,7 @@ export class PageRing {
       const frame = (next + step) % frames;
       const page = this.#order[frame]!;
       const age = page === FORGOTTEN ? Number.POSITIVE_INFINITY : (now - this.#uses[frame]!) | 0;
-      if (age <= oldest || (page !== FORGOTTEN && !isWritten((page << this.#pageShift) >>> 0))) continue;
+      if (age <= oldest || !this.#canEvict(page, isWritten)) continue;
       oldest = age;
       skipped = step;
     }
@@ -298,12 +391,13 @@ export class PageRing {
       this.#counts[Word.framesSkipped] = (this.#counts[Word.framesSkipped]! + skipped) % frames;
   }
 
-  #enter(address: number, bytes: Uint8Array | undefined): void {
-    const page = address >>> this.#pageShift;
-    if (this.#table[page] !== 0) return;
+  /** Returns the frame. */
+  #enter(page: number, bytes: Uint8Array | undefined): number {
     assert(this.freeFrames > 0, 'a page enters a free frame');
     const entered = this.#counts[Word.pagesEntered]!;
     const frame = this.#frameAt(entered);
+    // A thread may have died here, after it had labelled the frame.
+    this.#order[frame] = FORGOTTEN;
     if (frame < this.#counts[Word.framesTouched]!) {
       // Readers must see that the old page is evicted before anything in the frame changes.
       fence();
@@ -315,9 +409,10 @@ export class PageRing {
     // here, nothing was loaded.
     if (bytes !== undefined) this.bytes.set(bytes, frame * this.pageBytes);
     this.#order[frame] = page;
-    this.#uses[frame] = entered + Math.floor(this.frames * NEW_SHARE);
+    this.renew(frame * this.#pageWords);
     Atomics.store(this.#counts, Word.pagesEntered, (entered + 1) | 0);
     // A release store: readers that see the entry see the content of the frame.
-    Atomics.store(this.#table, page, frame + 1);
+    if (page >= 0) Atomics.store(this.#table, page, frame + 1);
+    return frame;
   }
 }

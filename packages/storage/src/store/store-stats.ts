@@ -72,7 +72,7 @@ export interface StoreStats {
   readonly coldIndex: ColdIndexStats | undefined;
   /** The ordered index; 0 before it is built. */
   readonly orderedBytes: number;
-  /** Pages of the log in memory, which share `memoryBudget` with the read cache. */
+  /** Pages of the log in memory and digests of those on disk, which share `memoryBudget` with the read cache. */
   readonly residentBytes: number;
   /** Records whose pages have left memory, and that were read since. */
   readonly readCache: ReadCacheStats;
@@ -144,14 +144,15 @@ export function statsOf(
     });
   }
   const features = fields[Field.features]! | fields[Field.featuresBefore]!;
+  const readCache = reader.cache.stats;
   return {
     size: index.counts.liveIn(fields, now),
     indexedKeys: fields[Field.keys]!,
     indexBytes: index.bytes,
     coldIndex: coldIndexStats(index, fields[Field.keys]!),
     orderedBytes: index.orderedBytes,
-    residentBytes: ring.touchedBytes,
-    readCache: reader.cache.stats,
+    residentBytes: ring.touchedBytes - readCache.bytes,
+    readCache,
     openGroupBytes,
     logBytes,
     valueBytes: fields[Field.valueBytes]!,

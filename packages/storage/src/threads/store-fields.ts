@@ -159,7 +159,7 @@ export const Field = {
   heldSegmentId: 70,
   /** 1 once the ordered index has passed over a live record whose key cannot be read. */
   hasOrderOmitted: 71,
-  /** Grows whenever a write is about to replace a damaged record. */
+  /** Grows whenever a write is about to replace a damaged record, or may have; see `endBlindWrites`. */
   damageReplaced: 72,
   /** The first write that a backup has yet to ship, which compaction leaves in the log; 0 without a backup. */
   heldSequence: 73,

@@ -84,6 +84,16 @@ export class StoreSession {
     return true;
   }
 
+  /** @internal As {@link tryEnter}, for a reader: it does not spin while another thread holds the lock. */
+  enterIfFree(): boolean {
+    return (this.isEntered || loadAcquire(this.#words, LOCK) === 0) && this.tryEnter();
+  }
+
+  /** @internal */
+  get isEntered(): boolean {
+    return this.#depth > 0;
+  }
+
   /** Runs `step` between {@link enter} and {@link leave}. */
   run<Result>(step: () => Result): Result {
     this.enter();

@@ -67,7 +67,7 @@ export class LockedWrites {
     this.append(() => {
       this.begin(writes);
       for (const write of writes) {
-        writer.find(write.key, write.system);
+        writer.find(write.key, write.system, write.type === 'delete' || write.move === undefined);
         if (write.type === 'delete') writer.append(undefined, write.version, write.timestamp);
         else if (write.move !== undefined) writer.move(write.value, write.move);
         else writer.append(write.value, write.version, write.timestamp, write.expiresAt);

@@ -1,6 +1,6 @@
 /**
  * The fast path of lookups, for keys whose record is in memory and keys without a record: it compares keys in
- * the log's pages, in a third of the time of a reader that can also read files. If it comes to a record on
+ * the ring, in a third of the time of a reader that can also read files. If it comes to a record on
  * disk, the caller uses `HashIndex.find` instead.
  *
  * Any thread may use it. Without the writer lock, the result must be validated with
@@ -10,6 +10,7 @@ import { assert } from '@htkv/base';
 
 import { storeRelease } from '../../threads/memory-order.ts';
 import type { PageRing } from '../../segment/page-ring.ts';
+import type { ReadCache } from '../reader/read-cache.ts';
 import type { IndexMemory } from './index-memory.ts';
 import { Probe } from './probe.ts';
 import type { LookupKey } from './lookup-key.ts';
@@ -23,13 +24,16 @@ export class DirectLookup {
   readonly #probe: Probe;
   readonly #ring: PageRing;
   readonly #lookup: LookupKey;
-  /** Address of the record that was found. */
+  /** @internal */
+  readonly cache: ReadCache;
+  /** Address of the record that was found, or of the one on disk at which the lookup has stopped; otherwise 0. */
   address = 0;
   /** Pages evicted when the lookup began. */
   evictions = 0;
 
   /** `memory` is the memory of the hash index. */
-  constructor(memory: IndexMemory, ring: PageRing, lookup: LookupKey) {
+  constructor(memory: IndexMemory, ring: PageRing, lookup: LookupKey, cache: ReadCache) {
+    this.cache = cache;
     this.#probe = new Probe(memory);
     this.#ring = ring;
     this.#lookup = lookup;
@@ -42,14 +46,16 @@ export class DirectLookup {
     const lookup = this.#lookup;
     this.evictions = ring.evictions;
     for (let address = probe.first(lookup.hash); address !== 0; address = probe.next()) {
-      const at = ring.findWord(address);
+      this.address = address >>> 0;
+      let at = ring.findWord(address);
+      if (at < 0) at = this.cache.findWord(address, lookup.hash);
       if (at < 0) return DirectResult.unknown;
       if (lookup.isKeyAt(ring.words, at)) {
-        this.address = address >>> 0;
         ring.noteUse(at);
         return at;
       }
     }
+    this.address = 0;
     return DirectResult.absent;
   }
 

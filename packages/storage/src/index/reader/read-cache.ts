@@ -1,31 +1,31 @@
 /**
- * Copies of records that were read from files, shared by all threads.
+ * Copies of records that were read from files twice, shared by all threads. They are appended to pages of the ring, so
+ * they are read, validated and evicted like the log, and eviction divides `memoryBudget` between the two by use.
  *
- * Eviction follows S3-FIFO (Yang et al., SOSP 2023). A record enters a small probation queue, and moves to the main
- * queue when it is read again, so a scan only displaces records that were read once. Each queue is a circular buffer
- * whose head overwrites its oldest records. The cell of an overwritten record stays in the table as a ghost, which
- * shows that a miss is a repeated read.
+ * A copy has a position: the serial number of its page, and its unit in that page. Positions only grow, so the cells
+ * of an evicted page need no clearing. A cell is one double, and therefore written atomically: it holds the position
+ * and some bits of the record's address. The copy holds the whole address in place of its checksum. The hash of the
+ * key selects the bucket, so the processor can load it while it waits for the hash index.
  *
- * Nothing is ever invalidated. A record is identified by the id of its segment, which unlike a slot is never
- * reused, and by its offset; only committed records are added, and those never change.
- *
- * Nothing is locked either, because the cache is trusted no more than a file: a hit is copied out, and then verified by
- * the record's checksum, which is seeded with its segment and offset. So whatever a thread leaves when it races with
- * another, stalls or dies, is a miss.
+ * Lookups take no lock. A thread adds a copy only if the writer lock is free. It reserves the space, copies the record,
+ * and writes the cell last, so a thread that dies leaves nothing to repair.
  *
  * ```
- * | hits, misses | head and lap of each queue | table: buckets of eight cells | probation queue | main queue |
+ * | hits and misses of each thread | ghosts: addresses that were read once | buckets of four cells |
  * ```
  */
 import { copyWords } from '../../base/copy-words.ts';
-import { UNIT_LOG2 } from '../../format/geometry.ts';
-import { newImage, type LogImage } from '../../format/page-walk.ts';
-import { checkRecord, UNITS_MASK } from '../../format/record.ts';
+import { UNIT_BYTES } from '../../format/geometry.ts';
+import { keyHashAt, recordLayout, unitsAt } from '../../format/record.ts';
+import { COPY_PAGES, type PageRing } from '../../segment/page-ring.ts';
+import type { SegmentContext } from '../../segment/segment-context.ts';
 import type { Segment } from '../../segment/segment.ts';
+import { fence } from '../../threads/memory-order.ts';
+import { THREAD_SLOTS, Word } from '../../threads/shared-memory.ts';
 
 /** Figures of the read cache, of all threads, since the store was opened. */
 export interface ReadCacheStats {
-  /** The cache's share of `memoryBudget`, and the bytes of the records in it. */
+  /** The part of `memoryBudget` that the cache shares with the pages of the log, and the bytes of the records in it. */
   readonly budget: number;
   readonly bytes: number;
   /** Lookups of records whose pages were not in memory: those that the cache served, and the others. */
@@ -35,177 +35,172 @@ export interface ReadCacheStats {
   readonly hitRate: number;
 }
 
-type CachedSegment = Pick<Segment, 'segmentId' | 'seed'>;
-
-/** A circular buffer of records. All positions and sizes are in words of the cache. */
-interface Queue {
-  readonly start: number;
-  readonly size: number;
-  /** The words that hold the position of the next record, counted from `start`, and how often that has wrapped. */
-  readonly head: number;
-  readonly lap: number;
-}
-
-/**
- * The words of a cell: which record it refers to, and at which word and in which lap of its queue that was
- * added.
- */
-const Cell = { segmentId: 0, offset: 1, at: 2, lap: 3 } as const;
-const CELL_WORDS = 4;
-const BUCKET_WORDS = 8 * CELL_WORDS;
+/** The counters of a thread fill a cache line. */
+const THREAD_DOUBLES = 8;
 const Counter = { hits: 0, misses: 1 } as const;
-const HEADS = 16;
-const TABLE = 32;
-
-/** Shares of the memory: a cell for every 128 bytes, and a quarter of the rest for probation. */
-const TABLE_SHARE = 1 / 8;
-const PROBATION_SHARE = 1 / 4;
-/** A ghost counts for this many laps of its queue: for probation, about as many records as the cache holds. */
-const GHOST_LAPS = 4;
-/** A record that is read this far into its lap of the main queue is added again, before the head overwrites it. */
-const RENEWAL_LAPS = 3 / 4;
+/** The word at which the ghosts begin, and their share of the memory. */
+const GHOSTS = 2 * THREAD_SLOTS * THREAD_DOUBLES;
+const GHOST_SHARE = 1 / 16;
+const GHOST_FACTOR = 0x9e3779b1 | 0;
+const WAYS = 4;
+const POSITIONS = 2 ** 31;
+/** The bits of an address that fit into a cell beside a position. */
+const TAG_MASK = 2 ** 22 - 1;
+const ADDRESS = recordLayout.fields.checksum.offset / 4;
+const HEAD = Word.nextCopy;
 
 export class ReadCache {
-  /** Holds the record of the last hit, from its start. Borrowed until the next one. */
-  image: LogImage = newImage(0);
+  /** @internal Whether a record has found no space; see {@link addPage}. */
+  needsPage = false;
+  readonly #context: SegmentContext;
+  readonly #ring: PageRing;
+  readonly #shared: Int32Array;
   #words: Int32Array;
-  #counters: BigInt64Array;
-  readonly #buckets: number;
-  readonly #probation: Queue;
-  readonly #main: Queue;
-  /** The cell of the record that this thread read last, or -1. */
-  #lastCell = -1;
+  #doubles: Float64Array;
+  readonly #counters: number;
+  readonly #ghostShift: number;
+  readonly #table: number;
+  readonly #bucketsPerHash: number;
 
-  constructor(memory: ArrayBuffer | SharedArrayBuffer) {
+  constructor(memory: ArrayBuffer | SharedArrayBuffer, context: SegmentContext) {
+    this.#context = context;
+    this.#ring = context.ring;
+    this.#shared = context.shared.words;
     this.#words = new Int32Array(memory);
-    this.#counters = new BigInt64Array(memory);
-    const { length } = this.#words;
-    this.#buckets = Math.floor((length * TABLE_SHARE) / BUCKET_WORDS);
-    const start = TABLE + this.#buckets * BUCKET_WORDS;
-    const size = Math.floor((length - start) * PROBATION_SHARE);
-    this.#probation = { start, size, head: HEADS, lap: HEADS + 1 };
-    this.#main = { start: start + size, size: length - start - size, head: HEADS + 2, lap: HEADS + 3 };
+    this.#doubles = new Float64Array(memory);
+    this.#counters = context.slot * THREAD_DOUBLES;
+    this.#ghostShift = Math.clz32(this.#words.length * GHOST_SHARE) + 1;
+    this.#table = (GHOSTS + 2 ** (32 - this.#ghostShift)) >> 1;
+    this.#bucketsPerHash = Math.floor((this.#doubles.length - this.#table) / WAYS) / 2 ** 32;
   }
 
   get stats(): ReadCacheStats {
-    const words = this.#words;
-    const used = ({ size, head, lap }: Queue): number => (words[lap] === 0 ? words[head]! : size);
-    const hits = Number(Atomics.load(this.#counters, Counter.hits));
-    const misses = Number(Atomics.load(this.#counters, Counter.misses));
-    const bytes = 4 * (used(this.#probation) + used(this.#main));
-    return { budget: words.byteLength, bytes, hits, misses, hitRate: hits / Math.max(1, hits + misses) };
+    const [hits, misses] = [this.#total(Counter.hits), this.#total(Counter.misses)];
+    const { frames, copyFrames, pageBytes } = this.#ring;
+    const bytes = Math.max(0, copyFrames * pageBytes - this.#freeBytes);
+    return { budget: frames * pageBytes, bytes, hits, misses, hitRate: hits / Math.max(1, hits + misses) };
   }
 
-  /** Whether the record at `offset` of a segment is cached; copies it to {@link image}. O(record). */
-  read(segment: CachedSegment, offset: number): boolean {
-    const cell = this.#find(segment.segmentId, offset);
-    const isHit = cell >= 0 && this.#age(cell) <= 1 && this.#copyOut(cell, segment.seed, offset);
-    Atomics.add(this.#counters, isHit ? Counter.hits : Counter.misses, 1n);
-    if (isHit && this.#isDueForMain(cell)) this.#append(this.#main, cell, this.image.words, 0);
-    this.#lastCell = cell;
-    return isHit;
+  /** @internal Word of the ring at which the copy of the record at `address` begins, or -1. Valid until a page is evicted. */
+  findWord(address: number, keyHash: number): number {
+    const word = this.#shared[HEAD] === 0 ? -1 : this.#find(address, keyHash);
+    if (word >= 0) this.countHit();
+    return word;
   }
 
-  /** Adds the verified and committed record at word `from` of `source`, after a miss. O(record). */
-  add({ segmentId }: CachedSegment, offset: number, source: Int32Array, from: number): void {
-    if (recordWords(source[from]!) > this.#probation.size) return;
-    const ghost = this.#find(segmentId, offset);
-    const isRepeated = ghost >= 0 && this.#age(ghost) <= GHOST_LAPS;
-    const cell = ghost >= 0 ? ghost : this.#victim(segmentId, offset);
-    this.#words[cell + Cell.segmentId] = segmentId;
-    this.#words[cell + Cell.offset] = offset;
-    this.#append(isRepeated ? this.#main : this.#probation, cell, source, from);
-    this.#lastCell = cell;
+  /** @internal */
+  countHit(): void {
+    this.#doubles[this.#counters + Counter.hits]! += 1;
+  }
+
+  /** @internal Counts a miss, and copies the verified record at word `from` of `source` if it was read before. Evicts nothing. */
+  offer(segment: Segment, address: number, source: Int32Array, from: number): void {
+    this.#doubles[this.#counters + Counter.misses]! += 1;
+    const hash = Math.imul(address, GHOST_FACTOR);
+    const ghost = GHOSTS + (hash >>> this.#ghostShift);
+    const isRepeated = this.#words[ghost] === hash;
+    this.#words[ghost] = hash;
+    const { session } = this.#context;
+    if (!isRepeated || !session.enterIfFree()) return;
+    // A reader without the lock may follow a stale address to a record that is rolled back and overwritten later.
+    if (segment.isCommitted(this.#ring.addresses.offsetOf(address))) this.#add(address, source, from);
+    session.leave();
+  }
+
+  /** @internal {@link addPage} before a read, if no thread holds the writer lock. */
+  tryAddPage(): void {
+    const { session } = this.#context;
+    if (session.isEntered || !session.enterIfFree()) return;
+    this.addPage();
+    session.leave();
+  }
+
+  /** @internal Begins a page. That may evict another, so the caller has only just taken the writer lock. */
+  addPage(): void {
+    const ring = this.#ring;
+    this.needsPage = false;
+    // Another thread may have begun one already.
+    if (this.#freeBytes > ring.pageBytes / 2 || !ring.freeFrame(this.#context.segments.last)) return;
+    if (this.#shared[HEAD]! >>> 16 === COPY_PAGES - 1) this.#wrapAround();
+    const serial = (this.#shared[HEAD]! >>> 16) + 1;
+    this.#shared[HEAD] = serial << 16;
+    ring.enterCopies(serial);
   }
 
   /** Drops its memory after the store was closed; no record is read any more. */
   release(): void {
-    this.#words = this.#words.slice(0, TABLE);
-    this.#counters = this.#counters.slice(0, 2);
-    this.image = newImage(0);
+    this.#words = this.#words.slice(0, GHOSTS);
+    this.#doubles = new Float64Array(this.#words.buffer);
+    this.needsPage = false;
   }
 
-  #bucket(segmentId: number, offset: number): number {
-    const mixed = Math.imul(offset ^ Math.imul(segmentId, 0x9e3779b1), 0x85ebca6b);
-    const hash = Math.imul(mixed ^ (mixed >>> 15), 0xc2b2ae35) >>> 2;
-    return TABLE + (hash % this.#buckets) * BUCKET_WORDS;
+  #total(counter: number): number {
+    let total = 0;
+    for (let slot = 0; slot < THREAD_SLOTS; slot += 1)
+      total += this.#doubles[slot * THREAD_DOUBLES + counter]!;
+    return total;
   }
 
-  /** The cell that refers to a record, or -1. */
-  #find(segmentId: number, offset: number): number {
-    const words = this.#words;
-    const bucket = this.#bucket(segmentId, offset);
-    for (let cell = bucket; cell < bucket + BUCKET_WORDS; cell += CELL_WORDS) {
-      if (words[cell + Cell.offset] === offset && words[cell + Cell.segmentId] === segmentId) return cell;
+  /** The space that is left in the newest page. */
+  get #freeBytes(): number {
+    const head = this.#shared[HEAD]!;
+    return this.#ring.findCopy(head) >= 0 ? this.#ring.pageBytes - (head & 0xffff) * UNIT_BYTES : 0;
+  }
+
+  #bucket(keyHash: number): number {
+    return this.#table + (((keyHash >>> 0) * this.#bucketsPerHash) | 0) * WAYS;
+  }
+
+  #find(address: number, keyHash: number): number {
+    const ring = this.#ring;
+    const cells = this.#doubles;
+    const tag = (address & TAG_MASK) * POSITIONS;
+    const bucket = this.#bucket(keyHash);
+    for (let cell = bucket; cell < bucket + WAYS; cell += 1) {
+      const position = cells[cell]! - tag;
+      // A single comparison, since the processor cannot predict on which side a cell with another tag falls.
+      if (Math.abs(position - POSITIONS / 2) >= POSITIONS / 2) continue;
+      fence();
+      const word = position < ring.firstCopyFor(address) ? -1 : ring.findCopy(position | 0);
+      if (word >= 0 && ring.words[word + ADDRESS] === (address | 0)) return word;
     }
     return -1;
   }
 
-  /** The cell that a new record takes: the oldest of its bucket, and that of a record in the main queue last. */
-  #victim(segmentId: number, offset: number): number {
-    const bucket = this.#bucket(segmentId, offset);
-    let victim = bucket;
-    let highest = Number.NEGATIVE_INFINITY;
-    for (let cell = bucket; cell < bucket + BUCKET_WORDS; cell += CELL_WORDS) {
-      if (this.#words[cell + Cell.offset] === 0) return cell;
-      const rank = this.#age(cell) + (this.#queueOf(cell) === this.#main ? 0 : 1);
-      if (rank <= highest) continue;
-      victim = cell;
-      highest = rank;
+  #add(address: number, source: Int32Array, from: number): void {
+    const keyHash = keyHashAt(source, from);
+    const units = unitsAt(source, from);
+    const { words, pageBytes } = this.#ring;
+    if (units * UNIT_BYTES >= pageBytes / 2 || this.#find(address, keyHash) >= 0) return;
+    this.needsPage = units * UNIT_BYTES >= this.#freeBytes;
+    if (this.needsPage) return;
+    const position = this.#shared[HEAD]!;
+    const at = this.#ring.findCopy(position);
+    this.#shared[HEAD] = position + units;
+    copyWords(source, from, words, at, 4 * units);
+    words[at + ADDRESS] = address;
+    fence();
+    this.#doubles[this.#oldestCell(keyHash)] = (address & TAG_MASK) * POSITIONS + position;
+  }
+
+  #oldestCell(keyHash: number): number {
+    const cells = this.#doubles;
+    const bucket = this.#bucket(keyHash);
+    let oldest = bucket;
+    for (let cell = bucket + 1; cell < bucket + WAYS; cell += 1) {
+      if ((cells[cell]! & (POSITIONS - 1)) < (cells[oldest]! & (POSITIONS - 1))) oldest = cell;
     }
-    return victim;
+    return oldest;
   }
 
-  #queueOf(cell: number): Queue {
-    return this.#words[cell + Cell.at]! < this.#main.start ? this.#probation : this.#main;
+  /** Empties the cache when the serial numbers are used up. If this thread dies, the next page begins with it again. */
+  #wrapAround(): void {
+    const { seqlock } = this.#context;
+    // A reader that has loaded a cell before must not use its position in a later page of the same number.
+    seqlock.begin(Number.POSITIVE_INFINITY);
+    this.#doubles.fill(0, this.#table);
+    this.#ring.forgetCopies();
+    this.#shared[HEAD] = 0;
+    seqlock.end();
   }
-
-  /**
-   * Laps that the head of its queue has made since a cell's record was added. Above 1, the record is
-   * overwritten.
-   */
-  #age(cell: number): number {
-    const words = this.#words;
-    const { start, size, head, lap } = this.#queueOf(cell);
-    const laps = (words[lap]! - words[cell + Cell.lap]!) | 0;
-    return laps + (start + words[head]! - words[cell + Cell.at]!) / size;
-  }
-
-  /** Whether a hit moves its record to the head of the main queue. */
-  #isDueForMain(cell: number): boolean {
-    if (this.#queueOf(cell) === this.#main) return this.#age(cell) > RENEWAL_LAPS;
-    // One call may read its record several times in a row, which does not show that the record is hot.
-    return cell !== this.#lastCell;
-  }
-
-  /** Copies a cell's record to {@link image}; false if it is not the record at `offset` of the segment with that seed. */
-  #copyOut(cell: number, seed: number, offset: number): boolean {
-    const words = this.#words;
-    const at = words[cell + Cell.at]!;
-    const count = recordWords(words[at]!);
-    if (count > this.#probation.size || at + count > words.length) return false;
-    if (count > this.image.words.length) this.image = newImage(4 * count);
-    const { image } = this;
-    copyWords(words, at, image.words, 0, count);
-    return checkRecord(image.bytes, image.view, 4 * count, seed, offset);
-  }
-
-  #append({ start, size, head, lap }: Queue, cell: number, source: Int32Array, from: number): void {
-    const words = this.#words;
-    const count = recordWords(source[from]!);
-    let position = words[head]!;
-    if (position < 0 || position + count > size) {
-      position = 0;
-      words[lap]! += 1;
-    }
-    words[head] = position + count;
-    copyWords(source, from, words, start + position, count);
-    words[cell + Cell.at] = start + position;
-    words[cell + Cell.lap] = words[lap]!;
-  }
-}
-
-/** Length in words of the record that begins with the word `first`. */
-function recordWords(first: number): number {
-  return (first & UNITS_MASK) << (UNIT_LOG2 - 2);
 }

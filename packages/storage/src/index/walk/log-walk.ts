@@ -21,6 +21,7 @@ import type { ControlBlock } from '../../threads/control-block.ts';
 import { Field } from '../../threads/store-fields.ts';
 import type { HashIndex } from '../hash/hash-index.ts';
 import { LookupKey } from '../hash/lookup-key.ts';
+import { endBlindWrites } from '../reader/page-digests.ts';
 import { LiveMarks } from './live-marks.ts';
 import { RecordGroup } from './record-group.ts';
 
@@ -185,6 +186,7 @@ export class LogWalk {
     if (valid === group.count && next >= 0) return next;
     const damaged = valid < group.count ? group.froms[valid]! : ~next - page.shift;
     group.count = valid;
+    if (endBlindWrites(this.#context.control)) return damaged + page.shift;
     if (visitDamaged === undefined) throw page.damage(damaged);
     this.#passDamaged(damaged, visitDamaged);
     return marks.next(damaged + page.shift + UNIT_BYTES);

@@ -62,6 +62,7 @@ export function recoverStore(
           isOrdered: options.orderedBytesMax !== 0,
         });
   if (manifest === undefined) context.index.restore(NO_KEYS, new ExpiryTimes());
+  context.index.ordered.noteRecovered();
   const { recovered, checkpointId } = found;
   const milliseconds = options.monotonicTime() - startedAt;
   const damage = refusal && toleranceReport(recovered.tolerated!, tolerated, damageOf(refusal, directory));

@@ -11,6 +11,8 @@ import { LeafWriter } from './key-tree/leaf-writer.ts';
 
 /** Keys that are read at once. */
 const KEYS_PER_READ = 256;
+/** A visit ends after about this many bytes of leaves: merging takes ten times as long as copying. */
+const VISIT_BYTES = 2 ** 15;
 
 interface Trees {
   readonly tree: KeyTree;
@@ -40,7 +42,12 @@ export class MergedLeaves {
     this.#after = after;
     this.#added = new Keys(lister, added, after);
     this.#removed = new Keys(lister, [removed], after);
-    this.#writer = new LeafWriter(visit);
+    let bytes = 0;
+    this.#writer = new LeafWriter((leaf) => {
+      if (bytes >= VISIT_BYTES) return false;
+      bytes += leaf.used;
+      return visit(leaf);
+    });
   }
 
   /** Returns whether all leaves were visited. */

@@ -3,7 +3,11 @@
  *
  * Over a long part of the log, keys are only collected at first, and added or removed in order at its end
  * (`key-runs.ts`): each leaf is written once, which takes a third to half of the time of doing so one by one.
+ *
+ * If most writes were overwrites, the other ones are replayed from `key-journal.ts` instead.
  */
+import { CodedError } from '@htkv/base';
+
 import type { LogImage } from '../../format/page-walk.ts';
 import {
   flagsAt,
@@ -15,22 +19,28 @@ import {
   previousAt,
   RecordFlag,
   sequenceAt,
+  systemAt,
 } from '../../format/record.ts';
+import type { Segment } from '../../segment/segment.ts';
 import type { ControlBlock } from '../../threads/control-block.ts';
 import { Field } from '../../threads/store-fields.ts';
+import { ColdReader } from '../reader/cold-reader.ts';
 import type { LogLocation, LogWalk, VisitDamaged, VisitRecord, WalkContext } from '../walk/log-walk.ts';
+import { KeyJournal } from './key-journal.ts';
 import { KEY_HEADER } from './key-run.ts';
 import { KeyRuns } from './key-runs.ts';
 import type { OrderedKeySpace } from './ordered-key-space.ts';
 import { KEY_BYTES_MAX } from './key-tree/key-entries.ts';
 import type { TreeNodes } from './key-tree/tree-nodes.ts';
 import { NewestKeys } from './newest-keys.ts';
-import type { OrderProgress, ProgressRecord } from './order-progress.ts';
+import { UNKNOWN, type OrderProgress, type ProgressRecord } from './order-progress.ts';
 import type { OrderStorage } from './order-storage.ts';
 
 /** Collected keys take at most this many bytes, and at most this fraction of the memory for the trees. */
 const COLLECTED_BYTES_MAX = 2 ** 26;
 const COLLECTED_SHARE = 8;
+/** With at least this many writes for each added or deleted key, the journal is faster than the log. */
+const WRITES_PER_CHANGE = 4;
 
 /** The keys that this thread has collected. They are of no use once another thread has followed the log. */
 interface Collected {
@@ -52,6 +62,9 @@ interface SortedChanges {
   readonly areDeleted: boolean;
 }
 
+/** The position up to which all records are applied, and the number of key changes before it, if that is known. */
+export type Reached = LogLocation & { readonly changes?: number };
+
 export interface OrderContext extends WalkContext {
   readonly walk: LogWalk;
   readonly files: OrderStorage;
@@ -63,6 +76,8 @@ export class OrderFollower {
   readonly #users: OrderedKeySpace;
   readonly #system: OrderedKeySpace;
   readonly #recent: RecentDeletes;
+  readonly #journal: KeyJournal;
+  #file: ColdReader | undefined;
   readonly #key = new Uint8Array(KEY_BYTES_MAX);
   #collected: Collected | undefined;
   /** Estimated bytes of the keys that were collected or applied since the progress last moved. */
@@ -82,7 +97,74 @@ export class OrderFollower {
     this.#users = users;
     this.#system = system;
     this.#recent = recent;
+    this.#journal = new KeyJournal(context.shared);
   }
+
+  /** Whether {@link replay} is possible from `progress`, and faster than {@link follow}. */
+  canReplay({ changes, sequence, segmentId }: OrderProgress): boolean {
+    const { control, segments } = this.#context;
+    const end = control.get(Field.keyChanges);
+    if (changes === end) return true;
+    if ((end - changes) * WRITES_PER_CHANGE > control.get(Field.lastSequence) - sequence) return false;
+    // The addresses are valid if no segment from the position on was removed.
+    const isInPlace =
+      segments.inOrder.at(segmentId - (segments.last?.segmentId ?? 0) - 1)?.segmentId === segmentId;
+    return isInPlace && this.#journal.covers(changes, end);
+  }
+
+  /**
+   * Applies up to `most` changes of the journal. If a record cannot be read, the result has no count of changes, so that
+   * {@link follow} takes over. Throws what adding keys throws.
+   */
+  replay(progress: OrderProgress, most: number): Reached {
+    const { control, segments, ring, walk } = this.#context;
+    const end = control.get(Field.keyChanges);
+    this.deletedAt = progress.deletedAt;
+    this.#stepBytes = 0;
+    for (let { changes } = progress; changes < end; changes += 1) {
+      const address = this.#journal.addressOf(changes);
+      const segment = segments.at(ring.addresses.slotOf(address));
+      const offset = ring.addresses.offsetOf(address);
+      const { segmentId } = segment;
+      if (changes - progress.changes >= most || this.#isEnough()) return { segmentId, offset, changes };
+      const inRing = ring.find(address);
+      const record = inRing >= 0 ? { image: ring, at: inRing } : this.#tryRead(segment, offset);
+      if (record === undefined) return { segmentId, offset, changes: UNKNOWN };
+      this.#applyChange(record.image, record.at >>> 2);
+    }
+    return { ...walk.end, changes: end };
+  }
+
+  #tryRead(segment: Segment, offset: number): ColdReader | undefined {
+    this.#file ??= new ColdReader(this.#context.ring);
+    try {
+      this.#file.read(segment, offset);
+      return this.#file;
+    } catch (error) {
+      if (error instanceof CodedError) return undefined;
+      throw error;
+    }
+  }
+
+  #applyChange({ bytes, words }: LogImage, at: number): void {
+    const isDelete = isDeleteAt(words, at);
+    if (isDelete) this.deletedAt = Math.max(this.deletedAt, sequenceAt(words, at));
+    const length = keyLengthAt(words, at);
+    this.#stepBytes += 4 * KEY_HEADER + length;
+    const space = systemAt(words, at) === true ? this.#system : this.#users;
+    if (space.set(this.#copyKey(bytes, keyWordAt(words, at) * 4, length), length, isDelete))
+      this.#recent.note();
+  }
+
+  #copyKey(bytes: Uint8Array, start: number, length: number): Uint8Array {
+    const key = this.#key;
+    for (let index = 0; index < length; index += 1) key[index] = bytes[start + index]!;
+    return key;
+  }
+
+  /** All keys of a step have to fit the trees, since the progress only moves after the last one. */
+  readonly #isEnough = (): boolean =>
+    this.#stepBytes >= Math.min(COLLECTED_BYTES_MAX, this.#nodes.bytesMax / COLLECTED_SHARE);
 
   /**
    * Follows the log over about `records` records, and returns the position up to which all are applied;
@@ -97,9 +179,7 @@ export class OrderFollower {
     // The collected keys are dropped if this step fails, and kept if more steps follow.
     this.#collected = undefined;
     if (collected === undefined || collected.place === progress) this.#stepBytes = 0;
-    // All keys of a step have to fit the trees, since the progress only moves after the last one.
-    const bytesMax = Math.min(COLLECTED_BYTES_MAX, this.#nodes.bytesMax / COLLECTED_SHARE);
-    const isEnough = (): boolean => this.#stepBytes >= bytesMax;
+    const isEnough = this.#isEnough;
     const apply: VisitRecord = (image, from, address) =>
       this.#apply(image, from, sequence, known, collected, address);
     if (collected === undefined) return walk.visit(progress, records, apply, isEnough, this.#applyDamaged);
@@ -196,8 +276,7 @@ export class OrderFollower {
       runs.add(words, start >>> 2, length, keyHashAt(words, at), address);
       if (isDelete || previous === 0) return;
     }
-    const key = this.#key;
-    for (let index = 0; index < length; index += 1) key[index] = bytes[start + index]!;
+    const key = this.#copyKey(bytes, start, length);
     const space = isOfUser ? this.#users : this.#system;
     if (isCollected) space.forgetDeleted(key, length);
     else if (!isDelete && previous === 0) space.add(key, length);

@@ -16,8 +16,9 @@ export interface OrderProgress extends LogLocation {
    * was reached for the first time.
    */
   readonly sequence: number;
-  /** The counts of key changes and removed segments at that time; the first is -1 if more is to follow. */
+  /** The count of key changes before the position, all of which are applied; -1 if that is not known. */
   readonly changes: number;
+  /** The count of removed segments at the time of `sequence`. */
   readonly segmentsRemoved: number;
   /** Keys that were deleted after this sequence are in a tree of their own. */
   readonly recentFrom: number;
@@ -53,6 +54,12 @@ export class ProgressRecord {
     const at = (words[VALID]! - 1) * COPY_NUMBERS;
     if (at < 0 || numbers[at + 2] !== sequence) return false;
     return numbers[at + 3] === changes && numbers[at + 4] === segmentsRemoved;
+  }
+
+  /** Only valid if it {@link exists}. */
+  get sequence(): number {
+    const { words, state: numbers } = this.#nodes;
+    return numbers[(words[VALID]! - 1) * COPY_NUMBERS + 2]!;
   }
 
   /** The current progress; only valid if it {@link exists}. */

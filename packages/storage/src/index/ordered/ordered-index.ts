@@ -26,7 +26,7 @@ import { isEmptyRange, type KeyRange } from './key-tree/key-range.ts';
 import { NodeImage } from './key-tree/node-image.ts';
 import { PackedKeys } from './key-tree/packed-keys.ts';
 import { TreeNodes, TreeWord } from './key-tree/tree-nodes.ts';
-import { OrderFollower, RecentDeletes, type OrderContext } from './order-follower.ts';
+import { OrderFollower, RecentDeletes, type OrderContext, type Reached } from './order-follower.ts';
 import { OrderLoader } from './order-loader.ts';
 import { OrderOverflow } from './order-overflow.ts';
 import { ProgressRecord, UNKNOWN, type OrderProgress } from './order-progress.ts';
@@ -38,6 +38,7 @@ import type { SavableOrder } from './order-storage.ts';
  */
 const IS_READ = 33;
 const READ_RECENTLY = 17;
+const BURST_WRITES = 4096;
 const LOG_START: LogLocation = { segmentId: 0, offset: 0 };
 
 export class OrderedIndex implements SavableOrder {
@@ -53,6 +54,8 @@ export class OrderedIndex implements SavableOrder {
   readonly #listed = new PackedKeys();
   /** The sets of keys that are saved, in the order of their blocks. */
   readonly #sets: readonly KeySet[];
+  /** A file that was saved at this position lacks only later key changes. Files do not store that count. */
+  #counted: Pick<OrderProgress, 'segmentId' | 'offset' | 'changes'> | undefined;
   /**
    * The position from which the next opening would have to follow the log. Only the thread that opened the
    * store knows it.
@@ -107,6 +110,12 @@ export class OrderedIndex implements SavableOrder {
     if (this.#nodes.words.length > 0) this.#loader.restore(checkpointId);
   }
 
+  /** @internal Must be called after recovery, before anything is written. */
+  noteRecovered(): void {
+    const { walk, control } = this.#context;
+    this.#counted = { ...walk.end, changes: control.get(Field.keyChanges) };
+  }
+
   /** @internal */
   get hasOmitted(): boolean {
     return this.#context.control.peek(Field.hasOrderOmitted) === 1;
@@ -120,7 +129,7 @@ export class OrderedIndex implements SavableOrder {
 
   beginSave(): OrderProgress | undefined {
     this.#takeSaved();
-    return this.#isBegun ? this.#progress.read() : undefined;
+    return this.#isBegun ? (this.#counted = this.#progress.read()) : undefined;
   }
 
   visitLeaves(
@@ -283,8 +292,10 @@ export class OrderedIndex implements SavableOrder {
     if (this.#progress.isAt(lastSequence, changes, segmentsRemoved)) return true;
     const before = this.#isBegun ? this.#progress.read() : this.#begin();
     const known = segmentsRemoved === before.segmentsRemoved ? before.sequence : 0;
-    const hasChanged = changes !== before.changes;
-    const reached = hasChanged ? this.#follower.follow(before, records, known) : walk.end;
+    const follower = this.#follower;
+    const reached: Reached | undefined = follower.canReplay(before)
+      ? follower.replay(before, records)
+      : follower.follow(before, records, known);
     if (reached === undefined) {
       this.forget();
       return false;
@@ -296,25 +307,29 @@ export class OrderedIndex implements SavableOrder {
       segmentId: reached.segmentId,
       offset: reached.offset,
       sequence: isAtEnd ? lastSequence : before.sequence,
-      changes: isAtEnd ? changes : before.changes,
+      changes: isAtEnd ? changes : (reached.changes ?? UNKNOWN),
       segmentsRemoved: isAtEnd ? segmentsRemoved : before.segmentsRemoved,
       // Read again, since merging the recent deletes may have changed it.
       recentFrom: this.#progress.read().recentFrom,
-      deletedAt: hasChanged ? this.#follower.deletedAt : before.deletedAt,
+      deletedAt: follower.deletedAt,
       builds: before.builds,
     });
     return isAtEnd;
   }
 
   /**
-   * Follows the log over about `records` records for a commit, but only if a range was read recently. Errors
-   * are left to the next query.
+   * Follows the log for a commit: over about `records` records if a range was read recently, and through a burst of overwrites,
+   * which leaves too few turns of the event loop for that. Errors are left to the next query.
    */
   follow(records: number): void {
-    if (!this.#isBegun || this.#nodes.words[IS_READ]! <= 1) return;
-    this.#nodes.words[IS_READ]! -= 1;
+    if (!this.#isBegun) return;
+    const isRead = this.#nodes.words[IS_READ]! > 1;
+    if (isRead) this.#nodes.words[IS_READ]! -= 1;
+    const writes = this.#context.control.get(Field.lastSequence) - this.#progress.sequence;
     try {
-      this.#advance(records);
+      if (writes >= BURST_WRITES && this.#follower.canReplay(this.#progress.read()))
+        this.#advance(BURST_WRITES);
+      else if (isRead) this.#advance(records);
     } catch (error) {
       if (!(error instanceof CodedError)) throw error;
     }
@@ -390,6 +405,9 @@ export class OrderedIndex implements SavableOrder {
     for (const [set, root] of saved.roots.entries()) this.#sets[set]!.take(root);
     if (this.#progress.spilledAs === 0) this.savedAt = saved.header;
     this.#progress.begin(saved.header, this.#context.control.get(Field.lastSequence));
+    const counted = this.#counted;
+    if (counted?.segmentId === saved.header.segmentId && counted.offset === saved.header.offset)
+      this.#progress.write({ ...this.#progress.read(), changes: counted.changes });
   }
 
   /**

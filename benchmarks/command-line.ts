@@ -17,7 +17,7 @@ export interface Arguments {
   readonly out: string;
 }
 
-export const TABLES: readonly string[] = [...Object.keys(SUITES), 'idle', 'threads', 'server'];
+export const TABLES: readonly string[] = [...Object.keys(SUITES), 'limited', 'idle', 'threads', 'server'];
 export const RESULTS_FILE: string = join(import.meta.dirname, 'results', 'results.json');
 
 const KEYS_MIN = 1000;

@@ -8,6 +8,8 @@ import { dirname, join } from 'node:path';
 
 import { readArguments, TABLES, type Arguments } from './command-line.ts';
 import { measureIdle } from './idle.ts';
+import { cgroupProblem } from './limited/cgroup.ts';
+import { LIMITED_STORES, measureLimited } from './limited/measure.ts';
 import { describeMachine, peerVersions } from './machine.ts';
 import { sizeOf, tableOf } from './report/markdown.ts';
 import type { Results, Table } from './report/results.ts';
@@ -41,6 +43,11 @@ async function run(given: Arguments): Promise<void> {
   mkdirSync(dirname(given.out), { recursive: true });
   try {
     for (const name of given.tables) {
+      const problem = name === 'limited' ? cgroupProblem() : undefined;
+      if (problem !== undefined) {
+        console.log(`\n${name}: skipped, ${problem}`);
+        continue;
+      }
       const start = performance.now();
       const table = await measure(name, join(root, name), given);
       const seconds = Math.round((performance.now() - start) / 1000);
@@ -60,11 +67,12 @@ async function measure(name: string, directory: string, given: Arguments): Promi
   if (name === 'server') return measureServer(directory, given.keys, given.rounds);
   if (name === 'idle') return measureIdle(directory, given.keys, given.rounds);
   if (name === 'threads') return measureThreads(directory, given.keys, given.rounds);
+  const known = SUITES[name]?.stores ?? LIMITED_STORES;
+  const stores = known.filter((store) => given.stores.includes(store));
+  if (stores.length === 0) throw new RangeError(`expected --stores from ${known.join(', ')} for ${name}`);
+  if (name === 'limited') return measureLimited(directory, stores, given.keys, given.rounds);
   const keys = given.keys ?? SUITES[name]!.keys;
   const rounds = given.rounds ?? SUITES[name]!.rounds;
-  const stores = SUITES[name]!.stores.filter((store) => given.stores.includes(store));
-  if (stores.length === 0)
-    throw new RangeError(`expected --stores from ${SUITES[name]!.stores.join(', ')} for ${name}`);
   const rows = await compareStores({ suite: name, keys, only: given.only, directory }, stores, rounds);
   return { keys, rounds, rows, ...(SUITES[name]!.comparesEach === true && { comparesEach: true }) };
 }

@@ -4,20 +4,24 @@
  */
 import { ClassicLevel } from 'classic-level';
 
-import { CACHE_BYTES, type Data, type Encoding, type Store } from './store.ts';
+import { cacheBytes, type Data, type Encoding, type EngineOptions, type Store } from './store.ts';
 import { Uncommitted } from './uncommitted.ts';
 
 const WRITE_BUFFER_BYTES = 64 * 2 ** 20;
 /** Enough for the longest scan to be read in one call. */
 const SCAN_BYTES = 64 * 2 ** 10;
 
-export async function open(directory: string, encoding: Encoding): Promise<Store> {
+export async function open(
+  directory: string,
+  encoding: Encoding,
+  options: EngineOptions = {},
+): Promise<Store> {
   const format = encoding === 'text' ? 'utf8' : 'buffer';
   const database = new ClassicLevel<Data, Data>(directory, {
     keyEncoding: format,
     valueEncoding: format,
-    cacheSize: CACHE_BYTES,
-    writeBufferSize: WRITE_BUFFER_BYTES,
+    cacheSize: cacheBytes(options),
+    writeBufferSize: Math.min(WRITE_BUFFER_BYTES, cacheBytes(options) / 2),
   });
   await database.open();
   let batch = database.batch();

@@ -3,7 +3,11 @@ import { encoded, SingleNodeEngine } from '@htkv/engine';
 
 import type { Encoding, EngineOptions, Store } from './store.ts';
 
-export async function open(dataDir: string, encoding: Encoding, options?: EngineOptions): Promise<Store> {
+export async function open(
+  dataDir: string,
+  encoding: Encoding,
+  { isMemoryLimited: _, ...options }: EngineOptions = {},
+): Promise<Store> {
   return storeOf(await SingleNodeEngine.open({ dataDir, ...options }), encoding);
 }
 

@@ -4,18 +4,23 @@
  */
 import { open as openEnvironment, type RootDatabase } from 'lmdb';
 
-import type { Access, Data, Encoding, Store } from './store.ts';
+import type { Access, Data, Encoding, EngineOptions, Store } from './store.ts';
 import { Uncommitted } from './uncommitted.ts';
 
 const CACHE = { cacheSize: 1_000_000, validated: false };
 
-export async function open(path: string, encoding: Encoding): Promise<Store> {
+export async function open(
+  path: string,
+  encoding: Encoding,
+  { isMemoryLimited = false }: EngineOptions = {},
+): Promise<Store> {
   const isText = encoding === 'text';
   const options = isText
     ? ({ name: 'data', encoding: 'string' } as const)
     : ({ name: 'data', encoding: 'binary', keyEncoding: 'binary' } as const);
-  let useWritemap = true;
-  const openRoot = (): RootDatabase => openEnvironment({ path, noMemInit: true, useWritemap });
+  let useWritemap = !isMemoryLimited;
+  const openRoot = (): RootDatabase =>
+    openEnvironment({ path, noMemInit: true, useWritemap, noReadAhead: isMemoryLimited });
   let root = openRoot();
   let database = root.openDB<Data, Data>(options);
   // The cache is not enough: it can evict a string whose put is not committed, and a get then returns the old one.
@@ -43,8 +48,11 @@ export async function open(path: string, encoding: Encoding): Promise<Store> {
       database = root.openDB<Data, Data>({ ...options, cache: access === 'mostlyGets' && CACHE });
     },
     async commit(work) {
+      const earlier = lastWrite;
       await (access === 'ranges' ? database.transaction(work) : work());
       uncommitted.forgetAfter(lastWrite);
+      // Its queue of writes has no limit.
+      if (isMemoryLimited) await earlier;
     },
     sync: () => flushed(lastWrite),
     get: isText ? (key) => uncommitted.get(key) ?? database.get(key) : (key) => database.getBinary(key),

@@ -7,20 +7,24 @@ import { join } from 'node:path';
 
 import Database from 'better-sqlite3';
 
-import { CACHE_BYTES, type Data, type Encoding, type Entry, type Store } from './store.ts';
+import { cacheBytes, type Data, type Encoding, type EngineOptions, type Entry, type Store } from './store.ts';
 
 const PAGE_BYTES = 4096;
 
-export async function open(directory: string, encoding: Encoding): Promise<Store> {
+export async function open(
+  directory: string,
+  encoding: Encoding,
+  options: EngineOptions = {},
+): Promise<Store> {
   mkdirSync(directory, { recursive: true });
   const database = new Database(join(directory, 'data.sqlite'));
   const type = encoding === 'text' ? 'text' : 'blob';
   database.exec(`
     pragma locking_mode = exclusive;
     pragma journal_mode = wal;
-    pragma cache_size = ${CACHE_BYTES / PAGE_BYTES};
-    pragma wal_autocheckpoint = ${CACHE_BYTES / PAGE_BYTES};
-    pragma mmap_size = ${2 ** 31};
+    pragma cache_size = ${cacheBytes(options) / PAGE_BYTES};
+    pragma wal_autocheckpoint = ${cacheBytes(options) / PAGE_BYTES};
+    pragma mmap_size = ${options.isMemoryLimited === true ? 0 : 2 ** 31};
     create table if not exists data (key ${type} primary key, value ${type}) without rowid;
   `);
   const select = <Row>(sql: string): Database.Statement<unknown[], Row> => database.prepare(`select ${sql}`);
@@ -39,7 +43,7 @@ export async function open(directory: string, encoding: Encoding): Promise<Store
 
   return {
     async prepare(access) {
-      isBulk = access === 'plain';
+      isBulk = access === 'plain' && options.isMemoryLimited !== true;
       database.pragma(`synchronous = ${access === 'durable' ? 'full' : 'normal'}`);
     },
     async commit(work) {

@@ -45,13 +45,17 @@ export interface Store {
   close(): Promise<void>;
 }
 
-/** What a table sets for this store; the others ignore it. */
+/** What a table sets. Peers ignore the options of our engine. */
 export interface EngineOptions {
+  /** The process has a memory limit of a third of the data. Our engine finds that out by itself. */
+  readonly isMemoryLimited?: boolean;
   readonly historyMs?: number;
   readonly memoryBudget?: number;
 }
 
 export type OpenStore = (directory: string, encoding: Encoding, options?: EngineOptions) => Promise<Store>;
 
-/** The default `memoryBudget` of this store. Peers that have a cache of their own get as much. */
-export const CACHE_BYTES: number = 256 * 2 ** 20;
+/** Peers that have a cache of their own get as much as the default `memoryBudget` of this store. */
+export function cacheBytes({ isMemoryLimited }: EngineOptions): number {
+  return (isMemoryLimited === true ? 64 : 256) * 2 ** 20;
+}

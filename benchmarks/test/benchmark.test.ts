@@ -4,12 +4,13 @@
  */
 
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { readArguments, TABLES } from '../command-line.ts';
+import { cgroupProblem } from '../limited/cgroup.ts';
 import type { Results } from '../report/results.ts';
 import { missingPrograms } from '../server/measure.ts';
 import type { Data, Store } from '../stores/store.ts';
@@ -26,6 +27,7 @@ function run(program: string, ...given: string[]): SpawnSyncReturns<string> {
 
 test.for(TABLES)('the table %s has a figure of each contestant in each row', (name, { skip }) => {
   if (name === 'server' && missingPrograms().length > 0) skip();
+  if (name === 'limited' && cgroupProblem() !== undefined) skip();
   const directory = mkdtempSync(join(tmpdir(), 'htkv-results-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const out = join(directory, 'results.json');
@@ -41,6 +43,19 @@ test.for(TABLES)('the table %s has a figure of each contestant in each row', (na
     );
   }
   expect(run('publish.ts', out).stderr).toContain('expected a run of applications, large');
+});
+
+test('the table with a memory limit is skipped if it cannot have a cgroup', () => {
+  const directory = mkdtempSync(join(tmpdir(), 'htkv-no-cgroup-'));
+  vi.stubEnv('BENCH_CGROUP', directory);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { stdout, status } = run('main.ts', 'limited', '--out', join(directory, 'results.json'));
+  expect([stdout, status]).toEqual([
+    expect.stringContaining('limited: skipped, cannot create a memory cgroup'),
+    0,
+  ]);
+  // Fails if the run has left anything behind.
+  rmdirSync(directory);
 });
 
 test('a store that loses one overwrite in a hundred ends the run', async () => {
@@ -81,9 +96,9 @@ test.for([
   ['--rounds 0', 'expected --rounds from 1 to 100, got 0'],
   [
     'gets',
-    'expected tables from applications, large, bytes, sustained, backup, idle, threads, server, got gets',
+    'expected tables from applications, large, bytes, sustained, backup, limited, idle, threads, server, got gets',
   ],
-  ['large --only a', 'expected --only from load, hot, uniform, scans, overwrites, got a'],
+  ['large --only a', 'expected --only from load, hot, warm, uniform, scans, overwrites, got a'],
   [
     '--stores htkv,redis',
     'expected --stores from htkv, htkv+2GiB, htkv+backup, lmdb, classic-level, SQLite, Map, got redis',

@@ -14,7 +14,12 @@ export async function compareStores(
   stores: readonly string[],
   rounds: number,
 ): Promise<Row[]> {
-  return rowsOf(await alternate(rounds, stores, (store) => runStore({ ...task, store })));
+  const runs = await alternate(rounds, stores, (store) => {
+    const run = runStore({ ...task, store });
+    rmSync(task.directory, { recursive: true });
+    return run;
+  });
+  return rowsOf(runs);
 }
 
 /** The medians of the rounds. Throws if two runs of a workload have different digests. */
@@ -36,16 +41,13 @@ export function rowsOf(runs: Readonly<Record<string, readonly StoreRun[]>>): Row
   });
 }
 
-function runStore(task: Task): StoreRun {
+/** Leaves the store in its directory. */
+export function runStore(task: Task): StoreRun {
   // Options such as `--cpu-prof` are meant for the process that does the work.
   const words = [...process.execArgv, '--expose-gc', PROGRAM, JSON.stringify(task)];
-  try {
-    const printed = execFileSync(process.execPath, words, {
-      encoding: 'utf8',
-      stdio: ['ignore', 'pipe', 'inherit'],
-    });
-    return JSON.parse(printed) as StoreRun;
-  } finally {
-    rmSync(task.directory, { recursive: true, force: true });
-  }
+  const printed = execFileSync(process.execPath, words, {
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  return JSON.parse(printed) as StoreRun;
 }

@@ -38,11 +38,11 @@ export function jobKeyOf(job: number): string {
 }
 
 /** JSON text of about 200 bytes, or 100 random bytes. */
-export function makeValues(encoding: Encoding): Data[] {
+export function makeValues(encoding: Encoding, count: number = VALUE_COUNT): Data[] {
   const random = seededRandom(1);
   const below = (end: number): number => Math.floor(random() * end);
   const oneOf = (list: readonly string[]): string => list[below(list.length)]!;
-  return Array.from({ length: VALUE_COUNT }, (_, index) => {
+  return Array.from({ length: count }, (_, index) => {
     if (encoding === 'bytes') return Buffer.from(Array.from({ length: BYTE_VALUE_BYTES }, () => below(256)));
     const value = {
       id: mix(index).toString(16).padStart(8, '0'),

@@ -8,7 +8,7 @@ import { BYTE_VALUE_BYTES, VALUE_COUNT } from './data.ts';
 import type { Kind, Operations, Workload } from './suites.ts';
 
 /** The default `fsyncIntervalMs` of this store. Every store commits, and the event loop runs, that often. */
-const COMMIT_INTERVAL_MS = 25;
+export const COMMIT_INTERVAL_MS = 25;
 const OPERATIONS_PER_CLOCK_READ = 64;
 const SCAN_LENGTH_MAX = 100;
 
@@ -21,6 +21,8 @@ export class Driver {
   #writes = 0;
   /** After a workload with a rate: the longest stall of the event loop, and the time from due to answered of all but one request in 1,000. */
   delays: { readonly stallMs: number; readonly requestMs: number } | undefined;
+  /** How long the range took with which a workload ends. */
+  rangeMs: number | undefined;
 
   constructor(store: Store, values: readonly Data[]) {
     this.#store = store;
@@ -32,11 +34,16 @@ export class Driver {
    * the same data however many passes they make. Other workloads write other values. So does each `pass` of durable puts,
    * which nothing reads later: SQLite does not sync for a value that it has already.
    */
-  async run({ name, group, rate }: Workload, operations: Operations, pass = 0): Promise<void> {
+  async run({ name, group, rate, endsWithRange }: Workload, operations: Operations, pass = 0): Promise<void> {
     this.#writes = crc32(name, group === undefined ? 0 : pass) % VALUE_COUNT;
     if (group !== undefined) await this.#runDurably(operations, group);
     else if (rate !== undefined) await this.#runAtRate(operations, rate);
     else await this.#runInIntervals(operations);
+    if (endsWithRange === true) {
+      const start = performance.now();
+      await this.#send('page', operations.keys[0]!, 0);
+      this.rangeMs = performance.now() - start;
+    }
     await this.#store.sync();
   }
 

@@ -1,12 +1,12 @@
 /** The process that takes one store through one suite. Its argument is a {@link Task}; it prints a {@link StoreRun}. */
-import { readdirSync, rmSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { rmSync, statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import type { Unit } from '../report/results.ts';
 import { STORES } from '../stores/all.ts';
 import { makeValues } from './data.ts';
 import { Driver } from './driver.ts';
+import { filesOf, warmFiles } from './files.ts';
 import { SUITES, type Workload } from './suites.ts';
 
 export interface Task {
@@ -69,6 +69,8 @@ async function measure(workload: Workload): Promise<Measurement[]> {
   const { title, begins, isOnce } = workload;
   let [ms, cpu, count] = [0, 0, 0];
   let first: Driver | undefined;
+  if (workload !== load) warmFiles(directory);
+  if (workload.isWarm === true) await new Driver(store, values).run(workload, operations);
   do {
     if (begins !== undefined) {
       if (begins === 'reopened' || first === undefined) await store.close();
@@ -90,7 +92,8 @@ async function measure(workload: Workload): Promise<Measurement[]> {
     count += operations.keys.length;
   } while (isOnce !== true && ms < ROW_MS_MIN * Math.min(1, keys / fullKeys));
 
-  const { digest, delays } = first;
+  const { digest, delays, rangeMs } = first;
+  if (rangeMs !== undefined) return [{ title, unit: 'ms', figure: rangeMs }];
   if (delays === undefined) {
     const isInMean = workload.isInMean === true;
     return [
@@ -106,10 +109,7 @@ async function measure(workload: Workload): Promise<Measurement[]> {
 /** The size of the store's files once they no longer change: this store reserves space in the background. */
 async function bytesAtRest(): Promise<number> {
   for (let before = -1; ; await sleep(REST_MS)) {
-    const files = readdirSync(directory, { recursive: true, encoding: 'utf8' });
-    const blocks = files.map(
-      (file) => statSync(join(directory, file), { throwIfNoEntry: false })?.blocks ?? 0,
-    );
+    const blocks = filesOf(directory).map((path) => statSync(path, { throwIfNoEntry: false })?.blocks ?? 0);
     const bytes = 512 * blocks.reduce((sum, each) => sum + each, 0);
     if (bytes === before) return bytes;
     before = bytes;

@@ -19,6 +19,10 @@ export interface Workload {
   readonly group?: { readonly size: number; readonly isBatch: boolean };
   /** Requests a second. They arrive on time whether or not the store keeps up, and their latency is measured. */
   readonly rate?: number;
+  /** The figure is the time of a page of entries, directly after the last write. */
+  readonly endsWithRange?: boolean;
+  /** Its operations run once off the clock, to fill the caches of each store. */
+  readonly isWarm?: boolean;
   /** What each pass begins with, off the clock: a new store, or the same one opened again. */
   readonly begins?: 'empty' | 'reopened';
   /** Has one pass, since a second one would do other work: its inserts would be overwrites. */
@@ -55,7 +59,14 @@ type Distribution = (records: number, random: Random) => (index: number) => numb
 const inOrder: Distribution = () => (index) => index;
 const eachOnce: Distribution = (records) => (index) => scatter(index, records);
 const uniform: Distribution = (records, random) => () => Math.floor(random() * records);
-const hot: Distribution = (records, random) => () => scatter(Math.floor((random() * records) / 100), records);
+const hot =
+  (percent: number): Distribution =>
+  (records, random) =>
+  () =>
+    scatter(Math.floor((random() * records * percent) / 100), records);
+/** One in 100 is a new record, after those that `requests` inserts. */
+const mostlyOld: Distribution = (records, random) => (index) =>
+  index % 100 === 0 ? 3 * records + index : Math.floor(random() * records);
 const skewed: Distribution = (records, random) => {
   const rank = zipfian(records, random);
   return () => scatter(rank(), records);
@@ -131,7 +142,7 @@ function workload(
 
 const IN_MEAN = { isInMean: true };
 const ONCE = { isOnce: true };
-const PEERS = ['lmdb', 'classic-level', 'SQLite'];
+export const PEERS: readonly string[] = ['lmdb', 'classic-level', 'SQLite'];
 
 const LOAD = workload('load', 'load', 'plain', mixOf(2, 1, inOrder, 'put'), {
   begins: 'empty',
@@ -179,7 +190,10 @@ export const SUITES: Readonly<Record<string, Suite>> = {
     hasSizes: true,
     workloads: [
       LOAD,
-      workload('hot', 'gets of a hot 1 % of the keys', 'plain', mixOf(21, 1 / 5, hot, 'get')),
+      workload('hot', 'gets of a hot 1 % of the keys', 'plain', mixOf(21, 1 / 5, hot(1), 'get')),
+      workload('warm', 'gets of a hot 8 % (109 MB)', 'plain', mixOf(25, 2 / 5, hot(8), 'get'), {
+        isWarm: true,
+      }),
       workload('uniform', 'uniform gets', 'plain', mixOf(22, 1 / 5, uniform, 'get')),
       workload('scans', 'scans of 50', 'plain', mixOf(23, 1 / 250, uniform, 'scan50')),
       // Four times classic-level's write buffer, so that it has to merge them.
@@ -221,6 +235,10 @@ export const SUITES: Readonly<Record<string, Suite>> = {
         isRequired: true,
       }),
       STEADY,
+      workload('burst', 'first range after a burst', 'plain', mixOf(43, 4, mostlyOld, 'put'), {
+        endsWithRange: true,
+        ...ONCE,
+      }),
     ],
   },
   backup: {

@@ -102,6 +102,8 @@ async function make(input: Record<string, string>, format: ModuleFormat, ending:
       entryFileNames: `[name].${ending}`,
       chunkFileNames: `shared/[name]-[hash].${ending}`,
       banner: ({ name }) => nodeCheck(manifest, name in programs),
+      // The types have the documentation, which Node would otherwise read at every start.
+      comments: { legal: true, annotation: true, jsdoc: false },
       minify: ending === 'cjs' && { mangle: false, compress: false, codegen: { removeWhitespace: true } },
     },
   });

@@ -2,7 +2,13 @@
 import { resolve } from 'node:path';
 
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
-import { BACKUP_PORT, type BackupPort, type BackupResponder } from '@htkv/engine/internal';
+import {
+  limitInlineSyncs,
+  BACKUP_PORT,
+  END_INLINE_SYNCS,
+  type BackupPort,
+  type BackupResponder,
+} from '@htkv/engine/internal';
 import { checkKnownOptions } from '@htkv/store';
 import { TIMER_MS_MAX } from '@htkv/store/internal';
 
@@ -55,10 +61,21 @@ export async function openShared(options: SharedOptions): Promise<SharedStore> {
     throw Object.assign(new RangeError(message), { code: 'VALIDATION_RANGE' });
   }
   let { createIfMissing } = config;
-  const open = (path: string): Promise<SingleNodeEngine> =>
-    SingleNodeEngine.open({ ...config, dataDir: path, createIfMissing, inlineSync: false });
+  let isServed = false;
+  const open = async (path: string): Promise<SingleNodeEngine> => {
+    const engine = await SingleNodeEngine.open({ ...config, dataDir: path, createIfMissing });
+    // Guests and a server's clients must not wait for the sync of another's write.
+    limitInlineSyncs(engine, () => !isServed && membership.lastLink?.hasGuests?.() === false);
+    return engine;
+  };
   const askBackup: BackupResponder = async (request) => port.responder?.(request);
-  const membership = new Membership({ dataDir: resolve(dataDir), open, timeoutMs, callTimeoutMs, askBackup });
+  const membership: Membership = new Membership({
+    dataDir: resolve(dataDir),
+    open,
+    timeoutMs,
+    callTimeoutMs,
+    askBackup,
+  });
   const port: BackupPort = new SharedBackupPort(membership);
   await membership.link().catch(async (error: unknown) => {
     await membership.close();
@@ -70,5 +87,8 @@ export async function openShared(options: SharedOptions): Promise<SharedStore> {
     isOrdered: config.ordered !== false,
     durability: config.durability ?? 'disk',
   });
-  return Object.defineProperty(store, BACKUP_PORT, { value: port });
+  return Object.defineProperties(store, {
+    [BACKUP_PORT]: { value: port },
+    [END_INLINE_SYNCS]: { value: (): void => void (isServed = true) },
+  });
 }

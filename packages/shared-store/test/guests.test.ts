@@ -11,6 +11,7 @@ import { SingleNodeEngine, type StoreTransaction } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 import { openShared, type SharedOptions, type SharedStore } from '@htkv/shared-store';
 import { has } from '@htkv/development/platform';
+import { endInlineSyncs } from '@htkv/engine/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { Session } from '../src/session.ts';
@@ -248,4 +249,20 @@ test('an idle watch survives an owner that compacts and closes', async () => {
   await owner.close();
   await guest.put('quiet', '');
   expect((await next).value).toMatchObject({ type: 'set' });
+});
+
+test('the owner may sync inline unless it has a guest or is served', async () => {
+  const opening = vi.spyOn(SingleNodeEngine, 'open');
+  onTestFinished(() => opening.mockRestore());
+  const dataDir = freshDirectory();
+  const owner = await open(dataDir);
+  const { inline } = (await (opening.mock.results[0]!.value as Promise<SingleNodeEngine>)).parts.committer;
+  expect(inline.mayBlock).not.toBe('never');
+  const guest = await open(dataDir);
+  await guest.get('key');
+  expect(inline.mayBlock).toBe('never');
+  await guest.close();
+  while (inline.mayBlock === 'never') await setImmediate();
+  endInlineSyncs(owner);
+  expect(inline.mayBlock).toBe('never');
 });

@@ -11,15 +11,21 @@ const FIRST_MS = 2 * QUICK_MS;
 const WEIGHT = 1 / 8;
 /** A commit that takes this long shows a disk that stalls. */
 const SLOW_MS = 10;
-/** How long syncs stay off the calling thread after a slow inline one. */
-const DISTRUST_MS = 60_000;
+/**
+ * After a slow inline sync, syncs stay off the calling thread for this multiple of its duration. Each further stall at least
+ * doubles that pause, unless inline syncs have been allowed for `PAUSE_MS_MAX` without one.
+ */
+const PAUSE_FACTOR = 20;
+const PAUSE_MS_MAX = 60_000;
 
 export class SyncTimes {
-  /** The option `inlineSync`. */
+  /** The option `inlineSync`, and a further condition that a layer above the engine may set. */
   isAllowed: boolean;
+  condition: (() => boolean) | undefined;
   readonly #now: () => number;
   #averageMs = FIRST_MS;
   #wasSlow = false;
+  #pauseMs = 0;
   #trustedFrom = -Infinity;
 
   /** `now` is a monotonic clock. */
@@ -29,7 +35,8 @@ export class SyncTimes {
   }
 
   get mayBlock(): CommitState['mayBlock'] {
-    if (!this.isAllowed || this.#wasSlow || this.#now() < this.#trustedFrom) return 'never';
+    if (!this.isAllowed || this.condition?.() === false) return 'never';
+    if (this.#wasSlow || this.#now() < this.#trustedFrom) return 'never';
     return this.#averageMs < QUICK_MS ? 'always' : 'untilThreadRuns';
   }
 
@@ -39,6 +46,9 @@ export class SyncTimes {
     const tookMs = now - beganAt;
     this.#wasSlow = tookMs >= SLOW_MS;
     if (isLoneWrite) this.#averageMs += (Math.min(tookMs, SLOW_MS) - this.#averageMs) * WEIGHT;
-    if (this.#wasSlow && route === 'inline') this.#trustedFrom = now + DISTRUST_MS;
+    if (!this.#wasSlow || route !== 'inline') return;
+    const doubledMs = beganAt - this.#trustedFrom < PAUSE_MS_MAX ? 2 * this.#pauseMs : 0;
+    this.#pauseMs = Math.min(PAUSE_MS_MAX, Math.max(PAUSE_FACTOR * tookMs, doubledMs));
+    this.#trustedFrom = now + this.#pauseMs;
   }
 }

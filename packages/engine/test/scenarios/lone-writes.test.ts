@@ -80,15 +80,21 @@ describe('a lone awaited write', () => {
     expect(await store.inlineOf(10)).toBe(10);
   });
 
-  test('is not for a minute after one slow sync', async () => {
+  test('is not for a pause after a slow sync, which doubles until the disk has not stalled for a minute', async () => {
     const store = new TimedStore();
     await store.inlineOf(20);
-    store.syncMs = 20;
-    expect(await store.inlineOf(5)).toBe(1);
-    store.syncMs = 0.1;
-    expect(await store.inlineOf(100)).toBe(0);
+    const stall = async (pauseMs: number): Promise<void> => {
+      store.syncMs = 20;
+      expect(await store.inlineOf(2)).toBe(1);
+      store.syncMs = 0.1;
+      store.clockMs += pauseMs - 50;
+      expect(await store.inlineOf(30)).toBe(0);
+      store.clockMs += 50;
+      expect(await store.inlineOf(3)).toBe(3);
+    };
+    for (let stalls = 0; stalls < 10; stalls += 1) await stall(Math.min(60_000, 400 * 2 ** stalls));
     store.clockMs += 60_000;
-    expect(await store.inlineOf(10)).toBe(10);
+    await stall(400);
   });
 
   test('is not beside another write, with the option off, or below a server', async () => {

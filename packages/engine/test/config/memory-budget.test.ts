@@ -57,7 +57,7 @@ test('the statistics name a budget that holds the log, until the engine has it',
   small.closeSync();
   const large = machine.open({ memoryBudget: memoryBudgetWanted });
   expect([memoryBudgetWanted, large.stats().memoryBudgetWanted]).toEqual([4 * MEBIBYTE, undefined]);
-  expect([budgetForLog(2 ** 40, MEBIBYTE), budgetForLog(2 ** 40, 2 ** 31)]).toEqual([
+  expect([budgetForLog(2 ** 40, MEBIBYTE, MEBIBYTE), budgetForLog(2 ** 40, 2 ** 31, 2 ** 31)]).toEqual([
     2047 * MEBIBYTE,
     undefined,
   ]);

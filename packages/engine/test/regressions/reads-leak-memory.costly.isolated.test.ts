@@ -22,7 +22,7 @@ test.for([
     { ...machine.environment, fileSystem: machine.disk },
   );
   for (let index = 0; index < keys; index += 1) {
-    engine.putSync(`${index}`, new Uint8Array(256));
+    engine.putSync(`${index}`, new Uint8Array(source === 'the file' ? 4000 : 256));
     // No garbage, so compaction does not bring the keys together.
     engine.putSync(`between ${index}`, new Uint8Array(10_000));
   }

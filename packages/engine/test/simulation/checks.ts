@@ -67,7 +67,8 @@ export function checkSnapshot(life: Life, { view, entries }: KeptSnapshot): void
 /** No background task has failed, and nothing has gone wrong in a callback. */
 export function checkHealth(life: Life): void {
   const { background, readOnlyReason, scrub, readCache, coldIndex } = life.engine.stats();
-  if (readCache.hits > 0) life.count('steps after hits of the read cache');
+  if (readCache.bytes > 0) life.count('steps with copies in the read cache');
+  if (life.engine.parts.store.context.ring.digestFrames > 0) life.count('steps with digests');
   if ((coldIndex?.coldKeys ?? 0) > 0) life.count('steps with evicted keys');
   if (life.violation !== undefined) throw new Error(life.violation);
   if (life.mayBePoisoned) return life.skip('health checks after a long stall');

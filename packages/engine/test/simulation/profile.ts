@@ -27,7 +27,7 @@ const KIB = 1024;
 
 export function profileOf(random: SeededRandom, kind: KindOfLife): Profile {
   const [fillsSegments, evictsKeys] = [kind === 'fills segments', kind === 'evicts keys'];
-  // Seven frames and a read cache, and each segment has pages of its own: the eighth segment evicts the first.
+  // There are seven frames, and each segment has pages of its own: the eighth segment evicts the first.
   const config = {
     memoryBudget: 1024 * KIB,
     maxSegmentSize: (fillsSegments ? 4 : random.pick([4, 4, 4, 16, 16, 64, 256])) * KIB,

@@ -22,7 +22,7 @@ const COMMON = [
   'syncs out of order',
   'rests',
   'crash images checked',
-  'steps after hits of the read cache',
+  'steps with copies in the read cache',
 ];
 
 test.runIf(IS_FULL_SCALE)('a store that has used all of its segments finds its way out', async () => {
@@ -48,4 +48,5 @@ test('an engine agrees with its model after every step of a life', async () => {
   const met = new Map<string, number>();
   await forSeeds('life', LIVES, (seed) => live(seed, met));
   expect(COMMON.filter((what) => (met.get(what) ?? 0) === 0)).toEqual([]);
+  if (IS_FULL_SCALE) expect(met.get('steps with digests')).toBeGreaterThan(0);
 });

@@ -21,7 +21,7 @@ export interface StoreMemory {
   /** Frames for pages of the log. */
   ring: ArrayBuffer | SharedArrayBuffer;
   /** The table of the read cache. The ring leaves as much of its own memory unused. */
-  readCache?: ArrayBuffer | SharedArrayBuffer;
+  cacheTable?: ArrayBuffer | SharedArrayBuffer;
   /** For each page of the address space, the frame that holds it; see `segment/page-ring.ts`. */
   pageTable: Int32Array;
   /** The state words of the hash index. */
@@ -72,7 +72,7 @@ export function planMemory(
   const orderedBytes = Math.max(TREE_BYTES_MIN, Math.min(orderedBytesMax, ORDERED_BYTES_FIRST));
   return {
     ring: give(frames * 2 ** pageLog2),
-    readCache: give(Math.ceil(frames * READ_CACHE_SHARE) * 2 ** pageLog2),
+    cacheTable: give(Math.ceil(frames * READ_CACHE_SHARE) * 2 ** pageLog2),
     pageTable: arrayOver(give(pageTableWords(pageLog2, addresses) * WORD_BYTES)),
     index: arrayOver(give(INDEX_WORDS * WORD_BYTES)),
     indexTables: { first: give(tableBytes), second: give(tableBytes) },
@@ -93,8 +93,8 @@ export function tablesOf({ indexTables }: StoreMemory): IndexTables {
  * The memory of the read cache. Throws `STORAGE_NOT_SHARED` for memory handed over by another version of the
  * store.
  */
-export function readCacheOf({ readCache }: StoreMemory): ArrayBuffer | SharedArrayBuffer {
-  return ofThisVersion(readCache);
+export function readCacheOf({ cacheTable }: StoreMemory): ArrayBuffer | SharedArrayBuffer {
+  return ofThisVersion(cacheTable);
 }
 
 function ofThisVersion<Part>(part: Part | undefined): Part {

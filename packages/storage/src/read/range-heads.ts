@@ -1,20 +1,19 @@
 /**
  * Caches the heads of ranges, their first keys, for ranges that this thread reads again and again, as the
- * consumer of a queue does. Each head follows the log by itself, so the ordered index can follow later and in
+ * consumer of a queue does. Each head follows the key journal by itself, so the ordered index can follow later and in
  * bulk, at a fraction of the cost for each key.
  *
  * Heads are private to a thread, so its death leaves nothing to repair. The caller holds the writer lock.
  */
-import { CodedError, equalBytes } from '@htkv/base';
+import { equalBytes } from '@htkv/base';
 
 import type { LogImage } from '../format/page-walk.ts';
 import { isDeleteAt, keyLengthAt, keyWordAt, systemAt } from '../format/record.ts';
 import type { IndexContext } from '../index/index-context.ts';
+import { KeyJournal } from '../index/ordered/key-journal.ts';
 import { compareKeys } from '../index/ordered/key-tree/compare-keys.ts';
 import { copyOfRange, type KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import { PackedKeys } from '../index/ordered/key-tree/packed-keys.ts';
-import type { LogLocation, VisitRecord } from '../index/walk/log-walk.ts';
-import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 
 /** Only reads of at most this many keys get a head. */
@@ -86,15 +85,15 @@ class RangeHead {
   /** Keys that were removed since they were listed, and bytes of those that were listed or added. */
   #removed = 0;
   #bytes = 0;
-  /** The end of the log that the keys reflect; undefined while they are not known. */
-  #followed: LogLocation | undefined;
-  #keyChanges = 0;
-  #unlogged = 0;
+  /** The count of key changes that the keys reflect; undefined while they are not known. */
+  #keyChanges: number | undefined;
+  #segmentsRemoved = 0;
   #listedAt = 0;
-  readonly #visit: VisitRecord = (image, from) => this.#apply(image, from);
+  readonly #journal: KeyJournal;
 
   constructor(context: IndexContext, range: KeyRange, reverse: boolean) {
     this.#context = context;
+    this.#journal = new KeyJournal(context.shared);
     this.#range = copyOfRange(range);
     this.#reverse = reverse;
   }
@@ -121,18 +120,17 @@ class RangeHead {
 
   /** Lists the keys again: twice as many as were removed from the previous list. */
   fill(limit: number): void {
-    const { index, walk, control } = this.#context;
+    const { index, control } = this.#context;
     const { ordered } = index;
     const most = Math.max(limit, Math.min(2 * this.#removed, this.#keysThatFit));
-    this.#followed = undefined;
+    this.#keyChanges = undefined;
     const keys = ordered.list(this.#range, this.#reverse, most, Number.POSITIVE_INFINITY).toArray();
     this.#last = keys[most - 1];
     this.#keys = keys.reverse();
     this.#removed = 0;
     this.#bytes = keys.reduce((bytes, key) => bytes + key.length, 0);
-    this.#followed = walk.end;
     this.#keyChanges = control.get(Field.keyChanges);
-    this.#unlogged = unloggedChanges(control);
+    this.#segmentsRemoved = control.get(Field.segmentsRemoved);
     this.#listedAt = control.get(Field.lastSequence);
   }
 
@@ -144,29 +142,26 @@ class RangeHead {
 
   /** Brings the keys up to date; false if they have to be listed again. */
   #follow(): boolean {
-    const { walk, control } = this.#context;
-    const followed = this.#followed;
-    if (followed === undefined || this.#unlogged !== unloggedChanges(control)) return false;
-    const keyChanges = control.get(Field.keyChanges);
-    if (keyChanges === this.#keyChanges) return true;
-    this.#followed = undefined;
+    const { ring, control } = this.#context;
+    const first = this.#keyChanges;
+    const end = control.get(Field.keyChanges);
+    if (first === end) return true;
+    this.#keyChanges = undefined;
+    if (first === undefined || end - first > RECORDS_MAX || !this.#journal.covers(first, end)) return false;
+    // The addresses of a removed segment may have been reused.
+    if (control.get(Field.segmentsRemoved) !== this.#segmentsRemoved) return false;
     if (control.get(Field.lastSequence) - this.#listedAt > WRITES_MAX) return false;
-    try {
-      const reached = walk.visit(followed, RECORDS_MAX, this.#visit);
-      if (reached === undefined || !walk.isEnd(reached) || this.#bytes > 2 * BYTES_MAX) return false;
-      this.#followed = reached;
-    } catch (error) {
-      // Listing the keys reports damage.
-      if (error instanceof CodedError) return false;
-      throw error;
+    for (let change = first; change < end; change += 1) {
+      const at = ring.findWord(this.#journal.addressOf(change));
+      if (at < 0 || this.#bytes > 2 * BYTES_MAX) return false;
+      this.#apply(ring, at);
     }
-    this.#keyChanges = keyChanges;
+    this.#keyChanges = end;
     return true;
   }
 
-  /** Adds or removes the key of a record that is its newest. */
-  #apply({ bytes, words }: LogImage, offset: number): void {
-    const at = offset >>> 2;
+  /** Adds or removes the key of the record at word `at`. */
+  #apply({ bytes, words }: LogImage, at: number): void {
     if (systemAt(words, at) !== this.#range.system) return;
     const from = keyWordAt(words, at) * 4;
     const length = keyLengthAt(words, at);
@@ -201,11 +196,6 @@ class RangeHead {
     if (lower !== undefined && compare(bytes, from, length, lower) < (lowerInclusive ? 0 : 1)) return false;
     return upper === undefined || compare(bytes, from, length, upper) <= (upperInclusive ? 0 : -1);
   }
-}
-
-/** Grows with each change of keys that no record shows: a rollback, or a key whose delete compaction has dropped. */
-function unloggedChanges(control: ControlBlock): number {
-  return control.get(Field.rollbacks) + control.get(Field.keysDropped);
 }
 
 function compare(bytes: Uint8Array, from: number, length: number, key: Uint8Array): number {

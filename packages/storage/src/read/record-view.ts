@@ -263,14 +263,9 @@ export class RecordView {
   }
 
   /** Moves the reader to the newest visible record of `key`. */
-  #look(
-    key: Uint8Array,
-    version: number,
-    upTo: number,
-    word: number = this.#index.findDirectly(key, this.system),
-  ): Look {
-    const { cache } = this.#reader;
-    if (cache.needsPage && word === DirectResult.unknown) cache.tryAddPage();
+  #look(key: Uint8Array, version: number, upTo: number, directWord?: number): Look {
+    const word = directWord ?? this.#index.findDirectly(key, this.system);
+    if (word === DirectResult.unknown) this.#reader.cache.tryAddPage();
     if (this.#index.findAfter(word, key) === 0) return Look.absent;
     const isPending = (version & 1) === 1;
     return isPending || upTo !== NEWEST ? this.#skipInvisible(isPending, upTo) : Look.found;

@@ -36,9 +36,9 @@ test('the ring ends below 2 GiB whatever the budget, since its offsets are signe
   }
 });
 
-test('each page of 64 GiB has its entry in the table', () => {
-  expect(plan(20, 1, 10_240).pageTable.buffer.byteLength).toBe(4 * (2 ** 36 / 2 ** 20));
-  expect(plan(17, 1, 10_240).pageTable.buffer.byteLength).toBe(4 * (2 ** 36 / 2 ** 17));
+test('each page of 64 GiB has its two entries in the table, beside those of the read cache', () => {
+  expect(plan(20, 1, 10_240).pageTable.buffer.byteLength).toBe(8 * (2 ** 36 / 2 ** 20) + 132 * 1024);
+  expect(plan(17, 1, 10_240).pageTable.buffer.byteLength).toBe(8 * (2 ** 36 / 2 ** 17) + 132 * 1024);
 });
 
 test('both indexes begin with what they may take, and with a mebibyte each if that is more', () => {

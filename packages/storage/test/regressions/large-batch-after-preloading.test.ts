@@ -28,8 +28,7 @@ test('a batch of half the memory is written after the log was preloaded', () => 
   for (const preload = store.preload(); preload.step(2 ** 20););
   store.apply(sets('new', 16));
   store.commit(true);
-  const { residentBytes, readCache } = store.stats();
-  expect(residentBytes + readCache.budget).toBe(OPTIONS.memoryBudget);
+  expect(store.stats().residentBytes).toBe((7 / 8) * OPTIONS.memoryBudget);
   const reopened = openTrialStore({ ...OPTIONS, fileSystem: fileSystem.killed() });
   for (const each of [store, reopened]) {
     expect([each.read(utf8('old 40'))?.value[0], each.read(utf8('new 15'))?.value[0]]).toEqual([40, 15]);

@@ -11,10 +11,10 @@ import { ControlMemory, controlBytes } from '../../src/threads/shared-memory.ts'
 import { RecordType } from '../../src/format/record.ts';
 import { LookupKey } from '../../src/index/hash/lookup-key.ts';
 import { LogReader } from '../../src/index/reader/log-reader.ts';
-import { ReadCache } from '../../src/index/reader/read-cache.ts';
 import { PageRing } from '../../src/segment/page-ring.ts';
 import { SegmentTable } from '../../src/segment/segment-table.ts';
 import { encodeRecord } from '../format/encode-record.ts';
+import { openTrialStore } from '../trial-store.ts';
 
 const PAGE_LOG2 = 20;
 const PAGE_UNITS = 2 ** (PAGE_LOG2 - 4);
@@ -47,7 +47,7 @@ test('a record past the first 4 GiB of memory holds its key', () => {
     new SegmentTable(new MemoryFileSystem(), '/', control),
     ring,
     lookup,
-    new ReadCache(new ArrayBuffer(4096)),
+    openTrialStore({ fileSystem: new MemoryFileSystem() }).context.reader.cache,
   );
   expect(reader.matches(address)).toBe(true);
   expect(ring.findWord(address) * 4).toBe(ring.at(address));

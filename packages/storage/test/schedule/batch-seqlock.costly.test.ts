@@ -60,6 +60,8 @@ async function loadParts(change?: Change): Promise<Parts> {
     source('index/hash/cell-writer.ts'),
     source('index/hash/direct-lookup.ts'),
     source('threads/memory-order.ts'),
+    // Calls are stepped by name. These two belong to the stand-in for the key index.
+    { path: 'key-index', source: 'function findDirectly() { find(); } function findAfter() { find(); }' },
   ]);
   return Object.assign({}, ...loaded) as Parts;
 }
@@ -94,6 +96,7 @@ class Store {
     bytes: new Uint8Array(this.#words.buffer),
     pageBytes: this.#words.length * 4,
     evictions: 0,
+    noteUse: (): void => undefined,
     findWord: (address: number): number => address * RECORD_WORDS,
   };
   /** A record's address is one more than its index. */
@@ -196,7 +199,7 @@ class Thread {
     const direct = new parts.DirectLookup(cells, ring as unknown as PageRing, lookup as unknown as LookupKey);
     const index = {
       direct,
-      find: (key: Uint8Array): Steps<number> => {
+      findAfter: (_word: number, key: Uint8Array): Steps<number> => {
         reader.lookup = key[0]!;
         return table.find(hashOf(reader.lookup), reader);
       },

@@ -177,10 +177,10 @@ export class SharedStoreTemplate {
     for (const [index, buffer] of this.#buffers.entries()) {
       new Uint8Array(this.#copies[index]!).set(new Uint8Array(buffer));
     }
-    const [ring, readCache, pageTable, words, first, second, ordered, control] = this.#copies;
+    const [ring, cacheTable, pageTable, words, first, second, ordered, control] = this.#copies;
     const memory = {
       ring: ring!,
-      readCache: readCache!,
+      cacheTable: cacheTable!,
       pageTable: arrayOver(pageTable!),
       index: arrayOver(words!),
       indexTables: { first: first!, second: second! },

@@ -129,7 +129,12 @@ export class OrderedIndex implements SavableOrder {
 
   beginSave(): OrderProgress | undefined {
     this.#takeSaved();
-    return this.#isBegun ? (this.#counted = this.#progress.read()) : undefined;
+    if (!this.#isBegun) return undefined;
+    const { walk, control } = this.#context;
+    const progress = this.#progress.read();
+    if (progress.changes === control.get(Field.keyChanges))
+      this.#progress.write({ ...progress, ...walk.end });
+    return (this.#counted = this.#progress.read());
   }
 
   visitLeaves(

@@ -132,7 +132,7 @@ export class PageDigests {
   #make(segment: Segment, address: number): number {
     const { ring, shared, randomBytes } = this.#context;
     const offset = ring.addresses.offsetOf(address);
-    if (this.#freeWords === 0 && this.#isAtLimit) return -1;
+    if (this.#freeWords === 0 && !this.#freeFrame()) return -1;
     try {
       this.#page.loadWhole(segment, offset, false);
     } catch (error) {
@@ -184,8 +184,9 @@ export class PageDigests {
     return entries.subarray(0, used);
   }
 
-  get #isAtLimit(): boolean {
-    return this.#ring.digestFrames + 1 > this.#ring.frames * RING_SHARE_MAX;
+  #freeFrame(): boolean {
+    const { ring, segments } = this.#context;
+    return ring.digestFrames + 1 <= ring.frames * RING_SHARE_MAX && ring.freeFrame(segments.last);
   }
 
   /** The space that is left in the newest frame of digests. */
@@ -195,11 +196,11 @@ export class PageDigests {
   }
 
   #reserve(count: number): number {
-    const { ring, shared, segments } = this.#context;
+    const { ring, shared } = this.#context;
     let at = shared.words[Word.nextDigest]!;
     if (count > this.#freeWords) {
       shared.words[Word.nextDigest] = 0;
-      if (this.#isAtLimit || !ring.freeFrame(segments.last)) return -1;
+      if (!this.#freeFrame()) return -1;
       at = ring.enterDigests();
     }
     shared.words[Word.nextDigest] = at + count;

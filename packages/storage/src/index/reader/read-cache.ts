@@ -11,7 +11,7 @@
  * and writes the cell last, so a thread that dies leaves nothing to repair.
  *
  * ```
- * | hits and misses of each thread | ghosts: addresses that were read once | buckets of four cells |
+ * | hits and misses of each thread | ghosts: addresses that were read once | buckets of eight cells |
  * ```
  */
 import { copyWords } from '../../base/copy-words.ts';
@@ -42,7 +42,7 @@ const Counter = { hits: 0, misses: 1 } as const;
 const GHOSTS = 2 * THREAD_SLOTS * THREAD_DOUBLES;
 const GHOST_SHARE = 1 / 16;
 const GHOST_FACTOR = 0x9e3779b1 | 0;
-const WAYS = 4;
+const WAYS = 8;
 const POSITIONS = 2 ** 31;
 /** The bits of an address that fit into a cell beside a position. */
 const TAG_MASK = 2 ** 22 - 1;
@@ -61,6 +61,8 @@ export class ReadCache {
   readonly #ghostShift: number;
   readonly #table: number;
   readonly #bucketsPerHash: number;
+  /** Sink for prefetch reads, so that the JIT does not remove them. */
+  readonly #prefetched = new Float64Array(1);
 
   constructor(memory: ArrayBuffer | SharedArrayBuffer, context: SegmentContext) {
     this.#context = context;
@@ -81,6 +83,11 @@ export class ReadCache {
     return { budget: frames * pageBytes, bytes, hits, misses, hitRate: hits / Math.max(1, hits + misses) };
   }
 
+  /** @internal Loads the bucket of a key, so that this cache miss overlaps with that of the hash index. */
+  prefetch(keyHash: number): void {
+    if (this.#shared[HEAD] !== 0) this.#prefetched[0] = this.#doubles[this.#bucket(keyHash)]!;
+  }
+
   /** @internal Word of the ring at which the copy of the record at `address` begins, or -1. Valid until a page is evicted. */
   findWord(address: number, keyHash: number): number {
     const word = this.#shared[HEAD] === 0 ? -1 : this.#find(address, keyHash);
@@ -95,22 +102,18 @@ export class ReadCache {
 
   /** @internal Counts a miss, and copies the verified record at word `from` of `source` if it was read before. Evicts nothing. */
   offer(segment: Segment, address: number, source: Int32Array, from: number): void {
-    this.#doubles[this.#counters + Counter.misses]! += 1;
-    const hash = Math.imul(address, GHOST_FACTOR);
-    const ghost = GHOSTS + (hash >>> this.#ghostShift);
-    const isRepeated = this.#words[ghost] === hash;
-    this.#words[ghost] = hash;
+    const misses = (this.#doubles[this.#counters + Counter.misses]! += 1);
     const { session } = this.#context;
-    if (!isRepeated || !session.enterIfFree()) return;
+    if (!this.#wasRead(address, misses) || !session.enterIfFree()) return;
     // A reader without the lock may follow a stale address to a record that is rolled back and overwritten later.
     if (segment.isCommitted(this.#ring.addresses.offsetOf(address))) this.#add(address, source, from);
     session.leave();
   }
 
-  /** @internal {@link addPage} before a read, if no thread holds the writer lock. */
+  /** @internal {@link addPage} before a read, if one is needed and no thread holds the writer lock. */
   tryAddPage(): void {
     const { session } = this.#context;
-    if (session.isEntered || !session.enterIfFree()) return;
+    if (!this.needsPage || session.isEntered || !session.enterIfFree()) return;
     this.addPage();
     session.leave();
   }
@@ -145,6 +148,16 @@ export class ReadCache {
   get #freeBytes(): number {
     const head = this.#shared[HEAD]!;
     return this.#ring.findCopy(head) >= 0 ? this.#ring.pageBytes - (head & 0xffff) * UNIT_BYTES : 0;
+  }
+
+  /** Returns whether `address` has a ghost, and gives it one. */
+  #wasRead(address: number, misses: number): boolean {
+    const hash = Math.imul(address, GHOST_FACTOR);
+    const at = GHOSTS + (hash >>> this.#ghostShift);
+    const ghost = this.#words[at];
+    // One ghost in four stays, or two records that share one and are read in turn would never be cached.
+    if (ghost === 0 || Math.imul(hash ^ misses, GHOST_FACTOR) >>> 30 !== 0) this.#words[at] = hash;
+    return ghost === hash;
   }
 
   #bucket(keyHash: number): number {

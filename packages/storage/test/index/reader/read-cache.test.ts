@@ -1,103 +1,136 @@
 /**
  * Proves that the read cache spares repeated reads of files, keeps what is read often through scans, and never returns
- * another record than the file has: not after a slot was reused, its memory was damaged, or a thread died or was
- * overtaken inside it. The budget is the smallest: 28 KiB of probation and 84 KiB of main queue, for records of 256 bytes.
+ * another record than the file has: not after a slot or a position was reused, or a thread died or was overtaken inside it.
  */
-import { utf8 } from '@htkv/base';
-import { RUN_SEED, tryWithSeed } from '@htkv/development/trials';
 import type { LogStore, RecordWrite } from '@htkv/storage';
-import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
+import { EVERY_KEY } from '@htkv/storage/internal';
+import { MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { ColdReader } from '../../../src/index/reader/cold-reader.ts';
-import { readCacheOf } from '../../../src/index/store-memory.ts';
+import { COPY_PAGES } from '../../../src/segment/page-ring.ts';
+import { Word } from '../../../src/threads/shared-memory.ts';
 import { DyingThread } from '../../threads/dying-thread.ts';
-import { SharedStoreTemplate } from '../../threads/shared-store.ts';
 import { openTrialStore } from '../../trial-store.ts';
+import {
+  BUDGET,
+  COLD_KEYS,
+  evictAll,
+  keyOf,
+  OPTIONS,
+  PAGE_BYTES,
+  runDying,
+  scattered,
+  set,
+  template,
+  textOf,
+} from './cold-store.ts';
 
-const BUDGET = 2 ** 20;
-const OPTIONS = { memoryBudget: BUDGET, maxSegmentSize: 2 ** 18, indexBytesMax: 2 ** 20 };
-/** Keys whose records have left the ring. */
-const COLD_KEYS = 4000;
-
-const keyOf = (index: number): Uint8Array => utf8(`key ${String(index).padStart(5, '0')}`);
-const textOf = (index: number, version: number): string => `value ${version} of ${index} `.padEnd(192, '.');
-
-function set(index: number, version = 1, value: Uint8Array = utf8(textOf(index, version))): RecordWrite {
-  return { type: 'set', key: keyOf(index), value, version, timestamp: 0 };
-}
-
-/** Writes more than the ring holds. */
-function evictAll(store: LogStore): void {
-  for (let index = 0; index < 40; index += 1) store.apply([set(90_000 + index, 1, new Uint8Array(30_000))]);
-  store.commit(true);
-}
-
-const template = new SharedStoreTemplate(OPTIONS, (store) => {
-  for (let index = 0; index < COLD_KEYS; index += 1) store.apply([set(index)]);
-  evictAll(store);
-});
-
-/** `count` of the cold keys, from the `first` on, in an order that read-ahead does not follow. */
-function scattered(first: number, count: number): number[] {
-  return Array.from({ length: count }, (_, index) => ((first + index) * 1237) % COLD_KEYS);
-}
+const textIn = (store: LogStore, index: number): string | undefined =>
+  store.view.text(keyOf(index), () => false);
 
 /** Reads and checks the keys, and returns how many the cache did not have. */
 function missesFor(store: LogStore, indices: readonly number[], version = 1): number {
   const before = store.stats().readCache.misses;
-  const decoder = new TextDecoder();
-  const texts = indices.map((index) => decoder.decode(store.read(keyOf(index))?.value));
-  expect(texts).toEqual(indices.map((index) => textOf(index, version)));
+  expect(indices.map((index) => textIn(store, index))).toEqual(
+    indices.map((index) => textOf(index, version)),
+  );
   return store.stats().readCache.misses - before;
 }
 
-test('a record is read from its file once, whichever thread reads it next', () => {
+/** Reads keys until the cache has them. A record that finds no page, or loses its ghost, takes further reads. */
+function cache(store: LogStore, indices: readonly number[]): void {
+  for (let from = 0; from < indices.length; from += 10) {
+    for (let round = 0; round < 8; round += 1) missesFor(store, indices.slice(from, from + 10));
+  }
+}
+
+/** The next page of the cache takes the last serial number, or with `left` 0 has none. */
+function skipSerials(store: LogStore, left: number): void {
+  store.context.shared.words[Word.nextCopy] = (COPY_PAGES - 1 - left) << 16;
+}
+
+test('a record is read from its file twice, whichever thread reads it next', () => {
   const shared = template.copy();
   const [one, other] = [shared.join().store, shared.join().store];
   const hot = scattered(0, 50);
-  expect(one.stats().readCache).toEqual({ budget: BUDGET / 8, bytes: 0, hits: 0, misses: 0, hitRate: 0 });
-  expect(missesFor(one, hot)).toBe(50);
-  expect(one.stats().readCache.bytes).toBe(50 * 256);
-  for (let round = 0; round < 3; round += 1) missesFor(other, hot);
-  expect(other.stats()).toMatchObject({ coldReads: 0, readCache: { hits: 150, misses: 50, hitRate: 0.75 } });
+  expect(one.stats().readCache).toEqual({
+    budget: BUDGET - PAGE_BYTES,
+    bytes: 0,
+    hits: 0,
+    misses: 0,
+    hitRate: 0,
+  });
+  expect([1, 2, 3].map(() => missesFor(one, hot))).toEqual([50, 50, 1]);
+  missesFor(other, hot);
+  expect(other.stats()).toMatchObject({
+    coldReads: 0,
+    readCache: { bytes: 50 * 256, hits: 99, misses: 101, hitRate: 0.495 },
+  });
 });
 
-test('records that were read twice outlast scans, even those that read each record twice in a row', () => {
+test.for<[string, (store: LogStore, keys: Uint8Array[]) => readonly (Uint8Array | undefined)[]]>([
+  ['entries', (store, keys) => keys.map((key) => store.read(key)?.value)],
+  ['groups', (store, keys) => store.many.values(keys, () => false)],
+  ['ranges', (store, keys) => store.collectEntries(EVERY_KEY, false, keys.length, true).values],
+  ['reads under the lock', (store, keys) => store.withLock(() => keys.map((key) => store.read(key)?.value))],
+])('%s fill the cache and use it', ([, read]) => {
   const { store } = template.copy().join();
-  const hot = scattered(0, 50);
-  missesFor(store, [...hot, ...hot]);
-  const all = Array.from({ length: COLD_KEYS }, (_, index) => index);
-  missesFor(store, [...all, ...all.flatMap((index) => [index, index])]);
-  expect(missesFor(store, hot)).toBe(0);
+  const indices = [0, 1, 2, 3, 4];
+  const misses = Array.from({ length: 4 }, () => {
+    const texts = read(store, indices.map(keyOf)).map((value) => Buffer.from(value!).toString());
+    expect(texts).toEqual(indices.map((index) => textOf(index, 1)));
+    return store.stats().readCache.misses;
+  });
+  expect([misses[0], misses[3]! - misses[2]!]).toEqual([5, 0]);
 });
 
-test('a cycle of more records than probation holds is cached, and gives way to the next one', () => {
+test('a scan adds nothing, even if it reads each record twice in a row', () => {
   const { store } = template.copy().join();
-  const always = scattered(3000, 20);
-  missesFor(store, [...always, ...always]);
-  for (const first of [0, 1000, 2000]) {
-    const misses = Array.from({ length: 6 }, () => {
-      for (let from = first; from < first + 150; from += 50) {
-        missesFor(store, scattered(from, 50));
-        expect(missesFor(store, always)).toBe(0);
-      }
-      return store.stats().readCache.misses;
-    });
-    // A few records compete for the last cell of a bucket.
-    expect(misses[5]! - misses[4]!).toBeLessThan(15);
+  expect(
+    missesFor(
+      store,
+      scattered(0, COLD_KEYS).flatMap((index) => [index, index]),
+    ),
+  ).toBe(COLD_KEYS);
+  expect(store.stats().readCache.bytes).toBe(0);
+});
+
+test('a hot set of half the budget is cached, and gives way to the next one and to the log', () => {
+  const { store } = template.copy().join();
+  for (const hot of [scattered(0, 2000), scattered(2000, 2000)]) {
+    cache(store, hot);
+    // The last miss of a group is read again directly, which does not count.
+    for (let round = 0; round < 8; round += 1) missesFor(store, hot);
+    expect(missesFor(store, hot)).toBe(0);
+    const { residentBytes, readCache } = store.stats();
+    expect([residentBytes + readCache.bytes, readCache.bytes >= 2000 * 256]).toEqual([
+      BUDGET - PAGE_BYTES,
+      true,
+    ]);
   }
+  evictAll(store);
+  expect(store.stats().readCache.bytes).toBe(0);
 });
 
-test('pages and cache together stay within the budget', () => {
+test('a hot set is cached although it is read in a cycle', () => {
   const { store } = template.copy().join();
-  for (let first = 0; first < COLD_KEYS; first += 50) {
-    missesFor(store, [...scattered(first, 50), ...scattered(first, 50)]);
-  }
-  const { residentBytes, readCache } = store.stats();
-  expect(residentBytes + readCache.budget).toBe(BUDGET);
-  expect(readCache.bytes).toBeGreaterThan(0.8 * readCache.budget);
-  expect(readCache.bytes).toBeLessThan(readCache.budget);
+  const misses = Array.from({ length: 16 }, () => missesFor(store, scattered(0, 2500)));
+  expect(misses.at(-1)).toBeLessThan(50);
+});
+
+test('copies do not evict records that are not written yet', () => {
+  const { store } = template.copy().join();
+  store.apply([set(7000)]);
+  cache(store, scattered(0, COLD_KEYS));
+  expect(missesFor(store, [7000])).toBe(0);
+});
+
+test('reads do not wait while another thread holds the writer lock, and add nothing', () => {
+  const shared = template.copy();
+  const { store } = shared.join();
+  cache(store, scattered(0, 10));
+  shared.join().store.withLock(() => cache(store, scattered(0, 20)));
+  expect(store.stats().readCache.bytes).toBe(10 * 256);
 });
 
 test('a batch may still take all frames of the budget but two', () => {
@@ -118,34 +151,39 @@ test('a batch may still take all frames of the budget but two', () => {
 test('an address in a reused slot gives the new record', () => {
   const shared = template.copy();
   const { store } = shared.join();
-  const { index: keys } = shared.context();
-  const addressOf = (index: number): number => keys.find(keyOf(index), undefined);
+  const { ring, index: keys } = store.context;
   const all = Array.from({ length: 1100 }, (_, index) => index);
-  missesFor(store, all.slice(0, 50));
-  const cached = new Set(all.slice(0, 50).map(addressOf));
+  const address = keys.find(keyOf(0), undefined);
+  const snapshot = store.snapshot(0);
   for (const index of all) store.apply([set(index, 2)]);
+  for (const index of [0, 1, 0, 1, 0, 1]) store.withLock(() => snapshot.entry(keyOf(index)));
+  snapshot.release();
   for (const pass = store.compactor.begin(true); pass.step(););
-  store.commit(true);
   // A thread that has just attached takes the lowest free slot.
   const later = shared.join().store;
-  for (const index of all) later.apply([set(index, 3)]);
-  const heirs = all.filter((index) => cached.has(addressOf(index)));
-  evictAll(later);
-  expect(missesFor(store, heirs, 3)).toBe(50);
+  later.withLock(() => later.log.seal());
+  later.apply([set(0, 3)]);
+  later.withLock(() => later.log.seal());
+  ring.forget(address, 1);
+  expect([store.stats().readCache.bytes, keys.find(keyOf(0), undefined)]).toEqual([2 * 256, address]);
+  expect(textIn(store, 0)).toBe(textOf(0, 3));
 });
 
 test('a record beyond the committed part of its segment is not cached', () => {
-  const { index, segments, ring, reader } = template.copy().context();
+  const { store } = template.copy().join();
+  const { index, segments } = store.context;
   const address = index.find(keyOf(7), undefined);
-  const [segment, offset] = [
-    segments.at(segments.addresses.slotOf(address)),
-    segments.addresses.offsetOf(address) + 256,
-  ];
+  const segment = segments.at(segments.addresses.slotOf(address));
   const { chain, lastSequence, recordCount, deleteCount } = segment;
-  segment.extend({ bytes: offset, chain, lastSequence, recordCount, deleteCount });
-  new ColdReader(ring, reader.cache).read(segment, offset);
-  expect(reader.cache.read(segment, offset)).toBe(false);
-  expect(reader.cache.read(segment, offset - 256)).toBe(true);
+  segment.extend({
+    bytes: segments.addresses.offsetOf(address),
+    chain,
+    lastSequence,
+    recordCount,
+    deleteCount,
+  });
+  cache(store, [6, 7, 8]);
+  expect([missesFor(store, [6]), missesFor(store, [7, 7, 8])]).toEqual([0, 3]);
 });
 
 test('a damaged record is refused every time, and a copy from before the damage is good', () => {
@@ -153,7 +191,7 @@ test('a damaged record is refused every time, and a copy from before the damage 
   const store = openTrialStore({ ...OPTIONS, fileSystem });
   store.apply([set(1), set(2, 1, new Uint8Array(20_000)), set(3)]);
   evictAll(store);
-  missesFor(store, [1]);
+  for (const index of [1, 2, 1, 2, 1]) store.read(keyOf(index));
   const { path } = store.stats().segments[0]!;
   for (const index of [1, 3]) {
     fileSystem.corrupt(path, Buffer.from(fileSystem.bytesOf(path)).indexOf(textOf(index, 1)), 1);
@@ -164,44 +202,53 @@ test('a damaged record is refused every time, and a copy from before the damage 
   }
 });
 
-test('whatever overwrites the memory of the cache, reads are right', () => {
-  const seed = `read cache ${RUN_SEED}`;
-  const random = new SeededRandom(seed);
-  const shared = template.copy();
-  const { store } = shared.join();
-  const words = new Int32Array(readCacheOf(shared.memory));
-  const somewhere = (): number => random.below(random.pick([32, 4096, words.length, words.length]));
-  tryWithSeed(seed, () => {
-    for (let round = 0; round < 40; round += 1) {
-      for (let count = 0; count < 100; count += 1) {
-        words[somewhere()] = random.pick([
-          words[somewhere()]!,
-          random.below(2 ** 16),
-          -random.below(2 ** 31),
-        ]);
-      }
-      missesFor(store, scattered(random.below(100), 100));
-    }
-  });
+test('the cache begins again when its positions are used up', () => {
+  const { store } = template.copy().join();
+  cache(store, scattered(0, 10));
+  skipSerials(store, 1);
+  cache(store, scattered(10, 500));
+  expect(missesFor(store, scattered(0, 510))).toBe(0);
+  store.context.ring.forgetSlot(0);
+  cache(store, scattered(510, 100));
+  expect(store.context.shared.words[Word.nextCopy]! >>> 16).toBe(1);
+  expect([missesFor(store, scattered(550, 60)), missesFor(store, scattered(0, 510))]).toEqual([0, 510]);
 });
 
-test('a thread may die, or be lapped by another, at any instruction in the cache', () => {
-  const shared = template.copy();
-  const survivor = shared.join().store;
-  const newThread = (): [DyingThread, LogStore] => {
-    const thread = new DyingThread([readCacheOf(shared.memory)]);
-    return [thread, shared.join({ build: (make) => thread.build(make) }).store];
-  };
-  // Two misses and a promotion take about 200 instructions.
-  for (let step = 1; step < 210; step += 13) {
-    const [dying, lapped] = [scattered(step * 4, 2), scattered(step * 4 + 2, 2)];
-    const [thread, store] = newThread();
-    expect(thread.run(step, () => missesFor(store, [...dying, ...dying]))).toBe(true);
-    const [slow, slowStore] = newThread();
+test.for([1, 0])(
+  'a thread may die at any instruction while it adds a record, with %i serial numbers left',
+  (left) => {
+    const added = scattered(10, 2);
+    for (let step = 1, hasDied = true; hasDied; step += 1) {
+      const shared = template.copy();
+      const { store } = shared.join();
+      cache(store, scattered(0, 10));
+      missesFor(store, added);
+      skipSerials(store, left);
+      hasDied = runDying(shared, step, (dying) => added.map((index) => textIn(dying, index)));
+      // Before the repair, and after it.
+      missesFor(store, scattered(0, 12));
+      store.apply([set(7000)]);
+      for (let round = 0; round < 2; round += 1) cache(store, scattered(0, 20));
+      expect(missesFor(store, [7000, ...scattered(0, 20)])).toBe(0);
+    }
+  },
+);
+
+test('a reader may be overtaken at any instruction by a thread that reuses the frame of its copy', () => {
+  for (let step = 1, isReached = true; isReached; step += 1) {
+    const shared = template.copy();
+    const other = shared.join().store;
+    cache(other, scattered(0, 10));
+    const slow = new DyingThread(shared.buffers);
+    const { store } = shared.join({ build: (make) => slow.build(make) });
     const overtake = (): void => {
-      if (slow.steps === step) missesFor(survivor, scattered(1000 + step, 130));
+      if (slow.steps !== step) return;
+      for (const first of [100, 200]) {
+        skipSerials(other, 0);
+        cache(other, scattered(first, 10));
+      }
     };
-    slow.run(Infinity, () => missesFor(slowStore, [...lapped, ...lapped]), overtake);
-    missesFor(survivor, [...dying, ...lapped, ...scattered(1000 + step, 130).toReversed()]);
+    slow.run(Infinity, () => expect(textIn(store, 0)).toBe(textOf(0, 1)), overtake);
+    isReached = slow.steps >= step;
   }
 });

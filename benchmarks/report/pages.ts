@@ -13,7 +13,9 @@ const SUMMARY: readonly (readonly [table: string, title: string, label: string])
   ['applications', 'A: 50 % updates', 'half gets, half updates'],
   ['bytes', 'durable puts, 1,000 in flight', 'durable puts, 1,000 in flight'],
   ['bytes', 'durable puts, one at a time', 'durable puts, one at a time'],
-  ['large', 'uniform gets', 'gets beyond the memory budget'],
+  ['large', 'gets of a hot 8 % (109 MB)', 'hot gets beyond the memory budget'],
+  ['limited', 'sustained overwrites', 'overwrites, 512 MiB for each store'],
+  ['large', 'uniform gets', 'uniform gets beyond the memory budget'],
   ['large', 'scans of 50', 'scans beyond the memory budget'],
   ['applications', 'opening after the load', 'opening'],
 ];

@@ -20,6 +20,8 @@ import { TREE_BYTES_MIN } from './ordered/key-tree/tree-nodes.ts';
 export interface StoreMemory {
   /** Frames for pages of the log. */
   ring: ArrayBuffer | SharedArrayBuffer;
+  /** @deprecated Never set. Versions up to 0.4.0 require it, and so refuse this memory. */
+  readCache?: ArrayBuffer | SharedArrayBuffer;
   /** The table of the read cache. The ring leaves as much of its own memory unused. */
   cacheTable?: ArrayBuffer | SharedArrayBuffer;
   /** For each page of the address space, the frame that holds it; see `segment/page-ring.ts`. */

@@ -23,7 +23,9 @@ const below = (end: number): number => Math.floor(random() * end);
 const anyKey = (): Data => keyOf(below(keys), 'text');
 const hotKeys = Math.ceil(keys / 100);
 const getHot = (rank: number): undefined => check(store.get(keyOf(scatter(rank, keys), 'text')));
-const overwrite = (): undefined => void store.put(anyKey(), values[below(values.length)]!);
+const overwrite = (): undefined => {
+  store.put(anyKey(), values[below(values.length)]!);
+};
 
 await store.prepare?.('plain');
 // Three passes over the hot keys, unless that takes too long.

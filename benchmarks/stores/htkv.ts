@@ -6,9 +6,9 @@ import type { Encoding, EngineOptions, Store } from './store.ts';
 export async function open(
   dataDir: string,
   encoding: Encoding,
-  { isMemoryLimited: _, ...options }: EngineOptions = {},
+  { historyMs, memoryBudget }: EngineOptions = {},
 ): Promise<Store> {
-  return storeOf(await SingleNodeEngine.open({ dataDir, ...options }), encoding);
+  return storeOf(await SingleNodeEngine.open({ dataDir, historyMs, memoryBudget }), encoding);
 }
 
 export function storeOf(engine: SingleNodeEngine, encoding: Encoding): Store {

@@ -19,8 +19,8 @@ export async function open(
     ? ({ name: 'data', encoding: 'string' } as const)
     : ({ name: 'data', encoding: 'binary', keyEncoding: 'binary' } as const);
   let useWritemap = !isMemoryLimited;
-  const openRoot = (): RootDatabase =>
-    openEnvironment({ path, noMemInit: true, useWritemap, noReadAhead: isMemoryLimited });
+  const flags = { noMemInit: true, noReadAhead: isMemoryLimited };
+  const openRoot = (): RootDatabase => openEnvironment({ path, useWritemap, ...flags });
   let root = openRoot();
   let database = root.openDB<Data, Data>(options);
   // The cache is not enough: it can evict a string whose put is not committed, and a get then returns the old one.

@@ -196,7 +196,12 @@ class Thread {
     const { ring } = store;
     const isKeyAt = (_: unknown, at: number): boolean => store.at(at / RECORD_WORDS).key === reader.lookup;
     const lookup = { hash: 0, isKeyAt };
-    const direct = new parts.DirectLookup(cells, ring as unknown as PageRing, lookup as unknown as LookupKey);
+    const direct = new parts.DirectLookup(
+      cells,
+      ring as unknown as PageRing,
+      lookup as unknown as LookupKey,
+      undefined as never,
+    );
     const index = {
       direct,
       findAfter: (_word: number, key: Uint8Array): Steps<number> => {

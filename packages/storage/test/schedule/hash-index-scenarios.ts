@@ -124,7 +124,12 @@ export class Thread {
 
   constructor(run: Run) {
     this.#run = run;
-    this.#direct = new run.Index.Lookup(run.memory, ring, this.#lookup as unknown as LookupKey);
+    this.#direct = new run.Index.Lookup(
+      run.memory,
+      ring,
+      this.#lookup as unknown as LookupKey,
+      undefined as never,
+    );
     this.#index = new run.Index(run.memory, run.loadFactor, run.countKeys);
   }
 

@@ -23,7 +23,7 @@ class Trial {
     const options = { ...OPTIONS, maxSegmentSize, fileSystem: this.fileSystem };
     this.store = openTrialStore(options);
     for (let index = 0; index < 1000; index += 1) this.write(`old ${index}`);
-    this.check();
+    expectKeys(this);
     for (const run = this.store.beginCheckpoint(); !run.step(););
     this.store.close();
     this.store = openTrialStore(options);
@@ -41,13 +41,11 @@ class Trial {
       else this.write(`old ${random.below(1000)}`);
     }
   }
+}
 
-  check(store = this.store): void {
-    const listed = store
-      .collectKeys(EVERY_KEY, false, Infinity, Infinity)
-      .map((key) => Buffer.from(key).toString());
-    expect(listed).toEqual([...this.keys].sort());
-  }
+function expectKeys({ store, keys }: Pick<Trial, 'store' | 'keys'>): void {
+  const listed = store.collectKeys(EVERY_KEY, false, Infinity, Infinity);
+  expect(listed.map((key) => Buffer.from(key).toString())).toEqual([...keys].sort());
 }
 
 test('neither opening nor a checkpoint during a burst makes the next range walk the log', async () => {
@@ -65,9 +63,9 @@ test('neither opening nor a checkpoint during a burst makes the next range walk 
       index.ordered.advance(1 + random.below(50));
       expect(index.ordered.needsSaved).toBe(true);
     } while (!run.step());
-    trial.check();
+    expectKeys(trial);
     expect(visit).not.toHaveBeenCalled();
-    trial.check(openTrialStore({ ...OPTIONS, fileSystem: fileSystem.killed() }));
+    expectKeys({ keys: trial.keys, store: openTrialStore({ ...OPTIONS, fileSystem: fileSystem.killed() }) });
   });
 });
 
@@ -81,9 +79,9 @@ test('commits follow a burst although no range was read', () => {
 
 test('the log is walked if compaction has moved records of the journal', () => {
   const trial = new Trial(2 ** 16);
-  trial.check();
+  expectKeys(trial);
   trial.burst(new SeededRandom('burst'), 20_000);
-  trial.check();
+  expectKeys(trial);
 });
 
 test('the journal covers neither a gap nor what it has overwritten', () => {

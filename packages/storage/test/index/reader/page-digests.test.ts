@@ -173,9 +173,9 @@ test('the scrubber and the offline check find damage that an overwrite did not s
   expect(overwrite(store, [400])).toBe(0);
   store.commit(true);
   const check = store.check();
-  while (check.step(BUDGET));
+  while (check.step());
   const offline = [...checkStore(disk.killed(), DIRECTORY)].flatMap((step) => step.findings);
-  for (const findings of [check.report.findings, offline])
+  for (const findings of [check.report?.findings, offline])
     expect(findings).toContainEqual(expect.objectContaining({ path: store.stats().segments[0]!.path }));
 });
 

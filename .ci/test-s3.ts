@@ -1,5 +1,5 @@
 /**
- * Release gate: the cold tier works with versitygw, a real server of S3. Go builds it, which takes minutes, once for each machine.
+ * Release gate: the cold tier and continuous backup work with versitygw, a real server of S3. Go builds it, which takes minutes, once for each machine.
  */
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';

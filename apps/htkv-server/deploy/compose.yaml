@@ -12,6 +12,7 @@ services:
       - BACKUP_URL
       - BACKUP_INTERVAL
       - BACKUP_KEEP
+      - BACKUP_PRUNE
       - BACKUP_RESTORE
       - S3_BUCKET
       - S3_ENDPOINT

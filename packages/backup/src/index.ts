@@ -10,3 +10,5 @@ export type { PrefixOptions, PrefixReport, RestoreOptions } from './restore/rest
 export type { RestorePoint, RestoreReport } from './restore/restore-run.ts';
 export { continuousBackup } from './ship/choose-backup.ts';
 export type { BackupStats, ContinuousBackup, ContinuousBackupOptions } from './ship/continuous-backup.ts';
+export { pruneBackups } from './ship/prune-backups.ts';
+export type { PruneOptions, PruneReport } from './ship/prune-backups.ts';

@@ -6,10 +6,10 @@ import { crc32 } from 'node:zlib';
 
 import { continuousBackup, listBackups, restoreBackup, restorePrefix, verifyBackup } from '@htkv/backup';
 import { freshDirectory } from '@htkv/development/fresh-directory';
-import { prefixed, SingleNodeEngine } from '@htkv/engine';
+import { CodedError, prefixed, SingleNodeEngine } from '@htkv/engine';
 import { ShardedStore } from '@htkv/sharding';
 import { MemoryObjects } from '@htkv/tiering/testing';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 import { changesName, nextState, parseName } from '../src/format/names.ts';
 import { PieceWriter } from '../src/format/piece.ts';
@@ -167,8 +167,9 @@ test('a wrong time, a taken target, and a place that is empty or cannot be read 
   writeFileSync(join(dataDir, 'notes'), '');
   await expect(restoreBackup({ from, dataDir })).rejects.toMatchObject({ code: 'BACKUP_TARGET_TAKEN' });
   expect(readdirSync(dataDir)).toEqual(['notes']);
+  vi.spyOn(from, 'list').mockRejectedValueOnce(new CodedError('TIERING_DENIED', 'denied'));
+  await expect(trial.restore()).rejects.toMatchObject({ code: 'TIERING_DENIED' });
   from.fault = 'busy';
-  await expect(trial.restore()).rejects.toMatchObject({ code: 'TIERING_UNAVAILABLE' });
   await expect(listBackups({ from })).rejects.toMatchObject({ code: 'TIERING_UNAVAILABLE' });
   await expect(trial.start(trial.open())).rejects.toMatchObject({ code: 'TIERING_UNAVAILABLE' });
 });

@@ -1,5 +1,5 @@
 /** Proves that no descendant of a store continues its encrypted backup without the key, and that it can change keys. */
-import { cpSync } from 'node:fs';
+import { cpSync, readdirSync, rmSync } from 'node:fs';
 import { verifyBackup } from '@htkv/backup';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import type { SingleNodeEngine } from '@htkv/engine';
@@ -66,4 +66,18 @@ test.each<[string, (trial: Trial, original: string) => Promise<SingleNodeEngine>
   const to = new MemoryObjects();
   await (await trial.start(next, { to })).close();
   expect(await verifyBackup({ from: to })).toMatchObject({ entries: 1 });
+});
+
+test('without its key, a store is refused at its emptied location, and warned at a new one', async () => {
+  await using trial = new Trial();
+  const [engine, to] = [trial.open(), freshDirectory()];
+  await (await trial.start(engine, { to, masterKey: KEY })).close();
+  const restored = await trial.restore({ from: to, masterKey: KEY });
+  rmSync(to, { recursive: true });
+  for (const store of [engine, restored]) {
+    await expect(trial.start(store, { to })).rejects.toMatchObject({ code: 'BACKUP_WRONG_KEY' });
+    expect(readdirSync(to)).toEqual([]);
+    await (await trial.start(store, { to: freshDirectory() })).close();
+    expect(trial.failures.splice(0)).toMatchObject([{ code: 'BACKUP_WRONG_KEY' }]);
+  }
 });

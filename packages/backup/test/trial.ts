@@ -7,7 +7,7 @@ import {
   type RestoreOptions,
 } from '@htkv/backup';
 import { freshDirectory } from '@htkv/development/fresh-directory';
-import { SingleNodeEngine, type KvStore, type StoreConfig } from '@htkv/engine';
+import { CodedError, SingleNodeEngine, type KvStore, type StoreConfig } from '@htkv/engine';
 import { systemKeysOf } from '@htkv/engine/internal';
 import { MemoryObjects } from '@htkv/tiering/testing';
 
@@ -43,6 +43,22 @@ export class Trial implements AsyncDisposable {
     const dataDir = freshDirectory();
     await restoreBackup({ from: this.objects, dataDir, ...options });
     return this.open({ dataDir, clock: () => 0, ...config });
+  }
+
+  /** Uploads whose names match fail, until the next call. Returns them, so that a test can let them arrive late. */
+  refuse(pattern?: RegExp): Map<string, Uint8Array> {
+    const refused = new Map<string, Uint8Array>();
+    this.objects.put = async (name, bytes, signal) => {
+      if (pattern?.test(name) !== true)
+        return MemoryObjects.prototype.put.call(this.objects, name, bytes, signal);
+      refused.set(name, bytes.slice());
+      throw new CodedError('TIERING_UNAVAILABLE', 'refused');
+    };
+    return refused;
+  }
+
+  names(ending: string): string[] {
+    return [...this.objects.objects.keys()].filter((name) => name.endsWith(ending)).sort();
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -125,3 +125,37 @@ test('a restored cluster ships to the same place, and any node of another cluste
   await second.reach();
   await expect(ship(second, objects)).rejects.toMatchObject({ code: 'BACKUP_UNRELATED' });
 });
+
+test('a node that can upload takes over from one that cannot', async () => {
+  const [log, failing] = [new MemoryLog(), new MemoryObjects()];
+  const working = Object.assign(new MemoryObjects(), { objects: failing.objects });
+  const [a, b] = [await open(log, 'a'), await open(log, 'b')];
+  const [atA, atB] = [await ship(a, failing), await ship(b, working)];
+  await atA.flush();
+  failing.fault = 'busy';
+  await b.put('key', 'value');
+  await until(() => atB.stats().isShipping && !atA.stats().isShipping);
+  await atA.flush();
+  await expectRestored(working, b);
+});
+
+test('a restored cluster continues above all shipped versions, and notices later writes of its parent', async () => {
+  const from = new MemoryObjects();
+  const old = await open(new MemoryLog(), 'a');
+  const backup = await ship(old, from);
+  await backup.flush();
+  const first = await SingleNodeEngine.open({ dataDir: await restoredPlain(from), ...ENGINE });
+  onTestFinished(() => first.close());
+  await old.put('later', '');
+  await backup.close();
+  await first.commit([{ type: 'set', key: 'lock', value: '', version: 2 ** 51 }]);
+  const next = await continuousBackup(first, { to: from, onFailure: () => undefined });
+  await next.close();
+  expect(next.stats().failure?.code).toBe('BACKUP_AMBIGUOUS');
+
+  const dataDir = freshDirectory();
+  await restoreBackup({ from, dataDir, line: backup.stats().line });
+  await leaveCluster(dataDir);
+  await using second = await SingleNodeEngine.open({ dataDir, ...ENGINE });
+  expect(second.latestVersion()).toBeGreaterThan(first.latestVersion());
+});

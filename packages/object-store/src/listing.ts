@@ -15,6 +15,8 @@ export interface Page {
   /** Undefined if the provider does not say whether more pages follow. */
   readonly isTruncated?: boolean | undefined;
   readonly token?: string | undefined;
+  /** The provider's clock, if it reports one. */
+  readonly time?: number | undefined;
 }
 
 /** A symbol, so that no method of an application's object store is mistaken for it. */

@@ -19,6 +19,8 @@ export interface Timeouts {
 }
 
 export class Requests {
+  /** The provider's clock at the last listing, if it reports one. */
+  providerTime: number | undefined;
   readonly #objects: PagedObjectStore;
   readonly #timeouts: Timeouts;
   readonly #underWay = new Set<AbortController>();
@@ -89,8 +91,11 @@ export class Requests {
     const store = this.#objects;
     return listAll((cursor) =>
       this.#run(this.#timeouts.readTimeoutMs, 0, async (signal) => {
-        if (store[LIST_PAGE] !== undefined) return store[LIST_PAGE](cursor, signal);
-        return { objects: store.list === undefined ? [] : await store.list(cursor.after, signal) };
+        if (store[LIST_PAGE] === undefined)
+          return { objects: store.list === undefined ? [] : await store.list(cursor.after, signal) };
+        const page = await store[LIST_PAGE](cursor, signal);
+        this.providerTime = page.time;
+        return page;
       }),
     );
   }

@@ -129,6 +129,7 @@ class S3Objects implements PagedObjectStore {
       const start = after === '' ? {} : { StartAfter: Prefix + after };
       const input = { Bucket: this.#bucket, Prefix, ...start, ContinuationToken: token };
       const command = new this.#s3.ListObjectsV2Command(input);
+      let time: number | undefined;
       command.middlewareStack.add(
         (next) => async (given) => {
           const result = await next(given);
@@ -136,6 +137,7 @@ class S3Objects implements PagedObjectStore {
           // The client would take the page of a proxy for an empty listing.
           if (headers['content-type']?.includes('html') === true || headers['content-length'] === '0')
             throw new Error('the response is no listing');
+          time = Date.parse(headers['date'] ?? '') || undefined;
           return result;
         },
         { step: 'build' },
@@ -144,7 +146,7 @@ class S3Objects implements PagedObjectStore {
       const objects = (page.Contents ?? []).map(
         ({ Key = '', Size = 0 }) => [Key.slice(Prefix.length), Size] as const,
       );
-      return { objects, isTruncated: page.IsTruncated, token: page.NextContinuationToken };
+      return { objects, isTruncated: page.IsTruncated, token: page.NextContinuationToken, time };
     });
   }
 

@@ -27,14 +27,23 @@ const NOT_A_PATH = /^(?![a-z]:(?!\/\/))[^/\\]*:/i;
 export async function connect(location: Location, given: OpenOptions): Promise<Connection> {
   // `requireOptions` checks the names, because a list of all options would bury the wrong one.
   checkKnownOptions(given, Object.keys(given ?? {}), 'the options of open');
-  const options: OpenOptions = Object.fromEntries(
+  const { backup, ...options }: OpenOptions = Object.fromEntries(
     Object.entries(given).filter(([, value]) => value !== undefined),
   );
+  if (
+    backup !== undefined &&
+    (Array.isArray(location) || location === ':memory:' || SERVER_URL.test(textOf(location)))
+  )
+    throw new ArgumentRangeError('the option backup requires a directory; for a server, set its BACKUP_URL');
   if (Array.isArray(location)) return connectToServer(location.map(textOf), options);
   const text = textOf(location);
   if (SERVER_URL.test(text)) return connectToServer(text.split(/\s*,\s*(?=https?:)/i), options);
   const path = text === ':memory:' ? undefined : pathOf(text);
   requireOptions(options, LOCAL_OPTIONS, "a server's URL");
+  if (path !== undefined && backup !== undefined) {
+    const { connectWithBackup } = await import('./backed-up.ts');
+    return connectWithBackup(path, options, backup);
+  }
   if (path !== undefined) return connectToDirectory(path, options);
   // No call waits for another process.
   const { timeoutMs: _, callTimeoutMs: __, ...config } = options;

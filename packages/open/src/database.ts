@@ -1,4 +1,5 @@
 /** The interface of a database. */
+import type { ContinuousBackupOptions } from '@htkv/backup';
 import type { HttpStoreOptions } from '@htkv/client';
 import type { Lock, LockOptions, Queue, QueueOptions } from '@htkv/coordination';
 import type { Collection, DocumentPage, QueryResults } from '@htkv/documents';
@@ -21,7 +22,13 @@ import type { AnyTransaction, EncodedExpiryChange } from '@htkv/store/internal';
 export type Location = string | URL | readonly (string | URL)[];
 
 /** The options of `openShared` for a directory or `':memory:'`, and those of `HttpStore` for a server. */
-export interface OpenOptions extends Omit<SharedOptions, 'dataDir'>, HttpStoreOptions {}
+export interface OpenOptions extends Omit<SharedOptions, 'dataDir'>, HttpStoreOptions {
+  /**
+   * The continuous backup of a directory: `s3://bucket/prefix`, another directory, or the options of `continuousBackup`. A directory
+   * without a store is restored from it first, and `close()` ships the remaining writes.
+   */
+  readonly backup?: string | URL | ContinuousBackupOptions | undefined;
+}
 
 export type Expiry = Omit<ExpiryOptions, 'durability'>;
 

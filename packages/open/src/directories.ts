@@ -26,6 +26,7 @@ const REGISTRY = Symbol.for('htkv.open.directories.1');
 export async function connectToDirectory(
   path: string,
   options: Omit<SharedOptions, 'dataDir'>,
+  open: typeof openShared = openShared,
 ): Promise<Connection> {
   const { members, opening } = ((globalThis as { [REGISTRY]?: Registry })[REGISTRY] ??= {
     members: new Map<string, Member>(),
@@ -36,7 +37,7 @@ export async function connectToDirectory(
   while (opening.has(dataDir)) await opening.get(dataDir);
   let store = members.get(identityOf(dataDir) + settings)?.store;
   if (store === undefined) {
-    const opened = openDirectory({ ...options, dataDir });
+    const opened = openDirectory({ ...options, dataDir }, open);
     const done = Promise.withResolvers<void>();
     opening.set(dataDir, done.promise);
     try {
@@ -60,9 +61,9 @@ export async function connectToDirectory(
   return { store, identity, release };
 }
 
-async function openDirectory(options: SharedOptions): Promise<SharedStore> {
+async function openDirectory(options: SharedOptions, open: typeof openShared): Promise<SharedStore> {
   const isNew = !existsSync(options.dataDir);
-  const store = await openShared(options);
+  const store = await open(options);
   try {
     // Build tools scan and watch whatever git does not ignore.
     if (isNew) writeFileSync(join(options.dataDir, '.gitignore'), '*\n', { flag: 'wx' });

@@ -25,7 +25,7 @@ const prefixes = [
 ];
 /** Variables of the server that begin like a code. */
 const variables =
-  'CLUSTER_(?:SERVERS|NAME|NODE|CREATE|COPIES|USER|PASSWORD|LOG_REPLICAS|READ_LEASES|\\w+_(?:MB|MINUTES|FILE))|BACKUP_(?:URL|RESTORE|INTERVAL|KEEP)';
+  'CLUSTER_(?:SERVERS|NAME|NODE|CREATE|COPIES|USER|PASSWORD|LOG_REPLICAS|READ_LEASES|\\w+_(?:MB|MINUTES|FILE))|BACKUP_(?:URL|RESTORE|INTERVAL|KEEP|PRUNE)';
 /** Released codes that only earlier versions give. The page keeps them, since a client may meet an older server. */
 const RETIRED = ['NAMESPACES_NO_EXPIRY'];
 const literal = new RegExp(`'(?!(?:${variables})')((?:${prefixes.join('|')})_[A-Z0-9_]+)'`, 'g');

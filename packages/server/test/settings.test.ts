@@ -207,6 +207,7 @@ test('the variables of a continuous backup are read, refused by name, or said to
     ['BACKUP_INTERVAL', '0'],
     ['BACKUP_INTERVAL', '2d'],
     ['BACKUP_KEEP', '7'],
+    ['BACKUP_PRUNE', 'yes'],
     ['BACKUP_RESTORE', 'yes'],
   ] as const;
   for (const [name, text] of wrong)

@@ -7,6 +7,7 @@ export type BackupCode =
   | 'BACKUP_DAMAGED'
   | 'BACKUP_GAP'
   | 'BACKUP_INCOMPLETE'
+  | 'BACKUP_IN_USE'
   | 'BACKUP_NOT_FOUND'
   | 'BACKUP_OUT_OF_RANGE'
   | 'BACKUP_RUNNING'

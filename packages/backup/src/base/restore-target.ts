@@ -1,4 +1,4 @@
-/** What restores of files and of continuous backups share. */
+/** Fills the directory of a restore completely or not at all. */
 import { fillDirectory } from '@htkv/engine/internal';
 import { ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
 import { shown } from '@htkv/store/internal';
@@ -28,11 +28,4 @@ export async function fillTarget<Result>(
   const unreadable = (_: string, cause: unknown): Error =>
     errorCode(cause) === 'ENOTDIR' ? taken() : unusable(cause);
   return fillDirectory(dataDir, { taken, unreadable, unwritable: unusable }, build);
-}
-
-/** Throws a `TypeError`, or the reason of an aborted signal. */
-export function checkSignal(signal: AbortSignal | undefined): void {
-  if (signal !== undefined && !(signal instanceof AbortSignal))
-    throw new ArgumentTypeError(`expected signal to be an AbortSignal, got ${shown(signal)}`);
-  signal?.throwIfAborted();
 }

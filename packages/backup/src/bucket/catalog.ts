@@ -1,11 +1,16 @@
 /** What a listing says: the histories in a bucket, each a path of states from its oldest to its newest. Pure. */
 import {
+  abandonedName,
+  beginOf,
   changesName,
   isOfCluster,
   leaseTime,
   ORIGIN,
+  parseAbandoned,
+  parseLink,
   parseName,
   snapshotName,
+  type Link,
   type ObjectName,
   type Span,
   type State,
@@ -42,11 +47,22 @@ export interface Branch {
   readonly steps: readonly Step[];
   /** Oldest first. */
   readonly snapshots: readonly Snapshot[];
+  /** Whether the tip is an abandoned upload whose replacement has not arrived. */
+  readonly isAbandoned: boolean;
+}
+
+export interface StoredLink extends Link {
+  readonly name: string;
+  readonly bytes: number;
 }
 
 export interface Catalog {
   readonly objects: readonly StoredObject[];
+  /** Oldest first. */
   readonly branches: readonly Branch[];
+  readonly links: readonly StoredLink[];
+  /** By the names of their records. */
+  readonly abandoned: ReadonlyMap<string, Span>;
   /** The times at which running restores began, by the names of their leases. */
   readonly leases: ReadonlyMap<string, number>;
 }
@@ -54,13 +70,28 @@ export interface Catalog {
 export function catalogOf(listing: Iterable<readonly [name: string, bytes: number]>): Catalog {
   const objects: StoredObject[] = [];
   const leases = new Map<string, number>();
+  const links: StoredLink[] = [];
+  const abandoned = new Map<string, Span>();
   for (const [name, bytes] of listing) {
-    const [parsed, time] = [parseName(name), leaseTime(name)];
-    if (parsed !== undefined) objects.push({ ...parsed, bytes });
+    const parsed = parseName(name);
+    if (parsed !== undefined) {
+      objects.push({ ...parsed, bytes });
+      continue;
+    }
+    const [time, link, span] = [leaseTime(name), parseLink(name), parseAbandoned(name)];
     if (time !== undefined) leases.set(name, time);
+    if (link !== undefined) links.push({ ...link, name, bytes });
+    if (span !== undefined) abandoned.set(name, span);
   }
-  const lines = Map.groupBy(objects, ({ line }) => line);
-  return { objects, leases, branches: [...lines].flatMap(([line, own]) => branchesOf(line, own)) };
+  const branches = [...Map.groupBy(objects, ({ line }) => line)]
+    .flatMap(([line, own]) => branchesOf(line, withoutLateUploads(own, abandoned, links), abandoned))
+    .sort((one, other) => beginOf(one.line) - beginOf(other.line));
+  return { objects, leases, links, abandoned, branches };
+}
+
+/** False for a location that is empty, or has only what unfinished first snapshots have left. */
+export function hasBackup({ objects, branches }: Catalog): boolean {
+  return branches.length > 0 || objects.some(({ from }) => from.id !== ORIGIN.id);
 }
 
 /** The name of the snapshot of a state that has none, as far as its parts tell it. */
@@ -69,7 +100,35 @@ export function missingSnapshot({ objects }: Catalog, line: string, state: State
   return snapshotName(last ?? { line, from: state, to: state }, (last?.part ?? 0) + 1, 'snapshot');
 }
 
-function branchesOf(line: string, objects: readonly StoredObject[]): Branch[] {
+/** Leaves out the abandoned uploads of a timeline that have arrived after all, if they are incomplete or were replaced. */
+function withoutLateUploads(
+  objects: readonly StoredObject[],
+  abandoned: Catalog['abandoned'],
+  links: readonly Link[],
+): readonly StoredObject[] {
+  if (abandoned.size === 0) return objects;
+  const snapshots = snapshotsOf(objects);
+  const isLate = (object: StoredObject): boolean =>
+    object.kind !== 'part' && abandoned.has(abandonedName(object));
+  const complete = objects.filter(
+    (object) =>
+      !(object.kind === 'snapshot' && isLate(object) && snapshots.get(object.to.id)?.missing !== undefined),
+  );
+  const steps = complete.filter(({ kind }) => kind !== 'part');
+  const isReplaced = ({ to }: Span): boolean =>
+    !steps.some(({ from }) => from.id === to.id) &&
+    !links.some(({ state, base }) => base !== undefined && state.id === to.id) &&
+    steps.some(
+      (other) => other.to.index >= to.index && (isLate(other) ? other.to.id > to.id : other.to.id !== to.id),
+    );
+  return complete.filter((object) => !(isLate(object) && isReplaced(object)));
+}
+
+function branchesOf(
+  line: string,
+  objects: readonly StoredObject[],
+  abandoned: Catalog['abandoned'],
+): Branch[] {
   const whole = objects.filter(({ kind }) => kind !== 'part');
   const edges = whole.filter(({ from, to }) => from.id !== to.id);
   const continued = new Set(edges.map(({ from }) => from.id));
@@ -93,7 +152,17 @@ function branchesOf(line: string, objects: readonly StoredObject[]): Branch[] {
     if (steps.at(-1)?.kind === 'gap' && !snapshots.has(root.id)) root = steps.pop()!.to;
     steps.reverse();
     const own = [root, ...steps.map(({ to }) => to)].flatMap(({ id }) => snapshots.get(id) ?? []);
-    branches.push({ id: `${line}.${tip.id.slice(-12)}`, line, root, tip, steps, snapshots: own });
+    const last = arriving.get(tip.id);
+    const isAbandoned = last !== undefined && abandoned.has(abandonedName(last));
+    branches.push({
+      id: `${line}.${tip.id.slice(-12)}`,
+      line,
+      root,
+      tip,
+      steps,
+      snapshots: own,
+      isAbandoned,
+    });
   }
   // A node that has lost its turn may have added a step, whose commits the next node has shipped again.
   if (branches.length > 1 && !isOfCluster(line)) return branches;

@@ -1,10 +1,11 @@
 /** Opens the location of a backup: a bucket of S3, a directory, or an object store of the caller. */
+import { hash } from 'node:crypto';
 import { openLocation, Requests, type BucketSettings, type ObjectStore } from '@htkv/object-store/internal';
 import { errorCode } from '@htkv/state';
 
 import { objectMissing } from '../base/failure.ts';
 import { freeBuffer } from '../base/free-buffer.ts';
-import { checkKeys, piecesOf, type BackupKeys, type Piece } from '../format/piece.ts';
+import { checkKeys, piecesOf, PieceWriter, type BackupKeys, type Piece } from '../format/piece.ts';
 import { catalogOf, type Catalog } from './catalog.ts';
 
 /** `s3://bucket/prefix`, the path or `file:` URL of a directory, or an object store that can `list`. */
@@ -22,6 +23,10 @@ export const BUCKET_OPTION_NAMES: readonly string[] = ['s3', 'masterKey'];
 const TIMEOUTS = { readTimeoutMs: 30_000, writeTimeoutMs: 60_000 };
 
 export class Bucket {
+  /** Runs each listing and read. A restore replaces it to retry them. */
+  attempt: <Result>(request: () => Promise<Result>) => Promise<Result> = (request) => request();
+  /** Equal for buckets with the same location; undefined if that is unknown. */
+  readonly id: string | undefined;
   /** The one for writing first. */
   readonly keys: readonly Uint8Array[];
   readonly location: string;
@@ -31,13 +36,22 @@ export class Bucket {
   constructor(objects: ObjectStore, keys: readonly Uint8Array[], isOwn: boolean) {
     this.keys = keys;
     this.location = objects.location ?? 'the object store';
+    this.id = objects.location && hash('sha256', objects.location).slice(0, 16);
     this.#requests = new Requests(objects, TIMEOUTS);
     this.#isOwn = isOwn;
   }
 
+  /** The provider's clock at the last listing, if it reports one. */
+  get time(): number | undefined {
+    return this.#requests.providerTime;
+  }
+
   async catalog(): Promise<Catalog> {
-    const listing: (readonly [name: string, bytes: number])[] = [];
-    for await (const object of this.#requests.list()) listing.push(object);
+    const listing = await this.attempt(async () => {
+      const objects: (readonly [name: string, bytes: number])[] = [];
+      for await (const object of this.#requests.list()) objects.push(object);
+      return objects;
+    });
     // Directory buckets of S3 list in no particular order.
     return catalogOf(listing.sort(([one], [other]) => (one < other ? -1 : 1)));
   }
@@ -53,10 +67,15 @@ export class Bucket {
     }
   }
 
+  /** Uploads an object whose name is all that it says. With a key, its contents authenticate that name. */
+  async putRecord(name: string): Promise<void> {
+    await this.put(name, await new PieceWriter(this.keys[0]).finish({ name, sequence: 0, version: 0 }));
+  }
+
   /** Rejects with `BACKUP_DAMAGED` if the object is gone. */
   async read({ name, bytes }: { readonly name: string; readonly bytes: number }): Promise<Uint8Array> {
     try {
-      return await this.#requests.read(name, 0, Math.max(1, bytes));
+      return await this.attempt(() => this.#requests.read(name, 0, Math.max(1, bytes)));
     } catch (error) {
       throw errorCode(error) === 'TIERING_OBJECT_MISSING' ? objectMissing(name) : error;
     }

@@ -7,7 +7,8 @@ import { installBackup, type BackupContents } from '@htkv/engine/internal';
 import { ArgumentTypeError } from '@htkv/state';
 import { checkKnownOptions } from '@htkv/store';
 
-import { checkSignal, fillTarget } from '../base/restore-target.ts';
+import { checkSignal } from '../base/check-options.ts';
+import { fillTarget } from '../base/restore-target.ts';
 import {
   beginsSnapshot,
   isFolderBackup,

@@ -6,6 +6,9 @@
  * <line>/<from>_<to>.changes          the commits between two states
  * <line>/<from>_<to>.<n>.part         a part of a snapshot of the state `to`
  * <line>/<from>_<to>.<n>.snapshot     written after its n parts; if `from` is not `to`, the commits between them are lost
+ * <line>/<from>_<to>.abandoned        the writer has given up this upload, which may still arrive
+ * <line>/<other>_<state>.fork         the timeline descends from that state of another one
+ * <line>/<other>_<state>.superseded   the timeline replaces another one on purpose, up to that state
  * ```
  *
  * Every state has a random token, so two copies of a store never write different histories under one name.
@@ -46,9 +49,26 @@ export interface Line {
   readonly rival?: number | undefined;
 }
 
+/** How the timeline `line` relates to a state of an earlier one. */
+export interface Link {
+  readonly kind: 'fork' | 'superseded';
+  readonly line: string;
+  readonly other: string;
+  readonly state: State;
+  /** Set if `line` begins without a snapshot: its state `root` equals `state`, without the commits after the time `until`. */
+  readonly base?: { readonly until: number | undefined; readonly root: State } | undefined;
+}
+
+/** A time that is further in the future comes from a wrong clock. */
+export const CLOCK_SKEW_MS_MAX = 60_000;
+
 const STATE = String.raw`\d{12}-\d{1,16}-[0-9a-f]{12}`;
 const LINE = String.raw`\d{13,16}-[0-9a-f]{12}-(?:log)?[0-9a-f]{12}(?:-\d{1,16})?`;
 const NAME = new RegExp(String.raw`^(${LINE})/(${STATE})_(${STATE})\.(?:changes|(\d{6})\.(part|snapshot))$`);
+const LINK = new RegExp(
+  String.raw`^(${LINE})/(${LINE})_(${STATE})(?:_(\d{1,16}|all)_(${STATE}))?\.(fork|superseded)$`,
+);
+const ABANDONED = new RegExp(String.raw`^(${LINE})/(${STATE})_(${STATE})\.abandoned$`);
 const LEASE = /^restoring-(\d+)-[0-9a-f]{12}$/;
 
 /** Before the first snapshot of each line. */
@@ -58,9 +78,9 @@ export function newToken(): string {
   return randomBytes(6).toString('hex');
 }
 
-export function nextState(before: State, time: number): State {
+export function nextState(before: State, time: number, token: string = newToken()): State {
   const index = String(before.index + 1).padStart(12, '0');
-  return parseState(`${index}-${Math.max(before.time, Math.floor(time))}-${newToken()}`);
+  return parseState(`${index}-${Math.max(before.time, Math.floor(time))}-${token}`);
 }
 
 export function parseState(id: string): State {
@@ -76,6 +96,11 @@ export function lineName({ begin, family, writer, rival }: Line): string {
 export function parseLine(name: string): Line {
   const [begin, family = '', writer = '', rival] = name.split('-');
   return { begin: Number(begin), family, writer, rival: rival === undefined ? undefined : Number(rival) };
+}
+
+/** Orders timelines: each begins after all that its writer found in the bucket. */
+export function beginOf(line: string): number {
+  return Number.parseInt(line, 10);
 }
 
 /** The nodes of a cluster all have one history, so their line cannot fork. */
@@ -97,6 +122,30 @@ export function parseName(name: string): ObjectName | undefined {
   if (line === undefined) return undefined;
   const states = { from: parseState(from!), to: parseState(to!) };
   return { name, line, ...states, kind: kind as ObjectName['kind'], part: Number(part) };
+}
+
+export function linkName({ kind, line, other, state, base }: Link): string {
+  return `${line}/${other}_${state.id}${base === undefined ? '' : `_${base.until ?? 'all'}_${base.root.id}`}.${kind}`;
+}
+
+/** A link must point to an earlier timeline, so links form no cycle. */
+export function parseLink(name: string): Link | undefined {
+  const [, line, other = '', state = '', until, root, kind] = LINK.exec(name) ?? [];
+  if (line === undefined || beginOf(other) >= beginOf(line)) return undefined;
+  const base =
+    root === undefined
+      ? undefined
+      : { until: until === 'all' ? undefined : Number(until), root: parseState(root) };
+  return { kind: kind as Link['kind'], line, other, state: parseState(state), base };
+}
+
+export function abandonedName({ line, from, to }: Span): string {
+  return `${line}/${from.id}_${to.id}.abandoned`;
+}
+
+export function parseAbandoned(name: string): Span | undefined {
+  const [, line, from = '', to = ''] = ABANDONED.exec(name) ?? [];
+  return line === undefined ? undefined : { line, from: parseState(from), to: parseState(to) };
 }
 
 /** The object by which a running restore keeps the writer from pruning. */

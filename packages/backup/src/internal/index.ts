@@ -1,4 +1,4 @@
-/** What the command line and tests need beyond the public calls. Internal: it may change in each version. */
+/** What the command line, the server, `open` and tests need beyond the public calls. Internal: it may change in each version. */
 export { metered } from '../file/backup-file.ts';
 export type { OnBytes, VerifiedFile } from '../file/backup-file.ts';
 export { fillStore } from '../file/fill-store.ts';
@@ -10,3 +10,6 @@ export { copyRange } from '../restore/copy-range.ts';
 export type { CopiedEntry } from '../restore/copy-range.ts';
 export { withRestored } from '../restore/restore-backup.ts';
 export { startBackup } from '../ship/continuous-backup.ts';
+export { openOrRestore } from '../startup/open-or-restore.ts';
+export { joinBackup } from '../startup/shared-backup.ts';
+export { openSharedDirectory } from '../startup/shared-directory.ts';

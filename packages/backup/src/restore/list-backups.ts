@@ -9,6 +9,7 @@ import {
   type BucketOptions,
 } from '../bucket/open-bucket.ts';
 import { parseLine } from '../format/names.ts';
+import { baseOf, isComplete, pathToFork } from '../timelines/restore-path.ts';
 
 export interface BackupSource extends BucketOptions {
   readonly from: BackupLocation;
@@ -25,6 +26,10 @@ export interface BackupLine {
   /** For the option `line` of a restore. */
   readonly line: string;
   readonly begunAt: Date;
+  /** The timeline from which the store was restored or copied, if that is recorded. */
+  readonly parent?: string;
+  /** The parent, while this timeline has no snapshot of its own and cannot be restored without it. */
+  readonly dependsOn?: string;
   /** Oldest first. Between two of them is a gap, or an object is missing. */
   readonly ranges: readonly TimeRange[];
   /** The names of objects that should be there. */
@@ -40,18 +45,16 @@ export async function listBackups(source: BackupSource): Promise<BackupLine[]> {
   const bucket = await openBucket(source.from, source);
   try {
     const catalog = await bucket.catalog();
-    return catalog.branches
-      .map((branch) => describe(catalog, branch))
-      .sort((one, other) => +one.begunAt - +other.begunAt);
+    return catalog.branches.map((branch) => describe(catalog, branch));
   } finally {
     bucket.close();
   }
 }
 
-export function rangesOf({ root, steps, snapshots }: Branch): TimeRange[] {
-  const whole = new Set(
-    snapshots.filter(({ missing }) => missing === undefined).map(({ state }) => state.id),
-  );
+export function rangesOf(catalog: Catalog, branch: Branch): TimeRange[] {
+  const { root, steps, snapshots } = branch;
+  const whole = new Set(snapshots.filter(isComplete).map(({ state }) => state.id));
+  if (pathToFork(catalog, baseOf(catalog, branch)) !== undefined) whole.add(root.id);
   const ranges: { from: Date; to: Date }[] = [];
   let isReached = false;
   for (const { kind, to } of [{ kind: 'gap', to: root }, ...steps]) {
@@ -64,18 +67,29 @@ export function rangesOf({ root, steps, snapshots }: Branch): TimeRange[] {
   return ranges;
 }
 
+/** Names what is missing if the first state of a branch cannot be restored. */
+export function missingStart(catalog: Catalog, branch: Branch): string {
+  const fork = baseOf(catalog, branch);
+  return fork === undefined ? missingSnapshot(catalog, branch.line, branch.root) : `${fork.other}/*`;
+}
+
 function describe(catalog: Catalog, branch: Branch): BackupLine {
-  const { id, line, root, steps, snapshots } = branch;
+  const { id, line, steps, snapshots } = branch;
   const objects = catalog.objects.filter((object) => object.line === line);
+  const ranges = rangesOf(catalog, branch);
+  const parent = catalog.links.find((link) => link.line === line && link.kind === 'fork')?.other;
+  const dependsOn = snapshots.some(isComplete) ? undefined : baseOf(catalog, branch)?.other;
   const missing = [
-    ...(snapshots.length === 0 ? [missingSnapshot(catalog, line, root)] : []),
+    ...(snapshots.length + ranges.length === 0 ? [missingStart(catalog, branch)] : []),
     ...snapshots.flatMap((snapshot) => snapshot.missing ?? []),
     ...steps.filter(({ kind }) => kind === 'missing').map(({ name }) => name),
   ];
   return {
     line: id,
     begunAt: new Date(parseLine(line).begin),
-    ranges: rangesOf(branch),
+    ...(parent !== undefined && { parent }),
+    ...(dependsOn !== undefined && { dependsOn }),
+    ranges,
     missing,
     snapshots: snapshots.length,
     objects: objects.length,

@@ -6,11 +6,12 @@ import { realTime } from '@htkv/store/internal';
 
 import { backupFailure, isLoss, objectDamaged, objectMissing, shownTime } from '../base/failure.ts';
 import { freeBuffer } from '../base/free-buffer.ts';
-import type { Branch, Step } from '../bucket/catalog.ts';
+import type { Step } from '../bucket/catalog.ts';
 import type { Bucket } from '../bucket/open-bucket.ts';
 import { commitsOf } from '../format/commits.ts';
 import { parseName, type State } from '../format/names.ts';
 import { OBJECT_BYTES, piecesOf, type Piece } from '../format/piece.ts';
+import { branchWith, type Stretch } from '../timelines/restore-path.ts';
 
 /** About what is applied at a time, and what a record takes in the log beside its key and value. */
 const BYTES_PER_STEP = 128 * 1024;
@@ -25,24 +26,27 @@ export class Replay {
   state: State;
   /** The time of the last commit that is applied, or of the snapshot. */
   time: number;
+  /** The next state, if only some of the commits that lead to it are applied. */
+  partial: State | undefined;
+  /** The first time after `until` that the replay has met. */
+  nextTime: number | undefined;
   readonly #bucket: Bucket;
   readonly #decode: Decode;
-  readonly #at: number;
   readonly #signal: AbortSignal | undefined;
+  #at = Infinity;
   #isDone = false;
 
-  constructor(bucket: Bucket, decode: Decode, snapshot: State, at: number, signal: AbortSignal | undefined) {
+  constructor(bucket: Bucket, decode: Decode, start: State, signal: AbortSignal | undefined) {
     this.#bucket = bucket;
     this.#decode = decode;
-    this.state = snapshot;
-    this.time = snapshot.time;
-    this.#at = at;
+    this.state = start;
+    this.time = start.time;
     this.#signal = signal;
   }
 
-  /** Applies all commits before the first that is later than `at`. Rejects with `BACKUP_DAMAGED` and `BACKUP_OUT_OF_RANGE`. */
-  async run(engine: SingleNodeEngine, branch: Branch): Promise<void> {
-    const { tip, line } = branch;
+  /** Applies all commits before the first that is later than `until`. Rejects with `BACKUP_DAMAGED` and `BACKUP_OUT_OF_RANGE`. */
+  async run(engine: SingleNodeEngine, { branch, end: tip, until }: Stretch): Promise<void> {
+    [this.#at, this.#isDone] = [until, false];
     let lost: unknown;
     for (let { steps } = branch; ;) {
       try {
@@ -65,11 +69,9 @@ export class Replay {
         lost = error.details['object'];
       }
       // The writer may have merged the object since the listing.
-      const branches = (await this.#bucket.catalog()).branches.filter((each) => each.line === line);
-      const same =
-        branches.length === 1
-          ? branches[0]
-          : branches.find((each) => each.steps.some(({ to }) => to.id === tip.id));
+      const catalog = await this.#bucket.catalog();
+      const branches = catalog.branches.filter(({ line }) => line === branch.line);
+      const same = branches.length === 1 ? branches[0] : branchWith(catalog, branch.line, tip);
       steps = same?.steps ?? steps;
     }
   }
@@ -84,8 +86,9 @@ export class Replay {
             ? objectMissing(`${step.line}/${this.state.id}_*`)
             : mismatch(step);
         }
-        await this.#apply(engine, step, piece);
+        await this.#apply(engine, step, piece, span.to);
         if (!this.#isDone) this.state = span.to;
+        if (this.state.time > this.#at) this.nextTime = this.state.time;
         this.#isDone ||= this.state.index >= tip.index || this.state.time > this.#at;
         if (this.#isDone) return;
       }
@@ -125,14 +128,18 @@ export class Replay {
     throw backupFailure('BACKUP_OUT_OF_RANGE', message, { restorableAt: from.time });
   }
 
-  async #apply(engine: SingleNodeEngine, step: Step, piece: Piece): Promise<void> {
+  async #apply(engine: SingleNodeEngine, step: Step, piece: Piece, to: State): Promise<void> {
     // Nothing of a piece is applied unless all of it can be read.
     const blocks: Uint8Array[] = [];
     for await (const block of this.#decode(step.name, piece)) blocks.push(block);
     let [writes, bytes]: [Mutation[], number] = [[], 0];
     for (const commit of commitsOf(blocks)) {
       this.#isDone = commit.time > this.#at;
-      if (this.#isDone) break;
+      if (this.#isDone) {
+        this.nextTime = commit.time;
+        break;
+      }
+      this.partial = to;
       this.time = Math.max(this.time, commit.time);
       // Nothing reads the new store yet, so its batches need not be the commits, which may not fit its memory.
       for (const write of commit.writes) {
@@ -142,9 +149,11 @@ export class Replay {
         applyShipped(engine, writes);
         [writes, bytes] = [[], 0];
         await realTime.nextTurn();
+        this.#signal?.throwIfAborted();
       }
     }
     applyShipped(engine, writes);
+    if (!this.#isDone) this.partial = undefined;
     for (const block of blocks) freeBuffer(block);
     this.#signal?.throwIfAborted();
   }

@@ -9,6 +9,7 @@ import { checkKnownOptions, keyBytes, type BytesLike } from '@htkv/store';
 import { hasMembers, shown, wholeOf } from '@htkv/store/internal';
 import { TieredStore, type TieringOptions } from '@htkv/tiering';
 
+import { checkBoolean } from '../base/check-options.ts';
 import { fillTarget } from '../base/restore-target.ts';
 import { chooseSource } from './choose-source.ts';
 import { copyRange } from './copy-range.ts';
@@ -69,8 +70,7 @@ export async function restorePrefix(store: KvStore, options: PrefixOptions): Pro
     throw new ArgumentTypeError(`expected a store, got ${shown(store)}`);
   checkKnownOptions(options, [...POINT_OPTION_NAMES, 'prefix', 'deleteOthers', 'source', 'tier'], 'options');
   const { tier, source, deleteOthers = false } = options;
-  if (typeof deleteOthers !== 'boolean')
-    throw new ArgumentTypeError(`expected deleteOthers to be a boolean, got ${shown(deleteOthers)}`);
+  checkBoolean('deleteOthers', deleteOthers);
   if (source !== undefined && source !== 'own' && source !== 'root')
     throw new ArgumentTypeError(`source must be 'own' or 'root', got ${shown(source)}`);
   const range = { ...options, prefix: keyBytes(options.prefix) };

@@ -1,18 +1,21 @@
 /** One restore: the newest snapshot before the time, then the changes after it, in a new engine. */
-import { SingleNodeEngine, type Environment, type StoreConfig } from '@htkv/engine';
-import { ShippingPort, skipAhead } from '@htkv/engine/internal';
+import { setMaxListeners } from 'node:events';
+import { nodeEnvironment, SingleNodeEngine, type Environment, type StoreConfig } from '@htkv/engine';
 import { ArgumentRangeError, ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
-import { REPLICA_KEYS, shown } from '@htkv/store/internal';
+import { shown, untilAborted } from '@htkv/store/internal';
 
+import { checkBoolean, checkSignal } from '../base/check-options.ts';
 import { backupFailure, isLoss, objectDamaged, objectMissing, shownTime } from '../base/failure.ts';
-import { checkSignal } from '../base/restore-target.ts';
-import { missingSnapshot, type Branch, type Catalog, type Snapshot } from '../bucket/catalog.ts';
+import { hasBackup, type Branch, type Catalog, type Snapshot, type StoredLink } from '../bucket/catalog.ts';
 import { BUCKET_OPTION_NAMES, openBucket, type Bucket } from '../bucket/open-bucket.ts';
-import { leaseName, parseLine } from '../format/names.ts';
+import { CLOCK_SKEW_MS_MAX, leaseName, type State } from '../format/names.ts';
 import { blocksOf, piecesOf, requireKeys, type Piece } from '../format/piece.ts';
+import { baseOf, pathTo, type RestorePath } from '../timelines/restore-path.ts';
 import { chooseBranch } from './choose-branch.ts';
-import { rangesOf, type BackupSource } from './list-backups.ts';
+import { missingStart, rangesOf, type BackupSource } from './list-backups.ts';
+import { beginOwnHistory, readUsed, type Origin, type Used } from './own-history.ts';
 import { Replay } from './replay.ts';
+import { withRetries } from './retries.ts';
 
 export interface RestorePoint extends BackupSource {
   /** A date, milliseconds since the epoch, or ISO 8601 with a zone. Unless given, the last commit that was shipped. */
@@ -55,10 +58,8 @@ export const POINT_OPTION_NAMES: readonly string[] = [
 ];
 
 const ISO_TIME = /^(\d{4}-\d\d-(\d\d))[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:?\d\d)$/i;
-/** After a restore, sequences and versions continue so far above the last ones, plus more than any store writes in the time since. */
-const SKIP_MIN = 2 ** 32;
-const SKIP_PER_MS = 2000;
-const SKIP_SINCE = Date.UTC(2026, 0);
+/** How long a failed or aborted restore waits for the removal of its lease. */
+const CLEANUP_MS = 1000;
 
 /** Leaves a closed, verified store at `site`, or after a failure what the caller has to remove. */
 export async function runRestore(point: RestorePoint, site: Site): Promise<RestoreReport> {
@@ -66,20 +67,37 @@ export async function runRestore(point: RestorePoint, site: Site): Promise<Resto
   const at = timeOf(point.at);
   if (line !== undefined && typeof line !== 'string')
     throw new ArgumentTypeError(`expected line to be a text, got ${shown(line)}`);
-  if (typeof allowUnencrypted !== 'boolean')
-    throw new ArgumentTypeError(`expected allowUnencrypted to be a boolean, got ${shown(allowUnencrypted)}`);
+  checkBoolean('allowUnencrypted', allowUnencrypted);
   checkSignal(signal);
   const bucket = await openBucket(point.from, point);
-  const now = site.environment?.systemTime() ?? Date.now();
+  const environment = site.environment ?? nodeEnvironment();
+  const now = environment.systemTime();
+  const ended = new AbortController();
+  const stopped = AbortSignal.any([ended.signal, ...(signal === undefined ? [] : [signal])]);
+  // Each object that is read ahead adds a listener.
+  setMaxListeners(0, stopped);
+  bucket.attempt = (request) => withRetries(request, stopped, environment);
   const lease = leaseName(now);
-  let hasLease = false;
+  let leasing: Promise<void> | undefined;
   try {
     // Credentials that may only read get no lease. Such a restore fails if its time is pruned meanwhile.
-    hasLease = (await bucket.catalog()).objects.length > 0;
-    if (hasLease) await bucket.put(lease, Uint8Array.of(1)).catch(() => undefined);
+    if (hasBackup(await bucket.catalog())) {
+      leasing = bucket.put(lease, Uint8Array.of(1)).catch(() => undefined);
+      await untilAborted(leasing, signal);
+    }
     return await new Restore(bucket, site, { at, line, allowUnencrypted, signal, now }).run();
+  } catch (error) {
+    ended.abort();
+    throw error;
   } finally {
-    if (hasLease) await bucket.remove(lease).catch(() => undefined);
+    const removal = Promise.resolve(leasing?.then(() => bucket.remove(lease)).catch(() => undefined));
+    await untilAborted(removal, stopped).catch(() => {
+      const timeIsUp = Promise.withResolvers<void>();
+      return Promise.race([removal, timeIsUp.promise]).finally(
+        environment.later(CLEANUP_MS, timeIsUp.resolve),
+      );
+    });
+    ended.abort();
     bucket.close();
   }
 }
@@ -90,13 +108,6 @@ interface Goal {
   readonly allowUnencrypted: boolean;
   readonly signal: AbortSignal | undefined;
   readonly now: number;
-}
-
-/** The highest sequence and version that any store of a family has shipped, and the time of the last change. */
-interface Used {
-  readonly sequence: number;
-  readonly version: number;
-  readonly time: number;
 }
 
 class Restore {
@@ -117,31 +128,44 @@ class Restore {
     for (;;) {
       const catalog = await this.#bucket.catalog();
       const branch = chooseBranch(catalog, at, line, this.#bucket.location);
-      const snapshot = this.#chooseSnapshot(catalog, branch);
-      const report = await this.#attempt(branch, snapshot, await this.#used(catalog, branch));
+      const path = this.#choosePath(catalog, branch);
+      const report = await this.#attempt(branch, path, await readUsed(this.#bucket, catalog, branch));
       if (report !== undefined) return report;
     }
   }
 
-  #chooseSnapshot(catalog: Catalog, branch: Branch): Snapshot {
+  #choosePath(catalog: Catalog, branch: Branch): RestorePath {
     const { at, now } = this.#goal;
-    const { line, root, tip, snapshots } = branch;
+    const { root, tip, snapshots } = branch;
     const isFuture = at !== Infinity && at > Math.max(now, tip.time);
-    const found = snapshots.findLast(({ state, name }) => state.time <= at && !this.#unusable.has(name));
-    if (found !== undefined && !isFuture) return found;
-    if (isFuture || at < root.time) {
-      const ranges = rangesOf(branch).map(({ from, to }) => `${from.toJSON()} to ${to.toJSON()}`);
+    const path = pathTo(catalog, { branch, end: tip, until: at }, ({ name }) => !this.#unusable.has(name));
+    const [loss] = this.#unusable.values();
+    // Once a timeline has a snapshot, its parent may be deleted.
+    const hasExpired =
+      path === undefined &&
+      loss === undefined &&
+      snapshots.length > 0 &&
+      baseOf(catalog, branch) !== undefined;
+    if (isFuture || at < root.time || hasExpired) {
+      const ranges = rangesOf(catalog, branch).map(({ from, to }) => `${from.toJSON()} to ${to.toJSON()}`);
       const message = `${shownTime(at)} is ${isFuture ? 'in the future' : 'too early'}: the line ${branch.id} has ${ranges.join(', ') || 'no time'}`;
       throw backupFailure('BACKUP_OUT_OF_RANGE', message);
     }
-    const [first = objectMissing(missingSnapshot(catalog, line, root))] = this.#unusable.values();
-    throw withRestorable(first, undefined);
+    if (path === undefined)
+      throw withRestorable(loss ?? objectMissing(missingStart(catalog, branch)), undefined);
+    return path;
   }
 
   /** Undefined if the snapshot turns out to be unusable. */
-  async #attempt(branch: Branch, snapshot: Snapshot, used: Used): Promise<RestoreReport | undefined> {
-    const { at, signal } = this.#goal;
-    const replay = new Replay(this.#bucket, this.#blocksOf.bind(this), snapshot.state, at, signal);
+  async #attempt(
+    branch: Branch,
+    { snapshot, stretches, forks }: RestorePath,
+    used: readonly Used[],
+  ): Promise<RestoreReport | undefined> {
+    const { at, signal, now } = this.#goal;
+    const replayFrom = (start: State): Replay =>
+      new Replay(this.#bucket, this.#blocksOf.bind(this), start, signal);
+    let replay = replayFrom(snapshot.state);
     const pieces = this.#piecesOf(snapshot);
     let engine: SingleNodeEngine | undefined;
     let isInstalled = false;
@@ -158,8 +182,17 @@ class Restore {
       engine = await SingleNodeEngine.open({ ...config, ...this.#site.fresh() }, this.#site.environment);
       await engine.installSnapshot(this.#chunksOf(first, pieces));
       isInstalled = true;
-      await replay.run(engine, branch);
-      await this.#beginOwnHistory(engine, branch, used);
+      for (const [index, stretch] of stretches.entries()) {
+        const fork = forks[index - 1];
+        if (fork !== undefined) {
+          await this.#requireFork(fork, replay);
+          replay = replayFrom(stretch.branch.root);
+        }
+        await replay.run(engine, stretch);
+      }
+      if (at === Infinity) await this.#catchUp(engine, branch, replay);
+      else requireReliableTime(replay, this.#goal);
+      await beginOwnHistory(engine, { ...this.#originOf(branch, replay), used }, now);
       await requireWhole(engine, signal);
       const report = this.#report(engine, branch, replay.time);
       await engine.close();
@@ -213,39 +246,33 @@ class Restore {
     return blocksOf(object, piece, keys);
   }
 
-  async #used({ objects, branches }: Catalog, branch: Branch): Promise<Used> {
-    const { family } = parseLine(branch.line);
-    const used = { sequence: 0, version: 0, time: 0 };
-    for (const { tip, line } of branches.filter((each) => parseLine(each.line).family === family)) {
-      const ends = objects.filter(
-        (object) => object.line === line && object.to.index <= tip.index && object.kind !== 'part',
-      );
-      // If the last object is damaged, the one before it tells nearly as much.
-      for (const object of ends.sort((one, other) => other.to.index - one.to.index)) {
-        const piece = await this.#bucket.lastPiece(object).catch((error: unknown) => {
-          if (!isLoss(error)) throw error;
-        });
-        if (piece === undefined) continue;
-        used.sequence = Math.max(used.sequence, piece.header.sequence);
-        used.version = Math.max(used.version, piece.header.version);
-        used.time = Math.max(used.time, object.to.time);
-        break;
-      }
-    }
-    return used;
+  /** The link must be authentic, and the replay of the parent must have ended exactly there. */
+  async #requireFork(fork: StoredLink, { partial, state }: Replay): Promise<void> {
+    if ((partial ?? state).id !== fork.state.id)
+      throw objectMissing(`${fork.other}/*_${fork.state.id}.changes`);
+    const piece = await this.#bucket.lastPiece(fork);
+    const { done } = await this.#blocksOf(fork.name, piece)[Symbol.asyncIterator]().next();
+    if (piece.header.name !== fork.name || done === true)
+      throw objectDamaged(fork.name, 'it does not match its name');
   }
 
-  /** The original may have got further than it has shipped. Its fencing tokens and positions must not come to mean other writes. */
-  async #beginOwnHistory(engine: SingleNodeEngine, { line }: Branch, used: Used): Promise<void> {
-    // No write may follow the mark of a replica. It skips ahead when it leaves its cluster.
-    if (engine.system(REPLICA_KEYS.system).has(REPLICA_KEYS.mark)) return;
-    new ShippingPort(engine).save(0, { family: parseLine(line).family });
-    const { now } = this.#goal;
-    const skip = SKIP_MIN + SKIP_PER_MS * Math.max(0, now - Math.max(used.time, SKIP_SINCE));
-    const past = (last: number): number =>
-      Math.min(Number.MAX_SAFE_INTEGER, Math.max(last + skip, SKIP_PER_MS * (now - SKIP_SINCE)));
-    const [sequence, version] = [engine.latestSequence(), engine.latestVersion()];
-    await skipAhead(engine, past(Math.max(sequence, used.sequence)), past(Math.max(version, used.version)));
+  /** In a deployment, the previous store often ships its last writes while its successor is being restored. */
+  async #catchUp(engine: SingleNodeEngine, { line, tip }: Branch, replay: Replay): Promise<void> {
+    const [branch, other] = (await this.#bucket.catalog()).branches.filter((each) => each.line === line);
+    if (branch === undefined || other !== undefined) return;
+    if (branch.steps.every(({ kind, to }) => kind === 'changes' || to.index <= tip.index))
+      await replay.run(engine, { branch, end: branch.tip, until: Infinity });
+  }
+
+  #originOf({ line }: Branch, { state, partial }: Replay): Omit<Origin, 'used'> {
+    const { at, line: given } = this.#goal;
+    const { keys, id = '' } = this.#bucket;
+    const byLine = given === undefined ? undefined : 'line';
+    return {
+      parent: { line, state: (partial ?? state).id, chosen: at === Infinity ? byLine : 'time' },
+      until: partial && at,
+      encryptedAt: keys.length > 0 && !this.#goal.allowUnencrypted ? id : undefined,
+    };
   }
 
   #report(engine: SingleNodeEngine, branch: Branch, time: number): RestoreReport {
@@ -262,6 +289,13 @@ class Restore {
       ],
     };
   }
+}
+
+/** A commit that is dated in the future may really have been made before `at`. */
+function requireReliableTime({ time, nextTime = 0 }: Replay, { at, now }: Goal): void {
+  if (at <= time || at > now || nextTime <= now + CLOCK_SKEW_MS_MAX) return;
+  const message = `the state at ${shownTime(at)} is unknown, because the store's clock jumped from ${shownTime(time)} to ${shownTime(nextTime)}; restore one of these times`;
+  throw backupFailure('BACKUP_OUT_OF_RANGE', message, { restorableAt: time });
 }
 
 /** Reads the new store back, in slices: a restore may run beside a store that serves. */

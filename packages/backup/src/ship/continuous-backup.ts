@@ -5,6 +5,7 @@ import { errorCode } from '@htkv/state';
 import { checkKnownOptions } from '@htkv/store';
 import { backOff, checkFunction, checkNumber, SHARD_KEYS, TIMER_MS_MAX } from '@htkv/store/internal';
 
+import { checkBoolean } from '../base/check-options.ts';
 import { backupFailure } from '../base/failure.ts';
 import {
   BUCKET_OPTION_NAMES,
@@ -14,7 +15,9 @@ import {
   type BucketOptions,
 } from '../bucket/open-bucket.ts';
 import { OBJECT_BYTES } from '../format/piece.ts';
-import { Shipper, type Job } from './shipper.ts';
+import { KEEP_MS } from '../timelines/expiry.ts';
+import type { Job, ShipperContext } from './shipper-context.ts';
+import { Shipper } from './shipper.ts';
 
 export interface ContinuousBackupOptions extends BucketOptions {
   readonly to: BackupLocation;
@@ -22,7 +25,9 @@ export interface ContinuousBackupOptions extends BucketOptions {
   readonly intervalMs?: number | undefined;
   /** How far back times stay restorable. Seven days unless given. */
   readonly keepMs?: number | undefined;
-  /** Gets each failure, and each gap, lost object or rival line. Unless given, a process warning is emitted, at most one a minute for each code. */
+  /** Also deletes the timelines of earlier stores once they are older than `keepMs`. Default: false. */
+  readonly prune?: boolean | undefined;
+  /** Gets each failure, and each gap, lost object or conflict. Unless given, a process warning is emitted, at most one a minute for each code. */
   readonly onFailure?: ((error: Error) => void) | undefined;
 }
 
@@ -37,7 +42,7 @@ export interface BackupStats {
   /** When it last found all writes to be in the bucket. */
   readonly lastSuccessAt: number | undefined;
   readonly failures: number;
-  /** Why shipping, a snapshot or pruning fails at present. */
+  /** Why shipping, a snapshot or pruning fails at present; or a conflict of timelines. */
   readonly failure:
     | { readonly code: string | undefined; readonly message: string; readonly at: number }
     | undefined;
@@ -76,7 +81,7 @@ export async function startBackup(
   seat?: ClusterSeat,
 ): Promise<ContinuousBackup> {
   checkBackupOptions(options);
-  const { intervalMs = 1000, keepMs = 7 * 86_400_000, onFailure } = options;
+  const { intervalMs = 1000, keepMs = KEEP_MS, prune = false, onFailure } = options;
   const port = new ShippingPort(engine);
   if (port.obstacle !== undefined) throw unsupported(port.obstacle);
   if (port.isReplica !== (seat !== undefined)) throw unsupported('a replica by itself');
@@ -87,7 +92,7 @@ export async function startBackup(
   let bucket: Bucket | undefined;
   try {
     bucket = await openBucket(options.to, options, port.dataDir);
-    const backup = new RunningBackup({ engine, port, bucket, seat, keepMs, intervalMs, onFailure });
+    const backup = new RunningBackup({ engine, port, bucket, seat, keepMs, prune, intervalMs, onFailure });
     await backup.start();
     return backup;
   } catch (error) {
@@ -97,12 +102,7 @@ export async function startBackup(
   }
 }
 
-interface Setup {
-  readonly engine: SingleNodeEngine;
-  readonly port: ShippingPort;
-  readonly bucket: Bucket;
-  readonly seat: ClusterSeat | undefined;
-  readonly keepMs: number;
+interface Setup extends Omit<ShipperContext, 'onResult' | 'onNotice'> {
   readonly intervalMs: number;
   readonly onFailure: ((error: Error) => void) | undefined;
 }
@@ -168,7 +168,7 @@ class RunningBackup implements ContinuousBackup {
 
   stats(): BackupStats {
     const { line, counts } = this.#shipper;
-    const [failure] = this.#failing.values();
+    const failure = this.#failing.get('changes') ?? this.#failing.values().next().value;
     const lagMs = this.#isCaughtUp ? 0 : Math.round(this.#monotonic - this.#waitingSince);
     return {
       isShipping: !this.#isStopped,
@@ -198,13 +198,13 @@ class RunningBackup implements ContinuousBackup {
 
   get #isCaughtUp(): boolean {
     const shipper = this.#shipper;
-    return !shipper.isUnsafe && shipper.hasShipped();
+    return !shipper.isUnsafe && shipper.hasShipped;
   }
 
   #tick(): void {
     const { port, intervalMs } = this.#setup;
     try {
-      this.#shipper.sight();
+      this.#shipper.sampleClock();
     } catch (error) {
       if (errorCode(error) === 'ENGINE_CLOSED') return this.#endWithEngine(error as Error);
     }
@@ -291,8 +291,7 @@ class RunningBackup implements ContinuousBackup {
           await new Promise<void>((resolve) => void whenever(CLOSE_RETRY_MS, resolve));
         }
       }
-      await this.#shipper.settle();
-      await this.#shipper.rest();
+      await this.#shipper.finish();
     };
     // What fails after the flush loses nothing.
     await Promise.race([finish().catch(() => undefined), timeIsUp.promise]);
@@ -314,17 +313,22 @@ class RunningBackup implements ContinuousBackup {
     if (this.#isStopped) return;
     if (error === undefined) return void this.#failing.delete(job);
     this.#failures += 1;
-    this.#failing.set(job, { code: errorCode(error), message: error.message, at: this.#shipper.sightedAt });
+    this.#failing.set(job, { code: errorCode(error), message: error.message, at: this.#shipper.sampledAt });
     this.#report(error);
   }
 }
 
 /** Throws a `TypeError` or `RangeError`. */
 export function checkBackupOptions(options: ContinuousBackupOptions): void {
-  checkKnownOptions(options, ['to', 'intervalMs', 'keepMs', 'onFailure', ...BUCKET_OPTION_NAMES], 'options');
+  checkKnownOptions(
+    options,
+    ['to', 'intervalMs', 'keepMs', 'prune', 'onFailure', ...BUCKET_OPTION_NAMES],
+    'options',
+  );
   const { intervalMs, keepMs, onFailure } = options;
   if (intervalMs !== undefined) checkNumber('intervalMs', intervalMs, 1, TIMER_MS_MAX);
   if (keepMs !== undefined) checkNumber('keepMs', keepMs, 0, Infinity);
+  checkBoolean('prune', options.prune);
   if (onFailure !== undefined) checkFunction(onFailure, 'onFailure');
 }
 

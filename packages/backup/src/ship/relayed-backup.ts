@@ -11,6 +11,7 @@ import { backOff } from '@htkv/store/internal';
 import { backupFailure, isLoss } from '../base/failure.ts';
 import { openBucket } from '../bucket/open-bucket.ts';
 import { requireKeys } from '../format/piece.ts';
+import type { ShippingProgress } from '../format/progress.ts';
 import {
   checkBackupOptions,
   closeTimeoutOf,
@@ -21,7 +22,9 @@ import {
   type ContinuousBackup,
   type ContinuousBackupOptions,
 } from './continuous-backup.ts';
-import { findClaim, type Note } from './find-claim.ts';
+import { flushWithin, isPassing } from './flush-within.ts';
+import { familyIn } from './reconcile.ts';
+import { Takeover } from './takeover.ts';
 
 type Failure = NonNullable<BackupStats['failure']>;
 
@@ -34,11 +37,9 @@ interface Response {
 
 const TICK_MS = 1000;
 const RETRY_MS_MAX = 30_000;
-const CLOSE_RETRY_MS = 250;
 /** A change of the turn takes less. */
 const PATIENCE_MS = 20_000;
 const STORE_CLOSED = new Set(['CLIENT_CLOSED', 'CLUSTER_CLOSED']);
-const PASSING = new Set(['TIERING_UNAVAILABLE', 'BACKUP_INCOMPLETE', 'BACKUP_CLOSED', 'CLUSTER_UNAVAILABLE']);
 const NO_STATS: BackupStats = {
   isShipping: false,
   line: undefined,
@@ -69,6 +70,7 @@ class RelayedBackup implements ContinuousBackup {
   readonly #environment: Environment;
   readonly #report: (error: Error) => void;
   readonly #stopping = new AbortController();
+  readonly #takeover: Takeover;
   #options: ContinuousBackupOptions;
   /** The backup of this process's engine, while it has the turn. */
   #own: ContinuousBackup | undefined;
@@ -91,6 +93,7 @@ class RelayedBackup implements ContinuousBackup {
     this.#environment = port.seat ? new ShippingPort(port.seat.replica).environment : nodeEnvironment();
     this.#report = reporterOf(options.onFailure, this.#environment);
     this.#options = { ...options };
+    this.#takeover = new Takeover(port, this.#environment, this.#stopping.signal);
     port.responder = (request) => this.#respond(request);
   }
 
@@ -156,8 +159,8 @@ class RelayedBackup implements ContinuousBackup {
       if (seat === undefined) return;
       const catalog = await bucket.catalog();
       const replica = new ShippingPort(seat.replica);
-      const note = replica.record()?.note as Note | undefined;
-      findClaim(catalog, { note, logId: seat.logId, now: replica.now() }, bucket.location);
+      const note = replica.record()?.note as ShippingProgress | undefined;
+      familyIn(catalog, note?.family ?? '', seat.logId, bucket.location);
     } catch (error) {
       if (!isPassing(error)) throw error;
     } finally {
@@ -172,12 +175,12 @@ class RelayedBackup implements ContinuousBackup {
       if (STORE_CLOSED.has(errorCode(error) ?? '')) return this.#stop();
       this.#fail(error as Error);
     }
-    if (this.#own === undefined) await this.#look();
+    if (this.#own === undefined) await this.#askForStats();
     if (!this.#isStopped) this.#stopTimer = this.#environment.whenever(TICK_MS, () => void this.#tick());
   }
 
   /** Asks the process that ships for its figures. */
-  async #look(): Promise<void> {
+  async #askForStats(): Promise<void> {
     const askedAt = this.#monotonic;
     const response = await this.#ask('stats').catch(() => undefined);
     if (this.#own !== undefined) return;
@@ -187,6 +190,7 @@ class RelayedBackup implements ContinuousBackup {
         undefined,
         undefined,
       ];
+      this.#takeover.consider(this.#known, this.#options);
       return;
     }
     this.#missedAt ??= askedAt;
@@ -240,7 +244,8 @@ class RelayedBackup implements ContinuousBackup {
     const bucket = await openBucket(this.#options.to, this.#options);
     try {
       const { objects } = await bucket.catalog();
-      const last = objects.findLast((object) => object.line === line && object.kind === 'snapshot');
+      const own = objects.filter((object) => object.line === line && object.kind !== 'part');
+      const last = own.findLast(({ kind }) => kind === 'snapshot') ?? own.at(-1);
       if (last === undefined) {
         const message = `the owner of the store does not ship to ${bucket.location}: give all processes the same options`;
         throw backupFailure('BACKUP_UNRELATED', message);
@@ -273,20 +278,12 @@ class RelayedBackup implements ContinuousBackup {
   }
 
   async #close(timeoutMs: number): Promise<void> {
-    const { later, whenever } = this.#environment;
+    const { later } = this.#environment;
     const deadline = this.#monotonic + timeoutMs;
     const timeIsUp = Promise.withResolvers<void>();
     const stopTimer = later(timeoutMs, timeIsUp.resolve);
-    let failure: unknown = new Error(`the time of ${timeoutMs} ms is up`);
-    const finish = async (): Promise<void> => {
-      do {
-        failure = await this.#flush().catch((error: unknown) => (this.#isStopped ? failure : error));
-        if (!isPassing(failure)) return;
-        await new Promise<void>((resolve) => void whenever(CLOSE_RETRY_MS, resolve));
-      } while (!this.#isStopped);
-    };
-    await Promise.race([finish(), timeIsUp.promise]);
-    const [left, hasTurn] = [failure, this.#own !== undefined];
+    const left = await flushWithin(() => this.#flush(), timeoutMs, this.#environment);
+    const hasTurn = this.#own !== undefined;
     this.#stop();
     try {
       await this.#endOwn(Math.max(0, deadline - this.#monotonic));
@@ -294,7 +291,7 @@ class RelayedBackup implements ContinuousBackup {
       await Promise.race([this.#port.release().catch(() => undefined), timeIsUp.promise]);
       stopTimer();
     }
-    if (left !== undefined && !hasTurn) throw incomplete(left as Error);
+    if (left !== undefined && !hasTurn) throw incomplete(left);
   }
 
   #stop(): void {
@@ -314,10 +311,6 @@ class RelayedBackup implements ContinuousBackup {
   #failureOf(error: Error): Failure {
     return { code: errorCode(error), message: error.message, at: this.#environment.systemTime() };
   }
-}
-
-function isPassing(error: unknown): boolean {
-  return PASSING.has(errorCode(error) ?? '');
 }
 
 function closed(): Error {

@@ -5,18 +5,10 @@
  * runs and is idle. So the times before its start stay for as long as the original would keep them, and at least until
  * the original has listed the bucket, and begun a line of its own.
  */
+import type { Retention } from '../format/progress.ts';
 
 /** An idle store lists the bucket so often. */
 export const IDLE_LISTING_MS = 86_400_000;
-
-/** What a store records for the next one that starts from its files. */
-export interface Retention {
-  /** The boot of the machine, and the device; undefined if they are not known. */
-  readonly mount: string | undefined;
-  readonly keepMs: number;
-  /** What earlier stores may still need: until when, by their `keepMs`. */
-  readonly inherited: readonly { readonly keepMs: number; readonly until: number }[];
-}
 
 export function retentionAfter(
   last: Retention | undefined,

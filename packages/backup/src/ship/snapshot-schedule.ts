@@ -1,7 +1,8 @@
 /** When a line needs its next snapshot: to bound the time of a restore, to let old times be pruned, and to mend a loss. */
-import type { Branch } from '../bucket/catalog.ts';
+import type { Branch, Catalog } from '../bucket/catalog.ts';
 import { ORIGIN, type State } from '../format/names.ts';
 import type { SnapshotNeed } from '../format/piece.ts';
+import { baseOf, isComplete, pathToFork } from '../timelines/restore-path.ts';
 
 /** The deadline of a snapshot without which the last state cannot be restored. */
 export const AT_ONCE = 0;
@@ -39,6 +40,11 @@ export class SnapshotSchedule {
     };
   }
 
+  /** Asks for any snapshot of a timeline that depends on its parent. */
+  requireFirst(by: number): void {
+    this.require(1, by);
+  }
+
   /** A whole snapshot of `state` is in the bucket. */
   noteSnapshot(state: State): void {
     if (state.index > this.last.index) this.last = state;
@@ -54,12 +60,16 @@ export class SnapshotSchedule {
    * Takes in a listing, and returns the name of an object whose loss keeps the tip from being restored. Unless it `isSettled`, it
    * was made beside a snapshot or upkeep, and may show holes that are none.
    */
-  noteListing({ line, snapshots, steps, tip }: Branch, now: number, isSettled: boolean): string | undefined {
-    const whole = snapshots.findLast(({ missing }) => missing === undefined);
+  noteListing(catalog: Catalog, branch: Branch, now: number, isSettled: boolean): string | undefined {
+    const { line, snapshots, steps, tip } = branch;
+    const whole = snapshots.findLast(isComplete);
     if (whole !== undefined) this.noteSnapshot(whole.state);
+    const fork = whole === undefined && this.last === ORIGIN ? baseOf(catalog, branch) : undefined;
+    if (fork !== undefined) this.requireFirst(pathToFork(catalog, fork) === undefined ? AT_ONCE : now);
     if (!isSettled || this.isUrgent) return undefined;
     const since = steps.filter(({ from }) => from.index >= (whole?.state.index ?? 0));
     const hole = since.find(({ kind }) => kind !== 'changes');
+    if (fork !== undefined && hole === undefined) return undefined;
     if (whole === undefined || hole !== undefined) {
       this.last = whole?.state ?? ORIGIN;
       this.require(tip.index + 1, AT_ONCE);

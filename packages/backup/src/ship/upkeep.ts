@@ -1,122 +1,87 @@
-/**
- * Pruning and merging of a line, by its only writer. Both work on states up to a `horizon`, which was the tip a while ago: a
- * copy of the store that continues from an older state has noticed by then that it is not alone.
- *
- * Objects are removed in an order that leaves a whole history after each step, so a crash or a listing may come at any time.
- */
+/** Starts merging and pruning in the background when a listing shows them to be due. */
 import { errorCode } from '@htkv/state';
 
-import { objectDamaged } from '../base/failure.ts';
-import type { Branch, Catalog, Step, StoredObject } from '../bucket/catalog.ts';
-import type { Bucket } from '../bucket/open-bucket.ts';
-import { changesName, parseName } from '../format/names.ts';
-import { OBJECT_BYTES, piecesOf } from '../format/piece.ts';
+import type { Branch, Catalog } from '../bucket/catalog.ts';
+import { parseState } from '../format/names.ts';
+import { deletionOrder, expiredLines, isLeaseLive } from '../timelines/expiry.ts';
+import { obsoleteRecords } from './abandoned-uploads.ts';
+import { mergeAndPrune } from './merge-and-prune.ts';
+import type { ProgressRecord } from './progress-record.ts';
+import { keptFrom } from './retention.ts';
+import type { ShipperContext } from './shipper-context.ts';
+import { SteadyClock } from './steady-clock.ts';
 
-export interface UpkeepTerms {
-  /** The index of the last state that may change. */
-  readonly horizon: number;
-  /** Earlier times need not be restorable. */
-  readonly keptFrom: number;
-  readonly systemTime: number;
-  /** The id of the state whose snapshot is being uploaded. */
-  readonly uploading: string | undefined;
-}
+export class Upkeep {
+  /** Never rejects. */
+  running: Promise<void> | undefined;
+  readonly #context: ShipperContext;
+  readonly #record: ProgressRecord;
+  readonly #settleMs: number;
+  readonly #clock: SteadyClock;
 
-/** Changes are merged within runs of so many states, the longest that ends before the horizon. */
-const RUNS = [32 ** 4, 32 ** 3, 32 ** 2, 32];
-/** A restore that has not removed its lease by then has crashed. */
-const LEASE_MS = 86_400_000;
-const READS_AT_ONCE = 8;
-
-/** Rejects with the errors of requests, and with `BACKUP_DAMAGED` once all else is done. */
-export async function keepUp(
-  bucket: Bucket,
-  catalog: Catalog,
-  branch: Branch,
-  terms: UpkeepTerms,
-): Promise<void> {
-  let isRestoring = false;
-  for (const [name, time] of catalog.leases) {
-    if (Math.abs(terms.systemTime - time) < LEASE_MS) isRestoring = true;
-    else await bucket.remove(name);
+  constructor(context: ShipperContext, record: ProgressRecord, settleMs: number) {
+    const { port, keepMs } = context;
+    this.#context = context;
+    this.#record = record;
+    this.#settleMs = settleMs;
+    this.#clock = new SteadyClock(keepMs);
+    // The clock may have been wrong since the boot, so the time since the last run counts as a step.
+    const { mark, parent } = record.progress;
+    const lastRunAt = mark?.time ?? (parent === undefined ? Infinity : parseState(parent.state).time);
+    for (const behindMs of [Math.max(0, port.now() - lastRunAt), 0])
+      this.#clock.read(port.environment.systemTime() - behindMs, port.environment.monotonicTime());
   }
-  const cut = isRestoring ? 0 : firstKept(branch, terms);
-  for (const { name } of unneeded(catalog, branch, cut, terms)) await bucket.remove(name);
-  let damage: Error | undefined;
-  for (const steps of groupsOf(branch, cut, terms)) {
-    try {
-      await merge(bucket, steps);
-    } catch (error) {
-      if (errorCode(error) !== 'BACKUP_DAMAGED') throw error;
-      damage = error as Error;
-    }
-  }
-  if (damage !== undefined) throw damage;
-}
 
-/** The index of the newest whole snapshot from which all times that are kept can be restored; 0 if there is none. */
-function firstKept({ snapshots }: Branch, { horizon, keptFrom }: UpkeepTerms): number {
-  const old = snapshots.filter(({ state }) => state.time <= keptFrom && state.index <= horizon);
-  return old.findLast(({ missing }) => missing === undefined)?.state.index ?? 0;
-}
-
-/** What comes before the state `cut`, and what a crash or a failure has left. Snapshots come first, then the oldest changes. */
-function unneeded(catalog: Catalog, branch: Branch, cut: number, terms: UpkeepTerms): StoredObject[] {
-  const snapshots = branch.snapshots.filter(({ state }) => state.index >= cut);
-  const steps = branch.steps.filter(({ from }) => from.index >= cut);
-  const needed = new Set(
-    [...steps, ...snapshots, ...snapshots.flatMap(({ parts }) => parts)].map(({ name }) => name),
-  );
-  const order = ['snapshot', 'part', 'changes'];
-  return catalog.objects
-    .filter(({ line, to }) => line === branch.line && to.index <= terms.horizon && to.id !== terms.uploading)
-    .filter(({ name }) => !needed.has(name))
-    .sort(
-      (one, other) => order.indexOf(one.kind) - order.indexOf(other.kind) || one.to.index - other.to.index,
+  /** `uploading` is the id of the state whose snapshot was being uploaded when the listing began, at `listedAt`. */
+  startIfDue(
+    catalog: Catalog,
+    branch: Branch,
+    { listedAt, uploading }: { readonly listedAt: number; readonly uploading: string | undefined },
+    onEnd: (error?: Error) => void,
+  ): void {
+    const { port, bucket, keepMs, prune } = this.#context;
+    const systemTime = port.environment.systemTime();
+    const trustedTime = bucket.time ?? this.#clock.read(systemTime, port.environment.monotonicTime());
+    const now = Math.min(port.now(), trustedTime);
+    const staleLeases = [...catalog.leases].flatMap(([name, time]) =>
+      isLeaseLive(time, systemTime) || isLeaseLive(time, trustedTime) ? [] : name,
     );
-}
+    const terms = {
+      keptFrom: keptFrom(this.#record.retention, now),
+      isRestoring: catalog.leases.size > staleLeases.length,
+      uploading,
+    };
+    const mayPrune = prune && !terms.isRestoring && branch === catalog.branches.at(-1);
+    const expired = mayPrune ? expiredLines(catalog, terms.keptFrom, now) : [];
+    const horizon = this.#moveMark(branch, listedAt);
+    if (horizon === undefined && expired.length === 0) return;
 
-/** The steps to merge. The state of a snapshot stays between two objects, so that what comes before it can be pruned. */
-function groupsOf(branch: Branch, cut: number, { horizon, uploading }: UpkeepTerms): Step[][] {
-  const fixed = new Set([uploading, ...branch.snapshots.map(({ state }) => state.id)]);
-  const groups: { readonly run: number; readonly steps: Step[]; bytes: number }[] = [];
-  for (const step of branch.steps) {
-    const ends = RUNS.map((length) => Math.ceil(step.to.index / length) * length);
-    const run = ends.find((end) => end <= horizon);
-    if (step.kind !== 'changes' || step.from.index < cut || run === undefined) continue;
-    const last = groups.at(-1);
-    const follows =
-      last?.run === run && last.steps.at(-1)!.to.id === step.from.id && !fixed.has(step.from.id);
-    if (follows && last.bytes + step.bytes <= OBJECT_BYTES) {
-      last.steps.push(step);
-      last.bytes += step.bytes;
-    } else groups.push({ run, steps: [step], bytes: step.bytes });
+    let isAppendOnly = false;
+    const remove = (name: string): Promise<void> =>
+      bucket.remove(name).catch((error: unknown) => {
+        // A backup that keeps everything works without the right to delete. It only remains unmerged.
+        isAppendOnly = keepMs === Infinity && errorCode(error) === 'TIERING_DENIED';
+        throw error;
+      });
+    const run = async (): Promise<void> => {
+      for (const name of [...staleLeases, ...obsoleteRecords(catalog, branch.line, now)]) await remove(name);
+      const objects = { read: bucket.read.bind(bucket), put: bucket.put.bind(bucket), remove };
+      if (horizon !== undefined) await mergeAndPrune(objects, catalog, branch, { ...terms, horizon });
+      for (const { name } of expired.flatMap((line) => deletionOrder(catalog, line))) await remove(name);
+    };
+    const end = (error?: Error): void => {
+      this.running = undefined;
+      onEnd(isAppendOnly ? undefined : error);
+    };
+    this.running = run().then(() => end(), end);
   }
-  return groups.map(({ steps }) => steps).filter((steps) => steps.length > 1);
-}
 
-async function merge(bucket: Bucket, steps: readonly Step[]): Promise<void> {
-  const merged = new Uint8Array(steps.reduce((sum, { bytes }) => sum + bytes, 0));
-  let length = 0;
-  for (let first = 0; first < steps.length; first += READS_AT_ONCE) {
-    const reads = steps.slice(first, first + READS_AT_ONCE).map((step) => verified(bucket, step));
-    for (const bytes of await Promise.all(reads)) {
-      merged.set(bytes, length);
-      length += bytes.length;
-    }
+  /** Returns the index of a state that was the tip at least `settleMs` ago, at most once in that period. */
+  #moveMark({ tip }: Branch, listedAt: number): number | undefined {
+    const { progress } = this.#record;
+    if (progress.mark !== undefined && Math.abs(listedAt - progress.mark.time) < this.#settleMs)
+      return undefined;
+    this.#record.progress = { ...progress, mark: { index: tip.index, time: this.#context.port.now() } };
+    return progress.mark?.index;
   }
-  await bucket.put(changesName({ ...steps[0]!, to: steps.at(-1)!.to }), merged.subarray(0, length));
-  for (const { name } of steps) await bucket.remove(name);
-}
-
-/** The bytes of a step, if its pieces are whole and lead from its first state to its last. */
-async function verified(bucket: Bucket, step: Step): Promise<Uint8Array> {
-  const bytes = await bucket.read(step);
-  let reached: string | undefined = step.from.id;
-  for await (const { header } of piecesOf(step.name, bytes)) {
-    const span = parseName(header.name);
-    reached = span?.from.id === reached ? span?.to.id : undefined;
-  }
-  if (reached !== step.to.id) throw objectDamaged(step.name, 'it has other changes than its name says');
-  return bytes;
 }

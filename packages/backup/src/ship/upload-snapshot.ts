@@ -9,8 +9,12 @@ import { BLOCK_BYTES, OBJECT_BYTES, PieceWriter } from '../format/piece.ts';
 /** One failed request among thousands must not end a large snapshot. */
 const ATTEMPTS_MAX = 3;
 
-/** The caller disposes of `snapshot`. One part is uploaded while the next is read. */
-export async function uploadSnapshot(bucket: Bucket, snapshot: PortableSnapshot, span: Span): Promise<void> {
+/** The caller disposes of `snapshot`. One part is uploaded while the next is read. Resolves with the name of the last object. */
+export async function uploadSnapshot(
+  bucket: Bucket,
+  snapshot: PortableSnapshot,
+  span: Span,
+): Promise<string> {
   const { lastSequence: sequence, latestVersion: version, maxLogSize } = snapshot.position;
   const pieces = new PieceWriter(bucket.keys[0]);
   let parts = 0;
@@ -39,6 +43,7 @@ export async function uploadSnapshot(bucket: Bucket, snapshot: PortableSnapshot,
   await uploading;
   await upload('part');
   await upload('snapshot');
+  return snapshotName(span, parts - 1, 'snapshot');
 }
 
 async function* inBlocks(

@@ -38,6 +38,7 @@ export class Gateway {
   /** Serves `directory` from now on. */
   static async start(directory: string): Promise<Gateway> {
     mkdirSync(join(directory, BUCKET), { recursive: true });
+    mkdirSync(`${directory}-versions`);
     const free = createServer().listen(0, '127.0.0.1');
     await once(free, 'listening');
     const { port } = free.address() as AddressInfo;
@@ -65,7 +66,11 @@ export class Gateway {
       '--quiet',
       '--keep-alive',
     ];
-    this.#process = spawn(gatewayPath!, [...options, 'posix', this.#directory], { stdio: 'ignore' });
+    this.#process = spawn(
+      gatewayPath!,
+      [...options, 'posix', '--versioning-dir', `${this.#directory}-versions`, this.#directory],
+      { stdio: 'ignore' },
+    );
     await until(() => this.#answers());
   }
 

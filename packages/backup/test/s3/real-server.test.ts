@@ -1,11 +1,20 @@
-/** Proves against a real S3 server, where one is installed, that values go there, come from there, and survive its restart. */
+/** Proves against a real S3 server, where one is installed, that values go there, come from there, and survive its restart; and that a backup works in a versioned bucket. */
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import {
+  CreateBucketCommand,
+  ListObjectVersionsCommand,
+  PutBucketVersioningCommand,
+  S3Client,
+} from '@aws-sdk/client-s3';
+import { pruneBackups } from '@htkv/backup';
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { errorCode, SingleNodeEngine } from '@htkv/engine';
 import { TieredStore, type S3Options } from '@htkv/tiering';
 import { expect, onTestFinished, test } from 'vitest';
 
+import { Trial } from '../trial.ts';
 import { BUCKET, CREDENTIALS, Gateway, gatewayPath } from './gateway.ts';
 
 test.runIf(gatewayPath !== undefined)('a store with a bucket', async () => {
@@ -70,3 +79,35 @@ test.runIf(gatewayPath !== undefined)('a store with a bucket', async () => {
   expect(Buffer.compare(engine.get('photo 99')!, value(99))).toBe(0);
   await store.close();
 });
+
+test.runIf(gatewayPath !== undefined)(
+  'a backup in a versioned bucket is merged, forked, pruned and restored',
+  async () => {
+    await using trial = new Trial();
+    const gateway = await Gateway.start(join(freshDirectory(), 's3'));
+    onTestFinished(() => gateway.stop());
+    const s3 = { endpoint: gateway.endpoint, region: 'us-east-1', credentials: CREDENTIALS };
+    const client = new S3Client({ ...s3, forcePathStyle: true, defaultsMode: 'standard' });
+    onTestFinished(() => client.destroy());
+    const Bucket = 'versioned';
+    await client.send(new CreateBucketCommand({ Bucket }));
+    await client.send(
+      new PutBucketVersioningCommand({ Bucket, VersioningConfiguration: { Status: 'Enabled' } }),
+    );
+    const source = { from: `s3://${Bucket}/shop`, s3 };
+    let engine = trial.open();
+    for (let deploy = 1; deploy <= 3; deploy += 1) {
+      const backup = await trial.start(engine, { to: source.from, s3 });
+      for (let write = 0; write < 50; write += 1) {
+        await engine.put(String((trial.now += 60_000)), '');
+        await backup.flush();
+      }
+      await backup.close();
+      expect((await pruneBackups(source)).lines).toHaveLength(Math.min(1, deploy - 1));
+      engine = await trial.restore(source, { clock: () => trial.now });
+      expect([engine.size, trial.failures]).toEqual([50 * deploy, []]);
+    }
+    const { DeleteMarkers = [] } = await client.send(new ListObjectVersionsCommand({ Bucket }));
+    expect(DeleteMarkers.length).toBeGreaterThan(100);
+  },
+);

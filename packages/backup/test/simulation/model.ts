@@ -31,16 +31,17 @@ export class Model {
     return this.#commits[Number(text.decode(engine.get('id')))]!;
   }
 
-  /** Makes a random commit, and returns its highest version. */
-  write(engine: SingleNodeEngine, random: SeededRandom, now: number): number {
+  /** Makes a random commit, or one that `clears` the store, and returns its highest version. */
+  write(engine: SingleNodeEngine, random: SeededRandom, now: number, { clears = false } = {}): number {
     const parent = this.headOf(engine);
     const id = this.#commits.length;
-    const changes = Array.from({ length: random.below(4) }, () => ({
-      name: random.pick(KEYS),
+    const changes = Array.from({ length: clears ? KEYS.length : random.below(4) }, (_, index) => ({
+      name: clears ? KEYS[index]! : random.pick(KEYS),
       // The longest values have files of their own.
-      value: random.chance(0.2)
-        ? undefined
-        : `${id}.`.repeat(random.chance(0.03) ? 25_000 : random.pick([0, 1, 900])),
+      value:
+        clears || random.chance(0.2)
+          ? undefined
+          : `${id}.`.repeat(random.chance(0.03) ? 25_000 : random.pick([0, 1, 900])),
       timestamp: random.chance(0.1) ? random.pick([0, now + 1e12]) : undefined,
       expiresAt: random.chance(0.2) ? now + random.pick([10, 1e5, 1e8]) : undefined,
     }));

@@ -31,6 +31,14 @@ export class SimulatedMachine implements ObjectStore {
   /** Runs before each request. */
   onRequest: ((name: string) => unknown) | undefined;
   isDead = false;
+  /** How far the system clock is ahead. */
+  clockStepMs = 0;
+  /** Pages that repeat the previous name, or that never advance. */
+  listingFault: 'repeats' | 'stuck' | undefined;
+  /** An object that listings omit. */
+  unlisted: string | undefined;
+  /** Uploads of the parts of snapshots fail. */
+  refusesParts = false;
   readonly #world: Surroundings;
   readonly #random: SeededRandom;
   readonly #timers = new Set<{ readonly due: number; readonly task: () => void }>();
@@ -47,7 +55,7 @@ export class SimulatedMachine implements ObjectStore {
     };
     this.environment = {
       fileSystem: disk,
-      systemTime: () => world.now,
+      systemTime: () => world.now + this.clockStepMs,
       monotonicTime: () => world.now,
       randomBytes: (count) => this.#random.bytes(count),
       startCommitThread: undefined,
@@ -95,6 +103,8 @@ export class SimulatedMachine implements ObjectStore {
       if (objects.has(name)) throw new CodedError('TIERING_PREFIX_TAKEN', name);
       objects.set(name, bytes);
     };
+    if (this.refusesParts && name.endsWith('.part'))
+      return Promise.reject(new CodedError('TIERING_UNAVAILABLE', 'simulated'));
     return this.#request(name, store, () => late.push([name, bytes]));
   }
 
@@ -113,7 +123,10 @@ export class SimulatedMachine implements ObjectStore {
   list(after: string): Promise<(readonly [name: string, bytes: number])[]> {
     const { objects } = this.#world;
     return this.#request('', () => {
-      const names = [...objects.keys()].filter((name) => name > after).sort();
+      const fault = this.listingFault;
+      const isListed = (name: string): boolean =>
+        name > after ? name !== this.unlisted : fault === 'stuck' || (fault === 'repeats' && name === after);
+      const names = [...objects.keys()].filter(isListed).sort();
       return names.slice(0, NAMES_PER_PAGE).map((name) => [name, objects.get(name)!.length] as const);
     });
   }

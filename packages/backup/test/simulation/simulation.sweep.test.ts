@@ -1,6 +1,7 @@
 /**
  * Proves that whatever a flush has promised can be restored, as the store was at that time. Stores write, compact, crash, are
- * copied, lost and restored for simulated weeks, over a bucket that fails, loses responses and delivers uploads late. The seed
+ * copied, lost, redeployed with and without overlap, and have their clocks stepped for simulated weeks, over a bucket that
+ * fails, loses responses, delivers uploads late and lists badly. The seed
  * decides the events; how they interleave with compression, which runs on other threads, may differ from run to run.
  */
 import { forSeeds } from '@htkv/development/trials';

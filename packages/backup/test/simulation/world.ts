@@ -7,7 +7,7 @@ import type { SingleNodeEngine } from '@htkv/engine';
 import { errorCode } from '@htkv/state';
 import { SeededRandom } from '@htkv/storage/testing';
 
-import { parseName, type ObjectName } from '../../src/format/names.ts';
+import { parseName } from '../../src/format/names.ts';
 import { runRestore } from '../../src/restore/restore-run.ts';
 import { lineageOf, Model, type ModelCommit } from './model.ts';
 import { SimulatedMachine, type Surroundings } from './simulated-machine.ts';
@@ -50,14 +50,17 @@ export class World implements Surroundings {
   readonly #gaps: (readonly [from: number, to: number])[] = [];
   readonly #unexpected: Error[] = [];
   #highestVersion = 0;
-  #hasCopyOrLateSnapshot = false;
-  /** The states from which changes lead that have arrived late. */
-  readonly #leftLate = new Set<string>();
+  /** Whether two stores may have continued one state. */
+  #mayHaveForked = false;
+  /** The conflicts that were reported, while an overlap is expected to cause one. */
+  #conflicts: Error[] | undefined;
+  readonly #prune: boolean;
 
   constructor(seed: string) {
     this.random = new SeededRandom(seed);
     this.#keepMs = this.random.pick([2, 7 * 24]) * HOUR_MS;
     this.#masterKey = this.random.chance(0.5) ? this.random.bytes(32) : undefined;
+    this.#prune = this.random.chance(0.5);
     this.#add(new SimulatedMachine(this));
   }
 
@@ -76,6 +79,10 @@ export class World implements Surroundings {
       [2, 'lose history', (store) => this.#loseHistory(store)],
       [1, 'copy', (store) => this.#copy(store)],
       [2, 'lose the machine', (store) => this.#loseMachine(store)],
+      [4, 'deploy', (store) => this.#deploy(store)],
+      [2, 'overlap', (store) => this.#overlap(store)],
+      [1, 'clock step', (store) => this.#stepClock(store)],
+      [3, 'listing', (store) => this.#misList(store)],
       [10, 'restore', () => this.#checkSomeTime()],
       [2, 'restore beside upkeep', (store) => this.#checkBesideUpkeep(store)],
     ];
@@ -88,14 +95,6 @@ export class World implements Surroundings {
       assert.deepEqual(this.#unexpected, []);
     }
     await this.#finish();
-  }
-
-  /** Whether two histories may have continued one state: a copy, or an upload that was given up for a snapshot and has arrived. */
-  get #mayHaveForked(): boolean {
-    const isBesideLate = ({ kind, from, to }: ObjectName): boolean =>
-      kind === 'snapshot' && from.id !== to.id && this.#leftLate.has(from.id);
-    const objects = [...this.objects.keys()].flatMap((name) => parseName(name) ?? []);
-    return this.#hasCopyOrLateSnapshot || objects.some(isBesideLate);
   }
 
   #add(machine: SimulatedMachine): Store {
@@ -115,8 +114,6 @@ export class World implements Surroundings {
     // No request is under way for minutes.
     while (this.late.length > 0 && (milliseconds > 5000 || this.random.chance(0.2))) {
       const [name, bytes] = this.late.shift()!;
-      this.#hasCopyOrLateSnapshot ||= name.endsWith('.snapshot');
-      if (name.endsWith('.changes')) this.#leftLate.add(parseName(name)!.from.id);
       if (!this.objects.has(name)) this.objects.set(name, bytes);
     }
     this.now += milliseconds;
@@ -149,6 +146,8 @@ export class World implements Surroundings {
     const { machine, engine } = store;
     const commit = this.#model.headOf(engine);
     const onFailure = (error: Error): void => {
+      if (errorCode(error) === 'BACKUP_AMBIGUOUS' && this.#conflicts !== undefined)
+        return void this.#conflicts.push(error);
       const isGap = errorCode(error) === 'BACKUP_GAP' && store.mayGapSince !== undefined;
       // Another store may change the line between the pages of a listing.
       const isRace = errorCode(error) === 'BACKUP_DAMAGED' && this.#mayHaveForked;
@@ -161,6 +160,7 @@ export class World implements Surroundings {
       store.backup ??= await continuousBackup(engine, {
         to: machine,
         keepMs: store.keepMs,
+        prune: this.#prune && !this.#mayHaveForked,
         masterKey: this.#masterKey,
         onFailure,
       });
@@ -182,6 +182,7 @@ export class World implements Surroundings {
 
   async #flushSurely(store: Store): Promise<Promised> {
     store.machine.faultShare = 0;
+    store.machine.refusesParts = false;
     // A snapshot may have failed just before.
     assert.ok((await this.#flush(store)) || (await this.#flush(store)));
     return store.promise!;
@@ -223,7 +224,7 @@ export class World implements Surroundings {
   /** A snapshot of the volume runs beside the original, and may keep less. */
   async #copy(store: Store): Promise<void> {
     if (skips('copies', this.#stores.length > 1 || store.promise === undefined)) return;
-    this.#hasCopyOrLateSnapshot = true;
+    this.#mayHaveForked = true;
     const copy = this.#add(new SimulatedMachine(this, store.machine.copyOfDisk()));
     copy.mayGapSince = store.mayGapSince;
     copy.keepMs = this.random.pick([this.#keepMs, HOUR_MS]);
@@ -238,17 +239,108 @@ export class World implements Surroundings {
     }
     await this.#pass(10_000);
     const lines = await listBackups({ from: new SimulatedMachine(this) });
-    const { line, ranges } = this.random.pick(lines.filter((each) => each.ranges.length > 0));
-    const machine = new SimulatedMachine(this);
-    await this.#restoreOn(machine, {
+    // A store that is restored from after a clock step inherits the wrong time.
+    const { line, ranges } = this.random.pick(
+      lines.filter((each) => +(each.ranges.at(-1)?.to ?? Infinity) <= this.now),
+    );
+    const store = await this.#successor({
       line,
       at: this.random.chance(0.5) ? undefined : this.random.pick(ranges).from,
     });
-    const store = this.#add(machine);
-    assert.ok(store.engine.latestVersion() > this.#highestVersion, 'no version is given out again');
     await this.#write(store, 1);
     const { commit } = await this.#flushSurely(store);
     assert.equal((await this.#restore({})).id, commit.id);
+  }
+
+  /** Stores without a volume follow each other. Some are killed before they have a snapshot of their own. */
+  async #deploy(first: Store): Promise<void> {
+    if (skips('deploys', this.#mayHaveForked)) return;
+    await this.#flushSurely(first);
+    for (let [store, left] = [first, this.random.between(1, 4)]; left > 0; left -= 1) {
+      await this.#retire(store);
+      const next = await this.#successor({});
+      assert.equal(this.#model.headOf(next.engine), store.promise!.commit);
+      store = next;
+      store.machine.refusesParts = this.random.chance(0.6);
+      await this.#write(store, this.random.below(3));
+      assert.ok(await this.#flush(store), 'a restored store needs no snapshot to ship');
+      await this.#busy(store, this.random.below(4), this.random.pick([1000, this.#keepMs]));
+    }
+  }
+
+  /** The old store writes after its successor was restored. That is reported, and a restore that chooses one of them ends it. */
+  async #overlap(old: Store): Promise<void> {
+    if (skips('overlaps', this.#mayHaveForked)) return;
+    await this.#flushSurely(old);
+    this.#conflicts = [];
+    const next = await this.#successor({});
+    for (const store of this.random.chance(0.5) ? [old, next] : [next, old]) await this.#busy(store, 1, 1);
+    await this.#retire(old);
+    await this.#flushSurely(next);
+    assert.ok(this.#conflicts.length > 0 && next.backup!.stats().failure?.code === 'BACKUP_AMBIGUOUS');
+    await assert.rejects(this.#restore({}), { code: 'BACKUP_AMBIGUOUS' });
+    await this.#retire(next);
+    this.#conflicts = undefined;
+    const { line, commit } = this.random.pick([old, next]).promise!;
+    await this.#flushSurely(await this.#successor({ line }));
+    assert.equal(await this.#restore({}), commit);
+  }
+
+  /** The clock is a year ahead for some minutes, and is then reset. Whatever was promised before must stay. */
+  async #stepClock(store: Store): Promise<void> {
+    if (skips('clock steps', this.#mayHaveForked)) return;
+    const { machine, engine } = store;
+    // The wrong time would expire entries that the model keeps.
+    this.#model.write(engine, this.random, (this.now += 1), { clears: true });
+    const { line, commit } = await this.#flushSurely(store);
+    machine.clockStepMs = 365 * 24 * HOUR_MS;
+    for (let round = 0; round < 4; round += 1) {
+      engine.putSync('during the step', '');
+      await store.backup!.flush();
+      await this.#pass(130_000);
+    }
+    await this.#stop(store);
+    this.#promises.pop();
+    machine.clockStepMs = 0;
+    await engine.resetClock();
+    this.#gaps.push([commit.time + 1, this.now]);
+    await assert.rejects(this.#restore({ line, at: this.now - 1 }), { code: 'BACKUP_OUT_OF_RANGE' });
+    store.promise = undefined;
+    await this.#flushSurely(store);
+    assert.equal(await this.#restore({}), commit);
+    for (let check = 0; check < 3; check += 1) await this.#checkSomeTime();
+  }
+
+  /** A flush may fail, but it ends, and the store stays on its timeline. */
+  async #misList(store: Store): Promise<void> {
+    const { machine } = store;
+    await this.#write(store, 1);
+    const { line } = await this.#flushSurely(store);
+    machine.listingFault = this.random.pick(['repeats', 'stuck', undefined]);
+    const last = [...this.objects.keys()]
+      .filter((name) => parseName(name)?.line === line)
+      .sort()
+      .at(-1);
+    if (machine.listingFault === undefined && !this.#mayHaveForked && last?.endsWith('.changes') === true)
+      machine.unlisted = last;
+    await this.#pass(130_000);
+    await this.#busy(store, 1, 1);
+    [machine.listingFault, machine.unlisted] = [undefined, undefined];
+    await this.#flushSurely(store);
+  }
+
+  async #retire(store: Store): Promise<void> {
+    this.#stores.splice(this.#stores.indexOf(store), 1);
+    await this.#kill(store);
+    await this.#pass(10_000);
+  }
+
+  async #successor(point: Partial<RestorePoint>): Promise<Store> {
+    const machine = new SimulatedMachine(this);
+    await this.#restoreOn(machine, point);
+    const store = this.#add(machine);
+    assert.ok(store.engine.latestVersion() > this.#highestVersion, 'no version is given out again');
+    return store;
   }
 
   async #restoreOn(machine: SimulatedMachine, point: Partial<RestorePoint>): Promise<void> {

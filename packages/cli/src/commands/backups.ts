@@ -1,6 +1,7 @@
-/** `backups`: what a continuous backup can restore, and whether it does. */
+/** `backups`: what a continuous backup can restore, whether it does, and what it no longer needs. */
+import { TIME_OR_NEVER } from '@htkv/tiering/internal';
 import type { Command } from 'commander';
-import type { BackupLine } from '@htkv/backup';
+import type { BackupLine, PruneReport } from '@htkv/backup';
 import { CodedError } from '@htkv/engine';
 
 import { addAccessOptions, findTier } from '../arguments/bucket.ts';
@@ -13,9 +14,18 @@ import {
   type CommandDefinition,
   type JsonOption,
 } from '../context/command-context.ts';
+import { confirmOrRefuse } from '../context/prompts.ts';
 import { say } from '../context/say.ts';
 import { readableBytes, readableTime, tableOf, type TableColumn } from '../print/plain-table.ts';
 import { counted } from '../terminal/counted.ts';
+import { usage } from '../terminal/failure.ts';
+
+interface PruneFlags extends JsonOption {
+  readonly keep?: string;
+  readonly line?: string;
+  readonly dryRun?: boolean;
+  readonly yes?: boolean;
+}
 
 const COLUMNS: readonly TableColumn[] = [
   { title: 'from', align: 'left' },
@@ -26,8 +36,8 @@ const FROM = '--from s3://backups/shop';
 
 export const addBackups: CommandDefinition = (program, context) => {
   const backups = addCommand(program, 'backups', `htkvctl backups list ${FROM}`)
-    .summary('list and verify what a continuous backup can restore')
-    .description('List and verify what a continuous backup can restore. restore --from restores it.');
+    .summary('list, verify and prune a continuous backup')
+    .description('List, verify and prune a continuous backup. restore --from restores it.');
   const add = (name: string): Command =>
     addCommand(backups, name, `htkvctl backups ${name} ${FROM}`).addOption(
       fromOption('; BACKUP_URL unless given'),
@@ -41,7 +51,7 @@ export const addBackups: CommandDefinition = (program, context) => {
     )
     .addOption(
       jsonOption(
-        '{"line":"...","begunAt":0,"ranges":[{"from":0,"to":9}],"missing":[],"snapshots":1,"objects":9,"bytes":900} for each line',
+        '{"line":"...","begunAt":0,"ranges":[{"from":0,"to":9}],"missing":[],"snapshots":1,"objects":9,"bytes":900} for each line, with "parent" and "dependsOn" where they apply',
       ),
     )
     .action(async (options: JsonOption, command: Command) => {
@@ -84,7 +94,42 @@ export const addBackups: CommandDefinition = (program, context) => {
       if (lacksTierCheck && tier !== undefined)
         throw new CodedError('CLI_DAMAGE_FOUND', 'objects of the cold tier cannot be read');
     });
+
+  addAccessOptions(add('prune'))
+    .summary('delete timelines that have expired')
+    .description(
+      'Delete the timelines of earlier stores that no time within --keep needs, after confirmation. The newest timeline, and ' +
+        'those that it depends on, are kept. Prints the deleted timelines.',
+    )
+    .option('--keep <time>', 'how far back times stay restorable, such as 30d (default: BACKUP_KEEP, or 7d)')
+    .option('--line <line>', 'delete this timeline instead, for example to resolve a conflict')
+    .option('--dry-run', 'only print what would be deleted')
+    .option('-y, --yes', 'do not ask')
+    .addOption(jsonOption('{"lines":["..."],"objects":9,"bytes":900}'))
+    .action((_: unknown, command: Command) => prune(context, command));
 };
+
+async function prune(context: CommandContext, command: Command): Promise<void> {
+  const { keep, line, dryRun = false, yes = false, json } = command.opts<PruneFlags>();
+  if (line !== undefined && keep !== undefined) throw usage('--line cannot be combined with --keep');
+  const text = line === undefined ? (keep ?? (context.io.env['BACKUP_KEEP'] || undefined)) : undefined;
+  const keepMs = TIME_OR_NEVER.parse(text ?? '') as number | undefined;
+  if (text !== undefined && keepMs === undefined)
+    throw usage(`--keep and BACKUP_KEEP require ${TIME_OR_NEVER.expected}`);
+  const { pruneBackups } = await import('@htkv/backup');
+  const options = { ...sourceOf(command, context), keepMs, line };
+  const summaryOf = ({ lines, bytes }: PruneReport): string =>
+    `${counted(lines.length, 'timelines')} (${readableBytes(bytes)})`;
+  let report = await pruneBackups({ ...options, dryRun: true });
+  if (!dryRun && report.lines.length > 0) {
+    await confirmOrRefuse(context, `Delete ${summaryOf(report)}?`, yes);
+    report = await pruneBackups(options);
+  }
+  if (json === true) return context.stdout.writeJson(report);
+  await context.stdout.write(report.lines.map((each) => `${each}\n`).join(''));
+  await context.stdout.flush();
+  await say(context, `${summaryOf(report)} ${dryRun ? 'would be deleted' : 'deleted'}`);
+}
 
 function lineJson({ begunAt, ranges, ...others }: BackupLine): object {
   return { ...others, begunAt: +begunAt, ranges: ranges.map(({ from, to }) => ({ from: +from, to: +to })) };
@@ -110,6 +155,9 @@ async function printLines(context: CommandContext, lines: readonly BackupLine[])
     'objects',
   )}, ${readableBytes(sum(({ bytes }) => bytes))}`;
   await say(context, `${counted(lines.length, 'lines')}, ${counted(gaps, 'gaps')}, ${size}`);
+  for (const { line, dependsOn } of lines)
+    if (dependsOn !== undefined)
+      await say(context, `${line} has no snapshot of its own, and depends on ${dependsOn}`);
 }
 
 function requireNoneLost(names: readonly string[], state: string): void {

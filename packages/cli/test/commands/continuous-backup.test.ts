@@ -213,3 +213,32 @@ test('a time is taken as logs and `date` write it, and only with its zone', () =
   ];
   expect(refused.map(instantOf)).toEqual(refused.map(() => undefined));
 });
+
+test('list shows a dependency, and prune deletes an expired timeline once nothing depends on it', async () => {
+  const [{ from }, dataDir] = [await backedUp(), newName()];
+  const [parent] = globSync('*', { cwd: from });
+  await runCommand(['restore', '--from', from, dataDir]);
+  await using engine = await SingleNodeEngine.open({
+    ...CONFIG,
+    dataDir,
+    clock: () => Date.parse(THIRD) + 1,
+  });
+  const backup = await continuousBackup(engine, { to: from });
+  await backup.close();
+  rmSync(globSync(join(from, backup.stats().line!, '*.snapshot'))[0]!);
+  const backups = (words: string, env = {}): ReturnType<typeof runCommand> =>
+    runCommand(['backups', ...words.split(' '), '--from', from], { env });
+  expect(await backups('list')).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining(`depends on ${parent}`),
+  });
+  expect((await backups(`prune -y --line ${parent}`)).stderr).toContain('(BACKUP_IN_USE)');
+
+  await (await continuousBackup(engine, { to: from })).close();
+  expect(await backups('prune -y', { BACKUP_KEEP: 'never' })).toMatchObject({ code: 0, stdout: '' });
+  for (const words of ['prune', 'prune -y --keep 7', `prune -y --keep 7d --line ${parent}`])
+    expect((await backups(words)).code).not.toBe(0);
+  for (const words of ['prune --dry-run', 'prune -y'])
+    expect(await backups(words)).toMatchObject({ code: 0, stdout: `${parent}\n` });
+  expect((await backups('list')).stderr).toMatch(/^1 line, 0 gaps, [^\n]+\n$/);
+});

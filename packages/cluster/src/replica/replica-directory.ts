@@ -3,8 +3,10 @@
  * be a mount point, so files are moved one by one. An empty file names the step under way: after a crash the
  * next start completes it, and until then its name, which no store has, keeps engines out.
  */
+import { readFileSync } from 'node:fs';
 import { parseStoreFileName } from '@htkv/engine/internal';
 import { errorCode } from '@htkv/state';
+import { RESTORED_REPLICA_FILE, type RestoredReplica } from '@htkv/store/internal';
 
 import type { ClusterEnvironment } from '../base/environment.ts';
 
@@ -83,8 +85,22 @@ export class ReplicaDirectory {
 
   set logId(id: string | undefined) {
     const before = this.logId;
+    // A restored replica that rejoins its cluster does not fork.
+    if (id !== undefined) this.forgetRestore();
     if (before !== undefined) this.#setFlag(LOG_ID + before, before === id);
     if (id !== undefined) this.#setFlag(LOG_ID + id, true);
+  }
+
+  /** What the restore of a continuous backup has left for the store that this replica becomes. */
+  get restored(): RestoredReplica | undefined {
+    if (!this.#list(this.#path).includes(RESTORED_REPLICA_FILE)) return undefined;
+    return JSON.parse(
+      readFileSync(this.#environment.fileSystem.join(this.#path, RESTORED_REPLICA_FILE), 'utf8'),
+    ) as RestoredReplica;
+  }
+
+  forgetRestore(): void {
+    this.#setFlag(RESTORED_REPLICA_FILE, false);
   }
 
   get hasStore(): boolean {

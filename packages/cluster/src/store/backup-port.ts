@@ -55,6 +55,11 @@ export class NodeBackupPort implements BackupPort {
     return (await this.#replace(shipper, setRecord(SHIPPER, name))) ? replica.engine : undefined;
   }
 
+  /** Takes the turn from a node that responds but cannot upload. */
+  async takeOver(): Promise<void> {
+    if (!this.#isCutOff) await this.#replace(this.#shipper, setRecord(SHIPPER, this.#node.name));
+  }
+
   async release(): Promise<void> {
     const shipper = this.#shipper;
     if (shipper?.node === this.#node.name)

@@ -3,6 +3,7 @@ import { FOLLOWER_ONLY, type SingleInput } from '@htkv/engine';
 import { skipAhead } from '@htkv/engine/internal';
 import { checkKnownOptions } from '@htkv/engine/store';
 import { ArgumentTypeError } from '@htkv/state';
+import { BACKUP_KEYS, countersAfter, type RestoredReplica } from '@htkv/store/internal';
 
 import { clusterEnvironment, type ClusterEnvironment } from '../base/environment.ts';
 import { clusterFailure } from '../base/failure.ts';
@@ -30,11 +31,6 @@ export interface LeaveReport {
 }
 
 const DELETES_PER_COMMIT = 1_000;
-/** New sequences and versions are at least so far above the old ones. */
-const SKIP_MIN = 2 ** 32;
-/** They also grow with the date, faster than any store is written, so that two restores of one backup differ. */
-const SKIP_SINCE = Date.UTC(2026, 0);
-const SKIP_PER_MS = 200;
 
 /**
  * Turns a node's directory into a plain store. A store that has ever dropped a value is compacted as a whole.
@@ -83,24 +79,34 @@ export async function leaveCluster(
     }
     const deletedKeys = missing > 0 ? await deleteDropped(replica, pause) : [];
     [directory.logId, directory.needsRefill] = [undefined, false];
-    await skipPastCluster(replica, environment.systemTime());
+    await skipPastCluster(replica, directory.restored, environment.systemTime());
     deleteRecords(replica);
     await removeStubs(replica);
     await replica.engine.close();
+    directory.forgetRestore();
     return { position, valuesRestored: copied, deletedKeys };
   } finally {
     for (const { engine } of opened) await engine.close().catch(() => {});
   }
 }
 
-/**
- * The cluster may have got further than this directory, as it has after a backup. Clients still have its positions and
- * versions, which must not come to mean other writes.
- */
-function skipPastCluster({ engine }: Replica, now: number): Promise<void> {
-  const past = (used: number): number =>
-    Math.max(used + SKIP_MIN, Math.floor(now - SKIP_SINCE) * SKIP_PER_MS);
-  return skipAhead(engine, past(engine.latestSequence()), past(engine.latestVersion()));
+/** The cluster may have got further than this directory, as it has after a backup. */
+async function skipPastCluster(
+  replica: Replica,
+  restored: RestoredReplica | undefined,
+  now: number,
+): Promise<void> {
+  const { engine, time } = replica;
+  const own = { sequence: engine.latestSequence(), version: engine.latestVersion() };
+  const { sequence, version } = countersAfter([own], time, now);
+  await skipAhead(
+    engine,
+    Math.max(sequence, restored?.sequence ?? 0),
+    Math.max(version, restored?.version ?? 0),
+  );
+  if (restored === undefined) return;
+  const value = JSON.stringify({ note: restored.note });
+  commit(replica, [{ type: 'set', system: BACKUP_KEYS.system, key: BACKUP_KEYS.record, value }]);
 }
 
 function commit({ engine, time }: Replica, commands: readonly SingleInput[]): void {

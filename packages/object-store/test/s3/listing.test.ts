@@ -31,10 +31,15 @@ async function namesOf(objects: ObjectStore): Promise<string[]> {
 }
 
 async function namesAt(provider: Provider): Promise<string[]> {
+  return namesOf(await serve(provider));
+}
+
+async function serve(provider: Provider): Promise<ObjectStore> {
   const server = createServer(({ url = '' }, response) => {
     const query = new URLSearchParams(url.split('?')[1]);
     const [token, after] = [query.get('continuation-token'), query.get('start-after')?.slice('shop/'.length)];
     const body = provider[token === null ? `after ${after}` : `token ${token}`] ?? provider['first']!;
+    response.setHeader('date', 'Thu, 01 Jan 2026 00:00:00 GMT');
     response.setHeader('content-type', body.startsWith('<html>') ? 'text/html' : 'application/xml').end(body);
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -48,8 +53,14 @@ async function namesAt(provider: Provider): Promise<string[]> {
     objects.close();
     server.close();
   });
-  return namesOf(objects);
+  return objects;
 }
+
+test("a listing reports the provider's clock", async () => {
+  const requests = new Requests(await serve({ first: page([]) }), TIMEOUTS);
+  await requests.list().next();
+  expect(requests.providerTime).toBe(Date.UTC(2026, 0));
+});
 
 test.each<[string, Provider, string[]]>([
   ['no objects', { first: page([]) }, []],

@@ -205,3 +205,11 @@ test('the default chain assumes the role of a service account, at the first requ
   await objects.put('b', BYTES, signal);
   expect([asked, server.headers['x-amz-security-token']]).toEqual([1, 'session']);
 });
+
+test('deleting an absent object succeeds, and deleting from an absent bucket does not', async () => {
+  const objects = await open();
+  server.refusal = () => [404, 'NoSuchKey', ''];
+  expect(await failureOf(objects.remove('a', signal))).toBe('done');
+  server.refusal = () => [404, 'NoSuchBucket', ''];
+  expect(await failureOf(objects.remove('a', signal))).toMatch(/^TIERING_BUCKET_MISSING/);
+});

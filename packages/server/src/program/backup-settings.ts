@@ -10,11 +10,12 @@ export interface BackupSettings {
   readonly s3: BucketSettings | undefined;
   readonly intervalMs: number | undefined;
   readonly keepMs: number | undefined;
+  readonly prune: boolean;
   /** Whether an empty directory is filled from the backup. */
   readonly restores: boolean;
 }
 
-const OF_BACKUP = ['BACKUP_INTERVAL', 'BACKUP_KEEP', 'BACKUP_RESTORE'];
+const OF_BACKUP = ['BACKUP_INTERVAL', 'BACKUP_KEEP', 'BACKUP_PRUNE', 'BACKUP_RESTORE'];
 const INTERVAL_MS_MAX = 86_400_000;
 
 /** Undefined without `BACKUP_URL`. Throws `SERVER_CONFIG`, and a `RangeError` for `S3_*` variables that contradict each other. */
@@ -39,7 +40,8 @@ export function backupOf(env: Environment): BackupSettings | undefined {
   const intervalMs = timeOf(env, 'BACKUP_INTERVAL', TIMEOUT);
   if ((intervalMs ?? 0) > INTERVAL_MS_MAX)
     throw wrong('BACKUP_INTERVAL', 'at most 1d', env['BACKUP_INTERVAL']!);
-  return { url, s3, intervalMs, keepMs: timeOf(env, 'BACKUP_KEEP', TIME_OR_NEVER), restores };
+  const prune = choiceOf(env, 'BACKUP_PRUNE', ['true', 'false']) === 'true';
+  return { url, s3, intervalMs, keepMs: timeOf(env, 'BACKUP_KEEP', TIME_OR_NEVER), prune, restores };
 }
 
 /** The variables that change nothing with these settings, and why. */

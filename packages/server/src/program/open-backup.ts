@@ -1,6 +1,6 @@
 /** The continuous backup of the program: what it does before the store is opened, and how it starts. Only this loads its code. */
 import type { MasterKeys } from '@htkv/auth';
-import type { ContinuousBackup } from '@htkv/backup';
+import type { ContinuousBackup, RestoreReport } from '@htkv/backup';
 import { CodedError, errorCode, type KvStore, type SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 
 import type { BackupSettings } from './backup-settings.ts';
@@ -15,8 +15,8 @@ export interface BackupContext {
 /** How long the rest may take to ship. `docker stop` kills after ten seconds, of which requests may have taken five. */
 export const LAST_SHIPPING = { timeoutMs: 4000 } as const;
 
-/** What is reported although shipping continues, and so is not in `stats()`. */
-const NOTICES = new Set(['BACKUP_GAP', 'BACKUP_DAMAGED', 'BACKUP_AMBIGUOUS']);
+/** What is reported although shipping continues. */
+const NOTICES = new Set(['BACKUP_GAP', 'BACKUP_DAMAGED', 'BACKUP_AMBIGUOUS', 'BACKUP_WRONG_KEY']);
 
 /**
  * Opens the store. A directory without one is filled from the backup, or gets a new store only if the backup is known to be
@@ -27,20 +27,23 @@ export async function openOrRestore(
   context: BackupContext,
   signal?: AbortSignal,
 ): Promise<SingleNodeEngine> {
-  const { backup, warn } = context;
+  const { backup, masterKey, warn } = context;
   if (backup === undefined) return openEngine(store, warn);
-  try {
-    return await openEngine({ ...store, createIfMissing: false }, warn);
-  } catch (error) {
-    // A restore that was killed leaves an incomplete store. The next one refuses any other.
-    const isVacant =
-      errorCode(error) === 'STORAGE_NOT_FOUND' ||
-      (backup.restores && errorCode(error) === 'STORAGE_INCOMPLETE');
-    if (!isVacant) throw error;
-    if (backup.restores) await restore(store.dataDir, backup, context, signal);
-    else await requireNoBackup(store.dataDir, backup);
+  const { url: from, s3 } = backup;
+  const { dataDir } = store;
+  const open = (more: StoreConfig): Promise<SingleNodeEngine> => openEngine({ ...store, ...more }, warn);
+  if (backup.restores) {
+    const shared = await import('@htkv/backup/internal');
+    const onRestore = (report: RestoreReport | undefined): void => {
+      for (const warning of warningsOf(dataDir, from, report)) warn(warning);
+    };
+    return shared.openOrRestore({ from, s3, masterKey, dataDir, signal }, { open, onRestore });
   }
-  return openEngine(store, warn);
+  return open({ createIfMissing: false }).catch(async (error: unknown) => {
+    if (errorCode(error) !== 'STORAGE_NOT_FOUND') throw error;
+    await requireNoBackup(dataDir, backup);
+    return open({});
+  });
 }
 
 /** Undefined without `BACKUP_URL`. Rejects as `continuousBackup` does. */
@@ -50,13 +53,13 @@ export async function startShipping(
 ): Promise<ContinuousBackup | undefined> {
   if (backup === undefined) return undefined;
   const { continuousBackup } = await import('@htkv/backup');
-  const { url: to, s3, intervalMs, keepMs } = backup;
+  const { url: to, s3, intervalMs, keepMs, prune } = backup;
   // The server's log has all other failures, from `stats()`.
   const onFailure = (error: Error): void => {
     const code = errorCode(error);
     if (NOTICES.has(code ?? '')) warn(`${error.message} (${code})`);
   };
-  return continuousBackup(store, { to, s3, intervalMs, keepMs, masterKey, onFailure });
+  return continuousBackup(store, { to, s3, intervalMs, keepMs, prune, masterKey, onFailure });
 }
 
 async function requireNoBackup(dataDir: string, { url: from, s3 }: BackupSettings): Promise<void> {
@@ -72,26 +75,13 @@ async function requireNoBackup(dataDir: string, { url: from, s3 }: BackupSetting
   throw new CodedError('BACKUP_UNRELATED', `${dataDir} has no store, and ${from} has a backup: ${advice}`);
 }
 
-async function restore(
-  dataDir: string,
-  { url: from, s3 }: BackupSettings,
-  { masterKey, warn }: BackupContext,
-  signal: AbortSignal | undefined,
-): Promise<void> {
-  const { restoreBackup } = await import('@htkv/backup');
-  try {
-    const { at, warnings, hasValuesOutside } = await restoreBackup({ from, s3, masterKey, dataDir, signal });
-    warn(`${dataDir} had no store, and is restored from ${from} as of ${at.toISOString()}`);
-    for (const warning of warnings) warn(warning);
-    if (hasValuesOutside)
-      warn(
-        'no values move to the cold tier until you run `htkvctl tier take-over`, once the original is gone',
-      );
-  } catch (error) {
-    if (errorCode(error) === 'BACKUP_AMBIGUOUS')
-      (error as Error).message +=
-        `; run \`htkvctl restore --from ${from} --line LINE ${dataDir}\`, and start again`;
-    if (errorCode(error) !== 'BACKUP_NOT_FOUND') throw error;
-    warn(`${dataDir} has no store, and ${from} no backup: a new store begins`);
-  }
+function warningsOf(dataDir: string, from: string, report: RestoreReport | undefined): string[] {
+  if (report === undefined) return [`${dataDir} has no store, and ${from} no backup: a new store begins`];
+  const ofTier =
+    'no values move to the cold tier until you run `htkvctl tier take-over`, once the original is gone';
+  return [
+    `${dataDir} had no store, and is restored from ${from} as of ${report.at.toISOString()}`,
+    ...report.warnings,
+    ...(report.hasValuesOutside ? [ofTier] : []),
+  ];
 }

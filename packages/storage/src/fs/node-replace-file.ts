@@ -15,7 +15,11 @@ export async function replaceFile(
 ): Promise<void> {
   const file = await open(partial, 'wx', 0o600);
   try {
-    await writeAndSync(file, chunks).finally(() => file.close());
+    try {
+      await writeAndSync(file, chunks);
+    } finally {
+      await file.close();
+    }
     await rename();
   } catch (error) {
     await retriedAsync(() => rm(partial, { force: true })).catch(() => undefined);

@@ -1,0 +1,16 @@
+/** Checks of options that several calls share. */
+import { ArgumentTypeError } from '@htkv/state';
+import { shown } from '@htkv/store/internal';
+
+/** Throws a `TypeError`, or the reason of an aborted signal. */
+export function checkSignal(signal: AbortSignal | undefined): void {
+  if (signal !== undefined && !(signal instanceof AbortSignal))
+    throw new ArgumentTypeError(`expected signal to be an AbortSignal, got ${shown(signal)}`);
+  signal?.throwIfAborted();
+}
+
+/** Throws a `TypeError`. */
+export function checkBoolean(name: string, value: boolean | undefined): void {
+  if (value !== undefined && typeof value !== 'boolean')
+    throw new ArgumentTypeError(`${name} must be a boolean, got ${shown(value)}`);
+}

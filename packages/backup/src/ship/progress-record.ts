@@ -1,0 +1,86 @@
+/** A store's shipping progress, and the record that makes it durable. A replica keeps it only in memory. */
+import { statSync } from 'node:fs';
+import type { SingleNodeEngine } from '@htkv/engine';
+import type { ShippingPort } from '@htkv/engine/internal';
+
+import { newToken, type State } from '../format/names.ts';
+import type { Retention, ShippingProgress } from '../format/progress.ts';
+import { progressAt } from './reconcile.ts';
+import { retentionAfter } from './retention.ts';
+
+export class ProgressRecord {
+  progress: ShippingProgress;
+  /** Every write up to this sequence is in the bucket, or is the record itself. */
+  position = 0;
+  /** Whether the stored record still names an upload that has ended. */
+  isStale = false;
+  /** Whether a backup of this store, or of one that it descends from, has run before. */
+  readonly hasRun: boolean;
+  readonly directory: string | undefined;
+  readonly retention: Retention;
+  readonly #engine: SingleNodeEngine;
+  readonly #port: ShippingPort;
+  /** The sequences of the last writes of the record. */
+  #ownWrites: number[] = [];
+
+  constructor(engine: SingleNodeEngine, port: ShippingPort, keepMs: number) {
+    this.#engine = engine;
+    this.#port = port;
+    const record = port.record();
+    const stored = record?.note as ShippingProgress | undefined;
+    this.hasRun = stored !== undefined;
+    if (stored === undefined) this.progress = { family: newToken() };
+    else this.progress = record?.isOwn === true && !port.isReplica ? stored : inherited(stored);
+    const directory = statSync(port.dataDir, { bigint: true, throwIfNoEntry: false });
+    this.directory = directory?.ino.toString();
+    // JSON has no infinity.
+    const own = {
+      mount: directory && `${port.boot}/${directory.dev}`,
+      keepMs: Math.min(keepMs, Number.MAX_SAFE_INTEGER),
+    };
+    this.retention = retentionAfter(this.progress.retention, own, port.now());
+    if (record === undefined || this.progress.line === undefined) return;
+    this.position = record.heldAfter;
+    this.#ownWrites = [record.sequence];
+  }
+
+  /** Whether the store has no write that is not in the bucket; also once the engine is closed. */
+  get hasShipped(): boolean {
+    return (
+      this.#port.lastSequence <= this.position + this.#ownWrites.filter((each) => each > this.position).length
+    );
+  }
+
+  /** The engine does not hold a record that directly follows the position, so that an idle store holds no history. */
+  skipOwnWrites(): void {
+    while (this.#ownWrites.includes(this.position + 1)) this.position += 1;
+  }
+
+  /** `state` is in the bucket. The next {@link save} makes that durable. */
+  advance(state: State, sequence: number): void {
+    this.progress = progressAt(this.progress, state);
+    this.position = sequence;
+    this.isStale = true;
+  }
+
+  /** Stores the progress, and holds the history after `heldAfter`. */
+  async save(heldAfter: number, pending: ShippingProgress['pending']): Promise<void> {
+    this.progress = { ...this.progress, pending, retention: this.retention };
+    if (this.#port.isReplica) this.#port.hold(heldAfter);
+    else {
+      const sequence = this.#port.save(heldAfter, this.progress);
+      this.#ownWrites = [...this.#ownWrites.slice(-7), sequence];
+      await this.#engine.durable(sequence);
+    }
+    this.isStale = false;
+  }
+}
+
+/** What remains true of the progress of another store, whose sequences mean nothing here. */
+function inherited({ family, line, parent, encryptedAt }: ShippingProgress): ShippingProgress {
+  return {
+    family,
+    encryptedAt,
+    parent: line === undefined ? parent && { ...parent, base: undefined } : undefined,
+  };
+}

@@ -1,0 +1,90 @@
+/** Deletes whole timelines on request. */
+import { ArgumentRangeError } from '@htkv/state';
+import { checkKnownOptions } from '@htkv/store';
+import { checkNumber, shown } from '@htkv/store/internal';
+
+import { checkBoolean } from '../base/check-options.ts';
+import { backupFailure } from '../base/failure.ts';
+import type { Catalog } from '../bucket/catalog.ts';
+import { BUCKET_OPTION_NAMES, openBucket } from '../bucket/open-bucket.ts';
+import { chooseBranch } from '../restore/choose-branch.ts';
+import type { BackupSource } from '../restore/list-backups.ts';
+import {
+  canRestoreLatest,
+  deletionOrder,
+  expiredLines,
+  isLeaseLive,
+  KEEP_MS,
+  linesOf,
+} from '../timelines/expiry.ts';
+import { dependenciesOf } from '../timelines/restore-path.ts';
+
+export interface PruneOptions extends BackupSource {
+  /** How far back times stay restorable. Default: seven days. */
+  readonly keepMs?: number | undefined;
+  /** Deletes this timeline instead of the expired ones, for example to resolve a conflict. */
+  readonly line?: string | undefined;
+  /** Only reports what would be deleted. Default: false. */
+  readonly dryRun?: boolean | undefined;
+}
+
+export interface PruneReport {
+  readonly lines: readonly string[];
+  readonly objects: number;
+  readonly bytes: number;
+}
+
+/**
+ * Deletes the timelines that no time within `keepMs` needs. Rejects with `BACKUP_IN_USE`, `BACKUP_AMBIGUOUS`, `BACKUP_DAMAGED` or
+ * `BACKUP_NOT_FOUND` before it deletes anything. After a failed request, call it again.
+ */
+export async function pruneBackups(options: PruneOptions): Promise<PruneReport> {
+  checkKnownOptions(options, ['from', 'keepMs', 'line', 'dryRun', ...BUCKET_OPTION_NAMES], 'options');
+  const { keepMs = KEEP_MS, line, dryRun } = options;
+  checkNumber('keepMs', keepMs, 0, Infinity);
+  checkBoolean('dryRun', dryRun);
+  if (line !== undefined && options.keepMs !== undefined)
+    throw new ArgumentRangeError('line cannot be combined with keepMs');
+  const bucket = await openBucket(options.from, options);
+  try {
+    const catalog = await bucket.catalog();
+    const now = Math.min(Date.now(), bucket.time ?? Infinity);
+    if (line === undefined) requireLatest(catalog, bucket.location);
+    else requireUnneeded(catalog, line);
+    const lines = line === undefined ? expiredLines(catalog, now - keepMs, now) : [line];
+    const objects = lines.flatMap((each) => deletionOrder(catalog, each));
+    const [lease] = [...catalog.leases].find(([, time]) => isLeaseLive(time, now)) ?? [];
+    if (lease !== undefined && lines.length > 0)
+      throw backupFailure(
+        'BACKUP_IN_USE',
+        `a restore is running; try again later, or delete the object ${lease} if that restore has crashed`,
+      );
+    if (dryRun !== true) for (const { name } of objects) await bucket.remove(name);
+    return { lines, objects: objects.length, bytes: objects.reduce((sum, { bytes }) => sum + bytes, 0) };
+  } finally {
+    bucket.close();
+  }
+}
+
+function requireLatest(catalog: Catalog, location: string): void {
+  if (catalog.branches.length === 0 && catalog.objects.length > 0) return;
+  const { id } = chooseBranch(catalog, Infinity, undefined, location);
+  if (!canRestoreLatest(catalog))
+    throw backupFailure(
+      'BACKUP_DAMAGED',
+      `objects of the newest timeline ${id} are missing, so the older timelines are kept`,
+    );
+}
+
+function requireUnneeded(catalog: Catalog, line: string): void {
+  if (!linesOf(catalog).includes(line))
+    throw backupFailure('BACKUP_NOT_FOUND', `the backup has no timeline ${shown(line)}`);
+  const branches = catalog.branches.filter((branch) => branch.line !== line);
+  if (dependenciesOf(catalog, branches, Infinity).has(line))
+    throw backupFailure(
+      'BACKUP_IN_USE',
+      `a later timeline depends on ${line}; wait until its store has uploaded a snapshot`,
+    );
+  if (branches.length < catalog.branches.length && !canRestoreLatest({ ...catalog, branches }))
+    throw backupFailure('BACKUP_IN_USE', `the latest state could not be restored without ${line}`);
+}

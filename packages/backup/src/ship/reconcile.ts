@@ -1,0 +1,182 @@
+/**
+ * Decides from a listing and a store's progress where the store continues: on its timeline, or on a new one. Pure.
+ *
+ * A store records each state durably before it uploads the object that leads there, so it knows the tip of its timeline. A snapshot
+ * of its volume that also knows the tip has the same history, and cannot be distinguished from it. Any other store forks.
+ */
+import { createHash } from 'node:crypto';
+
+import { backupFailure } from '../base/failure.ts';
+import { hasBackup, type Branch, type Catalog } from '../bucket/catalog.ts';
+import {
+  beginOf,
+  CLOCK_SKEW_MS_MAX,
+  lineName,
+  linkName,
+  nextState,
+  ORIGIN,
+  parseLine,
+  parseLink,
+  parseState,
+  type Link,
+  type State,
+} from '../format/names.ts';
+import type { Parent, ShippingProgress } from '../format/progress.ts';
+import { conflictsWith } from '../timelines/conflicts.ts';
+import { branchWith, pathToFork } from '../timelines/restore-path.ts';
+
+export interface Writer {
+  readonly progress: ShippingProgress;
+  /** The id of the log, for a node of a cluster: any node may continue its timeline. */
+  readonly logId: string | undefined;
+  readonly directory: string | undefined;
+  readonly now: number;
+  /** The store's log has all commits after this sequence. */
+  readonly historyAfter: number;
+  /** Random, for a new timeline. */
+  readonly token: string;
+  /** Whether the object that leads to the tip has turned out to be unreadable. */
+  readonly isTipLost?: boolean;
+}
+
+export interface Placement {
+  readonly kind: 'needsSnapshot' | 'streaming';
+  readonly line: string;
+  /** The state from which the next object leads. */
+  readonly head: State;
+  /** Undefined while the timeline has no state in the bucket. */
+  readonly branch: Branch | undefined;
+  readonly progress: ShippingProgress;
+  /** The sequence of `head`: the one that the store has recorded, the one in the tip's header, or a number. */
+  readonly position: 'recorded' | 'ofTip' | number;
+}
+
+/** Throws `BACKUP_UNRELATED`. */
+export function reconcile(catalog: Catalog, writer: Writer, location: string): Placement {
+  const { progress, logId, directory, now, isTipLost = false } = writer;
+  const { family, ofCluster } = familyIn(catalog, progress.family, logId, location);
+  const line = ofCluster ?? progress.line;
+  // A copy must not prune the timeline of its original, which may be idle for longer than the copy keeps anything.
+  const isCopy = progress.directory !== undefined && progress.directory !== directory;
+  const [branch, second] = catalog.branches.filter((each) => each.line === line);
+  if (line === undefined || isCopy || isTipLost || second !== undefined) return fork(catalog, family, writer);
+
+  const own: ShippingProgress = { ...(progress.line === line && progress), family, line, directory };
+  const base = linksOf(own).find((link) => link.base !== undefined);
+  const head = own.state === undefined ? (base?.base?.root ?? ORIGIN) : parseState(own.state);
+  const isUploadingSnapshot = own.pending?.isSnapshot === true;
+  const stay = (canStream: boolean): Placement => {
+    const kind = canStream && !isUploadingSnapshot ? 'streaming' : 'needsSnapshot';
+    return { kind, line, head, branch, progress: own, position: 'recorded' };
+  };
+  if (branch === undefined)
+    return own.state === undefined
+      ? stay(pathToFork(catalog, base) !== undefined)
+      : fork(catalog, family, writer);
+
+  const { tip } = branch;
+  // Times never decrease along a timeline, so it cannot continue after the store's clock was reset.
+  if (tip.time > now + CLOCK_SKEW_MS_MAX) return fork(catalog, family, writer);
+  if (tip.id === head.id) return stay(true);
+  if (tip.id === own.pending?.state || logId !== undefined)
+    return { kind: 'streaming', line, head: tip, branch, progress: progressAt(own, tip), position: 'ofTip' };
+  const isOwnLateUpload = isUploadingSnapshot && branch.isAbandoned && tip.index === head.index + 1;
+  return isOwnLateUpload ? stay(false) : fork(catalog, family, writer);
+}
+
+/** The family under which a store ships, and the newest timeline of its cluster. Throws `BACKUP_UNRELATED`. */
+export function familyIn(
+  catalog: Catalog,
+  recorded: string,
+  logId: string | undefined,
+  location: string,
+): { readonly family: string; readonly ofCluster: string | undefined } {
+  const lines = [...new Set(catalog.objects.map(({ line }) => line))].sort();
+  const ofCluster =
+    logId === undefined ? undefined : lines.findLast((line) => parseLine(line).writer === writerOf(logId));
+  const family = ofCluster === undefined ? recorded : parseLine(ofCluster).family;
+  if (!hasBackup(catalog) || lines.some((line) => parseLine(line).family === family))
+    return { family, ofCluster };
+  const advice = 'restore that backup first, or give this store a location of its own';
+  throw backupFailure('BACKUP_UNRELATED', `${location} has the backup of another store: ${advice}`);
+}
+
+/** The progress once `state` is in the bucket. */
+export function progressAt(progress: ShippingProgress, state: State): ShippingProgress {
+  return { ...progress, state: state.id, pending: undefined, parent: undefined, links: undefined };
+}
+
+/** The links that may not be in the bucket yet. */
+export function linksOf({ links = [] }: ShippingProgress): Link[] {
+  return links.flatMap((name) => parseLink(name) ?? []);
+}
+
+function fork(catalog: Catalog, family: string, writer: Writer): Placement {
+  const { logId, directory, now, token } = writer;
+  const newest = catalog.branches.at(-1);
+  const parent = newest && parentOf(catalog, writer);
+  // After all that the bucket has, whatever the clocks of other machines have said.
+  const begin = catalog.objects.reduce(
+    (time, { line, to }) => Math.max(time, to.time, beginOf(line) + 1),
+    Math.max(now, parent === undefined ? 0 : beginOf(parent.line) + 1),
+  );
+  const name = { begin, family, writer: logId === undefined ? token : writerOf(logId) };
+  const links = linksFor(lineName(name), parent, catalog, writer);
+  // 0.4.0 ignores links, and learns of a conflict from the name. Its nodes would not recognise such a name as their own.
+  const [rival] =
+    logId === undefined
+      ? conflictsWith(lineName(name), catalog.branches, [...catalog.links, ...links]).slice(-1)
+      : [];
+  const line = lineName({ ...name, rival: rival && beginOf(rival.line) });
+  const progress = {
+    family,
+    line,
+    directory,
+    parent: parent && { ...parent, base: undefined },
+    links: links.map((link) => linkName({ ...link, line })),
+  };
+  const root = links[0]?.base?.root;
+  return root === undefined || parent?.base === undefined
+    ? { kind: 'needsSnapshot', line, head: ORIGIN, branch: undefined, progress, position: 0 }
+    : { kind: 'streaming', line, head: root, branch: undefined, progress, position: parent.base.sequence };
+}
+
+/** Undefined if it is unknown, as for a store that was restored from a file. */
+function parentOf({ branches }: Catalog, { progress, logId }: Writer): Parent | undefined {
+  if (logId !== undefined) {
+    const own = branches.findLast(({ line }) => parseLine(line).writer === writerOf(logId));
+    return own === undefined ? progress.parent : { line: own.line, state: own.tip.id };
+  }
+  const { line, state, pending } = progress;
+  const last = pending?.state ?? state;
+  const hasShipped = state !== undefined || branches.some((branch) => branch.line === line);
+  return line !== undefined && last !== undefined && hasShipped ? { line, state: last } : progress.parent;
+}
+
+/** The fork comes first. */
+function linksFor(
+  line: string,
+  parent: Parent | undefined,
+  catalog: Catalog,
+  { now, token, historyAfter }: Writer,
+): Link[] {
+  const { branches, links } = catalog;
+  const supersede = ({ line: other, tip }: Branch): Link => ({ kind: 'superseded', line, other, state: tip });
+  if (parent === undefined)
+    return [...new Set([...conflictsWith(line, branches, links), ...branches.slice(-1)])].map(supersede);
+
+  const plain: Link = { kind: 'fork', line, other: parent.line, state: parseState(parent.state) };
+  const based = { ...plain, base: { until: parent.base?.until, root: nextState(ORIGIN, now, token) } };
+  const canStream =
+    parent.base !== undefined &&
+    parent.base.sequence >= historyAfter &&
+    pathToFork(catalog, based) !== undefined;
+  const replaced = parent.chosen === undefined ? [] : conflictsWith(line, branches, [...links, plain]);
+  // Choosing a timeline gives up the others, but not what that timeline ships later.
+  const kept = parent.chosen === 'line' ? branchWith(catalog, plain.other, plain.state) : undefined;
+  return [canStream ? based : plain, ...replaced.filter((branch) => branch !== kept).map(supersede)];
+}
+
+function writerOf(logId: string): string {
+  return `log${createHash('sha256').update(logId).digest('hex').slice(0, 12)}`;
+}

@@ -1,0 +1,66 @@
+/** One backup for all handles of a store in a thread. */
+import { hash } from 'node:crypto';
+import { nodeEnvironment, type KvStore } from '@htkv/engine';
+
+import { backupFailure } from '../base/failure.ts';
+import { openBucket } from '../bucket/open-bucket.ts';
+import { continuousBackup } from '../ship/choose-backup.ts';
+import {
+  checkBackupOptions,
+  closeTimeoutOf,
+  incomplete,
+  type ContinuousBackup,
+  type ContinuousBackupOptions,
+} from '../ship/continuous-backup.ts';
+import { flushWithin } from '../ship/flush-within.ts';
+
+/** Other bundles and versions of this package use it too. If its shape changes, change the name of the symbol. */
+interface Shared {
+  readonly backup: Promise<ContinuousBackup>;
+  /** The location, and a digest of the key. */
+  readonly target: readonly unknown[];
+  handles: number;
+  closing?: Promise<void>;
+}
+
+const REGISTRY = Symbol.for('htkv.backup.shared.1');
+
+/**
+ * Starts the backup of `store`, or joins the one that runs. Resolves with a function that ships all writes so far, and ends the
+ * backup if no other handle uses it.
+ */
+export async function joinBackup(
+  store: KvStore,
+  options: ContinuousBackupOptions,
+): Promise<() => Promise<void>> {
+  checkBackupOptions(options);
+  const all = ((globalThis as { [REGISTRY]?: WeakMap<KvStore, Shared> })[REGISTRY] ??= new WeakMap());
+  const bucket = await openBucket(options.to, options);
+  bucket.close();
+  const target = [bucket.id ?? options.to, hash('sha256', bucket.keys[0] ?? '')];
+  while (all.get(store)?.closing !== undefined) await all.get(store)?.closing?.catch(() => undefined);
+  const start = (): Promise<ContinuousBackup> =>
+    continuousBackup(store, options).catch((error: unknown) => {
+      all.delete(store);
+      throw error;
+    });
+  const shared: Shared = all.get(store) ?? { backup: start(), target, handles: 0 };
+  all.set(store, shared);
+  if (target.some((part, index) => part !== shared.target[index]))
+    throw backupFailure(
+      'BACKUP_RUNNING',
+      'another handle backs this store up to another location or with another key; give all handles the same backup option',
+    );
+  shared.handles += 1;
+  const backup = await shared.backup;
+  return async () => {
+    // The handle counts until its flush has ended, so that no other closes the backup meanwhile.
+    const failure =
+      shared.handles > 1
+        ? await flushWithin(() => backup.flush(), closeTimeoutOf({}), nodeEnvironment())
+        : undefined;
+    shared.handles -= 1;
+    if (shared.handles === 0) return (shared.closing = backup.close().finally(() => all.delete(store)));
+    if (failure !== undefined) throw incomplete(failure);
+  };
+}

@@ -1,0 +1,97 @@
+/** Lets one of several processes that start together restore or create the store of a directory, while the others wait. */
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { rm, writeFile } from 'node:fs/promises';
+import { dirname, isAbsolute, join } from 'node:path';
+import { nodeEnvironment } from '@htkv/engine';
+import { makeDirectory, parseStoreFileName, UNFINISHED_FILE_NAME } from '@htkv/engine/internal';
+import type { ObjectStore } from '@htkv/object-store/internal';
+import { CodedError, errorCode } from '@htkv/state';
+import { hasMembers, realTime } from '@htkv/store/internal';
+
+import { objectDamaged } from '../base/failure.ts';
+import { openBucket } from '../bucket/open-bucket.ts';
+import type { RestoreReport } from '../restore/restore-run.ts';
+import { checkBackupOptions, reporterOf, type ContinuousBackupOptions } from '../ship/continuous-backup.ts';
+import { openOrRestore, type Opener } from './open-or-restore.ts';
+
+/** Stores ignore names that begin with a dot. */
+const LOCK_FOLDER = '.starting';
+const PAUSE_MS = 50;
+/** A restore may take any time, so its process rewrites this file. Without that sign of life, the others give up. */
+const HEARTBEAT_FILE = 'heartbeat';
+const HEARTBEAT_MS = 1000;
+const PATIENCE_MS = 30_000;
+
+export async function openSharedDirectory<Store>(
+  { dataDir, maxLogSize }: { readonly dataDir: string; readonly maxLogSize?: number | undefined },
+  backup: ContinuousBackupOptions,
+  open: Opener<Store>['open'],
+): Promise<Store> {
+  checkBackupOptions(backup);
+  await prepareLocation(backup, dataDir);
+  const lock = await lockUnlessCreated(dataDir);
+  if (lock === undefined) return open({ createIfMissing: false });
+  const { to: from, s3, masterKey, onFailure } = backup;
+  const report = reporterOf(onFailure, nodeEnvironment());
+  const onRestore = (restored: RestoreReport | undefined): void => {
+    for (const name of restored?.damaged ?? [])
+      report(objectDamaged(name, 'the restore has used an older snapshot'));
+  };
+  const stopHeartbeat = realTime.every(
+    HEARTBEAT_MS,
+    () => void writeFile(join(dataDir, LOCK_FOLDER, HEARTBEAT_FILE), '.').catch(() => undefined),
+  );
+  try {
+    return await openOrRestore({ from, s3, masterKey, dataDir, maxLogSize }, { open, onRestore });
+  } finally {
+    stopHeartbeat();
+    lock.release();
+    if (hasStore(dataDir)) await rm(join(dataDir, LOCK_FOLDER), { recursive: true }).catch(() => undefined);
+  }
+}
+
+/** Creates the directory of a backup, but not its parent: a volume that is not mounted must not pass for an empty backup. */
+async function prepareLocation(backup: ContinuousBackupOptions, dataDir: string): Promise<void> {
+  const bucket = await openBucket(backup.to, backup);
+  bucket.close();
+  if (hasMembers<ObjectStore>(backup.to, 'put') || !isAbsolute(bucket.location)) return;
+  const parent = dirname(bucket.location);
+  if (!existsSync(parent))
+    throw new CodedError(
+      'TIERING_BUCKET_MISSING',
+      `the backup requires the directory ${parent}; mount or create it`,
+    );
+  (await openBucket(backup.to, backup, dataDir)).close();
+}
+
+async function lockUnlessCreated(dataDir: string): Promise<{ release(): void } | undefined> {
+  const folder = join(dataDir, LOCK_FOLDER);
+  let lastBeat: number | undefined;
+  for (let aliveAt = realTime.now(); !hasStore(dataDir); await realTime.sleep(PAUSE_MS)) {
+    try {
+      nodeEnvironment().fileSystem.makeDirectory(dataDir);
+      makeDirectory(folder);
+      return nodeEnvironment().fileSystem.lock(folder);
+    } catch (cause) {
+      // The holder removes the folder once the store exists.
+      if (hasStore(dataDir)) break;
+      if (errorCode(cause) !== 'STORAGE_LOCKED')
+        throw new CodedError('STORAGE_IO', `cannot create a store in ${dataDir}: ${errorCode(cause)}`, {
+          cause,
+        });
+      const beat = statSync(join(folder, HEARTBEAT_FILE), { throwIfNoEntry: false })?.mtimeMs;
+      if (beat !== lastBeat) [lastBeat, aliveAt] = [beat, realTime.now()];
+      if (realTime.now() - aliveAt >= PATIENCE_MS) throw cause;
+    }
+  }
+  return undefined;
+}
+
+function hasStore(dataDir: string): boolean {
+  try {
+    const hasManifest = readdirSync(dataDir).some((name) => parseStoreFileName(name).kind === 'manifest');
+    return hasManifest && !existsSync(join(dataDir, UNFINISHED_FILE_NAME));
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,52 @@
+/** Which timelines have commits that a later one neither contains nor has replaced on purpose. Pure. */
+import type { Branch, Catalog } from '../bucket/catalog.ts';
+import { beginOf, parseLine, type Link } from '../format/names.ts';
+
+export type BranchEnd = Pick<Branch, 'line' | 'tip' | 'isAbandoned'>;
+
+/** The branches of other timelines that conflict with `line`. */
+export function conflictsWith<End extends BranchEnd>(
+  line: string,
+  ends: readonly End[],
+  links: readonly Link[],
+): End[] {
+  const byLine = Map.groupBy(links, (link) => link.line);
+  const inherited: Link[] = [];
+  let oldest = line;
+  for (let next: string | undefined = line; next !== undefined;) {
+    oldest = next;
+    const own = byLine.get(oldest) ?? [];
+    inherited.push(...own);
+    next = own.find(({ kind }) => kind === 'fork')?.other;
+  }
+  const [known, branches] = [
+    Map.groupBy(inherited, ({ other }) => other),
+    Map.groupBy(ends, (end) => end.line),
+  ];
+  return ends.filter((end) => {
+    if (end.line === line) return false;
+    const states = known.get(end.line)?.map(({ state }) => state);
+    if (states === undefined) return conflictsByName(end, oldest);
+    // A link may name a state whose upload has failed, or whose object is lost.
+    const index = branches.get(end.line)?.length === 1 ? end.tip.index - Number(end.isAbandoned) : Infinity;
+    return !states.some((state) => state.id === end.tip.id || state.index > index);
+  });
+}
+
+/** The timelines between which a restore of the latest state has to choose, once `own` is shipped. Empty if there is no conflict. */
+export function conflictingLines(
+  { branches, links }: Pick<Catalog, 'branches'> & { readonly links: readonly Link[] },
+  own?: BranchEnd,
+): string[] {
+  const ends = own === undefined ? branches : [...branches.filter(({ line }) => line !== own.line), own];
+  const last = ends.toSorted((one, other) => beginOf(one.line) - beginOf(other.line)).at(-1);
+  if (last === undefined) return [];
+  const all = [...conflictsWith(last.line, ends, links), ...ends.filter(({ line }) => line === last.line)];
+  return all.length === 1 ? [] : [...new Set(all.map(({ line }) => line))].sort();
+}
+
+/** Where the links end, because an ancestor was deleted or was written by 0.4.0, only its name is left to decide by. */
+function conflictsByName({ line, tip }: BranchEnd, ancestor: string): boolean {
+  const [own, { begin, family, rival }] = [parseLine(line), parseLine(ancestor)];
+  return own.begin >= begin || tip.time > begin || own.begin === rival || own.family !== family;
+}

@@ -1,0 +1,63 @@
+/** Which whole timelines may be deleted, and in which order. Pure. */
+import type { Catalog } from '../bucket/catalog.ts';
+import { beginOf } from '../format/names.ts';
+import { conflictingLines } from './conflicts.ts';
+import { dependenciesOf, intactPathTo } from './restore-path.ts';
+
+export const KEEP_MS: number = 7 * 86_400_000;
+/** A restore, or a first snapshot, that has not finished by then has crashed. */
+export const CRASHED_AFTER_MS = 86_400_000;
+
+/** The timelines that no time since `keptFrom` needs, oldest first. None during a conflict, or if the latest state is damaged. */
+export function expiredLines(catalog: Catalog, keptFrom: number, now: number): string[] {
+  const { branches, objects, links } = catalog;
+  if (conflictingLines(catalog).length > 0 || (branches.length > 0 && !canRestoreLatest(catalog))) return [];
+  const kept = branches.filter(({ line, tip }) => {
+    // A timeline has the store's state until its successor begins.
+    const next = branches.find((other) => beginOf(other.line) > beginOf(line));
+    return next === undefined || Math.max(tip.time, Math.min(beginOf(next.line), next.root.time)) > keptFrom;
+  });
+  const finished = new Set(branches.map(({ line }) => line));
+  const unfinished = [...objects, ...links].filter(
+    (each) =>
+      !finished.has(each.line) &&
+      ('to' in each ? each.to.time : beginOf(each.line)) > Math.min(keptFrom, now - CRASHED_AFTER_MS),
+  );
+  const needed = new Set([
+    ...[...kept, ...unfinished].map(({ line }) => line),
+    ...dependenciesOf(catalog, kept, keptFrom).keys(),
+    ...unfinished.flatMap((each) => ('other' in each ? each.other : [])),
+  ]);
+  return linesOf(catalog).filter((line) => !needed.has(line));
+}
+
+/** Also those that have nothing to restore. Oldest first. */
+export function linesOf({ objects, links }: Catalog): string[] {
+  return [...new Set([...objects, ...links].map(({ line }) => line))].sort(
+    (one, other) => beginOf(one) - beginOf(other),
+  );
+}
+
+export function canRestoreLatest(catalog: Catalog): boolean {
+  const branch = catalog.branches.at(-1);
+  return (
+    branch !== undefined && intactPathTo(catalog, { branch, end: branch.tip, until: Infinity }) !== undefined
+  );
+}
+
+/** The objects of a timeline. Its tip and its links come last, so that an interrupted deletion causes no conflict. */
+export function deletionOrder(
+  { objects, abandoned, links }: Catalog,
+  line: string,
+): { readonly name: string; readonly bytes: number }[] {
+  const own = objects
+    .filter((object) => object.line === line)
+    .sort((one, other) => one.to.index - other.to.index || other.part - one.part);
+  const records = [...Array.from(abandoned, ([name, span]) => ({ ...span, name, bytes: 0 })), ...links];
+  return [...own, ...records.filter((record) => record.line === line)];
+}
+
+/** Whether the lease of a restore that began at `time` still counts. */
+export function isLeaseLive(time: number, now: number): boolean {
+  return Math.abs(now - time) < CRASHED_AFTER_MS;
+}

@@ -1,0 +1,200 @@
+/** Proves what holds when stores without a volume follow each other: forks, dependencies, conflicts and pruning. */
+import {
+  listBackups,
+  pruneBackups,
+  verifyBackup,
+  type ContinuousBackupOptions,
+  type RestoreOptions,
+} from '@htkv/backup';
+import { CodedError, type SingleNodeEngine } from '@htkv/engine';
+import { MemoryObjects } from '@htkv/tiering/testing';
+import { expect, test, vi } from 'vitest';
+
+import { DAY_MS, stateOf, Trial } from './trial.ts';
+
+const AMBIGUOUS = { code: 'BACKUP_AMBIGUOUS' };
+const IN_USE = { code: 'BACKUP_IN_USE' };
+const KEY = new Uint8Array(32).fill(1);
+
+function restore(trial: Trial, point: Partial<RestoreOptions> = {}): Promise<SingleNodeEngine> {
+  return trial.restore(point, { clock: () => trial.now });
+}
+
+/** Runs a backup for two new entries, which are a second apart and in one object. Returns its timeline. */
+async function run(
+  trial: Trial,
+  engine: SingleNodeEngine,
+  options: Partial<ContinuousBackupOptions> = {},
+): Promise<string> {
+  trial.now += 1000;
+  await using backup = await trial.start(engine, options);
+  await backup.flush();
+  for (const key of ['a', 'b']) await engine.put(key + (trial.now += 1000), '');
+  return backup.stats().line!;
+}
+
+test('restored stores that never finish a snapshot lose nothing, and nothing prunes what they need', async () => {
+  await using trial = new Trial();
+  const from = trial.objects;
+  const first = await run(trial, trial.open());
+  trial.refuse(/\.part$/);
+  const second = await run(trial, await restore(trial, { at: trial.now - 1 }));
+  const engine = await restore(trial);
+  await engine.put('before the backup', '');
+  const third = await run(trial, engine, { prune: true, keepMs: 0 });
+  const at = trial.now;
+  expect([engine.size, await stateOf(await restore(trial))]).toEqual([6, await stateOf(engine)]);
+  expect(await listBackups({ from })).toMatchObject([
+    {},
+    { dependsOn: first },
+    { dependsOn: second, missing: [], ranges: [{}] },
+  ]);
+  expect(await pruneBackups({ from, keepMs: 0 })).toMatchObject({ lines: [] });
+  await expect(pruneBackups({ from, line: first })).rejects.toMatchObject(IN_USE);
+
+  trial.refuse();
+  expect(await run(trial, engine)).toBe(third);
+  expect((await listBackups({ from }))[2]).not.toHaveProperty('dependsOn');
+  expect(await pruneBackups({ from })).toMatchObject({ lines: [first, second] });
+  expect(await stateOf(await restore(trial))).toBe(await stateOf(engine));
+  await expect(verifyBackup({ from, at })).rejects.toMatchObject({ code: 'BACKUP_OUT_OF_RANGE' });
+  await expect(pruneBackups({ from, line: third })).rejects.toMatchObject(IN_USE);
+});
+
+test('a parent that keeps running does not prune the state that its child depends on', async () => {
+  await using trial = new Trial();
+  const parent = trial.open();
+  await run(trial, parent);
+  trial.refuse(/\.part$/);
+  const line = await run(trial, await restore(trial));
+  trial.refuse();
+  for (let start = 0; start < 4; start += 1) await run(trial, parent, { keepMs: 0 });
+  expect(await verifyBackup({ from: trial.objects, line })).toMatchObject({ entries: 4 });
+});
+
+test.for(['is deleted', 'has another key'])(
+  'a flush waits for the snapshot if the parent %s',
+  async (fate) => {
+    await using trial = new Trial();
+    const parent = await run(trial, trial.open());
+    trial.refuse(/\.part$/);
+    const [engine, masterKey] = [await restore(trial), fate === 'is deleted' ? undefined : KEY];
+    await using backup = await trial.start(engine, { masterKey });
+    if (fate === 'is deleted') {
+      await backup.flush();
+      for (const name of trial.names('')) if (name.startsWith(parent)) trial.objects.objects.delete(name);
+      await expect(restore(trial)).rejects.toMatchObject({
+        code: 'BACKUP_DAMAGED',
+        details: { object: `${parent}/*` },
+      });
+    }
+    trial.now += 60_000;
+    await engine.put('key', '');
+    await expect(backup.flush()).rejects.toThrow('refused');
+    trial.refuse();
+    await backup.flush();
+    expect(await verifyBackup({ from: trial.objects, masterKey })).toMatchObject({ entries: 3 });
+  },
+);
+
+test('a fork that was moved to another commit is refused', async () => {
+  await using trial = new Trial();
+  await run(trial, trial.open());
+  const at = trial.now - 1;
+  trial.refuse(/\.part$/);
+  await run(trial, await restore(trial));
+  const [[fork = ''], { objects }] = [trial.names('.fork'), trial.objects];
+  objects.set(fork.replace('_all_', `_${at}_`), objects.get(fork)!);
+  objects.delete(fork);
+  await expect(restore(trial)).rejects.toThrow('does not match its name');
+});
+
+test.for(['latest', 'line', 'at'] as const)(
+  'what a parent ships after a restore by %s is a conflict, unless that went back',
+  async (kind) => {
+    await using trial = new Trial();
+    const parent = trial.open();
+    const line = await run(trial, parent);
+    const child = await restore(trial, { latest: {}, line: { line }, at: { at: trial.now } }[kind]);
+    await run(trial, parent);
+    await run(trial, child);
+    expect(trial.failures).toMatchObject(kind === 'at' ? [] : [AMBIGUOUS]);
+    if (kind !== 'at') {
+      await expect(restore(trial)).rejects.toMatchObject(AMBIGUOUS);
+      await expect(pruneBackups({ from: trial.objects })).rejects.toMatchObject(AMBIGUOUS);
+      await pruneBackups({ from: trial.objects, line });
+    }
+    expect(await stateOf(await restore(trial))).toBe(await stateOf(child));
+  },
+);
+
+test('a conflict with a parent whose clock is behind is reported by the time that the child closes', async () => {
+  await using trial = new Trial();
+  const parent = trial.open({ clock: () => Date.UTC(2020, 0) });
+  await using old = await trial.start(parent);
+  await old.flush();
+  const backup = await trial.start(await restore(trial));
+  await backup.flush();
+  await parent.put('late', '');
+  await old.flush();
+  await backup.close();
+  expect([trial.failures, backup.stats().failure]).toMatchObject([[AMBIGUOUS], AMBIGUOUS]);
+  await expect(restore(trial)).rejects.toMatchObject(AMBIGUOUS);
+});
+
+test('two stores that were restored from one state conflict', async () => {
+  await using trial = new Trial();
+  await run(trial, trial.open());
+  for (const engine of [await restore(trial), await restore(trial)]) await run(trial, engine);
+  await expect(restore(trial)).rejects.toMatchObject(AMBIGUOUS);
+});
+
+test('a restore includes what the parent ships during the download', async () => {
+  await using trial = new Trial();
+  const parent = trial.open();
+  await run(trial, parent);
+  const read = trial.objects.read.bind(trial.objects);
+  vi.spyOn(trial.objects, 'read').mockImplementationOnce((...request) =>
+    run(trial, parent).then(() => read(...request)),
+  );
+  await run(trial, await restore(trial));
+  expect([(await restore(trial)).size, trial.failures]).toEqual([6, []]);
+});
+
+test('choosing one of two unrelated timelines ends their conflict for all descendants', async () => {
+  await using trial = new Trial();
+  const [line, to] = [await run(trial, trial.open()), new MemoryObjects()];
+  await run(trial, trial.open(), { to });
+  for (const [name, bytes] of to.objects) trial.objects.objects.set(name, bytes);
+  for (const point of [{ line }, {}]) await run(trial, await restore(trial, point));
+  expect([(await restore(trial)).size, trial.failures]).toEqual([6, []]);
+});
+
+test.for([false, true])(
+  'with prune %s, daily deploys keep their window, and a restore reads no old timeline',
+  async (prune) => {
+    await using trial = new Trial();
+    const from = trial.objects;
+    let line = await run(trial, trial.open());
+    for (let day = 0; day < 4; day += 1) {
+      trial.now += DAY_MS;
+      line = await run(trial, await restore(trial), { prune, keepMs: 1.5 * DAY_MS });
+    }
+    expect(await listBackups({ from })).toHaveLength(prune ? 3 : 5);
+    expect(await verifyBackup({ from, at: trial.now - 1.5 * DAY_MS })).toMatchObject({ entries: 6 });
+    const read = from.read.bind(from);
+    from.read = (name, ...rest) =>
+      name.startsWith(line) ? read(name, ...rest) : Promise.reject(new CodedError('TIERING_DENIED', name));
+    expect(await verifyBackup({ from })).toMatchObject({ entries: 10 });
+  },
+);
+
+test('a time of a deleted timeline is refused, and not taken from its parent', async () => {
+  await using trial = new Trial();
+  await run(trial, trial.open());
+  const [line, at] = [await run(trial, await restore(trial)), trial.now];
+  await run(trial, await restore(trial));
+  await pruneBackups({ from: trial.objects, line });
+  await expect(restore(trial, { at })).rejects.toMatchObject({ code: 'BACKUP_OUT_OF_RANGE' });
+  expect((await restore(trial)).size).toBe(6);
+});

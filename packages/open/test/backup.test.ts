@@ -1,0 +1,80 @@
+/** Proves that the option `backup` restores once, ships for every handle, and never replaces a backup with an empty store. */
+import { execFile } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+
+import { listBackups } from '@htkv/backup';
+import { freshDirectory } from '@htkv/development/fresh-directory';
+import { IS_FULL_SCALE } from '@htkv/development/trials';
+import { CodedError, open, type OpenOptions } from '@htkv/open';
+import { MemoryObjects } from '@htkv/tiering/testing';
+import { expect, test, vi } from 'vitest';
+
+const SMALL = { memoryBudget: 2 ** 22, ballastBytes: 0 };
+const newPath = (): string => join(freshDirectory(), 'new');
+
+async function add(backup: OpenOptions['backup'], directory = newPath()): Promise<number> {
+  await using db = await open(directory, { ...SMALL, backup });
+  return await db.update<number>('count', (count = 0) => count + 1);
+}
+
+test('each new directory continues where the last one closed', async () => {
+  const [backup, directory] = [newPath(), newPath()];
+  expect([
+    await add(backup),
+    await add(backup, directory),
+    await add(backup, directory),
+    await add(backup),
+  ]).toEqual([1, 2, 3, 4]);
+  expect(readdirSync(directory)).toContain('.gitignore');
+});
+
+test('handles share one backup, and each ships its writes when it closes', async () => {
+  const [directory, backup] = [newPath(), { to: new MemoryObjects(), intervalMs: 2 ** 31 - 1 }];
+  const handles = await Promise.all(
+    [0, 1, 2, 3].map(() => open(directory, { ...SMALL, backup: { ...backup } })),
+  );
+  for (const other of [newPath(), { ...backup, masterKey: new Uint8Array(32) }])
+    await expect(add(other, directory)).rejects.toMatchObject({ code: 'BACKUP_RUNNING' });
+  await handles[0]!.put('count', 1);
+  await handles[0]!.close();
+  const copy = new MemoryObjects();
+  for (const [name, bytes] of backup.to.objects) copy.objects.set(name, bytes);
+  expect(await add({ to: copy })).toBe(2);
+  await handles[1]!.put('count', 5);
+  await Promise.all([...handles.map((db) => db.close()), add(backup, directory)]);
+  expect(await add(backup)).toBe(7);
+});
+
+test('a backup that cannot be read creates no store', async () => {
+  const [directory, backup] = [newPath(), { to: new MemoryObjects(), masterKey: new Uint8Array(32) }];
+  await add(backup);
+  vi.spyOn(backup.to, 'list').mockRejectedValueOnce(new CodedError('TIERING_DENIED', 'denied'));
+  for (const [wrong, code] of [
+    [backup, 'TIERING_DENIED'],
+    [{ to: backup.to }, 'BACKUP_WRONG_KEY'],
+    [join(newPath(), 'not-mounted'), 'TIERING_BUCKET_MISSING'],
+    [join(directory, 'inside'), 'VALIDATION_RANGE'],
+    [{ ...backup, keepMs: -1 }, 'VALIDATION_RANGE'],
+    ['', 'VALIDATION_TYPE'],
+  ] as const)
+    await expect(add(wrong, directory)).rejects.toMatchObject({ code });
+  await expect(add(backup, ':memory:')).rejects.toThrow('requires a directory');
+  expect(await add(backup, directory)).toBe(2);
+});
+
+test.runIf(IS_FULL_SCALE)('processes that start together create or restore the store once', async () => {
+  const backup = newPath();
+  const program = `const db = await (await import('@htkv/open')).open(process.argv[1], JSON.parse(process.argv[2]));
+    await db.update('count', (count = 0) => count + 1);
+    await db.close();`;
+  for (const directory of [newPath(), newPath()]) {
+    const words = ['--input-type=module', '-e', program, directory, JSON.stringify({ ...SMALL, backup })];
+    await Promise.all(
+      [0, 1, 2].map(() => promisify(execFile)(process.execPath, words, { cwd: import.meta.dirname })),
+    );
+  }
+  expect(await listBackups({ from: backup })).toHaveLength(2);
+  expect(await add(backup)).toBe(7);
+});

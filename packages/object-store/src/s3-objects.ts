@@ -10,12 +10,12 @@ import type * as Client from '@aws-sdk/client-s3';
 import { errorCode } from '@htkv/state';
 import { Slices } from '@htkv/store/internal';
 
-import { tieringFailure } from './failure.ts';
 import { LIST_PAGE, type Cursor, type Page, type PagedObjectStore } from './listing.ts';
 import type { ObjectStore } from './object-store.ts';
 import type { Timeouts } from './requests.ts';
 import { ATTEMPTS_MAX, newClient } from './s3-client.ts';
 import { s3Failure, statusOf, type S3Action } from './s3-failure.ts';
+import { loadS3 } from './s3-loader.ts';
 import { checkS3Options, locationOf, type S3Options } from './s3-options.ts';
 
 type Upload = Client.PutObjectCommandInput & { readonly Body: Uint8Array };
@@ -29,12 +29,7 @@ const REFUSALS: ReadonlySet<number | undefined> = new Set([400, 403, 501]);
 /** Rejects with `TIERING_CLIENT_MISSING` if `@aws-sdk/client-s3` is not installed. Makes no request. */
 export async function openS3(options: S3Options, timeouts: Timeouts): Promise<ObjectStore> {
   checkS3Options(options);
-  try {
-    return new S3Objects(await import('@aws-sdk/client-s3'), options, timeouts);
-  } catch (error) {
-    if (errorCode(error) !== 'ERR_MODULE_NOT_FOUND' && errorCode(error) !== 'MODULE_NOT_FOUND') throw error;
-    throw tieringFailure('TIERING_CLIENT_MISSING', 'a bucket needs the package @aws-sdk/client-s3', error);
-  }
+  return new S3Objects((await loadS3()) as typeof Client, options, timeouts);
 }
 
 class S3Objects implements PagedObjectStore {

@@ -124,7 +124,7 @@ const fromOutside: Readonly<Record<string, readonly string[]>> = {
   // Each is needed by one entry point only, and installed by those who use that.
   'packages/adapters': ['abstract-level', 'keyv', 'unstorage'],
   'packages/auth': ['cbor-x'],
-  'packages/backup': ['cbor-x'],
+  'packages/backup': ['cbor-x', '@aws-sdk/client-s3'],
   'packages/cli': ['@clack/prompts', 'cbor-x', 'cli-table3', 'commander'],
   'packages/cluster': ofCluster,
   'packages/documents': ['cbor-x'],

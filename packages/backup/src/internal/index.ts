@@ -8,7 +8,7 @@ export { mendAccess, mendAfterLoss } from '../file/mend-after-loss.ts';
 export { unpackFile } from '../file/restore-file.ts';
 export { copyRange } from '../restore/copy-range.ts';
 export type { CopiedEntry } from '../restore/copy-range.ts';
-export { withRestored } from '../restore/restore-backup.ts';
+export { withRestored } from '../restore/restore-directory.ts';
 export { startBackup } from '../ship/continuous-backup.ts';
 export { openOrRestore } from '../startup/open-or-restore.ts';
 export { joinBackup } from '../startup/shared-backup.ts';

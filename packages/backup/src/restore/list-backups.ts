@@ -1,7 +1,8 @@
-/** The times that can be restored, as far as a listing tells. */
+/** Describes the timelines of a backup. */
 import { checkKnownOptions } from '@htkv/store';
 
-import { missingSnapshot, type Branch, type Catalog } from '../bucket/catalog.ts';
+import { useBundledS3 } from '../base/bundled-s3.ts';
+import type { Branch, Catalog } from '../bucket/catalog.ts';
 import {
   BUCKET_OPTION_NAMES,
   openBucket,
@@ -9,16 +10,11 @@ import {
   type BucketOptions,
 } from '../bucket/open-bucket.ts';
 import { parseLine } from '../format/names.ts';
-import { baseOf, isComplete, pathToFork } from '../timelines/restore-path.ts';
+import { baseOf, isComplete } from '../timelines/restore-path.ts';
+import { missingStart, rangesOf, type TimeRange } from '../timelines/time-ranges.ts';
 
 export interface BackupSource extends BucketOptions {
   readonly from: BackupLocation;
-}
-
-/** Both ends can be restored. */
-export interface TimeRange {
-  readonly from: Date;
-  readonly to: Date;
 }
 
 /** The history of one store. A restored store, or a copy, has a line of its own. */
@@ -41,6 +37,7 @@ export interface BackupLine {
 
 /** The lines, oldest first; none if the location is empty. Rejects with a code of `TIERING_*` if it cannot be read. Reads no object. */
 export async function listBackups(source: BackupSource): Promise<BackupLine[]> {
+  useBundledS3();
   checkKnownOptions(source, ['from', ...BUCKET_OPTION_NAMES], 'options');
   const bucket = await openBucket(source.from, source);
   try {
@@ -49,28 +46,6 @@ export async function listBackups(source: BackupSource): Promise<BackupLine[]> {
   } finally {
     bucket.close();
   }
-}
-
-export function rangesOf(catalog: Catalog, branch: Branch): TimeRange[] {
-  const { root, steps, snapshots } = branch;
-  const whole = new Set(snapshots.filter(isComplete).map(({ state }) => state.id));
-  if (pathToFork(catalog, baseOf(catalog, branch)) !== undefined) whole.add(root.id);
-  const ranges: { from: Date; to: Date }[] = [];
-  let isReached = false;
-  for (const { kind, to } of [{ kind: 'gap', to: root }, ...steps]) {
-    const time = new Date(to.time);
-    isReached &&= kind === 'changes';
-    if (isReached) ranges.at(-1)!.to = time;
-    else if (whole.has(to.id)) ranges.push({ from: time, to: time });
-    isReached ||= whole.has(to.id);
-  }
-  return ranges;
-}
-
-/** Names what is missing if the first state of a branch cannot be restored. */
-export function missingStart(catalog: Catalog, branch: Branch): string {
-  const fork = baseOf(catalog, branch);
-  return fork === undefined ? missingSnapshot(catalog, branch.line, branch.root) : `${fork.other}/*`;
 }
 
 function describe(catalog: Catalog, branch: Branch): BackupLine {

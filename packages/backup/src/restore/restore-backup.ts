@@ -1,27 +1,18 @@
 /** The three uses of a restore: a new directory, a trial, and one range for a running store. */
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { prefixed, SingleNodeEngine, type KvStore } from '@htkv/engine';
-import { remove, type KeySpace } from '@htkv/engine/internal';
+import { prefixed, type KvStore } from '@htkv/engine';
+import type { KeySpace } from '@htkv/engine/internal';
 import { ArgumentTypeError, CodedError } from '@htkv/state';
 import { checkKnownOptions, keyBytes, type BytesLike } from '@htkv/store';
 import { hasMembers, shown, wholeOf } from '@htkv/store/internal';
 import { TieredStore, type TieringOptions } from '@htkv/tiering';
 
+import { useBundledS3 } from '../base/bundled-s3.ts';
 import { checkBoolean } from '../base/check-options.ts';
-import { fillTarget } from '../base/restore-target.ts';
 import { chooseSource } from './choose-source.ts';
 import { copyRange } from './copy-range.ts';
-import { POINT_OPTION_NAMES, runRestore, type RestorePoint, type RestoreReport } from './restore-run.ts';
+import { restoreDirectory, withRestored, type RestoreOptions } from './restore-directory.ts';
+import { POINT_OPTION_NAMES, type RestorePoint, type RestoreReport } from './restore-run.ts';
 import { openScope } from './scope.ts';
-
-export interface RestoreOptions extends RestorePoint {
-  /** A directory that is empty, or not there yet. */
-  readonly dataDir: string;
-  /** That of the original unless given. */
-  readonly maxLogSize?: number | undefined;
-}
 
 export interface PrefixOptions extends RestorePoint {
   readonly prefix: BytesLike;
@@ -41,22 +32,20 @@ export interface PrefixReport extends RestoreReport {
   readonly deleted: number;
 }
 
-/** A store that is only filled, or read once, gains nothing from a larger cache. */
-const MEMORY_BUDGET = 32 * 1024 * 1024;
-
 /**
  * Makes a store in `dataDir` as the original was after one commit: the last at or before `at`. The directory opens only once it
  * is whole and checked; a failure leaves it empty. Rejects with `BACKUP_NOT_FOUND`, `BACKUP_OUT_OF_RANGE`, `BACKUP_AMBIGUOUS`,
  * `BACKUP_DAMAGED`, `BACKUP_WRONG_KEY`, `BACKUP_TARGET_TAKEN`, and with a code of `TIERING_*` if the bucket cannot be read.
  */
 export async function restoreBackup(options: RestoreOptions): Promise<RestoreReport> {
+  useBundledS3();
   checkKnownOptions(options, [...POINT_OPTION_NAMES, 'dataDir', 'maxLogSize'], 'options');
-  const { dataDir, maxLogSize } = options;
-  return fillTarget(dataDir, (directory) => build(options, directory, maxLogSize));
+  return restoreDirectory(options);
 }
 
 /** Restores into the temporary directory, checks the store, and removes it. Rejects as {@link restoreBackup} does. */
 export async function verifyBackup(point: RestorePoint): Promise<RestoreReport> {
+  useBundledS3();
   checkKnownOptions(point, POINT_OPTION_NAMES, 'options');
   return withRestored(point, async (_, report) => report);
 }
@@ -68,6 +57,7 @@ export async function verifyBackup(point: RestorePoint): Promise<RestoreReport> 
 export async function restorePrefix(store: KvStore, options: PrefixOptions): Promise<PrefixReport> {
   if (!hasMembers<KvStore>(store, 'commit'))
     throw new ArgumentTypeError(`expected a store, got ${shown(store)}`);
+  useBundledS3();
   checkKnownOptions(options, [...POINT_OPTION_NAMES, 'prefix', 'deleteOthers', 'source', 'tier'], 'options');
   const { tier, source, deleteOthers = false } = options;
   checkBoolean('deleteOthers', deleteOthers);
@@ -103,37 +93,4 @@ async function requireLocalValues(view: KvStore): Promise<void> {
         'values of the range are in a cold tier: give its bucket',
       );
   }
-}
-
-/** Calls `use` with the restored store, read-only and at its own time, and removes that afterwards. */
-export async function withRestored<Result>(
-  point: RestorePoint,
-  use: (engine: SingleNodeEngine, report: RestoreReport) => Promise<Result>,
-): Promise<Result> {
-  const scratch = await mkdtemp(join(tmpdir(), 'htkv-restore-'));
-  try {
-    const dataDir = join(scratch, 'store');
-    const report = await build(point, dataDir, undefined);
-    const engine = await SingleNodeEngine.open({
-      dataDir,
-      readOnly: true,
-      memoryBudget: MEMORY_BUDGET,
-      clock: () => +report.at,
-    });
-    try {
-      return await use(engine, report);
-    } finally {
-      await engine.close();
-    }
-  } finally {
-    await rm(scratch, { recursive: true, force: true });
-  }
-}
-
-function build(point: RestorePoint, dataDir: string, maxLogSize: number | undefined): Promise<RestoreReport> {
-  const fresh = (): { dataDir: string; memoryBudget: number } => {
-    remove(dataDir);
-    return { dataDir, memoryBudget: MEMORY_BUDGET, ...(maxLogSize !== undefined && { maxLogSize }) };
-  };
-  return runRestore(point, { fresh });
 }

@@ -11,8 +11,9 @@ import { BUCKET_OPTION_NAMES, openBucket, type Bucket } from '../bucket/open-buc
 import { CLOCK_SKEW_MS_MAX, leaseName, type State } from '../format/names.ts';
 import { blocksOf, piecesOf, requireKeys, type Piece } from '../format/piece.ts';
 import { baseOf, pathTo, type RestorePath } from '../timelines/restore-path.ts';
+import { missingStart, rangesOf } from '../timelines/time-ranges.ts';
 import { chooseBranch } from './choose-branch.ts';
-import { missingStart, rangesOf, type BackupSource } from './list-backups.ts';
+import type { BackupSource } from './list-backups.ts';
 import { beginOwnHistory, readUsed, type Origin, type Used } from './own-history.ts';
 import { Replay } from './replay.ts';
 import { withRetries } from './retries.ts';

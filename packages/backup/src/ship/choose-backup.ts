@@ -4,6 +4,7 @@ import { backupPortOf, isEngine } from '@htkv/engine/internal';
 import { ArgumentTypeError } from '@htkv/state';
 import { hasMembers, isShardSet, type EngineOwner, type OffloadingStore } from '@htkv/store/internal';
 
+import { useBundledS3 } from '../base/bundled-s3.ts';
 import {
   startBackup,
   unsupported,
@@ -27,6 +28,7 @@ export async function continuousBackup(
       'a StorageManager or its folder of stores: give it the one store that has the namespaces',
     );
   if (!hasMembers<KvStore>(store, 'commit')) throw new ArgumentTypeError('expected a store');
+  useBundledS3();
   if (isEngine(store)) return startBackup(store, options);
   const port = backupPortOf(store);
   if (port !== undefined) return startRelay(port, options);

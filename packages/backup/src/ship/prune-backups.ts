@@ -3,6 +3,7 @@ import { ArgumentRangeError } from '@htkv/state';
 import { checkKnownOptions } from '@htkv/store';
 import { checkNumber, shown } from '@htkv/store/internal';
 
+import { useBundledS3 } from '../base/bundled-s3.ts';
 import { checkBoolean } from '../base/check-options.ts';
 import { backupFailure } from '../base/failure.ts';
 import type { Catalog } from '../bucket/catalog.ts';
@@ -39,6 +40,7 @@ export interface PruneReport {
  * `BACKUP_NOT_FOUND` before it deletes anything. After a failed request, call it again.
  */
 export async function pruneBackups(options: PruneOptions): Promise<PruneReport> {
+  useBundledS3();
   checkKnownOptions(options, ['from', 'keepMs', 'line', 'dryRun', ...BUCKET_OPTION_NAMES], 'options');
   const { keepMs = KEEP_MS, line, dryRun } = options;
   checkNumber('keepMs', keepMs, 0, Infinity);

@@ -1,7 +1,7 @@
 /** How a server, and `open`, get their store when they have a backup. */
 import { errorCode } from '@htkv/state';
 
-import { restoreBackup, type RestoreOptions } from '../restore/restore-backup.ts';
+import { restoreDirectory, type RestoreOptions } from '../restore/restore-directory.ts';
 import type { RestoreReport } from '../restore/restore-run.ts';
 
 export interface Opener<Store> {
@@ -25,7 +25,7 @@ export async function openOrRestore<Store>(
     // A restore that was killed leaves an incomplete store. The next one refuses any other.
     if (errorCode(error) !== 'STORAGE_NOT_FOUND' && errorCode(error) !== 'STORAGE_INCOMPLETE') throw error;
   }
-  const report = await restoreBackup(options).catch((error: Error) => {
+  const report = await restoreDirectory(options).catch((error: Error) => {
     const from = typeof options.from === 'string' ? options.from : 'LOCATION';
     if (errorCode(error) === 'BACKUP_AMBIGUOUS')
       error.message += `; run \`htkvctl restore --from ${from} --line LINE ${options.dataDir}\`, or delete the others with \`htkvctl backups prune --line\`, and start again`;

@@ -1,10 +1,10 @@
 /** One backup for all handles of a store in a thread. */
 import { hash } from 'node:crypto';
 import { nodeEnvironment, type KvStore } from '@htkv/engine';
+import { backupPortOf } from '@htkv/engine/internal';
 
 import { backupFailure } from '../base/failure.ts';
 import { openBucket } from '../bucket/open-bucket.ts';
-import { continuousBackup } from '../ship/choose-backup.ts';
 import {
   checkBackupOptions,
   closeTimeoutOf,
@@ -13,6 +13,7 @@ import {
   type ContinuousBackupOptions,
 } from '../ship/continuous-backup.ts';
 import { flushWithin } from '../ship/flush-within.ts';
+import { startRelay } from '../ship/relayed-backup.ts';
 
 /** Other bundles and versions of this package use it too. If its shape changes, change the name of the symbol. */
 interface Shared {
@@ -26,7 +27,7 @@ interface Shared {
 const REGISTRY = Symbol.for('htkv.backup.shared.1');
 
 /**
- * Starts the backup of `store`, or joins the one that runs. Resolves with a function that ships all writes so far, and ends the
+ * Starts the backup of a shared store, or joins the one that runs. Resolves with a function that ships all writes so far, and ends the
  * backup if no other handle uses it.
  */
 export async function joinBackup(
@@ -40,7 +41,7 @@ export async function joinBackup(
   const target = [bucket.id ?? options.to, hash('sha256', bucket.keys[0] ?? '')];
   while (all.get(store)?.closing !== undefined) await all.get(store)?.closing?.catch(() => undefined);
   const start = (): Promise<ContinuousBackup> =>
-    continuousBackup(store, options).catch((error: unknown) => {
+    startRelay(backupPortOf(store)!, options).catch((error: unknown) => {
       all.delete(store);
       throw error;
     });

@@ -6,6 +6,7 @@ export type { ObjectStore } from '../object-store.ts';
 export { openLocation } from '../open-location.ts';
 export type { BucketSettings } from '../open-location.ts';
 export { Requests } from '../requests.ts';
+export { s3LoadFailure, setS3Loader } from '../s3-loader.ts';
 export { openS3 } from '../s3-objects.ts';
 export { S3_OPTION_NAMES } from '../s3-options.ts';
 export type { S3Credentials, S3Options } from '../s3-options.ts';

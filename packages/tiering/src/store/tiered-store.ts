@@ -14,6 +14,7 @@ import { openS3, Requests, tierClosed } from '@htkv/object-store/internal';
 import { ArgumentTypeError, isExpired } from '@htkv/state';
 import { NAMESPACE_KEYS, type OffloadingStore } from '@htkv/store/internal';
 
+import { useBundledS3 } from '../base/bundled-s3.ts';
 import { isLostValue, withKeys } from '../base/lost-keys.ts';
 import { SpareMemory } from '../base/spare-memory.ts';
 import { decodePlace } from '../format/pointer.ts';
@@ -79,6 +80,7 @@ export class TieredStore extends TieredView {
     // A store that takes no writes now can still be read.
     if (store.supports.writes && !isDeepStrictEqual(stored, before))
       await records.setSettings(stored).catch(onFailure);
+    useBundledS3();
     const objects = new Requests(
       'objects' in options ? options.objects : await openS3(options, settings),
       settings,

@@ -262,8 +262,13 @@ export class World implements Surroundings {
       assert.equal(this.#model.headOf(next.engine), store.promise!.commit);
       store = next;
       store.machine.refusesParts = this.random.chance(0.6);
+      const restoredAt = store.engine.latestSequence();
       await this.#write(store, this.random.below(3));
-      assert.ok(await this.#flush(store), 'a restored store needs no snapshot to ship');
+      const hasShipped = await this.#flush(store);
+      // No history is held before the backup starts.
+      const isCompacted = !hasShipped && store.engine.commitLog.oldestSequence > restoredAt + 1;
+      if (skips('deploys without a snapshot', isCompacted)) await this.#flushSurely(store);
+      else assert.ok(hasShipped, 'a restored store needs no snapshot to ship');
       await this.#busy(store, this.random.below(4), this.random.pick([1000, this.#keepMs]));
     }
   }

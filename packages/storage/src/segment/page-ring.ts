@@ -195,6 +195,14 @@ export class PageRing {
     return this.#order.reduce((count, page) => count + (page >= this.#logPages ? 1 : 0), 0);
   }
 
+  /** @internal The pages of the read cache that are new, or were used since the page before last was loaded. O(frames). */
+  get busyCopyFrames(): number {
+    const now = this.#counts[PAGES_ENTERED]!;
+    return this.#order.filter(
+      (page, frame) => page >= this.#logPages && ((now - this.#uses[frame]!) | 0) <= 1,
+    ).length;
+  }
+
   /** @internal O(frames). */
   get digestFrames(): number {
     return this.#order.reduce((count, page) => count + (page === DIGESTS ? 1 : 0), 0);
@@ -382,7 +390,9 @@ export class PageRing {
     for (let step = 0; step < frames; step += 1) {
       const frame = (next + step) % frames;
       const page = this.#order[frame]!;
-      const age = page === FORGOTTEN ? Number.POSITIVE_INFINITY : (now - this.#uses[frame]!) | 0;
+      // Of two pages that were used equally recently, the one with copies has more records that are in use.
+      const credit = page >= this.#logPages ? 0.5 : 0;
+      const age = page === FORGOTTEN ? Number.POSITIVE_INFINITY : ((now - this.#uses[frame]!) | 0) - credit;
       if (age <= oldest || !this.#canEvict(page, isWritten)) continue;
       oldest = age;
       skipped = step;

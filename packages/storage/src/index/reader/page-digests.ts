@@ -39,7 +39,10 @@ import { FINGERPRINT_KEY_BYTES_MAX, KeyFingerprint } from './key-fingerprint.ts'
 
 /** Reading this many records from a disk takes about as long as reading their page. */
 const READS_BEFORE = 8;
-/** No digest is made while they fill this share of the ring: replacing one that is in use would cost more than it saves. */
+/**
+ * No digest is made while digests and the busy pages of the read cache fill this share of the ring: replacing what is in use would
+ * cost more than it saves.
+ */
 const RING_SHARE_MAX = 3 / 4;
 const Header = { mark: 0, segmentId: 1, page: 2, entries: 3 } as const;
 const HEADER_WORDS = 4;
@@ -186,7 +189,8 @@ export class PageDigests {
 
   #freeFrame(): boolean {
     const { ring, segments } = this.#context;
-    return ring.digestFrames + 1 <= ring.frames * RING_SHARE_MAX && ring.freeFrame(segments.last);
+    const left = ring.frames * RING_SHARE_MAX - ring.digestFrames;
+    return left >= 1 && left - ring.busyCopyFrames >= 1 && ring.freeFrame(segments.last);
   }
 
   /** The space that is left in the newest frame of digests. */

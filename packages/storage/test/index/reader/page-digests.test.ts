@@ -92,6 +92,17 @@ test('digests take at most three quarters of the ring, and are not replaced whil
   expect([ring.digestFrames, digests()]).toEqual([5, before]);
 });
 
+test('digests do not displace a hot set that is being read', () => {
+  const { store } = template.copy().join();
+  const readHotSet = (): void => scattered(0, 2300).forEach((index) => void store.head(keyOf(index)));
+  for (let round = 0; round < 12; round += 1) readHotSet();
+  overwrite(store, scattered(2300, 100));
+  const { ring } = store.context;
+  expect([ring.copyFrames, ring.digestFrames]).toEqual([5, 0]);
+  overwrite(store, scattered(2400, 1600));
+  expect(ring.digestFrames).toBe(1);
+});
+
 test('records of every kind leave the same log and counts as when each is read', async () => {
   await forSeeds('blind writes', 10, (seed) => {
     const random = new SeededRandom(seed);

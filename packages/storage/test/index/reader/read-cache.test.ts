@@ -118,6 +118,18 @@ test('a hot set is cached although it is read in a cycle', () => {
   expect(misses.at(-1)).toBeLessThan(50);
 });
 
+test('a hot set stays while writes use every page of the log', () => {
+  const { store } = template.copy().join();
+  const hot = scattered(0, 10);
+  cache(store, hot);
+  for (let index = 0; index < 80; index += 1) {
+    for (let page = 0; page < 7; page += 1) store.context.ring.noteUse((page * PAGE_BYTES) / 4);
+    store.apply([set(80_000 + index, 1, new Uint8Array(30_000))]);
+    store.commit(false);
+    expect(missesFor(store, hot)).toBe(0);
+  }
+});
+
 test('copies do not evict records that are not written yet', () => {
   const { store } = template.copy().join();
   store.apply([set(7000)]);

@@ -417,7 +417,7 @@ test('data that cannot be decoded kills its job, which can still be listed', asy
 });
 
 test.for([true, false])(
-  'cancel deletes all but running jobs, and leaves nothing; with the keys of ids: %s',
+  'cancel deletes jobs in every state, and leaves nothing; with the keys of ids: %s',
   async (hasIds) => {
     const queue = openQueue(engine, 'mails', { attempts: 2 });
     const { runs, worker } = byHand(queue);
@@ -445,9 +445,10 @@ test.for([true, false])(
     );
     expect([prefixes.includes('queues/mails/pending/'), await queue.cancel('running')]).toEqual([
       !hasIds,
-      false,
+      true,
     ]);
-    runs[1]!.resolve();
+    expect(await queue.cancel('running')).toBe(false);
+    runs[1]!.reject(new Error('no'));
     await worker.close();
     expect([runs.length, engine.size]).toEqual([2, 0]);
   },
@@ -475,6 +476,35 @@ test.for(['resolve', 'reject', 'lose'] as const)(
     ]);
   },
 );
+
+test.for([
+  ['replace', 'before'],
+  ['replace', 'after'],
+  ['cancel', 'before'],
+  ['cancel', 'after'],
+])('%s holds if it comes %s a running job schedules its next run', async ([call, order]) => {
+  const queue = openQueue(engine, 'reports');
+  const { promise: changed, resolve } = Promise.withResolvers<void>();
+  let isAdded: boolean | undefined;
+  const worker = queue.work(async (data, { id }) => {
+    if (order === 'before') await changed;
+    isAdded = (await queue.add(data, { id, replace: true })).added;
+    await changed;
+  });
+  await queue.add('old', { id: 'a' });
+  await settle();
+  await (call === 'cancel' ? queue.cancel('a') : queue.add('new', { id: 'a', replace: true }));
+  const closing = worker.close();
+  resolve();
+  await closing;
+  const { runs } = byHand(queue);
+  await settle();
+  expect([isAdded, runs.map(({ data }) => data), await queue.counts()]).toEqual([
+    order === 'after',
+    call === 'cancel' ? [] : ['new'],
+    { ...NONE, running: runs.length },
+  ]);
+});
 
 test('a transaction applies its calls for one id in order', async () => {
   const queue = openQueue(engine, 'mails');

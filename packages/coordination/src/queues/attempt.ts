@@ -6,7 +6,7 @@ import { Lease } from '../base/lease.ts';
 import { isClosed } from '../base/store-failure.ts';
 import { Sleep, startTimer } from '../base/timers.ts';
 import { DATA, type JobState } from './job-key.ts';
-import { leaseLost, type Ending, type StoredJobs } from './stored-jobs.ts';
+import { dataDeleted, leaseLost, type Ending, type StoredJobs } from './stored-jobs.ts';
 
 export interface JobContext {
   /** The same in every attempt: the key for making the handler's effects idempotent. */
@@ -19,11 +19,11 @@ export interface JobContext {
 
 /** What a worker does with a job. */
 export interface Task {
-  readonly handle: (data: Uint8Array, context: JobContext) => unknown;
+  readonly handle: (data: Uint8Array, context: JobContext, stamp: string) => unknown;
   readonly timeoutMs: number | undefined;
   /** Gets the reason of each failed attempt, and without a context the failures of the store. */
   readonly onError: (error: unknown, context?: JobContext) => void;
-  /** Gets the reason again if the attempt turns out to be the last, because the job was replaced. */
+  /** Gets the reason again if the attempt turns out to be the last, because the job was replaced or cancelled. */
   readonly onReplaced: (error: unknown) => void;
 }
 
@@ -76,11 +76,11 @@ export async function runAttempt(
   let failure: { readonly error: unknown } | undefined;
   try {
     const data = await jobs.store.get(DATA + job.id);
-    if (data === undefined) throw new CodedError('ENGINE_KEY_ABSENT', 'the data of the job was deleted');
+    if (data === undefined) throw dataDeleted();
     if (lease.leftMs <= 0) lease.end(leaseLost('it ran out before the handler began'));
     if (interruption.reason !== undefined) lease.end(interruption.reason);
     if (lease.reason === undefined)
-      await withinTime(task, lease, interruption, () => task.handle(data, context));
+      await withinTime(task, lease, interruption, () => task.handle(data, context, job.stamp));
     // A handler may return early because its signal has aborted.
     if (lease.reason !== undefined) throw lease.reason;
   } catch (error) {

@@ -4,6 +4,7 @@
  */
 import { ArgumentTypeError, joinBytes } from '@htkv/state';
 import { encodings, valueBytes, type Encoding } from '@htkv/store';
+import { warnOnce } from '@htkv/store/internal';
 
 /** CBOR's tag 55799, which decoders ignore. */
 const SELF_DESCRIBED = Uint8Array.of(0xd9, 0xd9, 0xf7);
@@ -20,7 +21,7 @@ export const PLAIN_JSON: Encoding<unknown> = {
 };
 
 /** `structured()` also reads the JSON jobs that are still waiting. Other encodings stay as they are. */
-export function jobEncoding(encoding: Encoding<unknown>): Encoding<unknown> {
+export function jobEncoding(encoding: Encoding<unknown>, queue: string): Encoding<unknown> {
   if (encoding === PLAIN_JSON || encoding.encode === encodings.json.encode) {
     return {
       encode(data) {
@@ -38,7 +39,14 @@ export function jobEncoding(encoding: Encoding<unknown>): Encoding<unknown> {
     },
     decode(bytes) {
       try {
-        if (JSON_STARTS.has(bytes[0]) && !isAmbiguous(bytes)) return encodings.json.decode(bytes);
+        if (JSON_STARTS.has(bytes[0])) {
+          const data = encodings.json.decode(bytes);
+          if (!isAmbiguous(bytes)) return data;
+          warnOnce(
+            'HTKV_JOB_ENCODING',
+            `queue ${JSON.stringify(queue)}: a job of version 0.4.0 is read as a negative number, but is also a positive number in JSON. If it was added as JSON, its data is wrong: drain the queue with JSON workers before you use structured()`,
+          );
+        }
       } catch {
         // It is CBOR with the same first byte.
       }

@@ -1,5 +1,5 @@
 /** A queue's public calls: they check their arguments, and turn the program's data into bytes and back. */
-import { ArgumentRangeError, ArgumentTypeError, CodedError, withOwnBytes } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError, withOwnBytes } from '@htkv/state';
 import {
   checkKnownOptions,
   checkReleasedOptions,
@@ -26,8 +26,9 @@ import type { JobContext, Task } from './attempt.ts';
 import { decodeLetter } from './dead-letter.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { FailureWarnings } from './failure-warnings.ts';
+import { callingJob, currentContext, runAsHandler } from './handler-context.ts';
 import { jobEncoding, PLAIN_JSON } from './job-encoding.ts';
-import { DATA, DEAD, textOf } from './job-key.ts';
+import { DATA, deadId, deadRange } from './job-key.ts';
 import type {
   AddedJob,
   AddOptions,
@@ -38,7 +39,7 @@ import type {
   QueueWorker,
   WorkOptions,
 } from './queue.ts';
-import { newJob, StoredJobs, type NewJob } from './stored-jobs.ts';
+import { dataDeleted, newJob, StoredJobs, type NewJob } from './stored-jobs.ts';
 import type { QueueCounts } from './tally.ts';
 import { TransactionJobs } from './transaction-jobs.ts';
 
@@ -95,7 +96,7 @@ export function openQueue<Data = unknown>(
     opened.set(store, ofStore.set(key, new WeakRef(parts)));
     forgotten.register(parts, forgetter(ofStore, key));
   }
-  return new StoredQueue(name, parts, jobEncoding(encodingOf(encoding, 'encoding')) as Encoding<Data>);
+  return new StoredQueue(name, parts, jobEncoding(encodingOf(encoding, 'encoding'), name) as Encoding<Data>);
 }
 
 function forgetter(ofStore: Map<string, WeakRef<QueueParts>>, key: string): () => void {
@@ -117,13 +118,13 @@ class StoredQueue<Data> implements Queue<Data> {
 
   async add(data: Data, options: AddOptions = {}): Promise<AddedJob> {
     const job = this.#newJob(data, options);
-    if (options.replace === true) return this.#atomically((jobs) => jobs.replace(job));
+    if (options.replace === true) return this.#atomically((jobs, caller) => jobs.replace(job, caller));
     return { id: job.id, added: await this.#parts.jobs.add(job) };
   }
 
   async cancel(id: string): Promise<boolean> {
     checkId(id);
-    return this.#atomically((jobs) => jobs.cancel(id));
+    return this.#atomically((jobs, caller) => jobs.cancel(id, caller));
   }
 
   in(transaction: AnyTransaction): Pick<Queue<Data>, 'add' | 'cancel'> {
@@ -132,11 +133,11 @@ class StoredQueue<Data> implements Queue<Data> {
     return {
       add: (data, options = {}) => {
         const job = this.#newJob(data, options);
-        return options.replace === true ? jobs.replace(job) : jobs.add(job);
+        return options.replace === true ? jobs.replace(job, callingJob()) : jobs.add(job);
       },
       cancel: (id) => {
         checkId(id);
-        return jobs.cancel(id);
+        return jobs.cancel(id, callingJob());
       },
     };
   }
@@ -157,7 +158,8 @@ class StoredQueue<Data> implements Queue<Data> {
     };
     const inContext = currentContext();
     const task: Task = {
-      handle: (bytes, job) => inContext(() => handler(this.#encoding.decode(bytes), job)),
+      handle: (bytes, job, stamp) =>
+        inContext(() => runAsHandler(stamp, () => handler(this.#encoding.decode(bytes), job))),
       timeoutMs,
       onError: (error, job) => void inContext(() => report(error, job)),
       onReplaced:
@@ -176,13 +178,12 @@ class StoredQueue<Data> implements Queue<Data> {
     const { limit = 100, after } = options;
     checkInteger('limit', limit, 0, TIMER_MS_MAX);
     if (after !== undefined) checkId(after);
-    const range = { prefix: DEAD, gt: DEAD + (after ?? ''), limit };
-    const letters = await this.#parts.jobs.store.fullEntries(range).toArray();
+    const letters = await this.#parts.jobs.store.fullEntries(deadRange({ after, limit })).toArray();
     return Promise.all(
       letters.map(async ([key, { value, timestamp }]) => {
         const { attempts, error, code } = decodeLetter(value);
         return this.#withData({
-          id: textOf(key).slice(DEAD.length),
+          id: deadId(key),
           attempts,
           error,
           code,
@@ -201,13 +202,14 @@ class StoredQueue<Data> implements Queue<Data> {
     checkId(id);
     const { jobs } = this.#parts;
     if (await jobs.discard(id)) return true;
-    return (
-      (await jobs.store.has(DATA + id)) && this.#atomically((each) => each.cancel(id, ['dead', 'orphan']))
-    );
+    return (await jobs.store.has(DATA + id)) && this.#atomically((each) => each.discard(id));
   }
 
-  #atomically<Result>(change: (jobs: TransactionJobs) => Promise<Result>): Promise<Result> {
-    return this.#parts.jobs.store.transaction((transaction) => change(this.#jobsIn(transaction)));
+  #atomically<Result>(
+    change: (jobs: TransactionJobs, caller: string | undefined) => Promise<Result>,
+  ): Promise<Result> {
+    const caller = callingJob();
+    return this.#parts.jobs.store.transaction((transaction) => change(this.#jobsIn(transaction), caller));
   }
 
   #jobsIn(transaction: AnyTransaction): TransactionJobs {
@@ -236,7 +238,7 @@ class StoredQueue<Data> implements Queue<Data> {
   async #withData(job: Omit<DeadJob<Data>, 'data'>): Promise<DeadJob<Data>> {
     try {
       const bytes = await this.#parts.jobs.store.get(DATA + job.id);
-      if (bytes === undefined) throw new CodedError('ENGINE_KEY_ABSENT', 'the data of the job was deleted');
+      if (bytes === undefined) throw dataDeleted();
       return { ...job, data: this.#encoding.decode(bytes) };
     } catch (error) {
       const get = (): never => {
@@ -262,12 +264,6 @@ function workerOf(remove: (timeoutMs?: number) => Promise<void>): QueueWorker {
     },
     [Symbol.asyncDispose]: () => remove(),
   };
-}
-
-/** Runs tasks in the caller's asynchronous context, where the runtime has one. Workers share a dispatcher, which has that of the first. */
-function currentContext(): (task: () => unknown) => unknown {
-  const { process: runtime } = globalThis as Partial<typeof globalThis>;
-  return runtime?.getBuiltinModule?.('node:async_hooks').AsyncLocalStorage.snapshot() ?? ((task) => task());
 }
 
 function checkId(id: unknown): void {

@@ -3,7 +3,7 @@ import { prefixed, type KvStore } from '@htkv/store';
 import { catchDamage } from '@htkv/store/internal';
 
 import { decodeLetter, type DeadLetter } from './dead-letter.ts';
-import { DATA, DEAD, PENDING, prefixOf, RUNNING, textOf, timeText } from './job-key.ts';
+import { DATA, DEAD, deadId, deadRange, PENDING, prefixOf, RUNNING, timeText } from './job-key.ts';
 import { openQueue } from './open-queue.ts';
 import type { DeadJob, DeadJobsOptions, Queue } from './queue.ts';
 import type { QueueCounts } from './tally.ts';
@@ -48,7 +48,7 @@ export class QueueBrowser {
   }
 
   async deadIds(options: DeadJobsOptions): Promise<string[]> {
-    return (await this.#keys.keys(deadRange(options)).toArray()).map(idOf);
+    return (await this.#keys.keys(deadRange(options)).toArray()).map(deadId);
   }
 
   /** Holds the data of one job at a time. It is undefined if it is missing or damaged. */
@@ -56,7 +56,7 @@ export class QueueBrowser {
     options: DeadJobsOptions,
   ): AsyncGenerator<DeadJob<Uint8Array | undefined>, void, undefined> {
     for await (const [key, { value, timestamp }] of this.#keys.fullEntries(deadRange(options))) {
-      const id = idOf(key);
+      const id = deadId(key);
       const { attempts, error, code } = letterOf(value);
       const data = await catchDamage(
         () => this.#keys.get(DATA + id),
@@ -73,14 +73,6 @@ export class QueueBrowser {
     for (const prefix of [PENDING, RUNNING, DEAD]) jobs += await this.#keys.count({ prefix });
     return jobs === waiting + delayed + running + dead && jobs === (await this.#keys.count({ prefix: DATA }));
   }
-}
-
-function deadRange({ after = '', limit }: DeadJobsOptions): object {
-  return { prefix: DEAD, gt: DEAD + after, limit };
-}
-
-function idOf(key: Uint8Array): string {
-  return textOf(key).slice(DEAD.length);
 }
 
 /** A letter that was overwritten is still listed, so that it can be discarded. */

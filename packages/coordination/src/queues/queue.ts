@@ -28,7 +28,7 @@ export interface AddOptions {
 
 export interface AddedJob {
   readonly id: string;
-  /** False if the queue has a job with that id already; then nothing has changed. */
+  /** False if the queue has a job with that id already, or if a handler replaces its own job after another caller has replaced or cancelled it; then nothing has changed. */
   readonly added: boolean;
 }
 
@@ -79,7 +79,7 @@ export interface DeadJobsOptions {
 export interface Queue<Data> {
   /** Resolves when the job has the store's durability. */
   add(data: Data, options?: AddOptions): Promise<AddedJob>;
-  /** Deletes a waiting, delayed or dead job. False if there is none with this id, or if it is running. */
+  /** Deletes a job; false if there is none with this id. A running job finishes its attempt, and does not run again. */
   cancel(id: string): Promise<boolean>;
   /** Changes jobs if and only if a transaction of the same store commits. That waits for the calls, which need not be awaited. */
   in(transaction: AnyTransaction): Pick<Queue<Data>, 'add' | 'cancel'>;

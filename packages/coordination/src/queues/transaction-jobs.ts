@@ -2,10 +2,10 @@
 import type { Awaitable, StoreTransaction } from '@htkv/store';
 import { isPromise, partOf, whenReady } from '@htkv/store/internal';
 
-import { DATA, DEAD, idKeys, NEXT, pendingKey, prefixOf, timeOf } from './job-key.ts';
+import { DATA, DEAD, idKeys, NEXT, pendingKey, prefixOf, timeOf, type JobState } from './job-key.ts';
 import { locateJob, type JobPlace } from './locate-job.ts';
 import type { AddedJob } from './queue.ts';
-import { dueOf, encodeSuccessor, type NewJob, type StoredJobs } from './stored-jobs.ts';
+import { decodeSuccessor, dueOf, encodeSuccessor, type NewJob, type StoredJobs } from './stored-jobs.ts';
 import { countCommand, differenceOf, type Difference } from './tally.ts';
 
 /** What one transaction changes in one queue. */
@@ -35,27 +35,51 @@ export class TransactionJobs {
     );
   }
 
-  replace(job: NewJob): Promise<AddedJob> {
-    return this.#withPlace(job.id, (place) => {
-      if (place?.state === 'running') this.#transaction.put(NEXT + place.job.stamp, encodeSuccessor(job));
-      else {
-        if (place !== undefined) this.#remove(job.id, place);
-        this.#write(job);
-      }
-      return { id: job.id, added: true };
+  /** `caller` is the stamp of the job whose handler makes the call. */
+  replace(job: NewJob, caller: string | undefined): Promise<AddedJob> {
+    const { id } = job;
+    return this.#withPlace<AddedJob>(id, async (place) => {
+      if (place?.state === 'running') return { id, added: await this.#follow(place.job, job, caller) };
+      if (place !== undefined) this.#remove(id, place);
+      this.#write(job);
+      return { id, added: true };
     });
   }
 
-  /** False unless the job is in one of these states. */
-  cancel(id: string, states: readonly JobPlace['state'][] = ['pending', 'dead', 'orphan']): Promise<boolean> {
+  cancel(id: string, caller: string | undefined): Promise<boolean> {
     return this.#withPlace(id, (place) => {
-      if (place === undefined || !states.includes(place.state)) return false;
+      if (place?.state === 'running') return this.#follow(place.job, undefined, caller);
+      if (place !== undefined) this.#remove(id, place);
+      return place !== undefined;
+    });
+  }
+
+  discard(id: string): Promise<boolean> {
+    return this.#withPlace(id, (place) => {
+      if (place === undefined || 'key' in place) return false;
       this.#remove(id, place);
       return true;
     });
   }
 
-  #withPlace<Result>(id: string, change: (place: JobPlace | undefined) => Result): Promise<Result> {
+  /** Sets the successor of a running job. Its handler has the old data, so it must not undo the change of another caller. */
+  async #follow(
+    { id, stamp }: JobState,
+    job: NewJob | undefined,
+    caller: string | undefined,
+  ): Promise<boolean> {
+    const isFromHandler = caller === stamp;
+    const stored = await this.#transaction.get(NEXT + stamp);
+    const earlier = stored && decodeSuccessor(stored, id);
+    if (isFromHandler && earlier?.isFromHandler === false) return false;
+    this.#transaction.put(NEXT + stamp, encodeSuccessor({ job, isFromHandler }));
+    return job !== undefined || earlier === undefined || earlier.job !== undefined;
+  }
+
+  #withPlace<Result>(
+    id: string,
+    change: (place: JobPlace | undefined) => Awaitable<Result>,
+  ): Promise<Result> {
     return this.#inTurn(id, () => locateJob(this.#jobs.store, this.#transaction, id).then(change));
   }
 

@@ -2,7 +2,7 @@
 import { openQueue } from '@htkv/coordination';
 import { until } from '@htkv/development/real-time';
 import { structured } from '@htkv/documents';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { KINDS, openTwo } from './kinds-of-store.ts';
 
@@ -43,4 +43,15 @@ test('structured() reads waiting JSON jobs, and JSON misreads no structured job'
   await using _ = plain.work((data) => seen.push(data), { onError: () => void seen.push('refused') });
   await until(() => seen.length === all.length);
   expect(seen).toEqual(all.map(() => 'refused'));
+});
+
+test('a job of 0.4.0 that is valid in both encodings runs as CBOR, with a warning', async () => {
+  const [store] = await openTwo('an engine');
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  await openQueue(store, 'old', { encoding: 'bytes' }).add(structured().encode(-54));
+  const { promise, resolve } = Promise.withResolvers<unknown>();
+  await using _ = openQueue(store, 'old', { encoding: structured() }).work(resolve);
+  expect(await promise).toBe(-54);
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('"old"'), { code: 'HTKV_JOB_ENCODING' });
 });

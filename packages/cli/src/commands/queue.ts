@@ -115,8 +115,12 @@ async function printDead(
     else await context.stdout.write(`${cells.join('\t')}\t${jsonText(data)}\n`);
     count += 1;
   }
-  if (count === 0 && limit !== 0)
-    await say(context, `no dead jobs in a queue named ${jsonText(browser.name)}`);
+  if (count === 0 && limit !== 0) await sayNoDeadJobs(context, browser.name);
+}
+
+/** An empty queue has no keys, so it cannot be told from a misspelt name. */
+async function sayNoDeadJobs(context: CommandContext, name: string): Promise<void> {
+  await say(context, `no dead jobs in a queue named ${jsonText(name)}`);
 }
 
 function addChange(group: Command, context: CommandContext, action: Action): Command {
@@ -142,6 +146,7 @@ function addChange(group: Command, context: CommandContext, action: Action): Com
           if (json === true) await context.stdout.writeJson({ count, missing });
           else
             await say(context, counted(count, action === 'retry' ? 'jobs queued again' : 'jobs discarded'));
+          if (all && count === 0 && !signal.aborted) await sayNoDeadJobs(context, name);
           if (missing.length > 0)
             throw notInStore(`dead job for ${missing.length} of the ids; see htkvctl queue dead`);
         });

@@ -72,6 +72,7 @@ describe.for(['--data-dir', '--url'])('with %s', (option) => {
       code: 0,
       stderr: '103 jobs queued again\n',
     });
+    expect((await run('queue retry mail --all')).stderr).toContain('no dead jobs in a queue named "mail"');
     expect((await run('queue discard mails job-0')).code).toBe(3);
     expect(await db.queue('mails').counts()).toMatchObject({ waiting: 104, dead: 0 });
   });
@@ -83,8 +84,10 @@ test('numbers that look alike in JSON and in CBOR are printed as they were added
   const queue = db.queue('numbers', { attempts: 1, encoding: structured() });
   await db.queue('numbers').add(5);
   await queue.add(-22);
-  queue.work(() => Promise.reject(new Error('no')), { onError: () => undefined });
+  const worker = queue.work(() => Promise.reject(new Error('no')), { onError: () => undefined });
   await until(async () => (await queue.counts()).dead === 2);
+  // The command reads the files, and the counts can be ahead of those.
+  await worker.close();
   const { stdout } = await runCommand(['queue', 'dead', 'numbers', '-d', dataDir]);
   expect(stdout.match(/\S+$/gm)).toEqual(['5', '-22']);
 });

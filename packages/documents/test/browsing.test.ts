@@ -49,6 +49,16 @@ test('a key is found by its JSON form, and a string or bigint also without it', 
   expect(found.map((each) => each?.key)).toEqual([1, '2', { $bigint: '3' }, 'null', undefined, undefined]);
 });
 
+test('a typed key is not rounded to that of another document', async () => {
+  await using store = await openEngine();
+  const written = await collection(store, 'things', { key: ({ id }: { id: never }) => id });
+  for (const key of [2 ** 53, '9007199254740993', 1.1, ['a', 2 ** 53]])
+    await written.put({ id: key as never });
+  const texts = ['9007199254740992', '9007199254740993', '1.10', '["a", 9007199254740993]'];
+  const found = await Promise.all(texts.map((text) => things.find(store, text)));
+  expect(found.map((each) => each?.key)).toEqual([2 ** 53, '9007199254740993', undefined, undefined]);
+});
+
 test('the name of a collection is recovered from its folder', () => {
   for (const name of ['a/b', '%2F', 'é\ud800', '']) {
     const folder = Buffer.from(new StoredCollection(name).prefix).toString().slice(0, -2);

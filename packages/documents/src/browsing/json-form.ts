@@ -22,7 +22,10 @@ export function jsonFormOf(value: unknown): Json {
 
 /** The inverse of {@link jsonFormOf} for the types that a key can have. Throws a `SyntaxError`. */
 export function parseKey(json: string): unknown {
-  return JSON.parse(json, (_name, value: unknown) => {
+  return JSON.parse(json, (_name, value: unknown, context?: { readonly source?: string }) => {
+    // Otherwise 9007199254740993 and 1.10 would find the documents of other keys.
+    if (typeof value === 'number' && String(value) !== (context?.source ?? String(value)))
+      throw new SyntaxError('a number in a key must be written as JSON.stringify writes it');
     const { $bigint, $number, $date, $bytes } = Object(value) as Record<string, unknown>;
     if (typeof $bigint === 'string') return BigInt($bigint);
     if (typeof $number === 'string') return Number($number);

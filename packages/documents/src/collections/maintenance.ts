@@ -36,16 +36,41 @@ export class Maintenance {
   /** Rewrites all documents that it can, and then rejects with the error of the first that it could not. */
   async reencode(appliesSchema: boolean): Promise<number> {
     const moved = new Set<string>();
+    /** The documents whose new keys are still taken, by those keys. */
+    const blocked = new Map<string, Uint8Array>();
     let failure: Error | undefined;
-    const convert = async (entry: Entry, key: Uint8Array): Promise<BytesLike | undefined> => {
-      if (moved.has(keyText(key))) return undefined;
+    /** Returns the new value, unless the document has to move. Adds the document that waits for its old key to `unblocked`. */
+    const convertOne = async (
+      entry: Entry,
+      key: Uint8Array,
+      unblocked: Uint8Array[],
+    ): Promise<BytesLike | undefined> => {
       const document = await this.#current(entry.value, appliesSchema).catch((error: unknown) => {
         throw this.#codec.about(error, key);
       });
       const [value, target] = [this.#codec.valueToWrite(document), this.#migratedKey(document, entry, key)];
       if (target === undefined) return value;
-      if (await this.#move(key, entry, target, value)) moved.add(keyText(target));
+      const outcome = await this.#move(key, entry, target, value);
+      if (outcome === 'taken') {
+        if (blocked.has(keyText(target))) throw this.#keyTaken(key);
+        blocked.set(keyText(target), key);
+      } else if (outcome === 'moved') {
+        moved.add(keyText(target));
+        const waiting = blocked.get(keyText(key));
+        if (waiting !== undefined) unblocked.push(waiting);
+        blocked.delete(keyText(key));
+      }
       return undefined;
+    };
+    const convert = async (entry: Entry, key: Uint8Array): Promise<BytesLike | undefined> => {
+      if (moved.has(keyText(key))) return undefined;
+      const unblocked: Uint8Array[] = [];
+      const value = await convertOne(entry, key, unblocked);
+      for (const next of unblocked) {
+        const stored = await this.#documents.indexing.getEntry(next);
+        if (stored !== undefined) await convertOne(stored, next, unblocked);
+      }
+      return value;
     };
     const count = await rewrite(this.#documents.indexing, convert, {
       concerns: (error) => isMigrationFailure(error) || DOCUMENT_CODES.has(errorCode(error)),
@@ -53,6 +78,8 @@ export class Maintenance {
         void (failure ??= (Object.hasOwn(error, 'key') ? error : this.#codec.about(error, key)) as Error),
     });
     if (failure !== undefined) throw failure;
+    const [stuck] = blocked.values();
+    if (stuck !== undefined) throw this.#keyTaken(stuck);
     return count + moved.size;
   }
 
@@ -115,13 +142,13 @@ export class Maintenance {
     return !isTarget(before) && isTarget(this.#keyOf(document)) ? target : undefined;
   }
 
-  /** False if another writer has changed the document meanwhile. */
+  /** `changed` if another writer has changed the document meanwhile. */
   async #move(
     key: Uint8Array,
     { version, expiresAt }: Entry,
     target: Uint8Array,
     value: BytesLike,
-  ): Promise<boolean> {
+  ): Promise<'moved' | 'changed' | 'taken'> {
     const { indexing } = this.#documents;
     const commands = [
       { type: 'delete', key },
@@ -131,12 +158,14 @@ export class Maintenance {
       { key, version },
       { key: target, version: undefined },
     ];
-    if ((await indexing.commit(commands, { atomic: 'allOrNothing', conditions })).applied) return true;
-    if ((await indexing.getEntry(key))?.version !== version) return false;
-    throw new CodedError(
-      'DOCUMENTS_EXISTS',
-      "the migration gives a document another document's key; delete one of them",
-    );
+    if ((await indexing.commit(commands, { atomic: 'allOrNothing', conditions })).applied) return 'moved';
+    return (await indexing.getEntry(key))?.version === version ? 'taken' : 'changed';
+  }
+
+  #keyTaken(key: Uint8Array): Error {
+    const message =
+      "the migration gives a document another document's key; move one of them to a free key, and call reencode() again";
+    return this.#codec.about(new CodedError('DOCUMENTS_EXISTS', message), key) as Error;
   }
 
   #keyOf(document: unknown): Uint8Array | undefined {

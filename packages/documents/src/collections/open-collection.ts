@@ -19,6 +19,7 @@ import {
   isPromise,
   joinTransaction,
   kindOf,
+  MappedWatch,
   setCommand,
   warnOnce,
   whenReady,
@@ -219,7 +220,23 @@ export class OpenCollection {
     checkKnownOptions(options, WATCH_NAMES, 'options');
     if ('key' in options && options.key === undefined) throw undefinedBound('key');
     void this.#queries.checkPrefix(options);
-    return this.#documents.watch(options);
+    const { codec, layout, store } = this.#documents;
+    const { key: only, ...bounds } = options as { readonly key?: unknown };
+    const changes = store.watch({
+      ...codec.bounds(bounds),
+      key: only === undefined ? undefined : codec.key(only),
+    });
+    return new MappedWatch(changes, (change) => {
+      const key = codec.decodeKey(change.key);
+      if (change.type !== 'set') return { ...change, key };
+      try {
+        return { ...change, key, value: codec.decodeValue(change.value, change.key) };
+      } catch (error) {
+        if (!isMigrationFailure(error)) throw error;
+        layout.skipWarnings.report(change.key, error);
+        return undefined;
+      }
+    });
   }
 
   async transaction<Result>(

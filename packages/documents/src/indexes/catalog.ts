@@ -10,6 +10,8 @@ export interface StoredIndex {
   readonly isComplete: boolean;
   /** Set while it is built in place of one that was lost or replaced. Writers have relied on that, so they wait if it is unique. */
   readonly isRepair?: true | undefined;
+  /** While a unique index of a collection is built: the id of its previous version. */
+  readonly replaces?: number | undefined;
 }
 
 export interface DroppedIndex {
@@ -53,13 +55,14 @@ export function catalogText({ lastId, indexes, obsolete, lastLossAt, dropped = [
   const nameOf = (name: unknown): string => (typeof name === 'string' ? name : '');
   return JSON.stringify({
     lastId: Math.trunc(lastId),
-    indexes: indexes.map(({ name, id, unique, version, isComplete, isRepair }) => ({
+    indexes: indexes.map(({ name, id, unique, version, isComplete, isRepair, replaces }) => ({
       name: nameOf(name),
       id: Math.trunc(id),
       unique: Object.is(unique, true),
       version: Math.trunc(version),
       isComplete: Object.is(isComplete, true),
       isRepair,
+      replaces,
     })),
     obsolete: obsolete.map(Math.trunc),
     lastLossAt,

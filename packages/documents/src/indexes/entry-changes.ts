@@ -147,12 +147,15 @@ function uniqueChanges(
     const contested: UniqueEntry[] = [];
     const taken = new Map<string, Uint8Array>();
     const released = new Set<string>();
+    /** Released entries that a migrated duplicate may need. */
+    const vacated: UniqueEntry[] = [];
     /** New terms in an index that lacks the terms of some documents. */
     const uncertain: UniqueEntry[] = [];
     entries.forEach(({ change, documentKey }, at) => {
       const owner = stored[at]?.value;
       if (change.type !== 'delete' || owner === undefined || !equalBytes(owner, documentKey)) return;
       released.add(keyText(change.key));
+      if (layout.migratedDuplicates.duplicatesOf(change.key).length > 0) vacated.push(entries[at]!);
       changes.push(change);
     });
     entries.forEach(({ index, change, documentKey }, at) => {
@@ -163,6 +166,9 @@ function uniqueChanges(
       const owner = released.has(name) ? undefined : stored[at]?.value;
       if (owner !== undefined && !equalBytes(owner, documentKey))
         contested.push({ index, change, documentKey: owner });
+      const duplicates = owner === undefined ? layout.migratedDuplicates.duplicatesOf(change.key) : [];
+      if (!duplicates.some((key) => equalBytes(key, documentKey)))
+        for (const key of duplicates) contested.push({ index, change, documentKey: key });
       const gaps = index.isComplete ? undefined : layout.gaps.get(index.id);
       if (gaps !== undefined && (owner === undefined || !equalBytes(owner, documentKey))) {
         for (const key of gaps.duplicatesOf(change.key))
@@ -173,11 +179,42 @@ function uniqueChanges(
       taken.set(name, documentKey);
       changes.push(change);
     });
-    if (contested.length + uncertain.length === 0) return changes;
+    if (contested.length + uncertain.length + vacated.length === 0) return changes;
+    const free = vacated.filter(({ change }) => !taken.has(keyText(change.key)));
+    const finish = (): Awaitable<EntryChange[]> =>
+      whenReady(handOver(layout, reader, free, changed), (handed) => changes.concat(handed));
     return whenReady(requireStale(layout, reader, contested, changed), () =>
-      uncertain.length === 0 ? changes : requireKnownTerms(layout, uncertain).then(() => changes),
+      uncertain.length === 0 ? finish() : requireKnownTerms(layout, uncertain).then(finish),
     );
   });
+}
+
+/** Gives each of these entries to the first migrated duplicate that still has its terms. */
+function handOver(
+  layout: IndexLayout,
+  reader: VersionedReader,
+  entries: readonly UniqueEntry[],
+  changed: readonly DocumentChange[],
+): Awaitable<EntryChange[]> {
+  const isChanged = memberOf(changed.map(({ key }) => key));
+  const candidates = entries.flatMap(({ index, change }) =>
+    layout.migratedDuplicates
+      .duplicatesOf(change.key)
+      .filter((key) => !isChanged(key))
+      .map((key) => ({ index, entryKey: change.key, key })),
+  );
+  const keys = candidates.map(({ key }) => layout.documentKey(key));
+  return whenReady(
+    readPastDamage(reader, keys, () => undefined),
+    (stored) => {
+      const handed = new Map<Uint8Array, EntryChange>();
+      for (const [at, { index, entryKey, key }] of candidates.entries()) {
+        if (handed.has(entryKey) || claimOf(layout, index, entryKey, key, stored[at]) === undefined) continue;
+        handed.set(entryKey, { type: 'set', key: entryKey, value: key, expiresAt: stored[at]!.expiresAt });
+      }
+      return [...handed.values()];
+    },
+  );
 }
 
 /** Rejects with `DOCUMENTS_BUILD_FAILED` while the terms of any document are unknown, unless the entry corrects such a one. */

@@ -16,6 +16,7 @@ export class IndexGaps {
 
   /** The keys of the documents that had the terms of this entry when the build passed them. */
   duplicatesOf(entryKey: Uint8Array): readonly Uint8Array[] {
+    if (this.#duplicates.size === 0) return [];
     return this.#duplicates.get(keyText(entryKey)) ?? [];
   }
 }

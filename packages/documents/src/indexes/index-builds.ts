@@ -8,7 +8,13 @@ import { realTime } from '@htkv/store/internal';
 
 import { catalogText } from './catalog.ts';
 import { IndexGaps } from './gaps.ts';
-import { deleteStaleEntries, inspectDocuments, runStep, type RawIndexFault } from './inspection.ts';
+import {
+  deleteStaleEntries,
+  inheritTerms,
+  inspectDocuments,
+  runStep,
+  type RawIndexFault,
+} from './inspection.ts';
 import type { Index, IndexLayout } from './layout.ts';
 
 /** Where a build is that has met a document which it cannot index. The stored progress stays before that document. */
@@ -72,13 +78,20 @@ export class IndexBuilds {
     if (isStrict && index?.isRepair === true && this.isDue(index))
       await deleteStaleEntries(this.#layout, name);
     const found = new IndexGaps();
+    let hasInherited = false;
     for (let failure: FailedBuild | undefined; ;) {
       const earlier = failure;
+      const mayComplete = hasInherited;
       const state = await runStep(
         this.#layout,
-        (transaction) => this.#step(name, earlier, transaction),
+        (transaction) => this.#step(name, earlier, mayComplete, transaction),
         STEP,
       );
+      if (state === 'scanned') {
+        await inheritTerms(this.#layout, name);
+        hasInherited = true;
+        continue;
+      }
       if (state === 'complete') {
         if (index !== undefined) gaps.delete(index.id);
         return;
@@ -99,12 +112,13 @@ export class IndexBuilds {
     }
   }
 
-  /** Indexes the next documents. */
+  /** Indexes the next documents. `scanned`: there are no more, but the index has yet to inherit terms. */
   async #step(
     name: string,
     earlier: FailedBuild | undefined,
+    hasInherited: boolean,
     transaction: StoreTransaction,
-  ): Promise<FailedBuild | 'complete' | undefined> {
+  ): Promise<FailedBuild | 'scanned' | 'complete' | undefined> {
     const layout = this.#layout;
     const known = layout.read(await transaction.get(layout.catalogKey));
     const index = layout.index(known, name);
@@ -120,8 +134,9 @@ export class IndexBuilds {
       transaction.put(progressKey, last);
       return undefined;
     }
+    if (index.replaces !== undefined && !hasInherited) return 'scanned';
     const indexes = known.catalog.indexes.map((each) =>
-      each.id === id ? { ...each, isComplete: true, isRepair: undefined } : each,
+      each.id === id ? { ...each, isComplete: true, isRepair: undefined, replaces: undefined } : each,
     );
     transaction.put(layout.catalogKey, catalogText({ ...known.catalog, indexes }));
     transaction.delete(progressKey);

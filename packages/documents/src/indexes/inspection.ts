@@ -81,10 +81,49 @@ export async function deleteStaleEntries(layout: IndexLayout, name: string): Pro
 
 /** Indexes the documents that the build has skipped and that a corrected `migrate` or schema can read now. O(skipped documents). */
 export async function retrySkipped(layout: IndexLayout, { id, name, unique }: Index): Promise<void> {
-  if ((await layout.root.keys({ prefix: layout.skippedPrefix(id), limit: 1 }).toArray()).length === 0) return;
+  if (!(await hasSkipped(layout, id))) return;
   const faults = await pass(layout, name, 'retry', inspectDocuments);
   // The terms that were reserved for such a document may not be its real ones.
   if (unique && faults.length > 0) await deleteStaleEntries(layout, name);
+}
+
+/** Gives the documents that fail to migrate the terms that they had in the previous version of a unique index. O(entries) if there are any. */
+export async function inheritTerms(layout: IndexLayout, name: string): Promise<void> {
+  await pass(layout, name, 'build', inheritNext);
+}
+
+async function inheritNext(
+  layout: IndexLayout,
+  transaction: StoreTransaction,
+  index: Index,
+  after: Uint8Array | undefined,
+): Promise<InspectionStep> {
+  if (index.replaces === undefined || !(await hasSkipped(layout, index.id)))
+    return { last: undefined, faults: [] };
+  const limit = limitOf(layout, transaction);
+  const previous = prefixed(layout.root, layout.entryPrefix(index.replaces));
+  const terms = await previous.keys({ gt: after, limit }).toArray();
+  const owners = await readPastDamage(previous, terms, () => undefined);
+  const skipped = await prefixed(layout.root, layout.skippedPrefix(index.id)).hasMany(
+    owners.map((owner) => owner?.value ?? ''),
+  );
+  for (const [at, owner] of owners.entries()) {
+    if (owner === undefined || !skipped[at]) continue;
+    const entryKey = joinBytes(index.prefix, terms[at]!);
+    const [stored] = await readDocuments(layout, transaction, [owner.value]);
+    if (stored === undefined || stored instanceof DamagedDocument) continue;
+    try {
+      layout.codec.decodeValue(stored.value, owner.value);
+    } catch {
+      if (entryKey.length <= SAFE_KEY_BYTES && !(await transaction.has(entryKey)))
+        transaction.put(entryKey, owner.value, { expiresAt: stored.expiresAt });
+    }
+  }
+  return { last: terms.length === limit ? terms.at(-1) : undefined, faults: [] };
+}
+
+async function hasSkipped(layout: IndexLayout, id: number): Promise<boolean> {
+  return (await layout.root.count({ prefix: layout.skippedPrefix(id), limit: 1 })) > 0;
 }
 
 async function pass(
@@ -151,6 +190,8 @@ export async function inspectDocuments(
     try {
       const document = layout.codec.decodeValue(stored.value, key);
       isDecoded = true;
+      // No write has released the terms that were reserved for it.
+      if (mode === 'retry' && layout.codec.draftsOf?.(stored.value) !== undefined) report('stale', key);
       const own = layout.entryKeysToWrite(index, document, key);
       // Only the store knows how long its keys can be.
       for (const entryKey of own) if (entryKey.length > SAFE_KEY_BYTES) await layout.root.has(entryKey);
@@ -182,6 +223,7 @@ export async function inspectDocuments(
         faults.push({ kind: 'duplicate', index: index.name, key, error, entryKey });
         // The terms were unique before the migration.
         if (index.isRepair === true || mode === 'retry') skip(key, stored, error);
+        if (mode === 'retry') layout.migratedDuplicates.add(key, entryKey);
         continue;
       }
     }

@@ -72,6 +72,8 @@ export class IndexRegistry {
       attempts.filter((_, at) => this.#isAwaited(known.indexes[at]!, occasion)),
     );
     for (const error of errors) if (error !== undefined && occasion === 'write') throw error;
+    // After the builds, so that it also finds the duplicates that another process has skipped.
+    if (occasion === 'start' && layout.isStrict && root.supports.writes) await this.#retrySkipped(known);
     return known;
   }
 
@@ -141,8 +143,11 @@ export class IndexRegistry {
     if (!layout.root.supports.writes) return;
     const unknown = unknownIndex(known, this.#retired(known.catalog));
     if (unknown !== undefined) warn('writes of these documents will fail', cannotKeep(unknown));
-    for (const index of layout.isStrict ? known.indexes : [])
-      await retrySkipped(layout, index).catch((error: unknown) =>
+  }
+
+  async #retrySkipped({ indexes }: KnownCatalog): Promise<void> {
+    for (const index of indexes)
+      await retrySkipped(this.layout, index).catch((error: unknown) =>
         warn(`the index ${JSON.stringify(index.name)} may lack documents that once failed to migrate`, error),
       );
   }
@@ -234,7 +239,17 @@ export class IndexRegistry {
       const old = catalog.indexes.find((each) => each.name === name);
       const wasEnforced = old?.unique === true && (old.isComplete || old.isRepair === true);
       const isRepair = !isComplete && (wasEnforced || forgotten.length > 0 || occasion !== 'start');
-      return { name, id: lastId + 1 + at, unique, version, isComplete, isRepair: isRepair || undefined };
+      const replaces =
+        layout.isStrict && unique && wasEnforced && !isComplete ? (old.replaces ?? old.id) : undefined;
+      return {
+        name,
+        id: lastId + 1 + at,
+        unique,
+        version,
+        isComplete,
+        isRepair: isRepair || undefined,
+        replaces,
+      };
     });
     // A forgotten index may have progress and no entries.
     for (const { id } of isComplete ? [] : fresh) transaction.delete(layout.progressKey(id));

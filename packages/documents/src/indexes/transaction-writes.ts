@@ -1,5 +1,5 @@
 /** Writes of documents, as bytes, that keep the indexes in a transaction of the store below the view. */
-import { copyBytes } from '@htkv/state';
+import { copyBytes, equalBytes } from '@htkv/state';
 import {
   checkKnownOptions,
   keyBytes,
@@ -75,7 +75,12 @@ export function writeInTransaction(
       else whole.put(documentKey, value, expiry);
       for (const entry of entries) {
         if (entry.type === 'delete') whole.delete(entry.key);
-        else whole.put(entry.key, entry.value, expiry);
+        else
+          whole.put(
+            entry.key,
+            entry.value,
+            equalBytes(entry.value, key) ? expiry : { expiresAt: entry.expiresAt },
+          );
       }
     });
   });

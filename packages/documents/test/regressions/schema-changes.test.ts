@@ -94,6 +94,105 @@ test('reencode moves the documents whose keys the migration changes, and overwri
   ]);
 });
 
+test('reencode moves a document to a key that another one gives up', async () => {
+  const users = await collection(await storeWith({}), 'users', {
+    ...base,
+    version: 1,
+    migrate: (old: User) => ({ ...old, id: old.id + 1 }),
+  });
+  expect([await users.reencode(), await users.by.email.keys().toArray(), await users.verify()]).toEqual([
+    3,
+    [2, 3, 4],
+    [],
+  ]);
+});
+
+test.for(['e2', undefined])(
+  'a failed document keeps the unique term of a renamed property, until that is %s',
+  async (corrected) => {
+    const engine = await storeWith({});
+    warningsOfTest();
+    type Renamed = { id: number; mail: string | undefined };
+    const open = (version: number, second: () => string | undefined) =>
+      collection(engine, 'users', {
+        key: ({ id }: Renamed) => id,
+        indexes: { email: { of: ({ mail }: Renamed) => mail, unique: true }, name: () => 'n' },
+        version,
+        migrate: ({ id, email }: User) => ({ id, mail: id === 2 ? second() : email }),
+      });
+    for (const version of [1, 2]) {
+      const broken = await open(version, () => expect.unreachable());
+      await broken.ready();
+      expect(await codeOf(broken.add({ id: 9, mail: 'e2' }))).toBe(NOT_UNIQUE);
+    }
+    const fixed = await open(2, () => corrected);
+    expect([(await fixed.by.email.get('e2'))?.mail, await fixed.verify()]).toEqual([corrected, []]);
+  },
+);
+
+test('an invalid document also keeps the unique term that migrate gives it', async () => {
+  warningsOfTest();
+  const users = await collection(await storeWith({ name: '', email: 'E2' }), 'users', {
+    ...base,
+    schema: User,
+    version: 1,
+    migrate: (old: User) => ({ ...old, email: old.email.toLowerCase() }),
+  });
+  await users.ready();
+  expect(await codeOf(users.put(user(4, { email: 'e2' })))).toBe(NOT_UNIQUE);
+  await users.delete(2);
+  expect(await users.verify()).toEqual([]);
+});
+
+test('a unique term passes from one migrated duplicate to the next', async () => {
+  const clock = { now: 1_800_000_000_000 };
+  const engine = trialEngine(clock);
+  warningsOfTest();
+  const old = await collection(engine, 'users', base);
+  for (const id of [1, 2, 3, 4]) await old.put(user(id), id === 3 ? { ttl: 1_000 } : {});
+  const open = () =>
+    collection(engine, 'users', {
+      ...base,
+      version: 1,
+      migrate: (each: User) => ({ ...each, email: 'same' }),
+    });
+  const [users, other] = await Promise.all([open(), open()]);
+  await Promise.all([users.ready(), other.ready()]);
+  const state = async () => [
+    await users.by.email.count({ eq: 'same' }),
+    (await users.by.email.get('same'))?.id,
+    await codeOf(users.add(user(9, { email: 'same' }))),
+  ];
+  await users.delete(1);
+  expect(await state()).toEqual([1, 2, NOT_UNIQUE]);
+  await other.update(2, () => user(2));
+  expect(await state()).toEqual([1, 3, NOT_UNIQUE]);
+  clock.now += 2_000;
+  expect(await state()).toEqual([0, undefined, NOT_UNIQUE]);
+  await users.update(4, (same) => same);
+  expect([await state(), await users.verify()]).toEqual([[1, 4, NOT_UNIQUE], []]);
+});
+
+test('a watch skips a document that fails to migrate', async () => {
+  const [engine, warnings] = [trialEngine(), warningsOfTest()];
+  const old = await collection(engine, 'users', { key: base.key });
+  const users = await collection(engine, 'users', {
+    key: base.key,
+    schema: User,
+    version: 1,
+    migrate: (same: User) => same,
+  });
+  await using single = users.watch();
+  await using batched = users.watch();
+  const first = Promise.all([single.next(), batched.batches().next()]);
+  await old.put(user(1, { name: '' }));
+  await old.put(user(2));
+  expect([await first, warnings]).toMatchObject([
+    [{ value: { key: 2 } }, { value: [{ key: 2 }] }],
+    ['HTKV_DOCUMENT_SKIPPED'],
+  ]);
+});
+
 test('reencode leaves generated keys alone', async () => {
   let serial = 0;
   const notes = await collection(trialEngine(), 'notes', { key: () => (serial += 1) });
@@ -152,6 +251,11 @@ test('a function that returns the value of an expression does not replace the do
     (each) => each.lines.push({ sku: 'pot' }),
     (each) => each.lines.pop(),
     (each) => each.lines.splice(0),
+    (each) => each.lines.reverse(),
+    (each) => each.lines.filter(Boolean),
+    (each) => new Set(each.lines),
+    (each) => Object.assign(each.lines[0]!, { sku: 'tea' }),
+    (each) => (each.note = {}),
     (each) => (each.note = null),
     (each) => (each.note = { text: 'a' }),
   ];

@@ -1,11 +1,11 @@
-/** A stream of changes with each change converted as it is read. */
+/** A stream of changes with each change converted as it is read. One that is converted to `undefined` is skipped. */
 import type { ChangeStream } from './change.ts';
 
 export class MappedWatch<Source, Item, Place> implements ChangeStream<Item, Place> {
   readonly #watch: ChangeStream<Source, Place>;
-  readonly #convert: (change: Source) => Item;
+  readonly #convert: (change: Source) => Item | undefined;
 
-  constructor(watch: ChangeStream<Source, Place>, convert: (change: Source) => Item) {
+  constructor(watch: ChangeStream<Source, Place>, convert: (change: Source) => Item | undefined) {
     this.#watch = watch;
     this.#convert = convert;
   }
@@ -15,8 +15,12 @@ export class MappedWatch<Source, Item, Place> implements ChangeStream<Item, Plac
   }
 
   async next(): Promise<IteratorResult<Item, undefined>> {
-    const next = await this.#watch.next();
-    return next.done === true ? next : { done: false, value: this.#orEnd(() => this.#convert(next.value)) };
+    for (;;) {
+      const next = await this.#watch.next();
+      if (next.done === true) return next;
+      const value = this.#orEnd(() => this.#convert(next.value));
+      if (value !== undefined) return { done: false, value };
+    }
   }
 
   return(): Promise<IteratorReturnResult<undefined>> {
@@ -27,9 +31,12 @@ export class MappedWatch<Source, Item, Place> implements ChangeStream<Item, Plac
     const batches = this.#watch.batches();
     const iterator: AsyncIterableIterator<readonly Item[], undefined> = {
       next: async () => {
-        const next = await batches.next();
-        if (next.done === true) return next;
-        return { done: false, value: this.#orEnd(() => next.value.map(this.#convert)) };
+        for (;;) {
+          const next = await batches.next();
+          if (next.done === true) return next;
+          const value = this.#orEnd(() => next.value.map(this.#convert)).filter((item) => item !== undefined);
+          if (value.length > 0 || next.value.length === 0) return { done: false, value };
+        }
       },
       return: () => this.return(),
       [Symbol.asyncIterator]: () => iterator,

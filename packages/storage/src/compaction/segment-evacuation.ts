@@ -21,7 +21,7 @@ import {
   type RecordHead,
 } from '../format/record.ts';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
-import { endBlindWrites } from '../index/reader/page-digests.ts';
+import { endBlindWrites } from '../index/cache/page-digests.ts';
 import { LiveMarks } from '../index/walk/live-marks.ts';
 import { RecordGroup } from '../index/walk/record-group.ts';
 import type { LogContext } from '../log/log-context.ts';

@@ -14,7 +14,7 @@ import { KeyIndex } from './key-index.ts';
 import type { OrderStorage } from './ordered/order-storage.ts';
 import { OrderedIndex } from './ordered/ordered-index.ts';
 import { LogReader } from './reader/log-reader.ts';
-import { ReadCache } from './reader/read-cache.ts';
+import { ReadCache } from './cache/read-cache.ts';
 import { readCacheOf, tablesOf, type MemoryGrowth, type StoreMemory } from './store-memory.ts';
 import { LogWalk } from './walk/log-walk.ts';
 

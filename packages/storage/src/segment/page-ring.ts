@@ -7,7 +7,7 @@
  * table that is being read. A page is evicted only once it is written, and its frame is zeroed before its
  * next use, so bytes that were never written read as zero.
  *
- * Frames also hold the copies of the read cache and the digests of pages on disk (`index/reader`), which compete with
+ * Frames also hold the copies of the read cache and the digests of pages on disk (`index/cache`), which compete with
  * the log for them. The last frames are lent to the table of the read cache: they are never touched, so the system gives
  * them no memory, and ring and table together stay within the memory budget. Only a batch that needs all frames takes
  * them back.

@@ -7,7 +7,7 @@ import type { CommitThreadStats } from '../commit/background-commit.ts';
 import { IncompatibleFeature } from '../format/file-header.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
 import type { KeyIndex } from '../index/key-index.ts';
-import type { ReadCacheStats } from '../index/reader/read-cache.ts';
+import type { ReadCacheStats } from '../index/cache/read-cache.ts';
 import { appliedSequenceIn } from '../log/store-progress.ts';
 import type { RecoveryReport } from '../recovery/recovery-report.ts';
 import type { SpaceStats } from '../space/store-space.ts';

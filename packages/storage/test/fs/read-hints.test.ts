@@ -5,7 +5,7 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 
 import { ReadHints } from '../../src/fs/node-read-hints.ts';
-import { keyOf, scattered, template } from '../index/reader/cold-store.ts';
+import { keyOf, scattered, template } from '../index/cache/cold-store.ts';
 
 test.runIf(process.platform === 'linux')(
   'hints are given only while reads are slow, and outlast their file',

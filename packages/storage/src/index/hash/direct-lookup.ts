@@ -10,7 +10,7 @@ import { assert } from '@htkv/base';
 
 import { storeRelease } from '../../threads/memory-order.ts';
 import type { PageRing } from '../../segment/page-ring.ts';
-import type { ReadCache } from '../reader/read-cache.ts';
+import type { ReadCache } from '../cache/read-cache.ts';
 import type { IndexMemory } from './index-memory.ts';
 import { Probe } from './probe.ts';
 import type { LookupKey } from './lookup-key.ts';

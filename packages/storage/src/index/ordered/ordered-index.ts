@@ -38,6 +38,7 @@ import type { SavableOrder } from './order-storage.ts';
  */
 const IS_READ = 33;
 const READ_RECENTLY = 17;
+/** A commit replays the key journal once the index is this many writes behind. */
 const BURST_WRITES = 4096;
 const LOG_START: LogLocation = { segmentId: 0, offset: 0 };
 

@@ -21,7 +21,7 @@ import type { ControlBlock } from '../../threads/control-block.ts';
 import { Field } from '../../threads/store-fields.ts';
 import type { HashIndex } from '../hash/hash-index.ts';
 import { LookupKey } from '../hash/lookup-key.ts';
-import { endBlindWrites } from '../reader/page-digests.ts';
+import { endBlindWrites } from '../cache/page-digests.ts';
 import { LiveMarks } from './live-marks.ts';
 import { RecordGroup } from './record-group.ts';
 

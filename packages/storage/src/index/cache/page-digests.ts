@@ -34,7 +34,6 @@ import type { Segment } from '../../segment/segment.ts';
 import type { ControlBlock } from '../../threads/control-block.ts';
 import { Word } from '../../threads/shared-memory.ts';
 import { Field } from '../../threads/store-fields.ts';
-import type { LookupKey } from '../hash/lookup-key.ts';
 import { FINGERPRINT_KEY_BYTES_MAX, KeyFingerprint } from './key-fingerprint.ts';
 
 /** Reading this many records from a disk takes about as long as reading their page. */
@@ -60,6 +59,13 @@ export function endBlindWrites(control: ControlBlock): boolean {
   return true;
 }
 
+/** A key of `bytes` bytes, zero-filled to a whole word. */
+interface KeyWords {
+  readonly words: Int32Array;
+  readonly bytes: number;
+  readonly system: true | undefined;
+}
+
 export class PageDigests {
   readonly #context: SegmentContext;
   readonly #ring: PageRing;
@@ -76,7 +82,7 @@ export class PageDigests {
   }
 
   /** Length in units of the record at `address`, if it is known to be a plain set of `key`; otherwise 0. May evict a page. */
-  unitsOf(address: number, key: LookupKey): number {
+  unitsOf(address: number, key: KeyWords): number {
     const { ring, identity, control } = this.#context;
     if (key.system === true || key.bytes > FINGERPRINT_KEY_BYTES_MAX) return 0;
     if (identity.tolerateDamage === true || control.get(Field.damageReplaced) > 0) return 0;

@@ -6,7 +6,7 @@ import { EVERY_KEY } from '@htkv/storage/internal';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { endBlindWrites } from '../../../src/index/reader/page-digests.ts';
+import { endBlindWrites } from '../../../src/index/cache/page-digests.ts';
 import { DIRECTORY, openTrialStore } from '../../trial-store.ts';
 import {
   BUDGET,

@@ -110,7 +110,7 @@ test('a fork that was moved to another commit is refused', async () => {
 });
 
 test.for(['latest', 'line', 'at'] as const)(
-  'what a parent ships after a restore by %s is a conflict, unless that went back',
+  'what a parent ships after a restore by %s is a conflict',
   async (kind) => {
     await using trial = new Trial();
     const parent = trial.open();
@@ -118,12 +118,10 @@ test.for(['latest', 'line', 'at'] as const)(
     const child = await restore(trial, { latest: {}, line: { line }, at: { at: trial.now } }[kind]);
     await run(trial, parent);
     await run(trial, child);
-    expect(trial.failures).toMatchObject(kind === 'at' ? [] : [AMBIGUOUS]);
-    if (kind !== 'at') {
-      await expect(restore(trial)).rejects.toMatchObject(AMBIGUOUS);
-      await expect(pruneBackups({ from: trial.objects })).rejects.toMatchObject(AMBIGUOUS);
-      await pruneBackups({ from: trial.objects, line });
-    }
+    expect(trial.failures).toMatchObject([AMBIGUOUS]);
+    await expect(restore(trial)).rejects.toMatchObject(AMBIGUOUS);
+    await expect(pruneBackups({ from: trial.objects })).rejects.toMatchObject(AMBIGUOUS);
+    await pruneBackups({ from: trial.objects, line });
     expect(await stateOf(await restore(trial))).toBe(await stateOf(child));
   },
 );
@@ -180,7 +178,8 @@ test.for([false, true])(
       trial.now += DAY_MS;
       line = await run(trial, await restore(trial), { prune, keepMs: 1.5 * DAY_MS });
     }
-    expect(await listBackups({ from })).toHaveLength(prune ? 3 : 5);
+    // One of the pauses may have been a clock step.
+    expect(await listBackups({ from })).toHaveLength(prune ? 4 : 5);
     expect(await verifyBackup({ from, at: trial.now - 1.5 * DAY_MS })).toMatchObject({ entries: 6 });
     const read = from.read.bind(from);
     from.read = (name, ...rest) =>
@@ -197,4 +196,84 @@ test('a time of a deleted timeline is refused, and not taken from its parent', a
   await pruneBackups({ from: trial.objects, line });
   await expect(restore(trial, { at })).rejects.toMatchObject({ code: 'BACKUP_OUT_OF_RANGE' });
   expect((await restore(trial)).size).toBe(6);
+});
+
+test.for(['newest', 'middle'])(
+  'pruning keeps the parent of the %s timeline if its snapshot is damaged',
+  async (which) => {
+    await using trial = new Trial();
+    const from = trial.objects;
+    const line = await run(trial, trial.open());
+    const engine = await restore(trial);
+    await run(trial, engine);
+    const at = trial.now;
+    from.objects.get(trial.names('.part').at(-1)!)!.fill(0, 20, 30);
+    const damaged = { code: 'BACKUP_DAMAGED' };
+    if (which === 'newest') await expect(pruneBackups({ from })).rejects.toMatchObject(damaged);
+    else await run(trial, await restore(trial));
+    await expect(pruneBackups({ from, line })).rejects.toMatchObject(damaged);
+    if (which === 'newest') {
+      await (await trial.start(engine, { prune: true, keepMs: 0 })).close();
+      expect(trial.failures[0]).toMatchObject(damaged);
+    } else expect(await verifyBackup({ from, at })).toMatchObject({ entries: 4 });
+  },
+);
+
+test('a store keeps its first snapshot while all later ones are damaged', async () => {
+  await using trial = new Trial();
+  const [engine, from] = [trial.open(), trial.objects];
+  await run(trial, engine);
+  const put = from.put.bind(from);
+  from.put = (name, bytes, signal) => put(name, name.endsWith('.part') ? bytes.slice(0, -1) : bytes, signal);
+  for (let start = 0; start < 4; start += 1) await run(trial, engine, { keepMs: 0 });
+  expect(await verifyBackup({ from })).toMatchObject({ entries: 10 });
+  expect(trial.failures[0]).toMatchObject({ code: 'BACKUP_DAMAGED' });
+});
+
+test.for(['line', 'at'] as const)(
+  'a restore by %s gives up only the timelines that it has listed',
+  async (kind) => {
+    await using trial = new Trial();
+    const from = trial.objects;
+    const point = { line: { line: await run(trial, trial.open()) }, at: { at: trial.now } }[kind];
+    const listed = await run(trial, await restore(trial));
+    expect((await verifyBackup({ from, ...point })).warnings[1]).toContain(`gives up the timeline ${listed}`);
+    const chosen = await restore(trial, point);
+    const later = await run(trial, await restore(trial));
+    const line = await run(trial, chosen);
+    await expect(restore(trial)).rejects.toMatchObject({ details: { lines: `${later} ${line}` } });
+    expect((await listBackups({ from })).map(({ status }) => status)).toEqual([
+      undefined,
+      'superseded',
+      'conflicting',
+      'conflicting',
+    ]);
+    expect((await pruneBackups({ from, line: later })).warnings[1]).toContain(`is that of ${line}`);
+  },
+);
+
+test('a time before a timeline that is dated in the future is refused', async () => {
+  await using trial = new Trial();
+  await run(trial, trial.open());
+  const [from, last] = [trial.objects, trial.now];
+  trial.now = Date.UTC(2100, 0);
+  await run(trial, await restore(trial));
+  await expect(verifyBackup({ from, at: last + 5000 })).rejects.toMatchObject({
+    code: 'BACKUP_OUT_OF_RANGE',
+    details: { restorableAt: last },
+  });
+  expect(await verifyBackup({ from, at: last })).toMatchObject({ entries: 2 });
+  expect((await verifyBackup({ from })).warnings[1]).toContain('in the future');
+});
+
+test.for(['deploys', 'restarts'])('%s after a clock step prune nothing early', async (kind) => {
+  await using trial = new Trial();
+  const engine = trial.open();
+  await run(trial, engine);
+  const at = trial.now;
+  for (const days of [2, 2, 30, 0.01, 0.01]) {
+    trial.now += days * DAY_MS;
+    await run(trial, kind === 'deploys' ? await restore(trial) : engine, { prune: true });
+  }
+  expect(await verifyBackup({ from: trial.objects, at })).toMatchObject({ entries: 2 });
 });

@@ -78,3 +78,21 @@ test.runIf(IS_FULL_SCALE)('processes that start together create or restore the s
   expect(await listBackups({ from: backup })).toHaveLength(2);
   expect(await add(backup)).toBe(7);
 });
+
+test.runIf(IS_FULL_SCALE)('a program that ends without close() ships its writes, or warns', async () => {
+  const [to, lost] = [newPath(), newPath()];
+  const program = `const { open } = await import('@htkv/open');
+    const [to, lost] = process.argv.slice(1);
+    const start = (to) => open(to + '-data', { ...${JSON.stringify(SMALL)}, backup: { to, intervalMs: 2 ** 30 } });
+    await (await start(lost)).close();
+    const [db, other] = [await start(to), await start(lost)];
+    (await import('node:fs')).renameSync(lost, lost + '-moved');
+    await other.put('count', 1);
+    await db.put('count', 1);
+    process.once('beforeExit', () => db.update('count', (count) => count + 1));`;
+  const words = ['--input-type=module', '-e', program, to, lost];
+  const { stderr } = await promisify(execFile)(process.execPath, words, { cwd: import.meta.dirname });
+  expect(stderr).toContain('starts as an empty store');
+  expect(stderr.match(/\[BACKUP_INCOMPLETE\]/g)).toHaveLength(1);
+  expect(await add(to)).toBe(3);
+});

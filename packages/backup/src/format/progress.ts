@@ -24,8 +24,8 @@ export interface ShippingProgress {
 export interface Parent {
   readonly line: string;
   readonly state: string;
-  /** Whether the restore was given a time, or only a timeline. */
-  readonly chosen?: 'time' | 'line' | undefined;
+  /** If the restore was given a time or a timeline: the tips that it listed. Only commits up to these are given up. */
+  readonly listed?: readonly { readonly line: string; readonly state: string }[] | undefined;
   /** At `sequence`, the store equalled `state` without the commits after the time `until`. */
   readonly base?: { readonly sequence: number; readonly until: number | undefined } | undefined;
 }

@@ -30,7 +30,7 @@ export function chooseBranch(
       `${location} has no backup${line === undefined ? '' : ` with the line ${line}`}`,
     );
   }
-  const begun = named.filter((branch) => Math.min(beginOf(branch.line), branch.root.time) <= at);
+  const begun = named.filter((branch) => startOf(branch) <= at);
   const last = begun.at(-1) ?? named[0]!;
   if (line === undefined && begun.length > 0) requireNoDeletedSuccessor(catalog, last, at);
   const rivals = [
@@ -43,6 +43,11 @@ export function chooseBranch(
   throw backupFailure('BACKUP_AMBIGUOUS', message, {
     lines: [...rivals, last].map(({ id }) => id).join(' '),
   });
+}
+
+/** When a branch became the store's history. */
+export function startOf({ line, root }: Branch): number {
+  return Math.min(beginOf(line), root.time);
 }
 
 /** The last state of an earlier timeline must not pass for the state at a time that a deleted one had. */

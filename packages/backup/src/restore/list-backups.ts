@@ -10,6 +10,7 @@ import {
   type BucketOptions,
 } from '../bucket/open-bucket.ts';
 import { parseLine } from '../format/names.ts';
+import { conflictingLines } from '../timelines/conflicts.ts';
 import { baseOf, isComplete } from '../timelines/restore-path.ts';
 import { missingStart, rangesOf, type TimeRange } from '../timelines/time-ranges.ts';
 
@@ -26,6 +27,11 @@ export interface BackupLine {
   readonly parent?: string;
   /** The parent, while this timeline has no snapshot of its own and cannot be restored without it. */
   readonly dependsOn?: string;
+  /**
+   * A restore of the latest state follows the `current` timeline, and fails while some are `conflicting`. A `superseded` one was
+   * replaced on purpose, by a restore of another state. Absent for other timelines.
+   */
+  readonly status?: 'current' | 'conflicting' | 'superseded';
   /** Oldest first. Between two of them is a gap, or an object is missing. */
   readonly ranges: readonly TimeRange[];
   /** The names of objects that should be there. */
@@ -42,13 +48,24 @@ export async function listBackups(source: BackupSource): Promise<BackupLine[]> {
   const bucket = await openBucket(source.from, source);
   try {
     const catalog = await bucket.catalog();
-    return catalog.branches.map((branch) => describe(catalog, branch));
+    const conflicts = conflictingLines(catalog);
+    return catalog.branches.map((branch) => describe(catalog, branch, statusOf(catalog, branch, conflicts)));
   } finally {
     bucket.close();
   }
 }
 
-function describe(catalog: Catalog, branch: Branch): BackupLine {
+function statusOf(
+  { branches, links }: Catalog,
+  { line }: Branch,
+  conflicts: readonly string[],
+): BackupLine['status'] {
+  if (conflicts.includes(line)) return 'conflicting';
+  if (line === branches.at(-1)?.line) return 'current';
+  return links.some(({ kind, other }) => kind === 'superseded' && other === line) ? 'superseded' : undefined;
+}
+
+function describe(catalog: Catalog, branch: Branch, status: BackupLine['status']): BackupLine {
   const { id, line, steps, snapshots } = branch;
   const objects = catalog.objects.filter((object) => object.line === line);
   const ranges = rangesOf(catalog, branch);
@@ -64,6 +81,7 @@ function describe(catalog: Catalog, branch: Branch): BackupLine {
     begunAt: new Date(parseLine(line).begin),
     ...(parent !== undefined && { parent }),
     ...(dependsOn !== undefined && { dependsOn }),
+    ...(status !== undefined && { status }),
     ranges,
     missing,
     snapshots: snapshots.length,

@@ -10,9 +10,10 @@ import { hasBackup, type Branch, type Catalog, type Snapshot, type StoredLink } 
 import { BUCKET_OPTION_NAMES, openBucket, type Bucket } from '../bucket/open-bucket.ts';
 import { CLOCK_SKEW_MS_MAX, leaseName, type State } from '../format/names.ts';
 import { blocksOf, piecesOf, requireKeys, type Piece } from '../format/piece.ts';
+import { givenUpBy } from '../timelines/conflicts.ts';
 import { baseOf, pathTo, type RestorePath } from '../timelines/restore-path.ts';
 import { missingStart, rangesOf } from '../timelines/time-ranges.ts';
-import { chooseBranch } from './choose-branch.ts';
+import { chooseBranch, startOf } from './choose-branch.ts';
 import type { BackupSource } from './list-backups.ts';
 import { beginOwnHistory, readUsed, type Origin, type Used } from './own-history.ts';
 import { Replay } from './replay.ts';
@@ -130,7 +131,12 @@ class Restore {
       const catalog = await this.#bucket.catalog();
       const branch = chooseBranch(catalog, at, line, this.#bucket.location);
       const path = this.#choosePath(catalog, branch);
-      const report = await this.#attempt(branch, path, await readUsed(this.#bucket, catalog, branch));
+      const report = await this.#attempt(
+        catalog,
+        branch,
+        path,
+        await readUsed(this.#bucket, catalog, branch),
+      );
       if (report !== undefined) return report;
     }
   }
@@ -159,6 +165,7 @@ class Restore {
 
   /** Undefined if the snapshot turns out to be unusable. */
   async #attempt(
+    catalog: Catalog,
     branch: Branch,
     { snapshot, stretches, forks }: RestorePath,
     used: readonly Used[],
@@ -192,10 +199,10 @@ class Restore {
         await replay.run(engine, stretch);
       }
       if (at === Infinity) await this.#catchUp(engine, branch, replay);
-      else requireReliableTime(replay, this.#goal);
-      await beginOwnHistory(engine, { ...this.#originOf(branch, replay), used }, now);
+      else requireReliableTime(replay, catalog.branches[catalog.branches.indexOf(branch) + 1], this.#goal);
+      await beginOwnHistory(engine, { ...this.#originOf(catalog, branch, replay), used }, now);
       await requireWhole(engine, signal);
-      const report = this.#report(engine, branch, replay.time);
+      const report = this.#report(engine, catalog, branch, replay.time);
       await engine.close();
       return report;
     } catch (error) {
@@ -265,18 +272,19 @@ class Restore {
       await replay.run(engine, { branch, end: branch.tip, until: Infinity });
   }
 
-  #originOf({ line }: Branch, { state, partial }: Replay): Omit<Origin, 'used'> {
+  #originOf({ branches }: Catalog, { line }: Branch, { state, partial }: Replay): Omit<Origin, 'used'> {
     const { at, line: given } = this.#goal;
     const { keys, id = '' } = this.#bucket;
-    const byLine = given === undefined ? undefined : 'line';
+    const isChosen = given !== undefined || at !== Infinity;
+    const listed = isChosen ? branches.map((each) => ({ line: each.line, state: each.tip.id })) : undefined;
     return {
-      parent: { line, state: (partial ?? state).id, chosen: at === Infinity ? byLine : 'time' },
+      parent: { line, state: (partial ?? state).id, listed },
       until: partial && at,
       encryptedAt: keys.length > 0 && !this.#goal.allowUnencrypted ? id : undefined,
     };
   }
 
-  #report(engine: SingleNodeEngine, branch: Branch, time: number): RestoreReport {
+  #report(engine: SingleNodeEngine, catalog: Catalog, branch: Branch, time: number): RestoreReport {
     const losses = [...this.#unusable.values()];
     return {
       at: new Date(time),
@@ -287,13 +295,28 @@ class Restore {
       warnings: [
         `API keys and tokens that were revoked after ${shownTime(time)} work again, as do the passwords of that time.`,
         ...losses.map(({ message }) => `An older snapshot was used, since ${message}.`),
+        ...givenUpBy(catalog, branch).map(
+          ({ id, tip }) =>
+            `Backing up the restored store to this location gives up the timeline ${id} (last change ${shownTime(tip.time)}). To only read the store, open it without a backup.`,
+        ),
+        ...clockWarnings(time, this.#goal.now),
       ],
     };
   }
 }
 
-/** A commit that is dated in the future may really have been made before `at`. */
-function requireReliableTime({ time, nextTime = 0 }: Replay, { at, now }: Goal): void {
+/** A store's clock never goes back, so a restored store inherits a time in the future. */
+export function clockWarnings(time: number, now: number): string[] {
+  if (time <= now + CLOCK_SKEW_MS_MAX) return [];
+  return [
+    `The restored state is dated ${shownTime(time)}, in the future. New commits get that date too, and cannot be restored by their true time. Check the system clock, and call resetClock() on the store.`,
+  ];
+}
+
+/** A commit that is dated in the future, in this timeline or the next, may really have been made before `at`. */
+function requireReliableTime(replay: Replay, next: Branch | undefined, { at, line, now }: Goal): void {
+  const { time } = replay;
+  const nextTime = replay.nextTime ?? (line === undefined && next !== undefined ? startOf(next) : 0);
   if (at <= time || at > now || nextTime <= now + CLOCK_SKEW_MS_MAX) return;
   const message = `the state at ${shownTime(at)} is unknown, because the store's clock jumped from ${shownTime(time)} to ${shownTime(nextTime)}; restore one of these times`;
   throw backupFailure('BACKUP_OUT_OF_RANGE', message, { restorableAt: time });

@@ -12,6 +12,7 @@ import type { Bucket } from '../bucket/open-bucket.ts';
 import { changesName, parseName } from '../format/names.ts';
 import { OBJECT_BYTES, piecesOf } from '../format/piece.ts';
 import { dependenciesOf, isComplete } from '../timelines/restore-path.ts';
+import type { SnapshotChecks } from './snapshot-checks.ts';
 
 type Objects = Pick<Bucket, 'read' | 'put' | 'remove'>;
 
@@ -35,11 +36,14 @@ export async function mergeAndPrune(
   catalog: Catalog,
   branch: Branch,
   terms: UpkeepTerms,
+  checks: SnapshotChecks,
 ): Promise<void> {
   const needed = dependenciesOf(catalog, catalog.branches, terms.keptFrom).get(branch.line) ?? Infinity;
-  const cut = terms.isRestoring ? 0 : Math.min(needed, firstKept(branch, terms));
+  let cut = terms.isRestoring ? 0 : Math.min(needed, firstKept(branch, terms));
+  const first = branch.snapshots.find(({ state }) => state.index === cut && cut > branch.root.index);
+  let damage: Error | undefined = first && (await checks.damageOf(first));
+  if (damage !== undefined) cut = 0;
   for (const { name } of unneeded(catalog, branch, cut, terms)) await bucket.remove(name);
-  let damage: Error | undefined;
   for (const steps of groupsOf(branch, cut, terms)) {
     try {
       await merge(bucket, steps);

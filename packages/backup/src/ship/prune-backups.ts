@@ -5,11 +5,12 @@ import { checkNumber, shown } from '@htkv/store/internal';
 
 import { useBundledS3 } from '../base/bundled-s3.ts';
 import { checkBoolean } from '../base/check-options.ts';
-import { backupFailure } from '../base/failure.ts';
+import { backupFailure, shownTime } from '../base/failure.ts';
 import type { Catalog } from '../bucket/catalog.ts';
 import { BUCKET_OPTION_NAMES, openBucket } from '../bucket/open-bucket.ts';
 import { chooseBranch } from '../restore/choose-branch.ts';
 import type { BackupSource } from '../restore/list-backups.ts';
+import { conflictingLines } from '../timelines/conflicts.ts';
 import {
   canRestoreLatest,
   deletionOrder,
@@ -19,6 +20,7 @@ import {
   linesOf,
 } from '../timelines/expiry.ts';
 import { dependenciesOf } from '../timelines/restore-path.ts';
+import { SnapshotChecks } from './snapshot-checks.ts';
 
 export interface PruneOptions extends BackupSource {
   /** How far back times stay restorable. Default: seven days. */
@@ -33,6 +35,8 @@ export interface PruneReport {
   readonly lines: readonly string[];
   readonly objects: number;
   readonly bytes: number;
+  /** What deleting `line` does to the latest state. */
+  readonly warnings: readonly string[];
 }
 
 /**
@@ -55,17 +59,40 @@ export async function pruneBackups(options: PruneOptions): Promise<PruneReport> 
     else requireUnneeded(catalog, line);
     const lines = line === undefined ? expiredLines(catalog, now - keepMs, now) : [line];
     const objects = lines.flatMap((each) => deletionOrder(catalog, each));
-    const [lease] = [...catalog.leases].find(([, time]) => isLeaseLive(time, now)) ?? [];
-    if (lease !== undefined && lines.length > 0)
+    const leases = [...catalog.leases].flatMap(([name, time]) => (isLeaseLive(time, now) ? name : []));
+    if (leases.length > 0 && lines.length > 0)
       throw backupFailure(
         'BACKUP_IN_USE',
-        `a restore is running; try again later, or delete the object ${lease} if that restore has crashed`,
+        `a restore is running; try again later, or delete ${leases.join(' and ')} if that restore has crashed`,
       );
+    await new SnapshotChecks(bucket).requireWithout(
+      catalog,
+      lines,
+      line === undefined ? now - keepMs : Infinity,
+    );
     if (dryRun !== true) for (const { name } of objects) await bucket.remove(name);
-    return { lines, objects: objects.length, bytes: objects.reduce((sum, { bytes }) => sum + bytes, 0) };
+    return {
+      lines,
+      objects: objects.length,
+      bytes: objects.reduce((sum, { bytes }) => sum + bytes, 0),
+      warnings: line === undefined ? [] : warningsFor(catalog, line),
+    };
   } finally {
     bucket.close();
   }
+}
+
+function warningsFor(catalog: Catalog, line: string): string[] {
+  const branches = catalog.branches.filter((branch) => branch.line !== line);
+  const [last, remaining] = [branches.at(-1), conflictingLines({ ...catalog, branches })];
+  const isConflicting = conflictingLines(catalog).includes(line);
+  if (last === undefined || (last === catalog.branches.at(-1) && !isConflicting)) return [];
+  return [
+    `${line} is ${isConflicting ? 'a conflicting' : 'the current'} timeline. Deleting it permanently discards its latest writes.`,
+    remaining.length > 0
+      ? `Without it, these timelines conflict: ${remaining.join(', ')}.`
+      : `Without it, the latest state is that of ${last.id}, as of ${shownTime(last.tip.time)}.`,
+  ];
 }
 
 function requireLatest(catalog: Catalog, location: string): void {

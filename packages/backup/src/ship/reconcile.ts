@@ -23,7 +23,7 @@ import {
 } from '../format/names.ts';
 import type { Parent, ShippingProgress } from '../format/progress.ts';
 import { conflictsWith } from '../timelines/conflicts.ts';
-import { branchWith, pathToFork } from '../timelines/restore-path.ts';
+import { pathToFork } from '../timelines/restore-path.ts';
 
 export interface Writer {
   readonly progress: ShippingProgress;
@@ -161,7 +161,12 @@ function linksFor(
   { now, token, historyAfter }: Writer,
 ): Link[] {
   const { branches, links } = catalog;
-  const supersede = ({ line: other, tip }: Branch): Link => ({ kind: 'superseded', line, other, state: tip });
+  const supersede = ({ line: other, tip }: Pick<Branch, 'line' | 'tip'>): Link => ({
+    kind: 'superseded',
+    line,
+    other,
+    state: tip,
+  });
   if (parent === undefined)
     return [...new Set([...conflictsWith(line, branches, links), ...branches.slice(-1)])].map(supersede);
 
@@ -171,10 +176,11 @@ function linksFor(
     parent.base !== undefined &&
     parent.base.sequence >= historyAfter &&
     pathToFork(catalog, based) !== undefined;
-  const replaced = parent.chosen === undefined ? [] : conflictsWith(line, branches, [...links, plain]);
-  // Choosing a timeline gives up the others, but not what that timeline ships later.
-  const kept = parent.chosen === 'line' ? branchWith(catalog, plain.other, plain.state) : undefined;
-  return [canStream ? based : plain, ...replaced.filter((branch) => branch !== kept).map(supersede)];
+  const rivals = new Set(conflictsWith(line, branches, [...links, plain]).map((branch) => branch.line));
+  const replaced = (parent.listed ?? [])
+    .filter((tip) => rivals.has(tip.line))
+    .map((tip) => supersede({ line: tip.line, tip: parseState(tip.state) }));
+  return [canStream ? based : plain, ...replaced];
 }
 
 function writerOf(logId: string): string {

@@ -503,11 +503,15 @@ export class Shipper {
     }
   }
 
-  #afterUpkeep({ line, steps }: Branch, error: Error | undefined): void {
+  #afterUpkeep({ line, steps, snapshots }: Branch, error: Error | undefined): void {
     this.#context.onResult('upkeep', error);
+    if (!isLoss(error) || line !== this.line) return;
+    const isLost = ({ name }: { readonly name: string }): boolean => name === error.details['object'];
+    const last = snapshots.at(-1);
+    if (last?.parts.some(isLost) === true) this.#schedule.require(last.state.index + 1, AT_ONCE);
     // The object may be between the last snapshot and the tip.
-    const lost = isLoss(error) ? steps.find(({ name }) => name === error.details['object']) : undefined;
-    if (lost !== undefined && line === this.line) this.#schedule.require(lost.to.index, AT_ONCE);
+    const lost = steps.find(isLost);
+    if (lost !== undefined) this.#schedule.require(lost.to.index, AT_ONCE);
   }
 
   #watchTier(write: BorrowedWrite): void {

@@ -25,3 +25,16 @@ export class SteadyClock {
     return monotonicTime + (lower[0]?.offset ?? offset);
   }
 }
+
+/**
+ * Moves `keptFrom` back by the longest pause between the recorded `times` that it keeps. No monotonic clock covers the time before
+ * `startedAt`, so any such pause may have been a step of the system clock.
+ */
+export function allowForStep(keptFrom: number, times: readonly number[], startedAt: number): number {
+  let [later, longest] = [startedAt, 0];
+  for (const time of times.filter((each) => each < startedAt).sort((one, other) => other - one)) {
+    if (later <= keptFrom - longest) break;
+    [later, longest] = [time, Math.max(longest, later - time)];
+  }
+  return keptFrom - longest;
+}

@@ -4,16 +4,11 @@
  */
 import type { Environment } from '@htkv/engine';
 import type { BackupPort } from '@htkv/engine/internal';
-import { backOff, hasMembers, untilAborted } from '@htkv/store/internal';
+import { backOff, untilAborted } from '@htkv/store/internal';
 
 import { openBucket } from '../bucket/open-bucket.ts';
 import { leaseName } from '../format/names.ts';
 import type { BackupStats, ContinuousBackupOptions } from './continuous-backup.ts';
-
-/** The owner of a shared store cannot be replaced, so only the port of a node has this. */
-interface NodePort {
-  takeOver(): Promise<void>;
-}
 
 const LAG_MS_MIN = 5000;
 const PAUSE_MS_MAX = 300_000;
@@ -40,14 +35,14 @@ export class Takeover {
     const { monotonicTime } = this.#environment;
     if (failure === undefined && lagMs < LAG_MS_MIN) this.#failuresSeen = undefined;
     const isStuck = lagMs >= LAG_MS_MIN && failure?.code?.startsWith('TIERING_') === true;
-    if (!isStuck || monotonicTime() < this.#nextAt || !hasMembers<NodePort>(this.#port, 'takeOver')) return;
+    if (!isStuck || monotonicTime() < this.#nextAt || this.#port.takeOver === undefined) return;
     this.#nextAt = Infinity;
-    void this.#attempt(this.#port, failures, options)
+    void this.#attempt(failures, options)
       .catch(() => (this.#failuresSeen = undefined))
       .then(() => (this.#nextAt = monotonicTime() + this.#pauseMs));
   }
 
-  async #attempt(port: NodePort, failures: number, options: ContinuousBackupOptions): Promise<void> {
+  async #attempt(failures: number, options: ContinuousBackupOptions): Promise<void> {
     const bucket = await openBucket(options.to, options);
     const probe = async (): Promise<void> => {
       // An expired lease, which upkeep deletes if this does not.
@@ -62,6 +57,6 @@ export class Takeover {
     this.#failuresSeen = undefined;
     // A bucket may accept the probe and refuse large objects from every node.
     this.#pauseMs = backOff(LAG_MS_MIN, PAUSE_MS_MAX, (this.#takeovers += 1));
-    await port.takeOver();
+    await this.#port.takeOver?.();
   }
 }

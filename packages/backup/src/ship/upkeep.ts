@@ -9,7 +9,8 @@ import { mergeAndPrune } from './merge-and-prune.ts';
 import type { ProgressRecord } from './progress-record.ts';
 import { keptFrom } from './retention.ts';
 import type { ShipperContext } from './shipper-context.ts';
-import { SteadyClock } from './steady-clock.ts';
+import { SnapshotChecks } from './snapshot-checks.ts';
+import { allowForStep, SteadyClock } from './steady-clock.ts';
 
 export class Upkeep {
   /** Never rejects. */
@@ -18,6 +19,8 @@ export class Upkeep {
   readonly #record: ProgressRecord;
   readonly #settleMs: number;
   readonly #clock: SteadyClock;
+  readonly #startedAt: number;
+  readonly #checks: SnapshotChecks;
 
   constructor(context: ShipperContext, record: ProgressRecord, settleMs: number) {
     const { port, keepMs } = context;
@@ -25,6 +28,8 @@ export class Upkeep {
     this.#record = record;
     this.#settleMs = settleMs;
     this.#clock = new SteadyClock(keepMs);
+    this.#startedAt = port.now();
+    this.#checks = new SnapshotChecks(context.bucket);
     // The clock may have been wrong since the boot, so the time since the last run counts as a step.
     const { mark, parent } = record.progress;
     const lastRunAt = mark?.time ?? (parent === undefined ? Infinity : parseState(parent.state).time);
@@ -47,7 +52,7 @@ export class Upkeep {
       isLeaseLive(time, systemTime) || isLeaseLive(time, trustedTime) ? [] : name,
     );
     const terms = {
-      keptFrom: keptFrom(this.#record.retention, now),
+      keptFrom: Math.min(keptFrom(this.#record.retention, now), this.#keptAfterRestart(catalog)),
       isRestoring: catalog.leases.size > staleLeases.length,
       uploading,
     };
@@ -66,7 +71,9 @@ export class Upkeep {
     const run = async (): Promise<void> => {
       for (const name of [...staleLeases, ...obsoleteRecords(catalog, branch.line, now)]) await remove(name);
       const objects = { read: bucket.read.bind(bucket), put: bucket.put.bind(bucket), remove };
-      if (horizon !== undefined) await mergeAndPrune(objects, catalog, branch, { ...terms, horizon });
+      if (horizon !== undefined)
+        await mergeAndPrune(objects, catalog, branch, { ...terms, horizon }, this.#checks);
+      await this.#checks.requireWithout(catalog, expired, terms.keptFrom);
       for (const { name } of expired.flatMap((line) => deletionOrder(catalog, line))) await remove(name);
     };
     const end = (error?: Error): void => {
@@ -74,6 +81,13 @@ export class Upkeep {
       onEnd(isAppendOnly ? undefined : error);
     };
     this.running = run().then(() => end(), end);
+  }
+
+  #keptAfterRestart({ objects }: Catalog): number {
+    const { port, bucket, keepMs } = this.#context;
+    if (bucket.time !== undefined) return Infinity;
+    const times = objects.map(({ to }) => to.time);
+    return allowForStep(port.now() - keepMs, times, this.#startedAt);
   }
 
   /** Returns the index of a state that was the tip at least `settleMs` ago, at most once in that period. */

@@ -28,7 +28,9 @@ export async function openOrRestore<Store>(
   const report = await restoreDirectory(options).catch((error: Error) => {
     const from = typeof options.from === 'string' ? options.from : 'LOCATION';
     if (errorCode(error) === 'BACKUP_AMBIGUOUS')
-      error.message += `; run \`htkvctl restore --from ${from} --line LINE ${options.dataDir}\`, or delete the others with \`htkvctl backups prune --line\`, and start again`;
+      error.message += `; run \`htkvctl restore --from ${from} --line LINE ${options.dataDir}\`, or delete the others with \`htkvctl backups prune --from ${from} --line OTHER\`, and start again`;
+    if (errorCode(error) === 'BACKUP_WRONG_KEY' && options.masterKey !== undefined)
+      error.message += `; if the backup predates encryption, run \`htkvctl restore --from ${from} --allow-unencrypted ${options.dataDir}\`, and start again`;
     if (errorCode(error) !== 'BACKUP_NOT_FOUND') throw error;
     return undefined;
   });

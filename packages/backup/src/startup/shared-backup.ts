@@ -14,6 +14,7 @@ import {
 } from '../ship/continuous-backup.ts';
 import { flushWithin } from '../ship/flush-within.ts';
 import { startRelay } from '../ship/relayed-backup.ts';
+import { shipAtExit } from './ship-at-exit.ts';
 
 /** Other bundles and versions of this package use it too. If its shape changes, change the name of the symbol. */
 interface Shared {
@@ -22,6 +23,7 @@ interface Shared {
   readonly target: readonly unknown[];
   handles: number;
   closing?: Promise<void>;
+  cancelAtExit?: () => void;
 }
 
 const REGISTRY = Symbol.for('htkv.backup.shared.1');
@@ -54,6 +56,7 @@ export async function joinBackup(
     );
   shared.handles += 1;
   const backup = await shared.backup;
+  const cancelAtExit = (shared.cancelAtExit ??= shipAtExit(backup, options));
   return async () => {
     // The handle counts until its flush has ended, so that no other closes the backup meanwhile.
     const failure =
@@ -61,7 +64,10 @@ export async function joinBackup(
         ? await flushWithin(() => backup.flush(), closeTimeoutOf({}), nodeEnvironment())
         : undefined;
     shared.handles -= 1;
-    if (shared.handles === 0) return (shared.closing = backup.close().finally(() => all.delete(store)));
+    if (shared.handles === 0) {
+      cancelAtExit();
+      return (shared.closing = backup.close().finally(() => all.delete(store)));
+    }
     if (failure !== undefined) throw incomplete(failure);
   };
 }

@@ -8,9 +8,9 @@ import type { ObjectStore } from '@htkv/object-store/internal';
 import { CodedError, errorCode } from '@htkv/state';
 import { hasMembers, realTime } from '@htkv/store/internal';
 
-import { objectDamaged } from '../base/failure.ts';
+import { backupFailure, objectDamaged } from '../base/failure.ts';
 import { openBucket } from '../bucket/open-bucket.ts';
-import type { RestoreReport } from '../restore/restore-run.ts';
+import { clockWarnings, type RestoreReport } from '../restore/restore-run.ts';
 import { checkBackupOptions, reporterOf, type ContinuousBackupOptions } from '../ship/continuous-backup.ts';
 import { openOrRestore, type Opener } from './open-or-restore.ts';
 
@@ -34,7 +34,17 @@ export async function openSharedDirectory<Store>(
   const { to: from, s3, masterKey, onFailure } = backup;
   const report = reporterOf(onFailure, nodeEnvironment());
   const onRestore = (restored: RestoreReport | undefined): void => {
-    for (const name of restored?.damaged ?? [])
+    const { warn, systemTime } = nodeEnvironment();
+    if (restored === undefined) {
+      warn?.(
+        `the backup location has nothing to restore, so ${dataDir} starts as an empty store. Unless this is its first start, check the option backup`,
+        'BACKUP_NOT_FOUND',
+      );
+      return;
+    }
+    for (const message of clockWarnings(+restored.at, systemTime()))
+      report(backupFailure('BACKUP_OUT_OF_RANGE', message));
+    for (const name of restored.damaged)
       report(objectDamaged(name, 'the restore has used an older snapshot'));
   };
   const stopHeartbeat = realTime.every(

@@ -50,3 +50,9 @@ function conflictsByName({ line, tip }: BranchEnd, ancestor: string): boolean {
   const [own, { begin, family, rival }] = [parseLine(line), parseLine(ancestor)];
   return own.begin >= begin || tip.time > begin || own.begin === rival || own.family !== family;
 }
+
+/** The other branches that have commits which a store restored from `branch` lacks. */
+export function givenUpBy({ branches, links }: Catalog, branch: Branch): Branch[] {
+  const siblings = branches.filter((other) => other !== branch && other.line === branch.line);
+  return [...conflictsWith(branch.line, branches, links), ...siblings];
+}

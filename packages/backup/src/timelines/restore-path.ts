@@ -41,8 +41,12 @@ export function pathTo(
 }
 
 /** As {@link pathTo}, if the listing has all of its objects. */
-export function intactPathTo(catalog: Catalog, last: Stretch): RestorePath | undefined {
-  const path = pathTo(catalog, last, isComplete);
+export function intactPathTo(
+  catalog: Catalog,
+  last: Stretch,
+  isUsable: (snapshot: Snapshot) => boolean = isComplete,
+): RestorePath | undefined {
+  const path = pathTo(catalog, last, isUsable);
   const isIntact = path?.stretches.every(({ branch, end }, index) => {
     const start = index === 0 ? path.snapshot.state : branch.root;
     return branch.steps.every(

@@ -51,7 +51,7 @@ export const addBackups: CommandDefinition = (program, context) => {
     )
     .addOption(
       jsonOption(
-        '{"line":"...","begunAt":0,"ranges":[{"from":0,"to":9}],"missing":[],"snapshots":1,"objects":9,"bytes":900} for each line, with "parent" and "dependsOn" where they apply',
+        '{"line":"...","begunAt":0,"ranges":[{"from":0,"to":9}],"missing":[],"snapshots":1,"objects":9,"bytes":900} for each line, with "status", "parent" and "dependsOn" where they apply',
       ),
     )
     .action(async (options: JsonOption, command: Command) => {
@@ -105,7 +105,7 @@ export const addBackups: CommandDefinition = (program, context) => {
     .option('--line <line>', 'delete this timeline instead, for example to resolve a conflict')
     .option('--dry-run', 'only print what would be deleted')
     .option('-y, --yes', 'do not ask')
-    .addOption(jsonOption('{"lines":["..."],"objects":9,"bytes":900}'))
+    .addOption(jsonOption('{"lines":["..."],"objects":9,"bytes":900,"warnings":[]}'))
     .action((_: unknown, command: Command) => prune(context, command));
 };
 
@@ -121,6 +121,7 @@ async function prune(context: CommandContext, command: Command): Promise<void> {
   const summaryOf = ({ lines, bytes }: PruneReport): string =>
     `${counted(lines.length, 'timelines')} (${readableBytes(bytes)})`;
   let report = await pruneBackups({ ...options, dryRun: true });
+  for (const warning of report.warnings) await say(context, warning);
   if (!dryRun && report.lines.length > 0) {
     await confirmOrRefuse(context, `Delete ${summaryOf(report)}?`, yes);
     report = await pruneBackups(options);
@@ -155,6 +156,13 @@ async function printLines(context: CommandContext, lines: readonly BackupLine[])
     'objects',
   )}, ${readableBytes(sum(({ bytes }) => bytes))}`;
   await say(context, `${counted(lines.length, 'lines')}, ${counted(gaps, 'gaps')}, ${size}`);
+  for (const { line, status = 'earlier', parent } of lines.length > 1 ? lines : [])
+    await say(context, `${line}: ${status}${parent === undefined ? '' : `, forked from ${parent}`}`);
+  if (lines.some(({ status }) => status === 'conflicting'))
+    await say(
+      context,
+      'Timelines conflict: restoring the latest state fails until you choose one with restore --line.',
+    );
   for (const { line, dependsOn } of lines)
     if (dependsOn !== undefined)
       await say(context, `${line} has no snapshot of its own, and depends on ${dependsOn}`);

@@ -235,6 +235,9 @@ test('list shows a dependency, and prune deletes an expired timeline once nothin
   expect((await backups(`prune -y --line ${parent}`)).stderr).toContain('(BACKUP_IN_USE)');
 
   await (await continuousBackup(engine, { to: from })).close();
+  const { line } = backup.stats();
+  expect((await backups('list')).stderr).toContain(`${line}: current, forked from ${parent}`);
+  expect((await backups(`prune --dry-run --line ${line}`)).stderr).toContain('is the current timeline');
   expect(await backups('prune -y', { BACKUP_KEEP: 'never' })).toMatchObject({ code: 0, stdout: '' });
   for (const words of ['prune', 'prune -y --keep 7', `prune -y --keep 7d --line ${parent}`])
     expect((await backups(words)).code).not.toBe(0);

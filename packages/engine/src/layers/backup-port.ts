@@ -32,6 +32,8 @@ export interface BackupPort {
   claim(): Promise<SingleNodeEngine | undefined>;
   /** Lets another process have the turn, if one can. */
   release(): Promise<void>;
+  /** Takes the turn from another node of a cluster. The owner of a shared store cannot be replaced. */
+  takeOver?(): Promise<void>;
   /**
    * Asks the process that has the turn, which may be this one; undefined if it has no backup, or does not respond. It gets
    * `flush` once it has all writes so far. `stats` is asked once a second.

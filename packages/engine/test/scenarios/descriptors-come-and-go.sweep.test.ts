@@ -3,7 +3,7 @@ import { rejectionOf } from '@htkv/development/results';
 import { forSeeds } from '@htkv/development/trials';
 import type { StoreConfig } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
 
@@ -70,6 +70,25 @@ test.for([
     for (const call of calls) await machine.runUntil<unknown>(call());
     check();
   });
+});
+
+test('a rollback opens no segment, although the page that recovery loaded was evicted', () => {
+  const first = new SimulatedMachine({ isManual: true });
+  const writer = first.open(CONFIG);
+  for (const key of KEYS.slice(0, 3)) writer.putSync(key, 'old'.padEnd(7000), { durability: 'disk' });
+  const machine = first.afterKill();
+  const engine = machine.open(CONFIG);
+  const { ring, segments } = engine.parts.store.context;
+  engine.putSync('key 0', 'new');
+  expect(engine.coldReads).toBe(0);
+  ring.forgetSlot(segments.inOrder[0]!.slot);
+  machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC' });
+  const open = vi.spyOn(machine.faults, 'open');
+  expect(() => engine.commitSync([], { durability: 'os' })).toThrow(
+    expect.objectContaining({ code: 'STORAGE_NO_SPACE' }),
+  );
+  expect([engine.getString('key 0')?.trim(), engine.coldReads]).toEqual(['old', 1]);
+  expect(open).not.toHaveBeenCalledWith(segments.inOrder[0]!.path, 'read');
 });
 
 test('a watch waits until it can open the file of a large value', async () => {

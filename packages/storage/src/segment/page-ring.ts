@@ -190,6 +190,14 @@ export class PageRing {
     return this.#order[word >>> this.#frameShift] === DIGESTS;
   }
 
+  /** @internal The slots of the segments that have pages in memory. O(frames). */
+  get residentSlots(): Set<number> {
+    const pages = this.#order.filter(
+      (page, frame) => page < this.#logPages && this.#table[page] === frame + 1,
+    );
+    return new Set(pages.map((page) => this.addresses.slotOf(page << this.#pageShift)));
+  }
+
   /** @internal O(frames). */
   get copyFrames(): number {
     return this.#order.reduce((count, page) => count + (page >= this.#logPages ? 1 : 0), 0);

@@ -167,13 +167,14 @@ export class SegmentTable {
 
   /**
    * @internal Closes the files of segments that another thread has removed, and opens those that attached threads read, or the
-   * `newest` ones. Takes no lock.
+   * `newest` ones, or those in `slots`. Takes no lock.
    */
-  updateFiles(newest = 0): void {
+  updateFiles(newest = 0, slots?: ReadonlySet<number>): void {
     const segments = this.list();
     for (const [index, segment] of segments.entries()) {
       try {
-        if (index >= segments.length - newest || this.lent?.isWanted(segment) === true) void segment.file;
+        const isAsked = index >= segments.length - newest || slots?.has(segment.slot) === true;
+        if (isAsked || this.lent?.isWanted(segment) === true) void segment.file;
       } catch {
         // A thread that reads the segment opens it itself, and reports the error.
       }

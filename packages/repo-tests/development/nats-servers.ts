@@ -34,6 +34,8 @@ export interface NatsServersOptions {
   readonly count: number;
   /** Lines of the configuration, instead of those with `max_payload` and the tag. */
   readonly settings?: string | undefined;
+  /** Default: `always`, as in production. */
+  readonly syncInterval?: string;
   /** One for each server, in network namespaces. */
   readonly hosts?: readonly Host[] | undefined;
 }
@@ -155,7 +157,7 @@ export class NatsServers implements AsyncDisposable {
       `listen: "${client}"`,
       `http: "${monitor}"`,
       this.#options.settings ?? NATS_SETTINGS,
-      `jetstream { store_dir: ${JSON.stringify(join(this.#directory, String(index)))}, sync_interval: always }`,
+      `jetstream { store_dir: ${JSON.stringify(join(this.#directory, String(index)))}, sync_interval: "${this.#options.syncInterval ?? 'always'}" }`,
       this.urls.length > 1 ? `cluster { name: htkv, listen: "${route}", routes: [${routes}] }` : '',
     ].join('\n');
   }

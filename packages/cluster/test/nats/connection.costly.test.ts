@@ -161,7 +161,8 @@ describe.runIf(NATS_SERVER !== undefined)('a link', () => {
   });
 
   test.runIf(IS_FULL_SCALE)('of 1 MB/s carries the largest value once each way', async () => {
-    await using cluster = await startRealCluster({ count: 1 });
+    // On a busy disk, the sync can take longer than the two seconds after which a node rightly sends the value again.
+    await using cluster = await startRealCluster({ count: 1, syncInterval: '1h' });
     const link = await linkTo(cluster.nats.urls[0]!);
     const a = await cluster.open('a', { servers: [link.url], timeoutMs: undefined });
     link.bytesPerSecond = 1_000_000;

@@ -4,7 +4,7 @@
  * SHA-256 of everything before it, the number included. Both lines have a fixed length, so the last one is checked
  * first, and a truncated file is recognised.
  */
-import { createHash, type Hash } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { closeSync, createReadStream, existsSync, openSync, readSync, statSync } from 'node:fs';
 
 import {
@@ -31,6 +31,12 @@ const END_BYTES = endStart(0).length + 65;
 /** The last line up to its digest. */
 function endStart(entries: number): string {
   return `\nhtkv-backup-end ${String(entries).padStart(16, '0')} `;
+}
+
+/** The part of Node's class that is used here. Published types must compile without those of Node. */
+interface Hash {
+  update(data: Uint8Array | string): Hash;
+  digest(encoding: 'hex'): string;
 }
 
 /** Computes the digest of a backup while it is written or read. */

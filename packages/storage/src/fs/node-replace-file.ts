@@ -1,11 +1,17 @@
 /** Writes a file outside a store so that its name always refers to complete contents. */
-import { open, rm, type FileHandle } from 'node:fs/promises';
+import { open, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 import { syncDirectoryInBackground } from './node-files.ts';
 import { retriedAsync } from './retry.ts';
 
 type Chunks = Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
+
+/** The part of Node's class that is used here. Published types must compile without those of Node. */
+interface FileHandle {
+  write(bytes: Uint8Array, offset: number): Promise<{ bytesWritten: number }>;
+  sync(): Promise<void>;
+}
 
 /** Writes the new file `partial`, lets `rename` give it its name in the same directory, and syncs that. A failure removes `partial`. */
 export async function replaceFile(

@@ -121,10 +121,10 @@ test('a body of very many values is refused before it is parsed', async () => {
   expect(await sendJson(`${server.url}/batch`, `{"commands":${many}}`)).toMatchObject({ status: 413 });
   await using roomy = await served({ limits: { memoryBytes: 2 ** 24 } });
   for (const [format, body, error] of [
-    ['json', `{"key":"k","value":"","x":[${'0,'.repeat(600_000)}0]}`, 'an entry of at most'],
-    ['csv', `key,value\nk,v${','.repeat(600_000)}\n`, 'fewer cells'],
+    ['json', `{"key":"k","value":"","x":[${'0,'.repeat(600_000)}0]}`, 'the entry contains more than'],
+    ['csv', `key,value\nk,v${','.repeat(600_000)}\n`, 'too many cells'],
     // A map whose first value is an array of 2^24 elements.
-    ['cbor', Buffer.from('a161789a01000000', 'hex'), 'expected an entry of CBOR'],
+    ['cbor', Buffer.from('a161789a01000000', 'hex'), 'cannot decode the CBOR entry'],
   ] as const) {
     expect((await request(`${roomy.url}/import?format=${format}`, { method: 'POST', body })).text).toContain(
       error,
@@ -159,5 +159,5 @@ test('a client that sends a whole import before it reads learns what is wrong wi
   const body = `wrong\n${' '.repeat(30_000_000)}`;
   const socket = begin(server, 'POST /import', `Content-Length: ${body.length}\r\n`);
   expect(await new Promise((resolve) => socket.write(body, resolve))).toBeFalsy();
-  expect(String(await once(socket, 'data'))).toContain('expected a line of JSON in UTF-8 at line 1');
+  expect(String(await once(socket, 'data'))).toContain('line 1: unrecognised file format');
 });

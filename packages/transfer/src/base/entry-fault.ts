@@ -5,26 +5,18 @@ export class MalformedFile extends Error {
   override readonly name = 'MalformedFile';
 }
 
-/** The error for input that is not as `expected` at `location`, such as `line 7`. */
-export function malformedInput(location: string, expected: string): MalformedFile {
-  return new MalformedFile(`expected ${expected} at ${location}`);
+/** The error for a problem at `location`, such as `line 7`. */
+export function malformedInput(location: string, problem: string): MalformedFile {
+  return new MalformedFile(`${location}: ${problem}`);
 }
 
 /** A malformed entry. The reader of the file adds the location to make a `MalformedFile` of it. */
 export class EntryFault extends Error {
-  readonly #expected: string;
-  readonly #found: string | undefined;
-
-  constructor(expected: string, found?: string) {
-    super(expected);
-    this.#expected = expected;
-    this.#found = found;
+  constructor(problem: string, remedy?: string) {
+    super(remedy === undefined ? problem : `${problem}; ${remedy}`);
   }
 
   at(location: string): Error {
-    return malformedInput(
-      this.#found === undefined ? location : `${location}, found ${this.#found}`,
-      this.#expected,
-    );
+    return malformedInput(location, this.message);
   }
 }

@@ -2,7 +2,7 @@
 
 /** The maximum number of distinct notes, bounded because member names may come from the data. */
 const KINDS_MAX = 20;
-const OTHERS = 'times something else';
+const OTHERS = 'notes of other kinds';
 
 /** Matches names of members or columns that look as if they were meant to change the entry. */
 const MEANINGFUL_NAME = /expir|ttl|base64|encod|compress|delete/i;
@@ -37,7 +37,7 @@ export class ImportNotes {
   }
 
   /**
-   * Counts a note. `what` must read well after a number, as in `12 entries with the unknown member flags`.
+   * Counts a note. `what` must read well after a number, as in `12 entries with the unknown field flags`.
    */
   add(what: string): void {
     const count = this.#counts.get(what);
@@ -47,17 +47,19 @@ export class ImportNotes {
   }
 
   /** Counts an entry of which a member or column is dropped. `isOwnForm` unless the file is read as another store's. */
-  addUnused(noun: 'member' | 'column', name: string, isOwnForm = true): void {
-    const form = isOwnForm && noun === 'member' ? FORM_OF_MEMBER.get(name) : undefined;
+  addUnused(noun: 'field' | 'column', name: string, isOwnForm = true): void {
+    const form = isOwnForm && noun === 'field' ? FORM_OF_MEMBER.get(name) : undefined;
     const advice =
-      isOwnForm && MEANINGFUL_NAME.test(name) ? '; only expiresAt and encoding change an entry' : '';
-    const hint = form === undefined ? advice : `; it has one with ${this.optionNames.formOf(form)}`;
-    this.add(`entries without their ${noun} ${name}, which has no meaning here${hint}`);
+      isOwnForm && MEANINGFUL_NAME.test(name)
+        ? '; use expiresAt or encoding to set an expiry or encoding'
+        : '';
+    const hint = form === undefined ? advice : `; pass ${this.optionNames.formOf(form)} to interpret it`;
+    this.add(`entries with the unknown ${noun} ${name}, which was ignored${hint}`);
   }
 
   /** Records that the file was recognised as the output of another store. */
   recognise(form: string): void {
-    this.readAs(`${form}; ${this.optionNames.form} names another form`);
+    this.readAs(`${form}; use ${this.optionNames.form} to choose another format`);
   }
 
   /** Records how the file is interpreted, where its content decided that. */

@@ -41,7 +41,7 @@ export function isObject(value: unknown): value is Members {
 /** The entry of an object in the form that `export` writes. Throws {@link EntryFault}. */
 export function entryFrom(members: Members, names: OptionNames): TransferEntry {
   const encoding = members['encoding'] ?? 'utf8';
-  if (!ENCODINGS.has(encoding)) throw new EntryFault("encoding to be 'utf8', 'hex' or 'base64'");
+  if (!ENCODINGS.has(encoding)) throw new EntryFault("encoding must be 'utf8', 'hex' or 'base64'");
   const { version, timestamp } = stampsOf(members);
   return checkedEntry({
     key: bytesOf(members['key'], encoding as ByteEncoding, 'key'),
@@ -64,29 +64,30 @@ export function stampsOf({ version, timestamp }: Members): Pick<TransferEntry, '
 /** Throws {@link EntryFault} for a key or a value that no store takes. */
 export function checkedEntry(entry: TransferEntry): TransferEntry {
   const { key, value } = entry;
-  if (key.length > KEY_BYTES_MAX) throw new EntryFault(`a key of at most ${KEY_BYTES_MAX} bytes`);
-  if (value.length > VALUE_BYTES_MAX) throw new EntryFault(`a value of at most ${VALUE_BYTES_MAX} bytes`);
+  if (key.length > KEY_BYTES_MAX) throw new EntryFault(`the key exceeds the limit of ${KEY_BYTES_MAX} bytes`);
+  if (value.length > VALUE_BYTES_MAX)
+    throw new EntryFault(`the value exceeds the limit of ${VALUE_BYTES_MAX} bytes`);
   return entry;
 }
 
 /** {@link bytesOf} for a value, which an option can take as JSON. */
 export function valueBytesOf(member: unknown, encoding: ByteEncoding, names: OptionNames): Uint8Array {
-  return bytesOf(member, encoding, 'value', `; ${names.jsonValues} takes it as JSON`);
+  return bytesOf(member, encoding, 'value', `; use ${names.jsonValues} to store it as JSON`);
 }
 
 /** Decodes a text, or takes bytes as they are. Throws {@link EntryFault}. */
 export function bytesOf(member: unknown, encoding: ByteEncoding, name: string, hint = ''): Uint8Array {
   if (member instanceof Uint8Array) return member;
-  if (member === undefined) throw new EntryFault(`${name} to be there`);
+  if (member === undefined) throw new EntryFault(`the ${name} is missing`);
   if (typeof member !== 'string') {
-    throw new EntryFault(`${name} to be there`, `${kindOf(member)} and no text${hint}`);
+    throw new EntryFault(`the ${name} must be a string, received ${kindOf(member)}${hint}`);
   }
   // The file was decoded as UTF-8, so U+FFFD is an ordinary character here.
   if (encoding === 'utf8') return Buffer.from(member, 'utf8');
   // `Buffer` skips what it cannot decode, which would give another key. Tools break long lines.
   const encoded = member.replaceAll(/\s/g, '');
   if (!(encoding === 'hex' ? isHex(encoded) : isBase64(encoded)))
-    throw new EntryFault(`${name} as ${encoding} digits`);
+    throw new EntryFault(`the ${name} is not valid ${encoding}`);
   return Buffer.from(encoded, encoding);
 }
 
@@ -115,20 +116,20 @@ function optionalCount(member: unknown, name: string, least = 0): number | undef
   if (member === undefined || member === null) return undefined;
   const count = typeof member === 'bigint' ? Number(member) : member;
   if (typeof count === 'number' && Number.isSafeInteger(count) && count >= least) return count;
-  throw new EntryFault(`${name} to be a whole number${least === 0 ? '' : ` from ${least}`}`);
+  throw new EntryFault(`${name} must be an integer of at least ${least}`);
 }
 
 /** An expiry time in milliseconds since the epoch, from a number or a date. Throws {@link EntryFault}. */
 export function expiryOf(member: unknown): number | undefined {
   if (member instanceof Date) return member.getTime();
-  const expected = 'expiresAt to be milliseconds since 1970';
+  const rule = 'expiresAt must be Unix time in milliseconds';
   const text = typeof member === 'string' ? momentOf(member) : undefined;
   if (typeof member === 'string' && text === undefined) {
-    throw new EntryFault(`${expected}, or a date as 2027-01-31 or 2027-01-31T12:00:00Z`);
+    throw new EntryFault(`${rule}, or a date such as 2027-01-31 or 2027-01-31T12:00:00Z`);
   }
   const expiry = text ?? optionalCount(member, 'expiresAt');
   if (expiry === undefined || expiry >= SECONDS_MAX) return expiry;
   throw expiry === 0
-    ? new EntryFault(expected, '0: leave it out of an entry that stays')
-    : new EntryFault(expected, 'what looks like seconds or days');
+    ? new EntryFault(rule, 'omit it instead of using 0 for an entry that never expires')
+    : new EntryFault(rule, 'this number looks like seconds or days');
 }

@@ -37,7 +37,7 @@ function dayFirst(first: string, second: string, text: string): string[] {
   const isDayFirst = /[a-z]/i.test(second) || /^\d+\./.test(text) || Number(first) > 12 || first === second;
   if (isDayFirst) return [first, second];
   if (/[a-z]/i.test(first) || Number(second) > 12) return [second, first];
-  throw new EntryFault('a date as 2027-01-31', 'one whose day and month can be swapped');
+  throw new EntryFault('the order of day and month is ambiguous', 'write dates as 2027-01-31');
 }
 
 function isoTime(time: string): string {
@@ -46,7 +46,7 @@ function isoTime(time: string): string {
   const [, clock, utc, hours, minutes = '00'] = TIME.exec(time) ?? [];
   if (clock === undefined) return `T${time}`;
   if (utc === undefined && hours === undefined) {
-    throw new EntryFault('a time with its zone, as 2027-01-31T12:00:00Z', 'one without');
+    throw new EntryFault('the time has no time zone', 'write times as 2027-01-31T12:00:00Z');
   }
   return `T${clock}${hours === undefined ? 'Z' : `${hours}:${minutes}`}`;
 }

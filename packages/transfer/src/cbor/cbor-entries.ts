@@ -40,7 +40,7 @@ export class CborEntries implements EntryParser {
 
   constructor(codec: CborCodec, options: RecordOptions, notes: ImportNotes) {
     this.#codec = codec;
-    this.#records = new RecordEntries(options, notes, 'member');
+    this.#records = new RecordEntries(options, notes, 'field');
   }
 
   /** Offset in bytes of the end of the last complete entry. */
@@ -61,13 +61,16 @@ export class CborEntries implements EntryParser {
     if (this.#bytes < this.#retryAtBytes) return;
     this.#decode(entries);
     this.#retryAtBytes = this.#bytes * 2;
-    if (this.#bytes > ENTRY_BYTES_MAX) throw malformedInput(`byte ${this.#end}`, 'an entry of CBOR');
+    if (this.#bytes > ENTRY_BYTES_MAX)
+      throw malformedInput(`byte ${this.#end}`, 'the CBOR entry is invalid or too large');
   }
 
   end(entries: TransferEntry[]): void {
-    if (this.#rest(entries).length > 0) throw malformedInput(`byte ${this.#end}`, 'a whole entry of CBOR');
+    if (this.#rest(entries).length > 0)
+      throw malformedInput(`byte ${this.#end}`, 'incomplete CBOR entry; the file may be truncated');
     const isWhole = this.#array?.count === undefined ? this.#isStopped : this.#count === this.#array.count;
-    if (this.#array !== undefined && !isWhole) throw malformedInput(`byte ${this.#end}`, 'the whole array');
+    if (this.#array !== undefined && !isWhole)
+      throw malformedInput(`byte ${this.#end}`, 'incomplete CBOR array; the file may be truncated');
     const map = this.#map;
     if (map === undefined) return;
     const members = located(
@@ -83,7 +86,8 @@ export class CborEntries implements EntryParser {
    */
   finish(entries: TransferEntry[]): Uint8Array {
     const rest = this.#rest(entries);
-    if (this.#map !== undefined) throw malformedInput('entry 1', 'an object with key and value');
+    if (this.#map !== undefined)
+      throw malformedInput('entry 1', 'an entry must be a map with a key and a value');
     return rest;
   }
 
@@ -112,7 +116,8 @@ export class CborEntries implements EntryParser {
   }
 
   #entriesOf(value: unknown): readonly TransferEntry[] {
-    if (!isObject(value) || this.#isStopped) throw new EntryFault('an object with key and value');
+    if (!isObject(value) || this.#isStopped)
+      throw new EntryFault('an entry must be a map with a key and a value');
     // The library gives an empty object for a stop code.
     if (this.#array !== undefined && this.#array.count === undefined && Object.keys(value).length === 0) {
       this.#isStopped = true;
@@ -142,8 +147,10 @@ function decodeWhole(
   } catch (error) {
     const { values, lastPosition, isIncomplete } = partlyDecoded(error);
     if (isIncomplete) return { values, used: lastPosition };
-    const hint = String(error).includes('Indefinite length') ? ', with each text in one piece,' : '';
-    throw malformedInput(`byte ${start + lastPosition}`, `an entry of CBOR${hint}`);
+    const hint = String(error).includes('Indefinite length')
+      ? '; indefinite-length strings are not supported'
+      : '';
+    throw malformedInput(`byte ${start + lastPosition}`, `cannot decode the CBOR entry${hint}`);
   }
 }
 

@@ -5,10 +5,10 @@
 import { VALUE_BYTES_MAX } from '@htkv/store';
 
 import { rowsOf, textOfCell, type Dialect } from './csv-cells.ts';
-import { EntryFault, malformedInput } from '../base/entry-fault.ts';
+import { EntryFault, MalformedFile, malformedInput } from '../base/entry-fault.ts';
 import { located, type EntryParser } from '../parser/entry-parser.ts';
 import type { ImportNotes, OptionNames } from '../base/import-notes.ts';
-import { RecordEntries, type RecordOptions } from '../parser/record-entries.ts';
+import { missingFault, RecordEntries, type RecordOptions } from '../parser/record-entries.ts';
 import type { Members, TransferEntry } from '../base/transfer-entry.ts';
 
 interface Header extends Dialect {
@@ -37,15 +37,28 @@ export function findHeader(text: string, options: RecordOptions): Header | undef
   return withValue ?? (options.value === undefined ? headerWith(text, [key]) : undefined);
 }
 
-/** The error for a table in which {@link findHeader} finds no header. */
-export function withoutHeader({ key, value }: RecordOptions, names: OptionNames): Error {
-  const named = [key, value].filter((name) => name !== undefined).join(' and ');
-  return named === ''
-    ? malformedInput(
-        `row 1, found others or none: begin the table with the line key,value, or name the column of keys with ${names.key}`,
-        'the names of its columns',
-      )
-    : malformedInput('row 1', `a header with ${named} among its names`);
+/** Explains why {@link findHeader} found nothing, if a row names the key column or the value column. */
+export function incompleteHeader(
+  text: string,
+  options: RecordOptions,
+  names: OptionNames,
+): Error | undefined {
+  for (const [present, missing] of [
+    ['key', 'value'],
+    ['value', 'key'],
+  ] as const) {
+    const header = headerWith(text, [options[present] ?? present], 1);
+    if (header !== undefined) return missingFault(missing, 'column', options, names).at(`row ${header.rows}`);
+  }
+  return undefined;
+}
+
+/** The error for a table that names neither column. */
+export function withoutHeader({ key = 'key' }: RecordOptions, names: OptionNames): Error {
+  return new MalformedFile(
+    `no CSV header with a column "${key}" in the first ${HEADER_ROWS_MAX} rows; add a header separated by ` +
+      `commas, semicolons, tabs or |, or use ${names.key} to name the column that contains the key`,
+  );
 }
 
 export class CsvEntries implements EntryParser {
@@ -71,7 +84,7 @@ export class CsvEntries implements EntryParser {
     // A long value is not parsed again with each chunk.
     this.#retryAtLength = this.#text.length * 2;
     if (this.#text.length > 2 * VALUE_BYTES_MAX)
-      throw malformedInput(`row ${this.#row + 1}`, 'a row that ends');
+      throw malformedInput(`row ${this.#row + 1}`, 'the row is too long; check for a missing closing quote');
   }
 
   end(entries: TransferEntry[]): void {
@@ -85,33 +98,42 @@ export class CsvEntries implements EntryParser {
     } catch {
       throw malformedInput(
         `row ${this.#row + 1} or later`,
-        `text in UTF-8, or the name of its encoding with ${this.#notes.optionNames.charset},`,
+        `invalid UTF-8; specify the file's encoding with ${this.#notes.optionNames.charset}`,
       );
     }
   }
 
   #parse(entries: TransferEntry[], isPart: boolean): void {
     const header = (this.#header ??= findHeader(this.#text, this.#options));
-    if (header === undefined) throw withoutHeader(this.#options, this.#notes.optionNames);
+    if (header === undefined) {
+      const names = this.#notes.optionNames;
+      throw incompleteHeader(this.#text, this.#options, names) ?? withoutHeader(this.#options, names);
+    }
     const { rows, end, isMalformed, isTooLong } = rowsOf(this.#text, header, isPart, this.#options.valuesMax);
-    if (isTooLong === true) throw malformedInput(`row ${this.#row + 1} or later`, 'fewer cells');
+    if (isTooLong === true) throw malformedInput(`row ${this.#row + 1} or later`, 'too many cells');
     const location = (): string => `row ${this.#row}`;
     for (const cells of rows) {
       this.#row += 1;
       if (this.#row === header.rows || (cells.length === 1 && cells[0]!.trim() === '')) continue;
-      if (this.#row < header.rows) this.#notes.add('rows above the header left out');
-      else if (cells.every((cell) => NOTHING.test(cell))) this.#notes.add('rows without content left out');
+      if (this.#row < header.rows) this.#notes.add('rows above the header skipped');
+      else if (cells.every((cell) => NOTHING.test(cell))) this.#notes.add('rows without content skipped');
       else entries.push(located(location, () => this.#entryOf(cells, header)));
     }
     if (isMalformed) {
-      throw malformedInput(`row ${this.#row + 1}`, 'every quote to be closed, and doubled within a text,');
+      throw malformedInput(
+        `row ${this.#row + 1}`,
+        'unbalanced quote; close each quoted cell, and double any quotes inside it',
+      );
     }
     this.#text = this.#text.slice(end);
   }
 
   #entryOf(cells: readonly string[], { titles, names }: Header): TransferEntry {
     if (cells.slice(names.length).some((cell) => cell !== '')) {
-      throw new EntryFault('as many cells as the header has', 'more: text with a separator needs quotes');
+      throw new EntryFault(
+        'the row has more cells than the header',
+        'quote cells that contain the separator',
+      );
     }
     const members = membersOf(names, cells);
     // Only `export` fills this column, and writes apostrophes before formulas.
@@ -120,18 +142,19 @@ export class CsvEntries implements EntryParser {
       members: typed(members, isOwn, this.#options),
       whole: () => JSON.stringify(membersOf(titles, cells)),
       jsonOf: () => undefined,
+      missingCells: names.slice(cells.length),
     });
-    if (entry.key.length === 0 && !isOwn) throw new EntryFault('a key', 'an empty cell');
+    if (entry.key.length === 0 && !isOwn) throw new EntryFault('the key cell is empty');
     return entry;
   }
 }
 
-function headerWith(text: string, wanted: readonly string[]): Header | undefined {
+function headerWith(text: string, wanted: readonly string[], columnsMin = 2): Header | undefined {
   for (const separator of SEPARATORS) {
     const rows = rowsOf(text, { separator, hasBlanks: true }, false).rows.slice(0, HEADER_ROWS_MAX);
     const index = rows.findIndex((row) => {
       const names = new Set(row.map((cell) => cell.trim().toLowerCase()));
-      return row.length > 1 && wanted.every((name) => names.has(name.toLowerCase()));
+      return row.length >= columnsMin && wanted.every((name) => names.has(name.toLowerCase()));
     });
     if (index === -1) continue;
     const padded = rowsOf(text, { separator, hasBlanks: false }, false).rows[index] ?? [];

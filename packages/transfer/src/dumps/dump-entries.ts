@@ -51,33 +51,36 @@ export class MdbDumpEntries extends LineEntries {
 
   override end(entries: TransferEntry[]): void {
     super.end(entries);
-    if (!this.#isEnded) throw malformedInput('its end', 'DATA=END, with which every whole dump ends,');
+    if (!this.#isEnded) throw malformedInput('end of file', 'DATA=END is missing; the dump may be truncated');
   }
 
   protected override take(line: string): void {
     const words = line.trim();
     if (this.#isEnded) {
       if (words === '') return;
-      throw new EntryFault('one database', 'another: choose one with mdb_dump -s NAME');
+      throw new EntryFault('the dump contains more than one database', 'select one with mdb_dump -s NAME');
     }
     if (this.#isHeader) {
       if (words === 'format=print') this.#isPrint = true;
       if (words === 'HEADER=END') this.#isHeader = false;
       // Trailing blanks would become part of each key and value.
       if (this.#isPrint && line !== words)
-        throw new EntryFault('a dump as mdb_dump has written it', 'blanks at the ends of lines');
+        throw new EntryFault('the line has trailing spaces', 'import the unmodified output of mdb_dump');
     } else if (words === 'DATA=END') {
-      if (this.#key !== undefined) throw new EntryFault('a value');
+      if (this.#key !== undefined) throw new EntryFault('the last key has no value');
       this.#isEnded = true;
     } else if (line.startsWith(' '))
       this.#takeBytes(this.#isPrint ? fromPrintFormat(line.slice(1)) : fromHex(words));
-    else throw new EntryFault('a line that begins with a blank');
+    else throw new EntryFault('a data line must begin with a space');
   }
 
   #takeBytes(bytes: Uint8Array): void {
     if (this.#key === undefined) {
       if (this.#lastKey !== undefined && Buffer.compare(this.#lastKey, bytes) === 0) {
-        throw new EntryFault('one value for a key', 'several');
+        throw new EntryFault(
+          'the key has multiple values',
+          'databases with duplicate keys are not supported',
+        );
       }
       this.#key = bytes;
       return;
@@ -94,20 +97,21 @@ export class LdbScanEntries extends LineEntries {
     if (/^(?:\s*$|Keys in range:)/.test(line)) return;
     const [, key, value] = /^0x([\dA-F]*) (?:==>|:) 0x([\dA-F]*)\s*$/i.exec(line) ?? [];
     if (key === undefined || value === undefined) {
-      throw new EntryFault('hexadecimal digits, as ldb scan --hex prints them,');
+      throw new EntryFault('the line is not a key and value in hex; create the dump with ldb scan --hex');
     }
     this.add(fromHex(key), fromHex(value));
   }
 }
 
 function fromHex(text: string): Uint8Array {
-  return bytesOf(text, 'hex', 'bytes');
+  return bytesOf(text, 'hex', 'line');
 }
 
 /** Decodes the print format, in which a backslash precedes two hex digits or another backslash. */
 function fromPrintFormat(text: string): Uint8Array {
   const plain = text.replaceAll(/\\(\\|[\da-f]{2}|)/gi, (_, code: string) => {
-    if (code === '') throw new EntryFault('two hex digits after each backslash');
+    if (code === '')
+      throw new EntryFault('a backslash must be followed by two hex digits or another backslash');
     return code === '\\' ? code : String.fromCharCode(Number.parseInt(code, 16));
   });
   return Buffer.from(plain, 'latin1');

@@ -35,7 +35,7 @@ export class RedisEntries implements EntryParser {
         () => `line ${number}`,
         () => {
           const text = line.toString('latin1');
-          if (text.trimStart().startsWith('#')) notes.add('lines left out as comments');
+          if (text.trimStart().startsWith('#')) notes.add('lines skipped as comments');
           this.#texts.run(wordsOf(text));
         },
       ),
@@ -63,7 +63,7 @@ export class RedisEntries implements EntryParser {
       this.#bytes += 1;
       this.#runWhole();
       if (this.#rest.some((piece) => /\S/.test(Buffer.from(piece).toString('latin1')))) {
-        throw malformedInput(`byte ${this.#offset}`, 'a whole command');
+        throw malformedInput(`byte ${this.#offset}`, 'incomplete Redis command; the file may be truncated');
       }
     } else this.#lines.end();
     for (const entry of this.#texts.entries()) entries.push(entry);
@@ -104,7 +104,7 @@ function commandAt(
   const line = (): string | undefined => {
     let end = offset;
     while (end < bytes.length && bytes[end] !== LINE_FEED && bytes[end] !== RETURN) {
-      if (end - offset === LINE_BYTES_MAX) throw new EntryFault('a command of Redis');
+      if (end - offset === LINE_BYTES_MAX) throw new EntryFault('invalid Redis protocol data');
       end += 1;
     }
     if (end + 1 >= bytes.length && bytes[end] !== LINE_FEED) return undefined;
@@ -117,20 +117,20 @@ function commandAt(
   while (header === '' || header?.startsWith('#') === true) header = line();
   if (header === undefined) return undefined;
   const count = /^\*(\d{1,9})$/.exec(header)?.[1];
-  if (count === undefined) throw new EntryFault('a command of Redis');
+  if (count === undefined) throw new EntryFault('invalid Redis protocol data');
   const words: Buffer[] = [];
   while (words.length < Number(count)) {
     const size = line();
     if (size === undefined) return undefined;
     const length = /^\$(\d{1,10})$/.exec(size)?.[1];
-    if (length === undefined) throw new EntryFault('a command of Redis');
+    if (length === undefined) throw new EntryFault('invalid Redis protocol data');
     const end = offset + Number(length);
     if (end >= bytes.length) return undefined;
     words.push(bytes.subarray(offset, end));
     offset = end;
     const rest = line();
     if (rest === undefined) return undefined;
-    if (rest !== '') throw new EntryFault('a value as long as it says', 'a longer one');
+    if (rest !== '') throw new EntryFault('the value is longer than its declared length');
   }
   return { words, end: offset };
 }
@@ -142,7 +142,7 @@ function wordsOf(line: string): readonly Buffer[] {
   while (rest !== '' && !rest.startsWith('#')) {
     const [whole, double, single, plain] =
       /^(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([^\s"']\S*))(?=\s|$)/.exec(rest) ?? [];
-    if (whole === undefined) throw new EntryFault('every quote to be closed');
+    if (whole === undefined) throw new EntryFault('missing closing quote');
     const text =
       double?.replaceAll(/\\(x[\da-f]{2}|.)/gi, unescaped) ?? single?.replaceAll("\\'", "'") ?? plain ?? '';
     words.push(Buffer.from(text, 'latin1'));

@@ -22,7 +22,7 @@ const KINDS: readonly (readonly [kind: string, commands: RegExp])[] = [
   ['a set', /^S(?:ADD|REM|POP|MOVE|UNIONSTORE|INTERSTORE|DIFFSTORE)/],
   ['a sorted set', /^(?:Z|GEO)/],
   ['a stream', /^X/],
-  ['a value of a module', /\./],
+  ['a module type', /\./],
 ];
 const WITHOUT_EFFECT =
   /^(?:MULTI|EXEC|PING|AUTH|HELLO|CLIENT|CONFIG|INFO|GET|TTL|PTTL|EXISTS|KEYS|SCAN|PUBLISH|QUIT)$/;
@@ -65,7 +65,7 @@ export class RedisTexts {
   }
 
   *entries(): Generator<TransferEntry, void, undefined> {
-    for (const kind of this.#others.values()) this.#notes.add(`keys not imported, with ${kind} as the value`);
+    for (const kind of this.#others.values()) this.#notes.add(`keys skipped because the value is ${kind}`);
     for (const [key, { value, expiresAt }] of this.#texts) {
       yield checkedEntry({ key: Buffer.from(key, 'latin1'), value, expiresAt });
     }
@@ -137,17 +137,15 @@ export class RedisTexts {
       else if (option === 'NX' && this.#texts.has(textOf(key))) return;
       else if (option === 'XX' && !this.#texts.has(textOf(key))) return;
       else if (!['NX', 'XX', 'GET'].includes(option)) {
-        throw new EntryFault(
-          'SET with a key, a value and options',
-          'more words: text with blanks needs quotes',
-        );
+        throw new EntryFault('unknown option for SET', 'quote values that contain spaces');
       }
     }
     this.#put(key, value, expiresAt);
   }
 
   #put(key: Buffer | undefined, value: Buffer | undefined, expiresAt?: number): void {
-    if (key === undefined || value === undefined) throw new EntryFault('a key and a value');
+    if (key === undefined || value === undefined)
+      throw new EntryFault('the command requires a key and a value');
     this.#others.delete(textOf(key));
     // A copy: the file is read in chunks that are used again.
     this.#texts.set(textOf(key), { value: Buffer.from(value), expiresAt });
@@ -171,27 +169,34 @@ export class RedisTexts {
 
   #changeOther(name: string, [key]: Words): void {
     const kind = KINDS.find(([, commands]) => commands.test(name))?.[0];
-    if (kind === undefined) throw new EntryFault('a command that sets a text', 'one that is not known here');
+    if (kind === undefined)
+      throw new EntryFault(
+        'unsupported Redis command',
+        'remove it, or import from a running Redis server with htkvctl',
+      );
     this.#others.set(textOf(key), kind);
   }
 
   #select(database: string): void {
     if (this.#database !== undefined && this.#database !== database && this.#texts.size > 0) {
-      throw new EntryFault('one database', 'a second one, whose keys may be the same');
+      throw new EntryFault(
+        'the file uses more than one Redis database',
+        'import each separately, because their keys may collide',
+      );
     }
     this.#database = database;
   }
 }
 
 function textOf(word: Buffer | undefined): string {
-  if (word === undefined) throw new EntryFault('a key');
+  if (word === undefined) throw new EntryFault('the command is missing an argument');
   return word.toString('latin1');
 }
 
 function numberOf(word: Buffer | undefined): number {
   const count = Number(word?.toString('latin1') || Number.NaN);
   if (Number.isSafeInteger(count)) return count;
-  throw new EntryFault('a whole number');
+  throw new EntryFault('the command requires an integer argument');
 }
 
 /** Buffers that {@link appended} has allocated with spare capacity, so that many appends take linear time. */
@@ -212,6 +217,7 @@ function appended(text: Buffer, more: Buffer): Buffer {
 /** Redis counts in 64 bits. */
 function integerOf(text: Buffer): bigint {
   const written = text.toString('latin1', 0, 21) || '0';
-  if (!/^-?\d{1,19}$/.test(written)) throw new EntryFault('a whole number as the value that is counted');
+  if (!/^-?\d{1,19}$/.test(written))
+    throw new EntryFault('cannot increment or decrement a value that is not an integer');
   return BigInt(written);
 }

@@ -38,9 +38,8 @@ export async function* readEntryFile(
   for await (const entries of entriesOf(chunks, parser, options.onBytes)) {
     for (const { key, expiresAt, isLeftOut } of entries) {
       if (isLeftOut === true) continue;
-      if (keys.repeats(key))
-        notes.add('entries with the same key as an earlier one; a key holds only one value');
-      if (expiresAt !== undefined && expiresAt <= now) notes.add('entries had expired already');
+      if (keys.repeats(key)) notes.add('entries with a duplicate key; only one value per key is kept');
+      if (expiresAt !== undefined && expiresAt <= now) notes.add('entries had already expired');
     }
     yield entries;
   }
@@ -63,7 +62,7 @@ async function parserOf(found: SourceForm, options: EntryFileOptions): Promise<E
     if ((key ?? value) !== undefined) {
       const names = notes.optionNames;
       throw new MalformedFile(
-        `${names.key} and ${names.value} are for JSON, CSV and CBOR, not for the form ${found}`,
+        `${names.key} and ${names.value} only apply to JSON, CSV and CBOR, not to the ${found} format`,
       );
     }
     if (form === undefined) notes.recognise(found);

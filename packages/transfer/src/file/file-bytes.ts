@@ -83,7 +83,7 @@ async function* unpacked(chunks: Chunks): AsyncGenerator<Uint8Array, void, undef
   } catch (error) {
     const code = errorCode(error);
     throw code?.startsWith('Z_') === true
-      ? new MalformedFile(`expected a whole file of gzip (${code})`)
+      ? new MalformedFile(`the gzip file is truncated or corrupt (${code})`)
       : error;
   }
   await done;
@@ -99,7 +99,7 @@ async function* decoded(
       return Buffer.from(decoder.decode(chunk, { stream: chunk !== undefined }), 'utf8');
     } catch {
       throw new MalformedFile(
-        `expected text in ${decoder.encoding}, or the name of its encoding with ${names.charset}`,
+        `the file is not valid ${decoder.encoding}; specify its encoding with ${names.charset}`,
       );
     }
   };

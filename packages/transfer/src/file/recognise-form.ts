@@ -4,9 +4,9 @@
  */
 import { Buffer } from 'node:buffer';
 
-import { malformedInput } from '../base/entry-fault.ts';
+import { MalformedFile, malformedInput } from '../base/entry-fault.ts';
 import type { OptionNames } from '../base/import-notes.ts';
-import { findHeader, withoutHeader } from '../csv/csv-entries.ts';
+import { findHeader, incompleteHeader, withoutHeader } from '../csv/csv-entries.ts';
 import type { RecordOptions } from '../parser/record-entries.ts';
 
 export const SOURCE_FORMS = [
@@ -24,34 +24,33 @@ export type SourceForm = (typeof SOURCE_FORMS)[number];
 
 /** Files that cannot be imported, by their first bytes, each with advice for the user. */
 const OTHERS: readonly (readonly [start: string | RegExp, what: string])[] = [
-  ['htkv-backup 1\n', 'a backup: htkvctl restore makes a store of it'],
-  ['htkv-stores 1\n', 'a backup: htkvctl restore makes a folder of it'],
-  ['HTKVSNAP', 'a backup: htkvctl restore makes a store of it'],
+  ['htkv-backup 1\n', 'a backup; use htkvctl restore'],
+  ['htkv-stores 1\n', 'a backup; use htkvctl restore'],
+  ['HTKVSNAP', 'a backup; use htkvctl restore'],
   [
     'SQLite format 3\0',
-    'a database of SQLite: import what sqlite3 -json FILE "SELECT key, value FROM ..." prints',
+    'an SQLite database; import the output of sqlite3 -json FILE "SELECT key, value FROM ..."',
   ],
-  ['REDIS', 'an RDB file of Redis: import its append-only file, or commands'],
-  ['PK\u0003\u0004', 'a ZIP archive: unpack it first'],
-  ['BZh', 'compressed with bzip2: unpack it first'],
-  ['\u00fd7zXZ\0', 'compressed with xz: unpack it first'],
-  ['\u0028\u00b5\u002f\u00fd', 'compressed with Zstandard: unpack it first'],
-  [/^[^]{16}\u00de\u00c0\u00ef\u00be/, 'a file of LMDB: import what mdb_dump prints'],
+  ['REDIS', 'a Redis RDB file; import the append-only file or a file of commands'],
+  ['PK\u0003\u0004', 'a ZIP archive or spreadsheet workbook; extract it, or save it as CSV'],
+  ['BZh', 'a bzip2 file; decompress it first'],
+  ['\u00fd7zXZ\0', 'an xz file; decompress it first'],
+  ['\u0028\u00b5\u002f\u00fd', 'a Zstandard file; decompress it first'],
+  [/^[^]{16}\u00de\u00c0\u00ef\u00be/, 'an LMDB database; import the output of mdb_dump'],
   [
     /^[^]{16}\u00ed\u00da\f\u00ed/,
-    'a file of bbolt, such as a snapshot of etcd: import what etcdctl get -w json prints',
+    'a bbolt database, such as an etcd snapshot; import the output of etcdctl get -w json',
   ],
   [
     /^\s*(?:PRAGMA foreign_keys|BEGIN TRANSACTION|CREATE TABLE|INSERT INTO)\b/i,
-    'SQL: export JSON or CSV instead',
+    'SQL; export the table as JSON or CSV',
   ],
-  [/^[^\n]* ==> /, 'a dump of ldb that does not say where keys end: dump it with --hex'],
+  [/^\s*<(?:\?xml|!doctype|html)\b/i, 'XML or HTML; convert it to JSON or CSV'],
+  [/^[^\n]* ==> /, 'a plain-text ldb dump; create the dump with --hex'],
 ];
 
-/** {@link TABLE} backtracks, so it is matched against only this many bytes. */
-const TABLE_BYTES = 2048;
-/** Two lines with a separator each. */
-const TABLE = /^[^\r\n{}]*[,;\t][^\r\n]*[\r\n]+[^\r\n{}]*[,;\t]/;
+/** Two consecutive lines with a separator each. */
+const TABLE = /^[^\r\n{},;\t]*[,;\t].*[\r\n]+[^\r\n{},;\t]*[,;\t]/m;
 
 const FORMS: readonly (readonly [form: SourceForm, start: RegExp])[] = [
   // A map, or an array of maps. No UTF-8 text begins with one of these bytes.
@@ -68,7 +67,7 @@ const FORMS: readonly (readonly [form: SourceForm, start: RegExp])[] = [
   ],
 ];
 
-/** Throws `MalformedFile` for a file of another kind. JSON if nothing is recognised: its reader names the line. */
+/** Throws `MalformedFile` for a file of another kind. */
 export function recogniseForm(sample: Uint8Array, options: RecordOptions, names: OptionNames): SourceForm {
   const start = Buffer.from(sample.buffer, sample.byteOffset, sample.byteLength).toString('latin1');
   const form = FORMS.find(([, pattern]) => pattern.test(start))?.[0];
@@ -76,8 +75,22 @@ export function recogniseForm(sample: Uint8Array, options: RecordOptions, names:
   const other = OTHERS.find(([expected]) =>
     typeof expected === 'string' ? start.startsWith(expected) : expected.test(start),
   );
-  if (other !== undefined) throw malformedInput(`the first byte, found ${other[1]}`, 'entries');
-  if (findHeader(new TextDecoder().decode(sample), options) !== undefined) return 'csv';
-  if (TABLE.test(start.slice(0, TABLE_BYTES))) throw withoutHeader(options, names);
-  return 'json';
+  if (other !== undefined) throw new MalformedFile(`cannot import ${other[1]}`);
+  const text = new TextDecoder().decode(sample);
+  if (findHeader(text, options) !== undefined) return 'csv';
+  if (mayBeJson(start)) return 'json';
+  const incomplete = incompleteHeader(text, options, names);
+  if (incomplete !== undefined) throw incomplete;
+  if (!start.includes('\0') && TABLE.test(start)) throw withoutHeader(options, names);
+  throw malformedInput(
+    'line 1',
+    `unrecognised file format; use JSON objects or CSV with the header key,value, or choose a format with ${names.form}`,
+  );
+}
+
+/** Whether an object, an array or nothing follows the comments and separators that the JSON reader skips. */
+function mayBeJson(start: string): boolean {
+  const first = /(?![,\u00ef\u00bb\u00bf])[!-\u00ff]/.exec(start.replaceAll(/[#/`].*/g, ''))?.[0];
+  // The rows of a table whose keys are paths look like comments.
+  return first === undefined ? start.search(TABLE) !== 0 : first === '{' || first === '[';
 }

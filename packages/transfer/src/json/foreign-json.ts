@@ -234,5 +234,5 @@ function millisecondsOf(seconds: unknown, name: string): number | undefined {
   if (seconds === undefined || seconds === null) return undefined;
   const milliseconds = isCount(seconds) ? Number(seconds) * 1000 : 0;
   if (Number.isSafeInteger(milliseconds) && milliseconds > 0) return milliseconds;
-  throw new EntryFault(`${name} to be a whole number of seconds`);
+  throw new EntryFault(`${name} must be a positive integer number of seconds`);
 }

@@ -66,10 +66,10 @@ export class JsonEntries implements EntryParser {
     this.#notes = notes;
     this.#form = options.form ?? ((options.key ?? options.value) === undefined ? undefined : 'json');
     this.#isGuessed = this.#form === undefined;
-    this.#records = new RecordEntries(options, notes, 'member');
+    this.#records = new RecordEntries(options, notes, 'field');
     this.#values = new JsonValues(
       (bytes, line, isInArray) => this.#take(this.#parsed(bytes, line), isInArray),
-      () => notes.add('lines left out as comments'),
+      () => notes.add('lines skipped as comments'),
       options.valuesMax,
     );
   }
@@ -116,11 +116,11 @@ export class JsonEntries implements EntryParser {
   }
 
   #takeResponse({ members: { kvs = [], more }, line }: JsonRecord): void {
-    if (!Array.isArray(kvs)) throw malformedInput(`line ${line}`, 'kvs to be an array');
+    if (!Array.isArray(kvs)) throw malformedInput(`line ${line}`, 'kvs must be an array');
     if (this.#form === undefined) this.#notes.recognise('etcd');
     this.#form = 'etcd';
     if (more === true)
-      this.#notes.add('responses of etcd with only a part of its keys, as --limit leaves them');
+      this.#notes.add('responses from etcd with only part of the keys; run etcdctl without --limit');
     for (const each of kvs) {
       const { members, location } = new JsonRecord(each, '', line);
       this.#entries.push(located(location, () => this.#foreignEntry('etcd', members)));
@@ -138,8 +138,8 @@ export class JsonEntries implements EntryParser {
     const form = foreignFormOf(entries, evidence);
     const partial = form === undefined ? partialFormOf(entries, evidence) : undefined;
     if (partial !== undefined) {
-      const found = `some that are like those of ${partial}: ${this.#choice(partial)}`;
-      throw new EntryFault('entries of one form', found).at(`line ${buffered[0]!.line} or later`);
+      const problem = `only some entries match the ${partial} format`;
+      throw new EntryFault(problem, this.#choice(partial)).at(`line ${buffered[0]!.line} or later`);
     }
     if (form !== undefined) this.#notes.recognise(form);
     this.#form = form ?? 'json';
@@ -162,7 +162,10 @@ export class JsonEntries implements EntryParser {
         : record.members;
     if (!this.#isGuessed) return this.#foreignEntry(form, members);
     if (hasShapeOf(form, record.members)) return this.#records.guessed(this.#foreignEntry(form, members));
-    throw new EntryFault(`an entry of ${form}, as others of the file,`, `another: ${this.#choice(form)}`);
+    throw new EntryFault(
+      `the entry does not match the ${form} format detected for this file`,
+      this.#choice(form),
+    );
   }
 
   /** Changes to Cloudflare's form for a late entry that needs it, unless earlier entries would have been stored differently. */
@@ -173,8 +176,9 @@ export class JsonEntries implements EntryParser {
     }
     if (this.#hasExpiration) {
       throw new EntryFault(
-        'an ordinary entry, as those before, whose expiration was not used,',
-        `one of cloudflare: ${this.#choice('cloudflare')}`,
+        'the entry is in the cloudflare format, but earlier entries were read ' +
+          'as plain JSON and their expiration was ignored',
+        this.#choice('cloudflare'),
       );
     }
     this.#form = 'cloudflare';
@@ -184,12 +188,12 @@ export class JsonEntries implements EntryParser {
   /** The advice for a file that may be of `form` or of this store's own. */
   #choice(form: ForeignForm): string {
     const { formOf } = this.#notes.optionNames;
-    return `choose with ${formOf(form)} or ${formOf('json')}`;
+    return `choose the format with ${formOf(form)} or ${formOf('json')}`;
   }
 
   #foreignEntry(form: ForeignForm, members: Members): TransferEntry {
     for (const name in members)
-      if (!isMemberOf(form, name, members[name])) this.#notes.addUnused('member', name, false);
+      if (!isMemberOf(form, name, members[name])) this.#notes.addUnused('field', name, false);
     this.#records.countUnpairedSurrogate(members['key'] ?? members['Key'], members['value']);
     return foreignEntry(form, members, this.#now, this.#notes.optionNames);
   }
@@ -198,7 +202,7 @@ export class JsonEntries implements EntryParser {
     if (!isUtf8(bytes)) {
       throw malformedInput(
         `line ${line}`,
-        `a line of JSON in UTF-8, or the name of its encoding with ${this.#notes.optionNames.charset},`,
+        `invalid UTF-8; specify the file's encoding with ${this.#notes.optionNames.charset}`,
       );
     }
     const text = bytes.toString('utf8');
@@ -211,12 +215,10 @@ export class JsonEntries implements EntryParser {
       // The rest of the parser's message may contain a part of the line.
       const offset = /position (\d+)/.exec(String(error))?.[1];
       const location = `line ${line}${offset === undefined ? '' : `, character ${Number(offset) + 1} of the entry`}`;
-      const isOther = this.#count === 0 && !/^[[{]/.test(text);
       const word = NO_JSON.exec(text.replaceAll(STRING_OR_LAST_COMMA, ''))?.[0];
-      const found = isOther ? 'no form that is known; htkvctl help import lists them' : word;
       throw malformedInput(
-        found === undefined ? location : `${location}, found ${found}`,
-        'a line of JSON in UTF-8',
+        location,
+        word === undefined ? 'invalid JSON' : `invalid JSON; ${word} is not a JSON value`,
       );
     }
     return new JsonRecord(value, text, line);
@@ -235,7 +237,8 @@ class JsonRecord implements FileRecord {
 
   /** Throws `MalformedFile` unless `value` is an object. */
   constructor(value: unknown, text: string, line: number) {
-    if (!isObject(value)) throw malformedInput(`line ${line}`, 'an object with key and value');
+    if (!isObject(value))
+      throw malformedInput(`line ${line}`, 'an entry must be an object such as {"key":"a","value":"1"}');
     this.members = value;
     this.text = text;
     this.line = line;

@@ -82,7 +82,11 @@ export class JsonValues {
     // The caller may use the chunk again.
     this.#pieces.push(new Uint8Array(chunk.subarray(start)));
     this.#bytes += chunk.length - start;
-    if (this.#bytes > BYTES_MAX) throw malformedInput(`line ${this.#startLine}`, 'a value of JSON that ends');
+    if (this.#bytes > BYTES_MAX)
+      throw malformedInput(
+        `line ${this.#startLine}`,
+        'the JSON entry is too long; check for a missing closing quote or bracket',
+      );
   }
 
   /** Throws `MalformedFile`, also for a value or an array that does not end, and what `onValue` throws. */
@@ -90,7 +94,7 @@ export class JsonValues {
     if (this.#state === NESTED) throw this.#refusal();
     if (this.#state === WORD) this.#emit(new Uint8Array(0));
     if (this.#isInArray)
-      throw malformedInput(`line ${this.#line}`, 'the end of the array, as a whole file has it,');
+      throw malformedInput(`line ${this.#line}`, 'the JSON array is not closed; the file may be truncated');
   }
 
   /** Whether the value continues after `byte`. */
@@ -141,7 +145,10 @@ export class JsonValues {
 
   #emit(last: Uint8Array): void {
     if (this.#values > this.#valuesMax) {
-      throw malformedInput(`line ${this.#startLine}`, `an entry of at most ${this.#valuesMax} values`);
+      throw malformedInput(
+        `line ${this.#startLine}`,
+        `the entry contains more than ${this.#valuesMax} JSON values`,
+      );
     }
     this.#state = BETWEEN;
     const bytes =
@@ -154,6 +161,6 @@ export class JsonValues {
   }
 
   #refusal(): Error {
-    return malformedInput(`line ${this.#startLine}`, 'a line of JSON in UTF-8');
+    return malformedInput(`line ${this.#startLine}`, 'invalid JSON; a closing quote or bracket is missing');
   }
 }

@@ -29,7 +29,7 @@ export class LostValues {
   }
 
   get message(): string {
-    return `${this.count} of the values could not be read, and all others were`;
+    return `${this.count} of the values could not be read; the rest were exported`;
   }
 
   add(key: Uint8Array, cause: Error): void {

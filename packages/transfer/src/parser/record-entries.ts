@@ -3,7 +3,7 @@
  * record, such as a row of a table, becomes the value of the member that is its key. The first one decides for the file.
  */
 import { EntryFault } from '../base/entry-fault.ts';
-import type { ImportNotes } from '../base/import-notes.ts';
+import type { ImportNotes, OptionNames } from '../base/import-notes.ts';
 import {
   bytesOf,
   checkedEntry,
@@ -35,6 +35,8 @@ export interface FileRecord {
   whole(): Uint8Array | string;
   /** A member as JSON, with numbers as the file has them. */
   jsonOf(name: string): string | undefined;
+  /** The columns that the header has, but this CSV row is too short for. */
+  readonly missingCells?: readonly string[];
 }
 
 /** What an entry may have beside its key and its value. */
@@ -46,11 +48,11 @@ const MEDIA_TYPE = /^[\t\x20-\x7e\x80-\xff]{1,16384}$/;
 export class RecordEntries {
   readonly #options: RecordOptions;
   readonly #notes: ImportNotes;
-  readonly #noun: 'member' | 'column';
+  readonly #noun: 'field' | 'column';
   readonly #now = Date.now();
   #isWhole: boolean | undefined;
 
-  constructor(options: RecordOptions, notes: ImportNotes, noun: 'member' | 'column') {
+  constructor(options: RecordOptions, notes: ImportNotes, noun: 'field' | 'column') {
     this.#options = options;
     this.#notes = notes;
     this.#noun = noun;
@@ -66,7 +68,7 @@ export class RecordEntries {
 
   /** The entries of an object for which {@link isMap} holds. Throws {@link EntryFault}. */
   entriesOfMap(record: FileRecord): TransferEntry[] {
-    this.#notes.readAs('one object, whose members are keys with their values');
+    this.#notes.readAs('a single object that maps keys to values');
     return Object.keys(record.members).map((key) =>
       this.#entryFrom({ key, value: this.memberOf(record, key) }),
     );
@@ -76,7 +78,7 @@ export class RecordEntries {
   entryOf(record: FileRecord): TransferEntry {
     const { members } = record;
     const keyName = nameIn(members, this.#options.key ?? 'key');
-    if (keyName === undefined) throw this.#withoutKey();
+    if (keyName === undefined) throw this.#missing('key', record);
     const valueName = nameIn(members, this.#options.value ?? 'value');
     this.#isWhole ??= this.#isRecord(members, keyName, valueName);
     const isPlain = this.#options.key === undefined && !this.#isWhole;
@@ -88,7 +90,7 @@ export class RecordEntries {
         value: bytesOf(record.whole(), 'utf8', 'value'),
       });
     }
-    if (valueName === undefined) throw new EntryFault(`${this.#options.value ?? 'value'} to be there`);
+    if (valueName === undefined) throw this.#missing('value', record);
     const { encoding, expiresAt } = members;
     const entry = this.#entryFrom({ key, value: this.memberOf(record, valueName), encoding, expiresAt });
     const otherExpiry = entry.expiresAt === undefined ? readable(expiryOf, members['expires_at']) : undefined;
@@ -107,7 +109,7 @@ export class RecordEntries {
   /** An entry whose expiry time rests on a guess. If it has passed, the entry must not remove what the store has. */
   guessed(entry: TransferEntry): TransferEntry {
     if (entry.expiresAt === undefined || entry.expiresAt > this.#now) return entry;
-    this.#notes.add('entries not imported: the time of expiry in the file has passed');
+    this.#notes.add('entries skipped because the expiry time has passed');
     return { ...entry, isLeftOut: true };
   }
 
@@ -119,7 +121,7 @@ export class RecordEntries {
       valueName === undefined && !('encoding' in members) && others.some((name) => !ATTRIBUTES.has(name));
     const isRecord =
       value === undefined && (key === undefined ? hasNoValue : valueName === undefined || others.length > 0);
-    if (isRecord) this.#notes.readAs(`records, each of which is the value of its ${this.#noun} ${keyName}`);
+    if (isRecord) this.#notes.readAs(`whole records, keyed by the ${this.#noun} ${keyName}`);
     return isRecord;
   }
 
@@ -139,7 +141,7 @@ export class RecordEntries {
   /** Counts an entry whose key or value has an unpaired surrogate. */
   countUnpairedSurrogate(key: unknown, value?: unknown): void {
     if (hasUnpairedSurrogate(key) || hasUnpairedSurrogate(value))
-      this.#notes.add('entries with half of an emoji, which is stored as U+FFFD');
+      this.#notes.add('entries with an unpaired surrogate (such as a truncated emoji), stored as U+FFFD');
   }
 
   #typeOf({ contentType }: Members): string | undefined {
@@ -155,14 +157,24 @@ export class RecordEntries {
     return undefined;
   }
 
-  #withoutKey(): EntryFault {
-    const { key } = this.#options;
-    if (key !== undefined) return new EntryFault(`the ${this.#noun} ${key}`);
-    return new EntryFault(
-      'key to be there',
-      `a record without: name the ${this.#noun} that is the key with ${this.#notes.optionNames.key}`,
-    );
+  #missing(role: 'key' | 'value', { missingCells = [] }: FileRecord): EntryFault {
+    if (missingCells.includes(this.#options[role] ?? role))
+      return new EntryFault('the row has fewer cells than the header', `add its ${role}, or remove the row`);
+    return missingFault(role, this.#noun, this.#options, this.#notes.optionNames);
   }
+}
+
+/** The fault of a record or CSV header that lacks the key or the value. */
+export function missingFault(
+  role: 'key' | 'value',
+  noun: 'field' | 'column',
+  options: RecordOptions,
+  names: OptionNames,
+): EntryFault {
+  return new EntryFault(
+    `the ${noun} "${options[role] ?? role}" is missing`,
+    `add it, or use ${names[role]} to name the ${noun} that contains the ${role}`,
+  );
 }
 
 /** The name of the member that is `wanted`, ignoring case. */

@@ -92,70 +92,64 @@ test.for<[form: string, content: Uint8Array | string]>([
 ])('%s', async ([, content]) => {
   const { listing, report } = await parse(content);
   expect(listing).toBe(TWO);
-  expect(report).toMatch(/^(?:read as .*\n)?(?:\d+ .* left out.*\n)*$/);
+  expect(report).toMatch(/^(?:read as .*\n)?(?:\d+ .* skipped.*\n)*$/);
 });
 
 test.for<[kind: RegExp, content: Uint8Array | string]>([
-  [/found a backup: htkvctl restore/, 'htkv-backup 1\n'],
-  [/found a backup: htkvctl restore/, 'HTKVSNAP'],
-  [/found a database of SQLite: import what sqlite3 -json/, 'SQLite format 3\0'],
-  [/found an RDB file of Redis/, 'REDIS0011'],
-  [/found a ZIP archive/, 'PK\u0003\u0004'],
-  [/found SQL/, 'PRAGMA foreign_keys=OFF;\nBEGIN TRANSACTION;\n'],
-  [/begin the table with the line key,value/, '"user:1","Anna"\n"user:2","Bob"\n'],
-  [/begin the table with the line key,value/, 'id;name\na;1\n'],
-  [/expected expiresAt .* or a date/, 'key,value,expiresAt\na,1,31/31/2100\n'],
-  [/row 2, found one whose day and month can be swapped/, 'key,value,expiresAt\na,1,01/02/2100\n'],
-  [/expected a time with its zone/, 'key,value,expiresAt\na,1,2100-01-31 12:00:00\n'],
-  [/expected a line of JSON in UTF-8 at line 1, character 12 of the entry/, '{"key":"a" "value":"1"}\n'],
-  [/line 1, found NaN/, '{"key":"a","value":"1","expiresAt":NaN}\n'],
+  [/cannot import a backup; use htkvctl restore/, 'htkv-backup 1\n'],
+  [/cannot import a backup; use htkvctl restore/, 'HTKVSNAP'],
+  [/cannot import an SQLite database; import the output of sqlite3 -json/, 'SQLite format 3\0'],
+  [/cannot import a Redis RDB file/, 'REDIS0011'],
+  [/cannot import a ZIP archive/, 'PK\u0003\u0004'],
+  [/cannot import SQL/, 'PRAGMA foreign_keys=OFF;\nBEGIN TRANSACTION;\n'],
+  [/no CSV header with a column "key"/, '"user:1","Anna"\n"user:2","Bob"\n'],
+  [/no CSV header with a column "key"/, 'id;name\na;1\n'],
+  [/expiresAt must be .* or a date/, 'key,value,expiresAt\na,1,31/31/2100\n'],
+  [/row 2: the order of day and month is ambiguous/, 'key,value,expiresAt\na,1,01/02/2100\n'],
+  [/the time has no time zone/, 'key,value,expiresAt\na,1,2100-01-31 12:00:00\n'],
+  [/line 1, character 12 of the entry: invalid JSON/, '{"key":"a" "value":"1"}\n'],
+  [/line 1: invalid JSON; NaN is not/, '{"key":"a","value":"1","expiresAt":NaN}\n'],
+  [/line 2: the line has trailing spaces/, 'VERSION=3\nformat=print \nHEADER=END \n a \n 1 \nDATA=END \n'],
+  [/the value is longer than its declared length/, '*2\r\n$3\r\nDEL\r\n$1\r\nab\r\n'],
+  [/cannot import a plain-text ldb dump; create the dump with --hex/, 'a ==> 1\n'],
+  [/line 1: the value must be a string, received a number; use --json-values/, '{"key":"a","value":1}\n'],
+  [/line 1: the value must be a string, received null/, '{"key":"a","value":null}\n'],
   [
-    /line 2, found blanks at the ends of lines/,
-    'VERSION=3\nformat=print \nHEADER=END \n a \n 1 \nDATA=END \n',
-  ],
-  [/expected a value as long as it says/, '*2\r\n$3\r\nDEL\r\n$1\r\nab\r\n'],
-  [/found a dump of ldb that does not say where keys end: dump it with --hex/, 'a ==> 1\n'],
-  [/at line 1, found a number and no text; --json-values/, '{"key":"a","value":1}\n'],
-  [/at line 1, found null and no text/, '{"key":"a","value":null}\n'],
-  [
-    /expected expiresAt to be milliseconds .* looks like seconds/,
+    /expiresAt must be Unix time in milliseconds; .* looks like seconds/,
     '{"key":"a","value":"1","expiresAt":1924992000}',
   ],
-  [/expected expiresAt .* found 0: leave it out/, '{"key":"a","value":"1","expiresAt":0}'],
-  [/at line 1, found no form that is known/, 'a = 1\n'],
+  [/expiresAt must be .* omit it instead of using 0/, '{"key":"a","value":"1","expiresAt":0}'],
+  [/line 1: unrecognised file format/, 'a = 1\n'],
   [/--charset/, Buffer.from('{"key":"a","value":"Zoë"}', 'latin1')],
-  [/expected the end of the array/, '[{"key":"a","value":"1"}'],
-  [/expected a line of JSON in UTF-8 at line 2/, '\n{"key":"a","val'],
-  [/expected the whole array at byte 34/, Buffer.from(`83${PAIRS}`, 'hex')],
-  [/with each text in one piece, at byte 0/, Buffer.from('a2636b65797f6161ff', 'hex')],
-  [/expected DATA=END/, 'VERSION=3\nformat=print\nHEADER=END\n a\n 1\n'],
-  [
-    /expected one value for a key at line 6, found several/,
-    'VERSION=3\nformat=print\nHEADER=END\n a\n 1\n a\n 2\nDATA=END\n',
-  ],
-  [/row 2, found an empty cell/, 'key,value\n,1\n'],
-  [/row 3, found more: text with a separator needs quotes/, 'key,value\na,1\nb,1,2\n'],
+  [/the JSON array is not closed/, '[{"key":"a","value":"1"}'],
+  [/line 2: invalid JSON/, '\n{"key":"a","val'],
+  [/byte 34: incomplete CBOR array/, Buffer.from(`83${PAIRS}`, 'hex')],
+  [/byte 0: .* indefinite-length strings/, Buffer.from('a2636b65797f6161ff', 'hex')],
+  [/DATA=END is missing/, 'VERSION=3\nformat=print\nHEADER=END\n a\n 1\n'],
+  [/line 6: the key has multiple values/, 'VERSION=3\nformat=print\nHEADER=END\n a\n 1\n a\n 2\nDATA=END\n'],
+  [/row 2: the key cell is empty/, 'key,value\n,1\n'],
+  [/row 3: the row has more cells than the header; quote/, 'key,value\na,1\nb,1,2\n'],
   [/row 2/, 'key,value\na,"1\nb,2\n'],
-  [/expected one database at line 3, found a second one/, 'SET a 1\nSELECT 0\nSELECT 1\n'],
-  [/expected SET with .* needs quotes/, 'SET a two words\n'],
+  [/line 3: the file uses more than one Redis database/, 'SET a 1\nSELECT 0\nSELECT 1\n'],
+  [/unknown option for SET; quote/, 'SET a two words\n'],
 ])('%s is reported', async ([kind, content]) => {
   expect((await parseMalformed(content)).report).toMatch(kind);
 });
 
 test.for<{ line: string; says: RegExp }>([
-  { line: 'no json', says: /expected a line of JSON in UTF-8 at line 2/ },
-  { line: '[1]', says: /expected an object with key and value at line 2/ },
-  { line: '{"key":"a"}', says: /expected value to be there at line 2/ },
-  { line: '{"key":1,"value":"x"}', says: /expected key to be there at line 2/ },
-  { line: '{"key":"zz","value":"x","encoding":"hex"}', says: /expected key as hex digits at line 2/ },
-  { line: '{"key":"a","value":"x","encoding":"rot13"}', says: /expected encoding to be/ },
+  { line: 'no json', says: /line 2: invalid JSON/ },
+  { line: '[1]', says: /line 2: an entry must be an object/ },
+  { line: '{"key":"a"}', says: /line 2: the field "value" is missing/ },
+  { line: '{"key":1,"value":"x"}', says: /line 2: the key must be a string, received a number/ },
+  { line: '{"key":"zz","value":"x","encoding":"hex"}', says: /line 2: the key is not valid hex/ },
+  { line: '{"key":"a","value":"x","encoding":"rot13"}', says: /encoding must be/ },
   {
     line: '{"key":"a","value":"x","version":0}',
-    says: /expected version to be a whole number from 1 at line 2/,
+    says: /line 2: version must be an integer of at least 1/,
   },
   {
     line: '{"key":"a","value":"x","expiresAt":-1}',
-    says: /expected expiresAt to be a whole number at line 2/,
+    says: /line 2: expiresAt must be an integer of at least 0/,
   },
 ])('$line is reported with its position, after the earlier entries', async ({ line, says }) => {
   const content = `{"key":"first","value":"1"}\n${line}\n{"key":"third","value":"3"}\n`;
@@ -165,9 +159,9 @@ test.for<{ line: string; says: RegExp }>([
 });
 
 test.for<{ bytes: number[]; says: RegExp }>([
-  { bytes: [0x1c], says: /expected an entry of CBOR at byte 0/ },
-  { bytes: [0x01], says: /expected an object with key and value at entry 1/ },
-  { bytes: [0xa1, 0x63, 0x6b], says: /expected a whole entry of CBOR at byte 0/ },
+  { bytes: [0x1c], says: /byte 0: cannot decode the CBOR entry/ },
+  { bytes: [0x01], says: /entry 1: an entry must be a map/ },
+  { bytes: [0xa1, 0x63, 0x6b], says: /byte 0: incomplete CBOR entry/ },
 ])('$bytes are no entries', async ({ bytes, says }) => {
   expect((await parseMalformed(Uint8Array.from(bytes), { form: 'cbor' })).report).toMatch(says);
 });
@@ -175,21 +169,21 @@ test.for<{ bytes: number[]; says: RegExp }>([
 test('what has no meaning here is counted, and what would change an entry is understood', async () => {
   const cloudflare = `[{"key":"a","value":"aGk=","base64":true,"expiration_ttl":600,"metadata":{"x":1}}]`;
   const { report, listing } = await parse(cloudflare);
-  expect(report).toContain('1 entries without their member metadata, which has no meaning here\n');
+  expect(report).toContain('1 entries with the unknown field metadata, which was ignored\n');
   expect(listing).toBe('a\thi\n');
   expect((await parse('{"key":"a","value":"1","_id":7}\n')).report).toMatch(
-    /^1 entries without their member _id/m,
+    /^1 entries with the unknown field _id/m,
   );
   expect((await parse('key,value,note\na,1,x\nb,2,\n')).report).toMatch(
-    /^2 entries without their column note/m,
+    /^2 entries with the unknown column note/m,
   );
   const redis = await parse(
     'SET a 1 EX 600\nSET b 2\nEXPIREAT b 4102444800\nHSET h f v\nRPUSH l 1 2\nDEL l\n',
   );
   expect(redis.listing).toBe('a\t1\nb\t2\n');
-  expect(redis.report).toContain('1 keys not imported, with a hash as the value\n');
+  expect(redis.report).toContain('1 keys skipped because the value is a hash\n');
   const expired = await parse('{"key":"a","value":"1","expiresAt":1600000000000}\n');
-  expect(expired.report).toBe('1 entries had expired already\n');
+  expect(expired.report).toBe('1 entries had already expired\n');
 });
 
 test('expiry times of other stores are kept', async () => {

@@ -22,48 +22,53 @@ test('no single member of a line changes the entry, unless the line is one of an
       expect(listing, line).toBe('a\ttrue\n');
       const isCloudflare = name === 'expiration_ttl' && content === 3600;
       const isStamp = name === 'timestamp' && (content === null || typeof content === 'number');
-      const note = isStamp ? '$' : `1 entries without their member ${name}, `;
+      const note = isStamp ? '$' : `1 entries with the unknown field ${name}, `;
       expect(report, line).toMatch(isCloudflare ? /^read as cloudflare/ : new RegExp(`^${note}`));
     }
   }
 });
 
 test.for<[content: string, options: Options, listing: string, said: RegExp]>([
-  ['{"key":"a","value":"1","expiration":3600}', {}, 'a\t1\n', /member expiration, .*--from cloudflare/],
-  ['{"key":"a","value":"1","expiration":1600000000}', {}, 'a\t1\n', /member expiration/],
-  ['{"key":"a","value":"1","ttl":3600}', {}, 'a\t1\n', /member ttl, .*only expiresAt/],
-  ['{"key":"a","value":"MQ==","flags":0}', {}, 'a\tMQ==\n', /member flags, .*--from consul/],
-  ['{"key":"a","flags":0,"value":"true"}', {}, 'a\ttrue\n', /member flags/],
-  ['[{"key":"a","value":"true","flags":0}]', {}, 'a\ttrue\n', /member flags/],
+  ['{"key":"a","value":"1","expiration":3600}', {}, 'a\t1\n', /field expiration, .*--from cloudflare/],
+  ['{"key":"a","value":"1","expiration":1600000000}', {}, 'a\t1\n', /field expiration/],
+  ['{"key":"a","value":"1","ttl":3600}', {}, 'a\t1\n', /field ttl, .*use expiresAt/],
+  ['{"key":"a","value":"MQ==","flags":0}', {}, 'a\tMQ==\n', /field flags, .*--from consul/],
+  ['{"key":"a","flags":0,"value":"true"}', {}, 'a\ttrue\n', /field flags/],
+  ['[{"key":"a","value":"true","flags":0}]', {}, 'a\ttrue\n', /field flags/],
   ['[{"key":"a","flags":0,"value":"MQ=="}]', {}, 'a\t1\n', /^read as consul/],
-  ['[{"key":"a","flags":0,"value":"MQ=="}]', { form: 'json' }, 'a\tMQ==\n', /^1 .* member flags/],
+  ['[{"key":"a","flags":0,"value":"MQ=="}]', { form: 'json' }, 'a\tMQ==\n', /^1 .* field flags/],
   ['{"header":{"revision":1}}', {}, '', /^read as etcd.*\n$/],
-  ['{"header":{"revision":1},"kvs":[],"more":true}', {}, '', /only a part of its keys/],
-  ['{"header":{"revision":1}}', { form: 'json', keepsJson: true }, 'header\t{"revision":1}\n', /one object/],
-  ['{"header":{"title":"S"},"b":"2"}', { keepsJson: true }, 'header\t{"title":"S"}\nb\t2\n', /one object/],
-  ['{"key":"a","value":"1","encoding":null}', {}, 'a\t1\n', /^$/],
-  ['{"key":"a\\ud83d","value":"\\ud83d"}', {}, 'a\uFFFD\t\uFFFD\n', /1 entries with half of an emoji/],
-  ['# one\n{"key":"a","value":"1"}\n// two', {}, 'a\t1\n', /2 lines left out as comments/],
-  ['# one\nSET a 1\n', {}, 'a\t1\n', /^read as redis[^]*1 lines left out as comments/],
-  ['[{"Key":"a","Value":"1"}]', {}, 'a\t1\n', /^$/],
-  ['[{"id":7,"n":1.50}]', { key: 'id' }, '7\t{"id":7,"n":1.50}\n', /^read as records/],
-  ['[{"id":"1","name":"Ada","x":1}]', { key: 'id', value: 'name' }, '1\tAda\n', /member x/],
-  ['[{"key":"a","name":"Ada"}]', {}, 'a\t{"key":"a","name":"Ada"}\n', /^read as records/],
-  ['ID;Name;\n1;Ada;\n', { key: 'id' }, '1\t{"ID":"1","Name":"Ada"}\n', /^read as records/],
+  ['{"header":{"revision":1},"kvs":[],"more":true}', {}, '', /only part of the keys/],
   [
-    'id,value\n1,a\n2,b\n1,c\n',
-    { key: 'id' },
-    '1\ta\n2\tb\n1\tc\n',
-    /^1 entries with the same key as an earlier one/,
+    '{"header":{"revision":1}}',
+    { form: 'json', keepsJson: true },
+    'header\t{"revision":1}\n',
+    /a single object/,
   ],
+  [
+    '{"header":{"title":"S"},"b":"2"}',
+    { keepsJson: true },
+    'header\t{"title":"S"}\nb\t2\n',
+    /a single object/,
+  ],
+  ['{"key":"a","value":"1","encoding":null}', {}, 'a\t1\n', /^$/],
+  ['{"key":"a\\ud83d","value":"\\ud83d"}', {}, 'a\uFFFD\t\uFFFD\n', /1 entries with an unpaired surrogate/],
+  ['# one\n{"key":"a","value":"1"}\n// two', {}, 'a\t1\n', /2 lines skipped as comments/],
+  ['# one\nSET a 1\n', {}, 'a\t1\n', /^read as redis[^]*1 lines skipped as comments/],
+  ['[{"Key":"a","Value":"1"}]', {}, 'a\t1\n', /^$/],
+  ['[{"id":7,"n":1.50}]', { key: 'id' }, '7\t{"id":7,"n":1.50}\n', /^read as whole records/],
+  ['[{"id":"1","name":"Ada","x":1}]', { key: 'id', value: 'name' }, '1\tAda\n', /field x/],
+  ['[{"key":"a","name":"Ada"}]', {}, 'a\t{"key":"a","name":"Ada"}\n', /^read as whole records/],
+  ['ID;Name;\n1;Ada;\n', { key: 'id' }, '1\t{"ID":"1","Name":"Ada"}\n', /^read as whole records/],
+  ['id,value\n1,a\n2,b\n1,c\n', { key: 'id' }, '1\ta\n2\tb\n1\tc\n', /^1 entries with a duplicate key/],
   [
     '[{"key":"a","flags":7,"value":"MQ==","namespace":"x"},{"key":"a","flags":0,"value":"Mg==","namespace":"y"}]',
     {},
     'a\t1\na\t2\n',
-    /1 entries without their member flags.*\n2 entries without their member namespace.*\n1 entries with the same key/,
+    /1 entries with the unknown field flags.*\n2 entries with the unknown field namespace.*\n1 entries with a duplicate key/,
   ],
   ['[{"key":"a","flags":0,"value":"MQ==","namespace":"default"}]', {}, 'a\t1\n', /^read as consul.*\n$/],
-  ['{"key":"a","value":"1","expiresAt":"2020-01-01"}', {}, 'a\t1\n', /^1 entries had expired/],
+  ['{"key":"a","value":"1","expiresAt":"2020-01-01"}', {}, 'a\t1\n', /^1 entries had already expired/],
   ['id,value\n1,Ada\n', { key: 'id' }, '1\tAda\n', /^$/],
   ['key,value,timestamp,ttl\na,1,2024-05-01 10:00,60\n', {}, 'a\t1\n', /column ttl[^]*column timestamp/],
   ['Title,\nkey,value,\na,1,x\n,,\n', {}, 'a\t1\n', /1 rows above[^]*column #3[^]*1 rows without content/],
@@ -73,21 +78,21 @@ test.for<[content: string, options: Options, listing: string, said: RegExp]>([
 });
 
 test.for<[content: Uint8Array | string, options: Options, said: RegExp]>([
-  ['[{"id":"1","name":"Ada"}]', {}, /with --key/],
-  ['{"id":"1"}\n{"id":"2"}\n', {}, /with --key/],
-  [Buffer.from('81a16269646131', 'hex'), {}, /with --key/],
-  ['id,name\n1,Ada\n', {}, /with --key/],
-  ['id,name\n1,Ada\n', { key: 'number' }, /a header with number/],
-  ['{"key":"a","encoding":"utf8"}', {}, /value to be there/],
-  ['{"key":"a","value":"1"}\n{"key":"b","name":"2"}', {}, /value to be there at line 2/],
-  ['{"key":"a","value":"1","version":0}', { keepsVersions: true }, /version to be a whole number/],
+  ['[{"id":"1","name":"Ada"}]', {}, /use --key/],
+  ['{"id":"1"}\n{"id":"2"}\n', {}, /use --key/],
+  [Buffer.from('81a16269646131', 'hex'), {}, /use --key/],
+  ['id,name\n1,Ada\n', {}, /use --key/],
+  ['id,name\n1,Ada\n', { key: 'number' }, /no CSV header with a column "number"/],
+  ['{"key":"a","encoding":"utf8"}', {}, /the field "value" is missing/],
+  ['{"key":"a","value":"1"}\n{"key":"b","name":"2"}', {}, /line 2: the field "value" is missing/],
+  ['{"key":"a","value":"1","version":0}', { keepsVersions: true }, /version must be an integer/],
   [
     '[{"key":"a","flags":0,"value":"MQ=="},{"key":"b","flags":0,"value":"?"}]',
     {},
     /--from consul or --from json/,
   ],
   ['[{"key":"a","value":"MQ==","base64":true,"expiration":"N/A"}]', {}, /--from cloudflare or --from json/],
-  ['SET a 1\n', { key: 'id' }, /not for the form redis/],
+  ['SET a 1\n', { key: 'id' }, /not to the redis format/],
   [
     `${'{"key":"a","flags":0,"value":"MQ=="}\n'.repeat(100)}{"key":"b","value":"text"}`,
     {},
@@ -95,6 +100,27 @@ test.for<[content: Uint8Array | string, options: Options, said: RegExp]>([
   ],
 ])('refusal %#', async ([content, options, said]) => {
   expect((await parseMalformed(content, options)).report).toMatch(said);
+});
+
+test.for<[content: string, options: Options, error: string]>([
+  ['key\na\nb\n', {}, 'row 1: the column "value" is missing'],
+  ['Title\r\n"KEY"\r\na\r\n', {}, 'row 2: the column "value" is missing'],
+  ['key\na\n', { form: 'csv' }, 'row 1: the column "value" is missing'],
+  ['key,expiresAt\na,2100-01-31\n', {}, 'row 2: the column "value" is missing'],
+  ['id\n1\n', { key: 'id' }, 'row 1: the column "value" is missing'],
+  ['key;name\na;1\n', { value: 'title' }, 'row 1: the column "title" is missing'],
+  ['value\n1\n', {}, 'row 1: the column "key" is missing'],
+  ['id|value\na|1\n', {}, 'row 1: the column "key" is missing'],
+  ['key,value\na\n', {}, 'row 2: the row has fewer cells than the header'],
+  ['id\tname\na\t1\n', {}, 'no CSV header'],
+  ['Title\n\nid,name\na,1\n', {}, 'no CSV header'],
+  ['/a,1\n/b,2\n', {}, 'no CSV header'],
+  ['<?xml version="1.0"?>\n<a/>', {}, 'cannot import XML'],
+  ['# settings\nA=1\n', {}, 'line 1: unrecognised file format'],
+  ['\u0089PNG\0,\n\0,', {}, 'line 1: unrecognised file format'],
+  ['# one\n{"key":}\n', {}, 'line 2: invalid JSON'],
+])('the error for %j with %j names the cause', async ([content, options, error]) => {
+  expect((await parseMalformed(content, options)).report).toContain(error);
 });
 
 const [PAST, FUTURE] = [1_600_000_000, 9_000_000_000];
@@ -115,7 +141,7 @@ test.for<[name: string, before: object[], stored: number]>([
     const entries = [...before, { key: 'z', value: 'aGk=', base64: true, expiration: FUTURE, note: 'x' }];
     for (const content of [linesOf(entries), JSON.stringify(entries)]) {
       const parsed = await parse(content);
-      expect(parsed.report).toMatch(/^read as cloudflare[^]*member note/);
+      expect(parsed.report).toMatch(/^read as cloudflare[^]*field note/);
       expect(parsed.entries).toHaveLength(stored + 1);
       expect(parsed.entries.at(-1)).toMatchObject({
         key: Buffer.from('z'),

@@ -40,8 +40,9 @@ const OTHER_COMMANDS = ['inspect', 'salvage', 'restore', 'user', 'apikey', 'comp
 const COMMANDS = [...STORE_COMMANDS, ...OTHER_COMMANDS];
 /** As the program lists them. */
 const NAMES =
-  'put, get, delete, has, list, scan, keys, count, watch, console, collection, queue, import, export, bench, stats, segments, space, inspect, ' +
-  'compact, checkpoint, check, salvage, backup, backups, restore, upgrade, tier, cluster, unlock, reset-clock, list-users, user, apikey, rewrap, ' +
+  'put, get, delete, has, list, scan, keys, count, watch, console, collection, queue, import, export, backup, backups, restore, ' +
+  'stats, segments, space, inspect, bench, compact, checkpoint, upgrade, tier, cluster, check, salvage, unlock, reset-clock, ' +
+  'user, list-users, apikey, rewrap, ' +
   'shell, completion';
 const GROUPS = [
   ['inspect', 'manifest, segment, record, checkpoint, index'],
@@ -63,6 +64,13 @@ test('help names every command and every exit code', async () => {
     expect(stdout).toMatch(new RegExp(`^ {2}${number} {2}\\w`, 'm'));
   expect(stdout).toContain('Example:\n  htkvctl put --data-dir ./kv-data greeting hello\n');
   for (const words of [['-h'], ['help']]) expect((await runCommand(words)).stdout).toBe(stdout);
+});
+
+test('help groups the commands by task, in one list without blank lines', async () => {
+  const { stdout } = await runCommand(['--help']);
+  const list = stdout.split('\n\n').find((block) => block.startsWith('Commands:\n'))!;
+  expect(list.match(/(?<=^ {2})[a-z-]+/gm)?.join(', ')).toBe(`${NAMES}, help`);
+  expect(list).toMatch(/^Repair:\n {2}check /m);
 });
 
 test.for(COMMANDS)('help for %s has an example of it, and each option stands there', async (command) => {
@@ -88,7 +96,7 @@ test.for(GROUPS)('%s has commands of its own, each with an example', async ([gro
   for (const words of [[group], [group, 'help', 'nothing'], ['help', group, 'nothing']]) {
     const { code, stdout, stderr } = await runCommand(words);
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
-    expect(stderr).toBe(`error: expected one of the commands ${names} (CLI_USAGE)\n`);
+    expect(stderr).toBe(`error: missing or unknown command; choose one of ${names} (CLI_USAGE)\n`);
   }
 });
 
@@ -119,14 +127,14 @@ test('the words of other stores and shells are understood', async () => {
 
 describe('a wrong command line is one line with exit code 2', () => {
   test.for<{ words: string[]; line: RegExp }>([
-    { words: ['help', 'nothing'], line: new RegExp(`expected one of the commands ${NAMES} `) },
-    { words: ['help', 'get', 'record'], line: /get has no commands of its own/ },
+    { words: ['help', 'nothing'], line: new RegExp(`missing or unknown command; choose one of ${NAMES} `) },
+    { words: ['help', 'get', 'record'], line: /get has no subcommands/ },
     { words: ['compress'], line: /unknown command 'compress'/ },
     { words: ['dump'], line: /unknown command 'dump' \(Did you mean export\?\)/ },
     { words: ['users'], line: /unknown command 'users' \(Did you mean user list\?\)/ },
     { words: ['import', 'a', 'b'], line: /too many arguments for 'import'/ },
-    { words: ['delete'], line: /missing required argument 'key', or --prefix/ },
-    { words: ['delete', 'key', '--prefix', 'k'], line: /expected KEY or a range of keys, got both/ },
+    { words: ['delete'], line: /missing required argument 'key'; to delete a range, pass --prefix/ },
+    { words: ['delete', 'key', '--prefix', 'k'], line: /KEY cannot be used with --prefix or range bounds/ },
     { words: ['lst'], line: /unknown command 'lst' \(Did you mean list\?\)/ },
     { words: ['get'], line: /missing required argument 'key'/ },
     { words: ['put', 'key'], line: /missing required argument 'value'/ },
@@ -140,10 +148,13 @@ describe('a wrong command line is one line with exit code 2', () => {
     { words: ['list', '--hex', '--base64'], line: /'--hex' cannot be used with option '--base64'/ },
     { words: ['segments', '--table', '--plain'], line: /'--table' cannot be used with option '--plain'/ },
     { words: ['segments', '--plain', '--json'], line: /'--plain' cannot be used with option '--json'/ },
-    { words: ['get', 'key'], line: /expected a data directory: --data-dir DIR, or HTKV_DATA_DIR/ },
-    { words: ['get', '-d', '', 'key'], line: /expected the path of a data directory/ },
-    { words: ['get', '-d', 'a\0b', 'key'], line: /expected the path of a data directory/ },
-    { words: ['-d', 'one', 'get', '-d', 'two', 'key'], line: /expected one data directory, got two/ },
+    { words: ['get', 'key'], line: /a data directory is required; pass --data-dir DIR or set HTKV_DATA_DIR/ },
+    { words: ['get', '-d', '', 'key'], line: /the data directory path is empty or invalid/ },
+    { words: ['get', '-d', 'a\0b', 'key'], line: /the data directory path is empty or invalid/ },
+    {
+      words: ['-d', 'one', 'get', '-d', 'two', 'key'],
+      line: /two different data directories were given; pass only one/,
+    },
   ])('$line', async ({ words, line }) => {
     const { code, stdout, stderr } = await runCommand(words);
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });

@@ -77,14 +77,12 @@ test('zsh and fish get every command and option', async () => {
   expect(zsh).toMatch(/^#compdef htkvctl\n/);
   // Otherwise the first Tab of a shell would only define the function.
   expect(zsh).toContain('then _htkvctl "$@"; else compdef _htkvctl htkvctl; fi\n');
-  expect(zsh).toContain(`    'salvage:save what is left of a damaged store'\n`);
+  expect(zsh).toContain(`    'salvage:copy readable data from a damaged store to a new one'\n`);
   expect(zsh).toMatch(/^_htkvctl_apikey_create\(\) \{$/m);
-  expect(zsh).toContain(`'--scope[what the key may do; may be repeated]:value: ' \\`);
-  expect(zsh).toContain(
-    `'(--data-dir -d)-d[directory of the store; HTKV_DATA_DIR unless given]:value:_files -/' \\`,
-  );
+  expect(zsh).toContain(`'--scope[scope to grant (repeatable)]:value: ' \\`);
+  expect(zsh).toContain(`'(--data-dir -d)-d[store directory (default\\: HTKV_DATA_DIR)]:value:_files -/' \\`);
   if (isInstalled('zsh')) execFileSync('zsh', ['-n'], { input: zsh });
-  expect(fish).toContain(`complete -c htkvctl -n '__htkvctl_at' -a salvage -d 'save what is left`);
+  expect(fish).toContain(`complete -c htkvctl -n '__htkvctl_at' -a salvage -d 'copy readable data`);
   expect(fish).toMatch(/^complete -c htkvctl -n '__htkvctl_at apikey create' -l scope -x -d /m);
 });
 

@@ -47,10 +47,10 @@ test('the default path is in the configuration directory, and may be missing', a
 });
 
 test.for<{ content: string; says: RegExp }>([
-  { content: '{', says: /to hold JSON \(CLI_USAGE\)/ },
-  { content: '[]', says: /to hold an object \(CLI_USAGE\)/ },
-  { content: '{"datadir":"x"}', says: /to have the members dataDir, .* only \(CLI_USAGE\)/ },
-  { content: '{"quiet":"yes"}', says: /expected quiet in .* to be a boolean \(CLI_USAGE\)/ },
+  { content: '{', says: /is not valid JSON \(CLI_USAGE\)/ },
+  { content: '[]', says: /must contain a JSON object \(CLI_USAGE\)/ },
+  { content: '{"datadir":"x"}', says: /unknown setting; valid settings are dataDir, .* \(CLI_USAGE\)/ },
+  { content: '{"quiet":"yes"}', says: /quiet in .* must be a boolean \(CLI_USAGE\)/ },
 ])('$content is refused', async ({ content, says }) => {
   const completed = await runCommand(['--help'], { env: configOf(content) });
   expect(completed).toMatchObject({ code: 2, stdout: '' });

@@ -13,7 +13,7 @@ import { runCommand } from './captured-io.ts';
 import { contents } from './damaged-store.ts';
 import { storeOf } from './store-of.ts';
 
-const INTERRUPTED = 'error: interrupted; nothing is half done (CLI_INTERRUPTED)\n';
+const INTERRUPTED = 'error: interrupted; the command stopped cleanly (CLI_INTERRUPTED)\n';
 
 test.for<{ words: string[]; leaves: string[] }>([
   { words: ['export', '-d', 'STORE', '-o', 'NEW/file'], leaves: ['file'] },

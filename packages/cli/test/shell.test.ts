@@ -38,7 +38,7 @@ test.for<[line: string, words: string[]]>([
 });
 
 test.for([`'open`, `"open`, `a "b' c`])('%s is refused', (line) => {
-  expect(() => splitWords(line)).toThrow('expected the quote to be closed');
+  expect(() => splitWords(line)).toThrow('missing closing quote');
 });
 
 test.for(['linux', 'win32'] as const)('on %s, a quoted word is one word again', (platform) => {

@@ -27,7 +27,7 @@ export interface VariableSource {
   readonly wrong: (name: string, expected: string, text: string) => Error;
 }
 
-const TEXT: Syntax = { placeholder: 'text', expected: 'a text', parse: (text) => text };
+const TEXT: Syntax = { placeholder: 'text', expected: 'a string', parse: (text) => text };
 const URL_TEXT: Syntax = {
   placeholder: 'url',
   expected: 'a URL such as https://s3.example.com',
@@ -41,24 +41,30 @@ const NAME: Syntax = {
 
 export const S3_VARIABLES: readonly Variable<keyof S3Options>[] = (
   [
-    ['bucket', 'S3_BUCKET', 'bucket', NAME, 'name of the bucket'],
-    ['endpoint', 'S3_ENDPOINT', 'bucket', URL_TEXT, 'URL of the object store; AWS unless given'],
-    ['region', 'S3_REGION', 'bucket', TEXT, 'region of the bucket; us-east-1 unless given'],
-    ['prefix', 'S3_PREFIX', 'bucket', TEXT, 'what the names of all objects begin with'],
+    ['bucket', 'S3_BUCKET', 'bucket', NAME, 'bucket name'],
+    ['endpoint', 'S3_ENDPOINT', 'bucket', URL_TEXT, 'S3 endpoint URL; default: AWS'],
+    ['region', 'S3_REGION', 'bucket', TEXT, 'bucket region; default: us-east-1'],
+    ['prefix', 'S3_PREFIX', 'bucket', TEXT, 'object name prefix'],
     [
       'credentials',
       'S3_CREDENTIALS',
       'bucket',
       oneOf(['default-chain']),
-      'let the SDK of AWS find a role or profile',
+      'use an AWS role or profile instead of access keys',
     ],
-    ['addressing', 'S3_ADDRESSING', 'bucket', oneOf(ADDRESSINGS), 'where a URL names the bucket'],
+    [
+      'addressing',
+      'S3_ADDRESSING',
+      'bucket',
+      oneOf(ADDRESSINGS),
+      'whether the bucket name goes in the URL path or host name',
+    ],
     [
       'conditionalWrites',
       'S3_CONDITIONAL_WRITES',
       'jobs',
       oneOf([true, false]),
-      'false if If-None-Match is refused',
+      'set to false if the service rejects If-None-Match',
     ],
     ['encryption', 'S3_ENCRYPTION', 'jobs', oneOf(ENCRYPTIONS), 'server-side encryption of uploads'],
     ['kmsKeyId', 'S3_KMS_KEY_ID', 'jobs', TEXT, 'KMS key that encrypts uploads'],

@@ -34,7 +34,7 @@ test.runIf(NATS_SERVER !== undefined)(
     await storeAt(plain).putMany(entries('before'));
     const before = await contentAt(plain);
     expect((await htkvctl(['cluster', 'status', '--url', plain.url], { env })).stderr).toContain(
-      'is no node of a cluster',
+      'is not a cluster node',
     );
     await plain.stop();
 
@@ -65,7 +65,7 @@ test.runIf(NATS_SERVER !== undefined)(
       const partial = await htkvctl([...words, '--data-dir', nodes.path('a')]);
       expect(partial).toMatchObject({
         code: 2,
-        stderr: expect.stringContaining('values that other nodes keep'),
+        stderr: expect.stringContaining('some values are on other nodes'),
       });
     }
     const alone = await htkvctl(['cluster', 'leave', '--yes', nodes.path('a')]);

@@ -76,10 +76,10 @@ describe('a server without API keys', () => {
     expect(await at(['import'], lines.join(''))).toEqual(done('', '25000 entries imported\n'));
     expect(server.engine.getString('x:24999')).toBe('24999');
     expect(await at(['import', '--existing', 'keep'], lines[0])).toEqual(
-      done('', '0 entries imported; 1 stay as they are in the store\n'),
+      done('', '0 entries imported; 1 already in the store and left unchanged\n'),
     );
     expect(await at(['import', '--dry-run'], `${lines[0]}{"key":"new","value":""}\n`)).toEqual(
-      done('', '2 entries to import; 1 of them have keys that are in the store\n'),
+      done('', '2 entries to import; 1 of them already in the store\n'),
     );
     const path = join(directory, 'x.jsonl');
     const { version, timestamp } = server.engine.getEntry('x:1')!;
@@ -115,8 +115,7 @@ describe('a server without API keys', () => {
     expect(await at(['shell'], lines)).toEqual({
       code: 2,
       stdout: '1\n1',
-      stderr:
-        'error: this command needs the directory of the store: expected --data-dir, got --url (CLI_USAGE)\n',
+      stderr: 'error: this command requires --data-dir and cannot be used with --url (CLI_USAGE)\n',
     });
   });
 });
@@ -162,7 +161,9 @@ test('a running server is compacted, and backed up', async () => {
   });
   expect(JSON.parse((await at('checkpoint', '--json')).stdout)).toMatchObject({ keys: 1 });
   expect(await at('tier', 'migrate')).toEqual(done('0 values moved\n'));
-  expect((await at('tier', 'migrate', '--older-than', '1h')).stderr).toContain('the server has its own');
+  expect((await at('tier', 'migrate', '--older-than', '1h')).stderr).toContain(
+    'the server uses its own settings',
+  );
   const file = join(directory, 'store.backup');
   expect(JSON.parse((await at('backup', '--json', file)).stdout)).toMatchObject({ entries: 1 });
   const restored = join(directory, 'restored');
@@ -239,7 +240,7 @@ test('an export says that it leaves namespaces out, of a server and of its direc
     ['-d', dataDir],
   ]) {
     expect(await htkvctl(['export', ...place])).toEqual(
-      done('', '1 namespace left out; backup saves those, too\n'),
+      done('', '1 namespace not exported; use backup to include namespaces\n'),
     );
   }
 });

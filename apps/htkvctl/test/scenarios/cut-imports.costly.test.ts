@@ -48,7 +48,7 @@ test.runIf(has('signals'))(
     const done = Number(
       /^(\d+) entries of the file are on disk: continue with --skip \1$/m.exec(await said)?.[1],
     );
-    expect(await said).toMatch(/^error: interrupted; nothing is half done \(CLI_INTERRUPTED\)$/m);
+    expect(await said).toMatch(/^error: interrupted; the command stopped cleanly \(CLI_INTERRUPTED\)$/m);
     expect(done).toBeGreaterThanOrEqual(2048);
     expect(await count(dataDir)).toBe(done);
 

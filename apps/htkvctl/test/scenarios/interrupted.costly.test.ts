@@ -44,7 +44,7 @@ async function interrupt(words: readonly string[], directory: string, pattern: R
   const env = { NODE_OPTIONS: `--disable-warning=ExperimentalWarning --import=${sender.href}` };
   expect(await runBinary(words, { env })).toMatchObject({
     code: 130,
-    stderr: 'error: interrupted; nothing is half done (CLI_INTERRUPTED)\n',
+    stderr: 'error: interrupted; the command stopped cleanly (CLI_INTERRUPTED)\n',
   });
 }
 

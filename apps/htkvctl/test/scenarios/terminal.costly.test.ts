@@ -24,9 +24,9 @@ test.runIf(has('unix tools'))(
   async () => {
     const dataDir = join(freshDirectory(), 'kv-data');
     const add = new Terminal(['user', 'add', '-d', dataDir, 'alice'], KEY);
-    await add.shows(/the password/);
+    await add.shows(/password/);
     add.type('hush hush 1\r');
-    await add.shows(/once more/);
+    await add.shows(/repeat password/);
     add.type('hush hush 1\r');
     expect(await add.exitCode()).toBe(0);
     expect(add.screen).toMatch(/^usr-[0-9a-f]{16}$/m);
@@ -38,12 +38,12 @@ test.runIf(has('unix tools'))(
     expect(passwd).toMatchObject({ code: 0, stdout: '' });
 
     const keep = new Terminal(['user', 'delete', '-d', dataDir, 'alice'], KEY);
-    await keep.shows(/Delete this user with all API keys\?[^]*Yes[^]*No/);
+    await keep.shows(/Delete this user and their API keys\?[^]*Yes[^]*No/);
     keep.type('\r');
     expect(await keep.exitCode()).toBe(1);
-    expect(keep.screen).toMatch(/error: not confirmed; nothing was done \(CLI_DECLINED\)/);
+    expect(keep.screen).toMatch(/error: cancelled; nothing was changed \(CLI_DECLINED\)/);
     const remove = new Terminal(['user', 'delete', '-d', dataDir, 'alice'], KEY);
-    await remove.shows(/Delete this user with all API keys\?[^]*Yes[^]*No/);
+    await remove.shows(/Delete this user and their API keys\?[^]*Yes[^]*No/);
     remove.type('y');
     expect(await remove.exitCode()).toBe(0);
     expect(await runBinary(['list-users', dataDir])).toMatchObject({

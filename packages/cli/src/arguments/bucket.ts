@@ -23,8 +23,9 @@ export type Bucket = S3Options & TierSettings;
 export type BucketUse = 'read' | 'write';
 
 export const BUCKET_HELP: string =
-  'Each option of the bucket has a variable, which its help names. Credentials come from AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY ' +
-  'and AWS_SESSION_TOKEN, unless --credentials is given. The package @aws-sdk/client-s3 has to be installed.';
+  'Each bucket option can also be set with the environment variable shown in its help. ' +
+  'Credentials are read from AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, or ' +
+  'chosen with --credentials. Requires the package @aws-sdk/client-s3.';
 
 export function addBucketOptions(command: Command, use: BucketUse = 'read'): Command {
   for (const variable of variablesFor(use)) command.addOption(optionOf(variable));
@@ -58,12 +59,14 @@ export function findTier(env: Io['env'], command: Command): Bucket | undefined {
 /** How to reach the bucket of a continuous backup. Throws `CLI_USAGE`. */
 export function findAccess(env: Io['env'], command: Command): BucketSettings {
   const access = accessFrom(variablesOf(env, command));
-  if (access === undefined) throw usage(`expected ${NO_CREDENTIALS}`);
+  if (access === undefined) throw usage(`S3 credentials are missing; set ${NO_CREDENTIALS}`);
   return access;
 }
 
 export function noBucket(): Error {
-  return usage(`expected --bucket or ${NO_BUCKET}`);
+  return usage(
+    `the bucket or its credentials are missing; set ${NO_BUCKET} (--bucket can replace S3_BUCKET)`,
+  );
 }
 
 /** Runs `use` on `engine` with access to its offloaded values. Automatic moves are off. */
@@ -94,7 +97,7 @@ function variablesOf(
     env,
     flag: (variable) =>
       command === undefined || variable.option === withoutFlag ? undefined : flagText(command, variable),
-    wrong: (name, expected) => usage(`expected ${name} to be ${expected}`),
+    wrong: (name, expected) => usage(`${name} must be ${expected}`),
   };
 }
 

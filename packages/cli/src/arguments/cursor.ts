@@ -18,7 +18,7 @@ export function cursorOf(key: Uint8Array): string {
 export function cursorKey(cursor: string): Uint8Array {
   const key = FORM.test(cursor) ? Buffer.from(cursor.slice(1), 'base64url') : undefined;
   if (key === undefined || key.length > KEY_BYTES_MAX || cursorOf(key) !== cursor) {
-    throw usage('expected the cursor that an earlier command printed');
+    throw usage('invalid --cursor; pass a cursor printed by htkvctl scan');
   }
   return key;
 }

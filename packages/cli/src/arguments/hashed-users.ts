@@ -13,7 +13,7 @@ export interface HashedUser {
 /** The users of a file; empty lines and comments are left out. Throws `CLI_INPUT` for bytes that are no text. */
 export function hashedUsers(content: Uint8Array): HashedUser[] {
   const all = decodeTextFile(content);
-  if (all === undefined) throw malformedInput('the file with users', 'text in UTF-8');
+  if (all === undefined) throw malformedInput('the user file', 'invalid UTF-8; save the file as UTF-8');
   return all
     .split(/\r\n|\n|\r/)
     .map((text, index) => ({ text: text.trim(), line: index + 1 }))

@@ -12,5 +12,5 @@ export function keyArgument(
 ): Uint8Array {
   const key = decodeText(text, encoding, what);
   if (key.length <= KEY_BYTES_MAX) return key;
-  throw usage(`expected ${what} of at most ${KEY_BYTES_MAX} bytes, got ${key.length}`);
+  throw usage(`${what} must be at most ${KEY_BYTES_MAX} bytes long, received ${key.length}`);
 }

@@ -10,13 +10,16 @@ import { pathOf } from '../terminal/file-argument.ts';
 import type { Io } from '../terminal/io.ts';
 
 export function masterKeyOption(): Option {
-  return new Option('--master-key-file <file>', 'file with the master key; HTKV_MASTER_KEY unless given');
+  return new Option(
+    '--master-key-file <file>',
+    'read the master key from FILE (default: the key in HTKV_MASTER_KEY)',
+  );
 }
 
 export function oldMasterKeyOption(): Option {
   return new Option(
     '--old-master-key-file <file>',
-    'file with an earlier master key; may be repeated',
+    'read a previous master key from FILE (repeatable)',
   ).argParser((path, before: readonly string[] | undefined) => [...(before ?? []), path]);
 }
 
@@ -24,7 +27,7 @@ export function oldMasterKeyOption(): Option {
 export function readMasterKey(command: Command, context: CommandContext): Uint8Array {
   const key = findMasterKey(command, context);
   if (key !== undefined) return key;
-  throw usage('expected the master key: --master-key-file FILE, or HTKV_MASTER_KEY in the environment');
+  throw usage('the master key is required; pass --master-key-file FILE or set HTKV_MASTER_KEY');
 }
 
 /** The master key with the earlier ones, which are also taken from `HTKV_OLD_MASTER_KEY`; undefined if none is given. Throws as {@link readMasterKey} does. */
@@ -53,13 +56,13 @@ export function readKeyFile(path: string, { env }: Io): Uint8Array {
   try {
     bytes = readFileSync(pathOf(path, env));
   } catch (error) {
-    throw inputFailure('cannot read the file with the master key', error);
+    throw inputFailure('cannot read the master key file', error);
   }
-  return keyOf(bytes, 'the file');
+  return keyOf(bytes, 'the master key file');
 }
 
 function keyOf(source: Uint8Array | string, name: string): Uint8Array {
   const key = parseMasterKey(source);
   if (key !== undefined) return key;
-  throw usage(`expected ${name} to hold a key of 32 bytes, in hexadecimal digits or base64`);
+  throw usage(`${name} must contain a 32-byte key in hex or base64`);
 }

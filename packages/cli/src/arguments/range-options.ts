@@ -22,18 +22,18 @@ export interface BoundOptions {
 export function addBoundOptions(command: Command): Command {
   return command
     .option('-p, --prefix <prefix>', 'only keys that begin with PREFIX')
-    .option('--gte <key>', 'only KEY and keys after it')
-    .option('--gt <key>', 'only keys after KEY')
-    .option('--lte <key>', 'only KEY and keys before it')
-    .option('--lt <key>', 'only keys before KEY');
+    .option('--gte <key>', 'only keys greater than or equal to KEY')
+    .option('--gt <key>', 'only keys greater than KEY')
+    .option('--lte <key>', 'only keys less than or equal to KEY')
+    .option('--lt <key>', 'only keys less than KEY');
 }
 
 /** Adds the bounds, a direction, a limit and a start position. */
 export function addRangeOptions(command: Command): Command {
   return addBoundOptions(command)
-    .option('-r, --reverse', 'from the last key to the first')
-    .option('-n, --limit <count>', 'at most so many', wholeNumber)
-    .addOption(new Option('--cursor <cursor>', 'continue after the cursor that an earlier command printed'));
+    .option('-r, --reverse', 'use descending key order')
+    .option('-n, --limit <count>', 'stop after COUNT keys', wholeNumber)
+    .addOption(new Option('--cursor <cursor>', 'continue from a cursor printed by scan'));
 }
 
 /** The range that the options select. Throws `CLI_USAGE`. */
@@ -52,20 +52,20 @@ export function rangeOf(options: BoundOptions, encoding: ByteEncoding): RangeOpt
   };
   if (options.cursor === undefined) return range;
   const bound = reverse === true ? 'lt' : 'gt';
-  if (range[bound] !== undefined) throw usage(`expected --cursor or --${bound}, got both`);
+  if (range[bound] !== undefined) throw usage(`--cursor cannot be used with --${bound}`);
   return { ...range, [bound]: cursorKey(options.cursor) };
 }
 
 export function wholeNumber(text: string): number {
   const count = Number(text);
   if (/^\d+$/.test(text) && Number.isSafeInteger(count)) return count;
-  throw new InvalidArgumentError('Expected a whole number.');
+  throw new InvalidArgumentError('It must be a non-negative integer.');
 }
 
 export function positiveNumber(text: string): number {
   const count = wholeNumber(text);
   if (count > 0) return count;
-  throw new InvalidArgumentError('Expected a whole number from 1.');
+  throw new InvalidArgumentError('It must be a positive integer.');
 }
 
 /** Whether `key` satisfies the bounds and the prefix of a range from {@link rangeOf}. */

@@ -25,7 +25,9 @@ const UNIT_MS: Readonly<Record<string, number>> = {
 export function moment(text: string): number {
   const milliseconds = momentOf(text);
   if (milliseconds !== undefined) return milliseconds;
-  throw new InvalidArgumentError('Expected a date, a date and time with its zone, or milliseconds.');
+  throw new InvalidArgumentError(
+    'Use a date (2027-01-01), a time with a zone (2027-01-01T12:00:00Z) or Unix time in milliseconds.',
+  );
 }
 
 /** Parses a date, a date with time, or epoch milliseconds; `undefined` if `text` is none of them. */
@@ -60,7 +62,7 @@ export function duration(text: string): Duration {
   const match = /^(\d{1,15})(ms|s|m|h|d)?$/.exec(text);
   const milliseconds = match === null ? Number.NaN : Number(match[1]) * UNIT_MS[match[2] ?? 'ms']!;
   if (Number.isSafeInteger(milliseconds)) return { milliseconds, text };
-  throw new InvalidArgumentError('Expected a length of time, as 90s, 15m, 12h or 7d.');
+  throw new InvalidArgumentError('Use a duration such as 90s, 15m, 12h or 7d.');
 }
 
 /** Parses what {@link moment} does, and `90d` for 90 days from now. */
@@ -70,11 +72,11 @@ export function expiry(text: string): number {
 
 /** The option for the time between two readings of a store that is watched. */
 export function intervalOption(what: string): Option {
-  return new Option('--interval <time>', `${what}, as 500ms or 5s`)
+  return new Option('--interval <time>', `${what}, such as 500ms or 5s`)
     .argParser((text) => {
       const parsed = duration(text);
       if (parsed.milliseconds > 0) return parsed;
-      throw new InvalidArgumentError('Expected a length of time from 1ms.');
+      throw new InvalidArgumentError('It must be at least 1ms.');
     })
     .default({ milliseconds: 2000, text: '2s' } satisfies Duration, '2s');
 }
@@ -90,7 +92,10 @@ export async function millisecondsOf(
 ): Promise<number> {
   const { milliseconds, text } = given;
   if (/^\d+$/.test(text) && milliseconds > 0) {
-    await say(context, `${option} ${text} is ${text} milliseconds: write ${text}ms, or ${text}s for seconds`);
+    await say(
+      context,
+      `${option} ${text} has no unit and means ${text} milliseconds; write ${text}ms, or ${text}s for seconds`,
+    );
   }
   return milliseconds;
 }

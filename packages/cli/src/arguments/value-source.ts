@@ -32,8 +32,8 @@ export async function readValue(
   }
   if (!form.isLiteral && argument.startsWith('@')) {
     const path = argument.slice(1);
-    if (path === '') throw usage('expected the name of a file after @');
-    const failure = 'cannot read the file named after @; --literal takes VALUE as it stands';
+    if (path === '') throw usage('a file name is required after @; use --literal to store @ itself');
+    const failure = 'cannot read the file named after @; use --literal to store a value that begins with @';
     return collect(createReadStream(pathOf(path, env)), form.encoding, failure);
   }
   return decodeText(argument, form.encoding, 'VALUE');
@@ -46,8 +46,7 @@ async function collect(stream: InputStream, encoding: ByteEncoding, failure: str
   for await (const chunk of readable(stream, failure)) {
     const piece = decoder === undefined ? chunk : decoder.push(latin1(chunk));
     bytes += piece.length;
-    if (bytes > VALUE_BYTES_MAX)
-      throw usage(`expected a value of at most ${VALUE_BYTES_MAX} bytes, got more`);
+    if (bytes > VALUE_BYTES_MAX) throw usage(`the value exceeds the limit of ${VALUE_BYTES_MAX} bytes`);
     pieces.push(piece);
   }
   if (decoder !== undefined) pieces.push(decoder.end());

@@ -19,27 +19,27 @@ interface UpdateCommandOptions extends JsonOption {
 export const UPDATE_EXAMPLE = `htkvctl apikey update --data-dir ./kv-data --master-key-file master.key --scope read:orders/ key-0123456789abcdef`;
 /** For the help of each command that takes scopes. */
 export const SCOPE_HELP: string =
-  'The scopes read, write and admin say what it may do in a store that is served; read:orders/ is for the keys with that prefix, ' +
-  'write@shop for a namespace.';
+  'Scopes control access through a server: read, write or admin. A scope can be limited ' +
+  'to a key prefix (read:orders/) or a namespace (write@shop).';
 
 export function describeUpdate(command: Command, context: CommandContext): void {
   command
     .summary('change the scopes, expiry time or label of an API key')
     .description(
-      'Change scopes, expiry time or label of an API key, at once and with the same token. What is not given stays. Exit ' +
-        `code 3 if there is no such key. ${SCOPE_HELP}`,
+      'Change the scopes, expiry time or label of an API key. The change takes effect immediately, and ' +
+        `the token stays the same. Exit code 3 if the key does not exist.\n\n${SCOPE_HELP}`,
     )
-    .argument('<key-id>', 'as apikey list prints it')
+    .argument('<key-id>', 'key id, as shown by apikey list')
     .option('--label <label>', 'a name for the key')
-    .option('--scope <scope>', 'instead of all scopes; may be repeated', gathered)
-    .option('--expires <date>', 'until when it is valid, as 2027-01-01 or 90d, or never', expiryOrNever)
+    .option('--scope <scope>', 'replace the current scopes (repeatable)', gathered)
+    .option('--expires <date>', 'expiry: a date (2027-01-01), a duration (90d) or never', expiryOrNever)
     .addOption(masterKeyOption())
     .addOption(jsonOption('the key as one line of JSON'))
     .action(async (keyId: string, options: UpdateCommandOptions, self: Command) => {
       const location = usersLocation(self, context);
       const { label, scope: scopes, expires: expiresAt } = options;
       if (label === undefined && scopes === undefined && expiresAt === undefined)
-        throw usage('expected --label, --scope or --expires');
+        throw usage('nothing to update; pass --label, --scope or --expires');
       const changed = await changeUsers(location, false, (auth) =>
         auth.updateApiKey(keyId, { label, scopes, expiresAt }),
       );
@@ -57,7 +57,7 @@ function expiryOrNever(text: string): number | 'never' {
     return text === 'never' ? text : expiry(text);
   } catch (error) {
     throw error instanceof InvalidArgumentError
-      ? new InvalidArgumentError(`${error.message} Or never.`)
+      ? new InvalidArgumentError(`${error.message} To remove the expiry, use never.`)
       : error;
   }
 }

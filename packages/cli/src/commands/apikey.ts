@@ -47,8 +47,8 @@ const REVOKE_EXAMPLE = `htkvctl apikey revoke ${COMMON} key-0123456789abcdef`;
 
 export const addApiKey: CommandDefinition = (program, context) => {
   const apikey = addCommand(program, 'apikey', EXAMPLE)
-    .summary('make, list, change, rotate and revoke API keys')
-    .description('Make, list, change, rotate and revoke API keys.');
+    .summary('manage API keys')
+    .description('Create, list, update, rotate and revoke API keys.');
   describeCreate(addAnyStoreCommand(apikey, 'create', CREATE_EXAMPLE), context);
   describeList(addAnyStoreCommand(apikey, 'list', LIST_EXAMPLE), context);
   describeUpdate(addAnyStoreCommand(apikey, 'update', UPDATE_EXAMPLE), context);
@@ -58,14 +58,19 @@ export const addApiKey: CommandDefinition = (program, context) => {
 
 function describeCreate(create: Command, context: CommandContext): void {
   create
-    .summary('make an API key')
+    .summary('create an API key')
     .description(
-      `Make an API key of a user and print its token, which is stored nowhere and never shown again. ${SCOPE_HELP}`,
+      'Create an API key for a user and print its token. The token is not ' +
+        `stored and cannot be shown again.\n\n${SCOPE_HELP}`,
     )
-    .argument('<user>', 'name or id')
+    .argument('<user>', 'user name or id')
     .option('--label <label>', 'a name for the key')
-    .option('--scope <scope>', 'what the key may do; may be repeated', gathered)
-    .option('--expires <date>', 'until when it is valid, as 2027-01-01, 2027-01-01T12:00:00Z or 90d', expiry)
+    .option('--scope <scope>', 'scope to grant (repeatable)', gathered)
+    .option(
+      '--expires <date>',
+      'expiry: a date (2027-01-01), a time (2027-01-01T12:00:00Z) or a duration (90d)',
+      expiry,
+    )
     .addOption(masterKeyOption())
     .addOption(jsonOption('key and token as one line of JSON'))
     .action(async (nameOrId: string, options: CreateCommandOptions, command: Command) => {
@@ -81,11 +86,12 @@ function describeCreate(create: Command, context: CommandContext): void {
 
 function describeList(list: Command, context: CommandContext): void {
   list
-    .summary('print the API keys of a user')
+    .summary("list a user's API keys")
     .description(
-      'Print the API keys of a user, expired ones too: a table on a terminal, plain lines elsewhere.',
+      "List a user's API keys, including expired ones. Prints a table on a " +
+        'terminal, and tab-separated lines otherwise.',
     )
-    .argument('<user>', 'name or id')
+    .argument('<user>', 'user name or id')
     .addOption(masterKeyOption())
     .addOption(jsonOption('one line of JSON for each key'))
     .action(async (nameOrId: string, options: JsonOption, command: Command) => {
@@ -105,12 +111,16 @@ function describeRotate(rotate: Command, context: CommandContext): void {
   rotate
     .summary('give an API key a new token')
     .description(
-      'Give an API key a new token and print it. The old one stays valid for the overlap, an hour.',
+      'Issue and print a new token for an API key. The old token stays valid during the overlap period.',
     )
-    .argument('<key-id>', 'as apikey list prints it')
-    .option('--overlap <time>', 'how long the old token stays valid, as 10m; 0 ends it now', duration)
+    .argument('<key-id>', 'key id, as shown by apikey list')
+    .option(
+      '--overlap <time>',
+      'how long the old token stays valid, such as 10m or 0 (default: 1h)',
+      duration,
+    )
     .addOption(
-      new Option('--overlap-ms <count>', 'the same in milliseconds')
+      new Option('--overlap-ms <count>', 'same as --overlap, in milliseconds')
         .argParser(wholeNumber)
         .conflicts('overlap'),
     )
@@ -128,20 +138,19 @@ function describeRotate(rotate: Command, context: CommandContext): void {
 
 function describeRevoke(revoke: Command, context: CommandContext): void {
   revoke
-    .summary('end an API key now')
+    .summary('revoke an API key')
     .description(
-      'End an API key now, or with --all every one of a user. Asks first, unless --yes is given. Exit code 3 if there is no ' +
-        'such key or user.',
+      'Revoke an API key immediately, after confirmation. Exit code 3 if the key or user does not exist.',
     )
-    .argument('<key-id>', 'as apikey list prints it; with --all the name or id of a user')
-    .option('--all', 'all API keys of the user')
-    .option('-y, --yes', 'do not ask')
+    .argument('<key-id>', 'key id, as shown by apikey list; with --all, a user name or id')
+    .option('--all', "revoke all of the user's API keys")
+    .option('-y, --yes', 'do not ask for confirmation')
     .addOption(masterKeyOption())
-    .addOption(jsonOption('{"revoked":"key-..."}, with --all how many'))
+    .addOption(jsonOption('{"revoked":"key-..."}; with --all, the value is a count'))
     .action(async (keyId: string, options: RevokeCommandOptions, command: Command) => {
       const location = usersLocation(command, context);
       if (options.all === true) {
-        await confirmOrRefuse(context, 'End all API keys of this user now?', options.yes === true);
+        await confirmOrRefuse(context, "Revoke all of this user's API keys?", options.yes === true);
         const revoked = await changeUsers(location, false, async (auth) =>
           auth.revokeApiKeys(await userIdOf(auth, keyId)),
         );
@@ -149,7 +158,7 @@ function describeRevoke(revoke: Command, context: CommandContext): void {
         else await confirmDone(context, `${revoked} revoked, on disk`);
         return;
       }
-      await confirmOrRefuse(context, 'End this API key now?', options.yes === true);
+      await confirmOrRefuse(context, 'Revoke this API key?', options.yes === true);
       const isRevoked = await changeUsers(location, false, (auth) => auth.revokeApiKey(keyId));
       if (!isRevoked) throw apiKeyNotFound();
       if (options.json === true) await context.stdout.writeJson({ revoked: keyId });
@@ -169,7 +178,7 @@ async function printIssued(
   }
   await context.stdout.write(`${token}\n`);
   await context.stdout.flush();
-  await say(context, `token of ${record.keyId}; it is not shown again`);
+  await say(context, `save this token for ${record.keyId}; it cannot be shown again`);
 }
 
 async function printKeys(

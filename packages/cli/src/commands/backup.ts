@@ -44,23 +44,24 @@ htkvctl restore kv-2026-11-28.backup ./kv-restored`;
 
 export const addBackup: CommandDefinition = (program, context) => {
   addBucketOptions(addAnyStoreCommand(program, 'backup', EXAMPLE))
-    .summary('save all entries of a store, also of one in use, to one file')
+    .summary('back up a store to a file')
     .description(
-      'Write all entries, with versions and times, to FILE, as they are at the moment the command opens ' +
-        'the store; a service may keep writing. FILE appears when it is complete, on disk, and was read ' +
-        'back and verified. Of offloaded values it only has pointers, unless --with-values is ' +
-        'given. A folder of namespaces or shards is saved whole, at a moment when nothing writes to it.',
+      'Write a point-in-time backup of the store to FILE, including versions and timestamps. Other ' +
+        'programs can keep writing to the store. FILE appears only after it has been synced to disk and ' +
+        'verified.\n\nBy default, values offloaded to a cold tier are saved as references to the bucket. ' +
+        'A folder of namespaces or shards is backed up as a whole, which requires a brief pause in ' +
+        'writes.',
     )
-    .argument('<file>', "a new file, or '-' for standard output, which is not read back")
+    .argument('<file>', "file to create, or '-' for standard output (not verified)")
     .option('--with-values', 'also save the offloaded values, so that a restore needs no bucket')
-    .option('--skip-damaged', 'leave out the keys that cannot be read, and print them')
+    .option('--skip-damaged', 'skip unreadable keys and list them')
     .addOption(jsonOption('{"entries":7,"bytes":640}'))
     .action(async (name: string, options: BackupCommandOptions, command: Command) => {
       const location = storeOrFolderOf(command, context);
       const withValues = options.withValues === true;
       const readsBucket = withValues && typeof location === 'string';
       if (!readsBucket && hasBucketFlags(command))
-        throw usage('expected a bucket only with --with-values and a directory');
+        throw usage('bucket options require --with-values and cannot be used with --url');
       const source = {
         location,
         withValues,
@@ -78,18 +79,19 @@ export const addBackup: CommandDefinition = (program, context) => {
           }),
         );
       if (name === STANDARD_STREAM) {
-        if (options.json === true) throw usage('--json needs a file: standard output carries the backup');
+        if (options.json === true)
+          throw usage('--json cannot be used when the backup goes to standard output');
         const { entries, skipped } = await save((stream, onBytes) =>
           toOutput(context, source, stream, onBytes),
         );
         await context.stdout.flush();
         await printSkipped(context.stderr, skipped);
         const written = entries === undefined ? 'the backup is' : counted(entries, 'entries');
-        await say(context, `${written} on standard output, not verified: restore does that`);
+        await say(context, `${written} on standard output, not verified; restore verifies the backup`);
         return;
       }
       const file = pathOf(name, context.io.env);
-      if (existsSync(file)) throw targetTaken(file, 'the name of a new file');
+      if (existsSync(file)) throw targetTaken(file, 'choose a new file name');
       if (typeof location === 'string') requireOutsideStores(file, location);
       const { skipped, ...written } = await save((stream, onBytes) => toFile(file, source, stream, onBytes));
       await printSkipped(context.stderr, skipped);
@@ -121,7 +123,7 @@ async function toFile(
   } catch (error) {
     if (!(error instanceof CodedError)) throw error;
     const { path } = error.details;
-    if (error.code === 'STORAGE_EXISTS') throw targetTaken(String(path), 'the name of a new file');
+    if (error.code === 'STORAGE_EXISTS') throw targetTaken(String(path), 'choose a new file name');
     throw path === resolve(file) ? outputFailure(error.cause) : error;
   }
 }
@@ -153,6 +155,9 @@ async function verifySnapshot(
   const { contents } = await readBackup(chunks);
   // An older server ignores `withValues`.
   if (withValues && contents.valuesOutside !== undefined)
-    throw new CodedError('SERVER_NOT_SUPPORTED', 'the server has not sent the offloaded values');
+    throw new CodedError(
+      'SERVER_NOT_SUPPORTED',
+      'the server does not support --with-values; upgrade it, or back up its directory',
+    );
   return contents;
 }

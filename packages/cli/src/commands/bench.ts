@@ -38,17 +38,17 @@ htkvctl bench --milliseconds 5000 --value-bytes 1000 --json ./kv-data`;
 
 export const addBench: CommandDefinition = (program, context) => {
   addStoreCommand(program, 'bench', EXAMPLE)
-    .summary('measure this machine and directory')
+    .summary('run a quick benchmark')
     .description(
-      'Measure a new store in a directory of its own below DIR, which is removed afterwards; a store in ' +
-        'DIR is not touched. The first line is the disk alone, which is the limit for single awaited ' +
-        'puts. Times are those of one call, in microseconds. What else the machine does meanwhile is ' +
-        'measured with it.',
+      'Benchmark a temporary store in a subdirectory of DIR. An existing store in DIR is not affected. ' +
+        'The first row measures the disk alone, which is the upper limit for puts that are awaited one ' +
+        'at a time. Latencies are in microseconds per call. Other load on the machine affects the ' +
+        'results.',
     )
-    .argument('[dir]', 'an existing directory on the disk to measure, instead of --data-dir')
-    .option('--milliseconds <count>', 'how long each line is measured', positiveNumber, 1000)
-    .option('--keys <count>', 'different keys', positiveNumber, 100_000)
-    .option('--value-bytes <count>', 'bytes of a value', positiveNumber, 100)
+    .argument('[dir]', 'existing directory on the disk to measure (same as --data-dir)')
+    .option('--milliseconds <count>', 'duration of each measurement', positiveNumber, 1000)
+    .option('--keys <count>', 'number of distinct keys', positiveNumber, 100_000)
+    .option('--value-bytes <count>', 'value size in bytes', positiveNumber, 100)
     .addOption(jsonOption('one line of JSON for each measurement'))
     .action(async (directory: string | undefined, options: BenchCommandOptions, command: Command) => {
       const parent = directoryOrFolderOf(command, context, directory);
@@ -64,9 +64,9 @@ function requireDirectory(path: string): void {
   try {
     isDirectory = statSync(path).isDirectory();
   } catch (error) {
-    throw inputFailure(`cannot look at ${path}`, error);
+    throw inputFailure(`cannot access ${path}`, error);
   }
-  if (!isDirectory) throw inputFailure(`cannot measure ${path}`, { code: 'ENOTDIR' });
+  if (!isDirectory) throw inputFailure(`${path} is not a directory`, { code: 'ENOTDIR' });
 }
 
 async function runBench(

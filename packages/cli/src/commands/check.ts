@@ -32,15 +32,14 @@ htkvctl check --json ./kv-data | jq 'select(.severity == "damage")'`;
 
 export const addCheck: CommandDefinition = (program, context) => {
   addStoreCommand(program, 'check', EXAMPLE)
-    .summary('verify every byte of a store')
+    .summary('check a store for damage')
     .description(
-      'Read every file of the store, verify every checksum, and print what is invalid, with file and byte. ' +
-        'Changes nothing and takes no lock; beside a service that writes, the end of the log is looked at as it is at ' +
-        'that moment. A note, such as a write that a crash cut short, concerns nothing that was acknowledged. Exit ' +
-        'code 5 if there is damage.',
+      'Verify every checksum in the store, and report each problem with its file and byte offset. The ' +
+        'check is read-only and can run while the store is in use. Findings marked "note", such as a ' +
+        'write interrupted by a crash, do not affect acknowledged data. Exit code 5 if damage is found.',
     )
-    .argument('[dir]', 'directory of the store, or folder of namespaces or shards, instead of --data-dir')
-    .addOption(jsonOption('one line of JSON for each finding, and one with the totals at the end'))
+    .argument('[dir]', 'store directory, or folder of namespaces or shards (same as --data-dir)')
+    .addOption(jsonOption('one line of JSON for each finding, then one with the totals'))
     .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const dataDir = directoryOrFolderOf(command, context, directory);
       const folder = await withAbsentStores(folderAt(dataDir));

@@ -22,10 +22,10 @@ export const addCheckpoint: CommandDefinition = (program, context) => {
   addAnyStoreCommand(program, 'checkpoint', EXAMPLE)
     .summary('save the index, so that the store opens quickly')
     .description(
-      'Save the index of the store beside its log, so that the next opening reads only what comes after. Done when ' +
-        'that is on disk. A store that is written takes checkpoints by itself.',
+      'Save the index to disk, so that the next open only replays the log written ' +
+        'since. An open store also takes checkpoints automatically.',
     )
-    .argument('[dir]', 'directory of the store, instead of --data-dir')
+    .argument('[dir]', 'store directory (same as --data-dir)')
     .addOption(jsonOption('{"checkpointId":3,"keys":1240,"bytes":14336}'))
     .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const { stdout } = context;

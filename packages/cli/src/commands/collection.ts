@@ -33,7 +33,7 @@ const LIST = 'htkvctl collection list --data-dir ./data';
 const GET = `htkvctl collection get --data-dir ./data users 1
 htkvctl collection get --data-dir ./data orders '["ada", 7]'`;
 const EXPORT = 'htkvctl collection export --data-dir ./data users | jq .value.email';
-const NAME = `the collection; ${PLAIN_VALUES} for the plain values of open()`;
+const NAME = `collection name; use ${PLAIN_VALUES} for the plain values of open()`;
 
 const COLUMNS: readonly RowColumn<CollectionSummary>[] = [
   { title: 'name', align: 'left', of: ({ name }) => name },
@@ -75,7 +75,7 @@ export const addCollection: CommandDefinition = (program, context) => {
     .summary('print one document')
     .description('Print the document with KEY as JSON. Exit code 3 if there is none.')
     .argument('<name>', NAME)
-    .argument('<key>', 'tried as JSON, such as 7, "7" or ["ada", 7], and then as a string')
+    .argument('<key>', 'document key, looked up first as JSON (7, "7", ["ada", 7]), then as a string')
     .addOption(jsonOption('{"key":1,"value":{...}}, as export does'))
     .action(async (name: string, key: string, options: JsonOption, command: Command) => {
       const collection = new StoredCollection(name);

@@ -29,16 +29,16 @@ htkvctl compact --json ./kv-data | jq .bytesReclaimed`;
 
 export const addCompact: CommandDefinition = (program, context) => {
   addAnyStoreCommand(program, 'compact', EXAMPLE)
-    .summary('free the space of replaced and deleted entries')
+    .summary('reclaim space from overwritten and deleted entries')
     .description(
-      'Copy what is still needed out of segments that hold garbage, remove those, and print the ' +
-        'result. Done when that and a new checkpoint are on disk. A segment in which something that is needed ' +
-        'cannot be read stays as it is, and is reported with file and byte; exit code 5 then.',
+      'Reclaim disk space: copy live records out of segments that contain garbage, ' +
+        'delete those segments, and take a checkpoint. A segment with unreadable live ' +
+        'data is kept and reported, and the exit code is 5.',
     )
-    .argument('[dir]', 'directory of the store, instead of --data-dir')
-    .option('--whole', 'rewrite every segment, which also removes damage that has cost no key')
-    .addOption(new Option('--plain', 'one plain line, and no figures').conflicts('json'))
-    .addOption(jsonOption('one line of JSON with the figures'))
+    .argument('[dir]', 'store directory (same as --data-dir)')
+    .option('--whole', 'rewrite every segment; also removes damage that affects no live key')
+    .addOption(new Option('--plain', 'print one status line instead of statistics').conflicts('json'))
+    .addOption(jsonOption('the statistics as one line of JSON'))
     .action(async (directory: string | undefined, options: CompactCommandOptions, command: Command) => {
       const location = storeLocationOf(command, context, directory);
       if (options.whole === true && typeof location !== 'string') throw needsDirectory('--whole');

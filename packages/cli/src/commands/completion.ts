@@ -12,8 +12,8 @@ htkvctl completion fish > ~/.config/fish/completions/htkvctl.fish`;
 
 export const addCompletion: CommandDefinition = (program, context) => {
   addCommand(program, 'completion', EXAMPLE)
-    .summary('print a completion script')
-    .description('Print the script with which a shell completes commands and options.')
+    .summary('print a shell completion script')
+    .description('Print a script that adds tab completion for htkvctl to your shell.')
     .addArgument(new Argument('<shell>', 'the shell').choices(['bash', 'zsh', 'fish']))
     .action(async (shell: Shell, _: object, command: Command) => {
       const { commandTree } = await import('../completion/command-tree.ts');

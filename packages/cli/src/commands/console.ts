@@ -40,7 +40,7 @@ export const addConsole: CommandDefinition = (program, context) => {
       'Serve the web console on 127.0.0.1 until Ctrl-C, and print its link. Only that link gives access. The application ' +
         "can run and restart meanwhile. With --url, print the link of the server's own console.",
     )
-    .argument('[dir]', 'directory of the store, instead of --data-dir')
+    .argument('[dir]', 'store directory (same as --data-dir)')
     .option('--port <port>', 'the port to listen on (default: a free one)', wholeNumber)
     .addOption(jsonOption('{"url":"http://...","mode":"joined"}'))
     .action(async (directory: string | undefined, options: ConsoleOptions, command: Command) => {

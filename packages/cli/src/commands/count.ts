@@ -22,9 +22,12 @@ const EXAMPLE = `htkvctl count --data-dir ./kv-data
 htkvctl count --data-dir ./kv-data --prefix user:`;
 
 export const addCount: CommandDefinition = (program, context) => {
-  addEncodingOptions(addBoundOptions(addAnyStoreCommand(program, 'count', EXAMPLE)), 'bounds and PREFIX')
-    .summary('print how many keys there are')
-    .description('Print how many keys there are, in the whole store or in a range.')
+  addEncodingOptions(
+    addBoundOptions(addAnyStoreCommand(program, 'count', EXAMPLE)),
+    'range bounds and PREFIX',
+  )
+    .summary('count keys')
+    .description('Count the keys in the store, or in a range.')
     .addOption(allOption())
     .addOption(jsonOption('{"count":7}'))
     .action(async (options: CountOptions, command: Command) => {

@@ -41,34 +41,30 @@ htkvctl delete --data-dir ./kv-data --prefix session:`;
 export const addDelete: CommandDefinition = (program, context) => {
   addEncodingOptions(
     addBoundOptions(addAnyStoreCommand(program, 'delete', EXAMPLE)),
-    'KEY, bounds and PREFIX',
+    'KEY, range bounds and PREFIX',
   )
-    .summary('remove a key, or a range of keys')
+    .summary('delete a key or a range of keys')
     .usage('[options] <key> | --prefix <prefix>')
     .description(
-      'Remove KEY, or all keys with a prefix or within bounds, when you have confirmed their number. Done when that is ' +
-        'on disk. Exit code 3 if there is no such key, 6 if it has another version than it must have; nothing is changed then. ' +
-        'Records of users and API keys stay if the range has other keys, unless --all is given.',
+      'Delete KEY, or all keys in a range. Deleting a range asks for confirmation. User and API key ' +
+        'records are kept, unless you pass --all or the range contains nothing else.\n\nExit code 3 if ' +
+        'the key does not exist, 6 if --if-version does not match.',
     )
-    .argument('[key]', 'text, or encoded with --hex or --base64')
-    .option('-y, --yes', 'remove a range without asking')
+    .argument('[key]', 'the key, as text or encoded with --hex or --base64')
+    .option('-y, --yes', 'delete a range without asking for confirmation')
     .addOption(allOption())
-    .option('--ignore-missing', 'succeed if there is no such key')
-    .option(
-      '--if-version <version>',
-      'only if the key has this version, as get --json prints it',
-      wholeNumber,
-    )
-    .addOption(jsonOption('{"outcome":"removed"}, or "conflict" if the key has another version'))
+    .option('--ignore-missing', 'succeed even if the key does not exist')
+    .option('--if-version <version>', 'delete only if the key has this version (see get --json)', wholeNumber)
+    .addOption(jsonOption('{"outcome":"removed"}, or "conflict" if the version does not match'))
     .action(async (keyText: string | undefined, options: DeleteOptions, command: Command) => {
       const { stdout } = context;
       const hasBounds = BOUNDS.some((bound) => options[bound] !== undefined);
-      if (keyText !== undefined && hasBounds) throw usage('expected KEY or a range of keys, got both');
+      if (keyText !== undefined && hasBounds) throw usage('KEY cannot be used with --prefix or range bounds');
       if (keyText === undefined && !hasBounds) {
-        throw usage("missing required argument 'key', or --prefix for all keys that begin with it");
+        throw usage("missing required argument 'key'; to delete a range, pass --prefix or range bounds");
       }
       if (keyText !== undefined && options.all === true)
-        throw usage('expected a range of keys with --all, got KEY');
+        throw usage('--all applies to a range and cannot be used with KEY');
       const location = storeLocationOf(command, context);
       if (keyText === undefined) return deleteRange(context, location, options);
       const key = keyArgument(keyText, encodingOf(options));
@@ -96,7 +92,8 @@ async function deleteRange(
   location: StoreLocation,
   options: DeleteOptions,
 ): Promise<void> {
-  if (options.ifVersion !== undefined) throw usage('expected KEY with --if-version, got a range of keys');
+  if (options.ifVersion !== undefined)
+    throw usage('--if-version applies to one KEY and cannot be used with a range');
   const range = rangeOf(options, encodingOf(options));
   const isAll = showsAll(location, options);
   const found = await readStoreAt(location, async (store) => {
@@ -109,8 +106,8 @@ async function deleteRange(
   const spared = !isAll && found.hidden < found.count ? found.hidden : 0;
   const records = found.hidden - spared;
   if (found.count > 0) {
-    const hidden = records === 0 ? '' : `, ${grouped(records)} of them of users and API keys`;
-    const question = `Delete ${counted(grouped(found.count - spared), 'keys')}${hidden}? There is no way back.`;
+    const hidden = records === 0 ? '' : ` (user and API key records: ${grouped(records)})`;
+    const question = `Delete ${counted(grouped(found.count - spared), 'keys')}${hidden}? This cannot be undone.`;
     await warnOfRawWrites(context, found.cut);
     await confirmOrRefuse(context, question, options.yes === true);
   }
@@ -120,8 +117,8 @@ async function deleteRange(
   if (options.json === true) await context.stdout.writeJson({ outcome: 'removed', count: removed });
   else await say(context, counted(removed, 'keys removed, on disk'));
   if (spared > 0)
-    await say(context, `records of users and API keys that stay: ${spared}; --all removes them too`);
-  if (records > 0) await say(context, `records of users and API keys among the removed keys: ${records}`);
+    await say(context, `user and API key records kept: ${spared}; use --all to delete them too`);
+  if (records > 0) await say(context, `user and API key records deleted: ${records}`);
 }
 
 async function clearAll(store: KvStore, ranges: readonly RangeOptions[]): Promise<number> {

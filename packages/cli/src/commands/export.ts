@@ -69,24 +69,27 @@ htkvctl export --data-dir ./kv-data --prefix user: --output users.csv
 htkvctl export --data-dir ./kv-data --resume --output entries.cbor`;
 
 export const addExport: CommandDefinition = (program, context) => {
-  addEncodingOptions(addBoundOptions(addAnyStoreCommand(program, 'export', EXAMPLE)), 'bounds and PREFIX')
-    .summary('write entries to a file, or to standard output')
+  addEncodingOptions(
+    addBoundOptions(addAnyStoreCommand(program, 'export', EXAMPLE)),
+    'range bounds and PREFIX',
+  )
+    .summary('export entries as JSON, CSV or CBOR')
     .description(
-      'Write entries in the order of their keys, as import takes them: each with version and times, except ' +
-        'in CSV, which is for spreadsheets. Works beside a service that writes meanwhile; with --url, each entry is ' +
-        'as it was when it was read. Values in object storage are read from there, by the variables that ' +
-        'the command tier takes. Namespaces are left out; backup has them. A value that is lost or damaged ' +
-        'is skipped: its key is printed, and the command fails at its end.',
+      'Export entries in key order, in a format that import can read. All formats except CSV include ' +
+        'versions and timestamps. Namespaces are not exported; use backup for those.\n\nThe store can be ' +
+        'in use. An export from a directory is a point-in-time snapshot; an export with --url is not. ' +
+        'Offloaded values are read from the bucket in S3_BUCKET (see htkvctl help tier status). ' +
+        'Unreadable keys are skipped and listed, and the command fails after exporting the rest.',
     )
     .addOption(exportFormatOption())
     .option(
       '-o, --output <file>',
-      'a new file, on disk when the command is done; compressed if it is named .gz',
+      'file to create, gzipped if its name ends in .gz (default: standard output)',
     )
-    .option('--resume', 'continue after the last whole entry of the file, if there is one')
-    .option('--places', 'of offloaded values, say in which object they are; makes no request, and needs JSON')
-    .option('--skip-damaged', 'succeed although keys cannot be read; they are still printed')
-    .addOption(jsonOption('{"entries":7} when the file is on disk; lines of JSON are the usual format'))
+    .option('--resume', 'continue an interrupted export to the same file')
+    .option('--places', 'export the locations of offloaded values instead of downloading them (JSON only)')
+    .option('--skip-damaged', 'succeed even if some keys are unreadable; they are still listed')
+    .addOption(jsonOption('{"entries":7} after writing the --output file'))
     .action(async (options: ExportCommandOptions, command: Command) => {
       const location = storeLocationOf(command, context);
       const output =
@@ -94,14 +97,12 @@ export const addExport: CommandDefinition = (program, context) => {
           ? undefined
           : pathOf(options.output, context.io.env);
       const format = formatFor(options.format, output);
-      if (options.resume === true && output === undefined) throw usage('expected --output with --resume');
+      if (options.resume === true && output === undefined) throw usage('--resume requires --output');
       if (options.json === true && output === undefined && format !== 'jsonl') {
-        throw usage(
-          `expected --output with --json: standard output carries the export as ${format.toUpperCase()}`,
-        );
+        throw usage(`--json requires --output when the export format is ${format.toUpperCase()}`);
       }
       if (options.places === true && (options.resume === true || !format.startsWith('json'))) {
-        throw usage('expected JSON and no --resume with --places');
+        throw usage('--places requires a JSON format and cannot be used with --resume');
       }
       const range = rangeOf(options, encodingOf(options));
       const encoder = await encoderOf(format);
@@ -124,14 +125,15 @@ export const addExport: CommandDefinition = (program, context) => {
 async function reportLosses({ stderr }: CommandContext, { lost, skipDamaged }: ExportRun): Promise<void> {
   if (lost.apiKeysEnded > 0) {
     await stderr.write(
-      `API keys that are exported as invalid, since a revocation may be lost: ${lost.apiKeysEnded}\n`,
+      `API keys exported as invalid because a revocation may have been lost: ${lost.apiKeysEnded}\n`,
     );
   }
   if (skipDamaged !== true) lost.requireNone();
   if (lost.skipped === undefined) return;
   await printSkipped(stderr, lost.skipped);
   await stderr.write(
-    'import mends nothing: rebuild document indexes after it, or use backup --skip-damaged and restore\n',
+    'import does not repair document indexes; rebuild them afterwards, or ' +
+      'use backup --skip-damaged and restore instead\n',
   );
 }
 
@@ -163,7 +165,10 @@ async function exportToFile(
     openFile().write(encoder.end ?? '');
     openFile().sync();
     if (options.format === undefined && /\.json(?:\.gz)?$/i.test(path)) {
-      await say(context, 'the file has a line of JSON for each entry; --format json writes one array');
+      await say(
+        context,
+        'the file contains one line of JSON per entry; use --format json for a single array',
+      );
     }
     const total = written + (begun?.entries ?? 0);
     if (options.json === true && !signal.aborted) {
@@ -177,7 +182,7 @@ async function exportToFile(
     await say(
       context,
       signal.aborted
-        ? `${path} has ${counted(total, 'entries')}, all of them whole${resumeHint}`
+        ? `${path} contains ${counted(total, 'entries')} so far${resumeHint}`
         : counted(total, `entries in ${path}, on disk`),
     );
   } finally {
@@ -197,9 +202,7 @@ async function begunExport(
   options: ExportRun,
 ): Promise<BegunFile> {
   if (readWritten === undefined || path.endsWith('.gz')) {
-    throw usage(
-      'expected a file of JSON lines or CBOR that is not compressed: --resume cannot continue others',
-    );
+    throw usage('--resume only supports uncompressed JSON lines and CBOR');
   }
   const begun = await readBegunFile(path, readWritten, range);
   if (begun.entries > 0) {
@@ -216,7 +219,8 @@ async function begunExport(
       },
       options.skipDamaged,
     );
-    if (!isSame) throw targetTaken(path, 'a file that an export of this store has begun');
+    if (!isSame)
+      throw targetTaken(path, '--resume cannot continue it because it was not exported from this store');
     const done = { ...range, lte: begun.lastKey };
     await holdStoreAt(
       location,
@@ -252,7 +256,8 @@ async function withValues(
   const bucket = findBucket(io.env);
   if (bucket !== undefined) return withBucket(store, bucket, use);
   throw usage(
-    `values are in object storage: expected --places, or ${NO_BUCKET}, and S3_ENDPOINT unless it is AWS`,
+    `some values are offloaded to object storage; set ${NO_BUCKET} (and ` +
+      'S3_ENDPOINT if not on AWS), or pass --places',
   );
 }
 
@@ -305,6 +310,7 @@ async function writeAll(
   }
   const note = typeof location === 'string' ? partNote(location) : undefined;
   if (note !== undefined) await say(context, note);
-  if (namespaces > 0) await say(context, counted(namespaces, 'namespaces left out; backup saves those, too'));
+  if (namespaces > 0)
+    await say(context, counted(namespaces, 'namespaces not exported; use backup to include namespaces'));
   return written;
 }

@@ -23,13 +23,13 @@ htkvctl get --data-dir ./kv-data photo > photo.jpg`;
 const LINE_FEED = 0x0a;
 
 export const addGet: CommandDefinition = (program, context) => {
-  addEncodingOptions(addAnyStoreCommand(program, 'get', EXAMPLE), 'KEY, and the value printed,')
+  addEncodingOptions(addAnyStoreCommand(program, 'get', EXAMPLE), 'KEY and the printed value')
     .summary('print the value of a key')
     .description(
-      'Print the value of KEY, byte for byte; on a terminal with a line end, and with control characters escaped. Exit ' +
-        'code 3 if there is no such key.',
+      'Print the value of KEY exactly as stored. On a terminal, control characters are escaped ' +
+        'and a newline is added. Exit code 3 if the key does not exist.',
     )
-    .argument('<key>', 'text, or encoded with --hex or --base64')
+    .argument('<key>', 'the key, as text or encoded with --hex or --base64')
     .addOption(jsonOption('the whole entry as one line of JSON'))
     .action(async (keyText: string, options: EncodingOptions & JsonOption, command: Command) => {
       const { stdout } = context;

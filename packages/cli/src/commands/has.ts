@@ -16,13 +16,13 @@ import { confirmDone } from '../context/say.ts';
 import { readStoreAt } from '../context/store-location.ts';
 import { keyNotFound } from '../terminal/failure.ts';
 
-const EXAMPLE = `htkvctl has --data-dir ./kv-data greeting && echo it is there`;
+const EXAMPLE = 'htkvctl has --data-dir ./kv-data greeting && echo found';
 
 export const addHas: CommandDefinition = (program, context) => {
   addEncodingOptions(addAnyStoreCommand(program, 'has', EXAMPLE), 'KEY')
-    .summary('say whether a key is there')
-    .description('Exit with 0 if KEY is there and with 3 if it is not. Nothing is printed unless asked for.')
-    .argument('<key>', 'text, or encoded with --hex or --base64')
+    .summary('test whether a key exists')
+    .description('Exit with code 0 if KEY exists, and 3 if it does not.')
+    .argument('<key>', 'the key, as text or encoded with --hex or --base64')
     .addOption(jsonOption('{"present":true} or {"present":false}'))
     .action(async (keyText: string, options: EncodingOptions & JsonOption, command: Command) => {
       const key = keyArgument(keyText, encodingOf(options));

@@ -45,47 +45,46 @@ htkvctl import --data-dir ./kv-data --resume import.state entries.jsonl.gz`;
 
 export const addImport: CommandDefinition = (program, context) => {
   addAnyStoreCommand(program, 'import', EXAMPLE)
-    .summary('put the entries of a file')
+    .summary('import entries from a file or another database')
     .description(
-      'Put the entries of FILE, or of standard input. Its format is detected: JSON in lines, an array or an object, CSV ' +
-        'with a header, CBOR, commands or the append-only file of Redis, what etcdctl, consul, Cloudflare KV, mdb_dump and ' +
-        'ldb print, a LevelDB directory, or a running Redis as redis://HOST:PORT; compressed with gzip, too. Entries are on disk in the order of the file; after ' +
-        'Ctrl-C their number is printed, to continue with --skip.',
+      'Import entries from FILE or standard input. The format is detected automatically: JSON (lines, ' +
+        'an array or an object), CSV with a header, CBOR, Redis commands or append-only files, and dumps ' +
+        'from etcdctl, consul, Cloudflare KV, mdb_dump and ldb. Input can be gzipped.\n\nEntries are ' +
+        'written in file order. An interrupted import prints the --skip value to continue with.',
     )
-    .argument('[file]', "standard input, also as '-', unless given")
+    .argument('[file]', "file, LevelDB directory or redis://HOST:PORT (default: '-', standard input)")
+    .addOption(new Option('--from <form>', 'input format, overriding detection').choices(SOURCE_FORMS))
     .addOption(
-      new Option('--from <form>', 'the format of the file, instead of the one that is detected').choices(
-        SOURCE_FORMS,
-      ),
-    )
-    .addOption(
-      new Option('-f, --format <format>', 'as --from, for what export writes')
+      new Option('-f, --format <format>', 'like --from, with the format names used by export')
         .choices(['jsonl', 'cbor'])
         .conflicts('from'),
     )
-    .option('--charset <name>', 'encoding of the text, as windows-1252; UTF-8 and UTF-16 are recognised')
-    .option('--key <name>', 'the member or column that is the key; the whole record is its value')
-    .option('--value <name>', 'the member or column that is the value')
-    .option('--json-values', 'take values that are not text, such as numbers and objects, as JSON')
+    .option('--charset <name>', 'text encoding, such as windows-1252 (default: detect UTF-8 or UTF-16)')
+    .option('--key <name>', 'field or column to use as the key; without --value, the whole record is stored')
+    .option('--value <name>', 'field or column to use as the value')
+    .option('--json-values', 'store non-string values, such as numbers and objects, as JSON')
     .addOption(
-      new Option('--existing <choice>', 'what to do where a key is there already')
+      new Option('--existing <choice>', 'what to do if a key already exists')
         .choices(['replace', 'keep', 'fail'])
         .default('replace'),
     )
-    .option('--dry-run', 'only count, and change nothing')
-    .option('--skip <count>', 'leave out so many entries at the beginning', wholeNumber)
-    .option('--resume <state>', 'record the progress in the file STATE, and continue from there')
-    .option('--keep-versions', 'with the versions and times of the file; newer entries stay')
-    .addOption(jsonOption('{"entries":7,"skipped":0,"stale":0}, and "existing" if keys were there'))
+    .option('--dry-run', 'validate and count the entries without importing them')
+    .option('--skip <count>', 'skip the first COUNT entries', wholeNumber)
+    .option('--resume <state>', 'save progress in the file STATE, and resume from it if it exists')
+    .option(
+      '--keep-versions',
+      "keep the file's versions and timestamps; newer entries in the store are not replaced",
+    )
+    .addOption(jsonOption('{"entries":7,"skipped":0,"stale":0}, plus "existing" if existing keys were kept'))
     .action(async (file: string | undefined, options: ImportCommandOptions, command: Command) => {
       const location = storeLocationOf(command, context);
       if (options.skip !== undefined && options.resume !== undefined) {
-        throw usage('expected --skip or --resume, got both');
+        throw usage('--skip cannot be used with --resume');
       }
       const { env, stdin } = context.io;
       const path = file === undefined || file === STANDARD_STREAM ? undefined : pathOf(file, env);
       if (path === undefined && 'isTTY' in stdin && stdin.isTTY === true) {
-        await say(context, 'reading entries from this terminal; Ctrl-D ends them');
+        await say(context, 'reading entries from the terminal; press Ctrl-D to finish');
         await context.stderr.flush();
       }
       const resume = options.resume === undefined ? undefined : pathOf(options.resume, env);
@@ -132,9 +131,9 @@ async function print(
     await context.stdout.writeJson({ entries, skipped, stale, ...(existing === 0 ? {} : { existing }) });
     return;
   }
-  const newer = stale === 0 ? '' : `; ${stale} of them stay as the store has them, which is newer`;
+  const newer = stale === 0 ? '' : `; ${stale} of them not applied because the store has a newer version`;
   const there =
-    options.dryRun === true ? 'of them have keys that are in the store' : 'stay as they are in the store';
+    options.dryRun === true ? 'of them already in the store' : 'already in the store and left unchanged';
   const known = existing === 0 ? '' : `; ${existing} ${there}`;
   await say(
     context,

@@ -23,15 +23,18 @@ htkvctl inspect checkpoint --json ./kv-data | jq .keys`;
 
 export function describeInspectCheckpoint(inspect: Command, context: CommandContext): void {
   addStoreCommand(inspect, 'checkpoint', EXAMPLE)
-    .summary('print what the checkpoint says')
+    .summary('show a checkpoint')
     .description(
-      'Print what the checkpoint says that the manifest names, or another one that is still there: which ' +
-        'position of the log it shows, how many keys, which segments. All of it is read and compared with ' +
-        'its checksums. Exit code 3 if there is none, 5 if it is damaged, which costs nothing but time: ' +
-        'the log is complete without it.',
+      'Verify a checkpoint and show its log position, key count and segments. Exit code ' +
+        '3 if there is no checkpoint, 5 if it is damaged. A damaged checkpoint loses no ' +
+        'data; the store only takes longer to open.',
     )
-    .argument('[dir]', 'directory of the store, instead of --data-dir')
-    .option('--id <number>', 'number of the checkpoint, as its file is named', positiveNumber)
+    .argument('[dir]', 'store directory (same as --data-dir)')
+    .option(
+      '--id <number>',
+      'checkpoint number, from its file name (default: the current checkpoint)',
+      positiveNumber,
+    )
     .addOption(jsonOption('the checkpoint as one line of JSON'))
     .action(async (directory: string | undefined, options: CheckpointCommandOptions, command: Command) => {
       const dataDir = dataDirOf(command, context, directory);

@@ -17,11 +17,11 @@ const EXAMPLE = `htkvctl inspect index ./kv-data`;
 
 export function describeInspectIndex(inspect: Command, context: CommandContext): void {
   addStoreCommand(inspect, 'index', EXAMPLE)
-    .summary('print how large the index is, and how long it takes to build')
+    .summary('show the index size and load time')
     .description(
-      'Open the store for reading, which builds the index from the log, and print its size and the time that it took.',
+      'Open the store read-only, and show the size of its in-memory index and how long it took to load.',
     )
-    .argument('[dir]', 'directory of the store, instead of --data-dir')
+    .argument('[dir]', 'store directory (same as --data-dir)')
     .addOption(jsonOption('one line of JSON'))
     .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const { stdout, style } = context;

@@ -19,9 +19,9 @@ const EXAMPLE = `htkvctl inspect manifest ./kv-data`;
 
 export function describeInspectManifest(inspect: Command, context: CommandContext): void {
   addStoreCommand(inspect, 'manifest', EXAMPLE)
-    .summary('print what the manifest says')
-    .description('Print what the newest valid manifest says: which segments make up the log, and how much.')
-    .argument('[dir]', 'directory of the store, instead of --data-dir')
+    .summary('show the manifest')
+    .description('Show the newest valid manifest, which lists the segments of the log and their sizes.')
+    .argument('[dir]', 'store directory (same as --data-dir)')
     .addOption(jsonOption('the manifest as one line of JSON'))
     .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const { stdout, style } = context;

@@ -34,21 +34,24 @@ const EXAMPLE = `htkvctl inspect record --data-dir ./kv-data --key greeting
 htkvctl inspect record --at 1:128 ./kv-data`;
 
 export function describeInspectRecord(inspect: Command, context: CommandContext): void {
-  addEncodingOptions(addStoreCommand(inspect, 'record', EXAMPLE), 'KEY, and with --json keys and values,')
-    .summary('print records of the log')
+  addEncodingOptions(
+    addStoreCommand(inspect, 'record', EXAMPLE),
+    'KEY, and for keys and values in --json output',
+  )
+    .summary('show log records by key or offset')
     .description(
-      'Print the record at an offset, or every record that a key has in the log, oldest first: what it was ' +
-        'before it was replaced or deleted. Exit code 3 if there is none.',
+      'Show the record at an offset, or all records of a key that are still in the log, oldest first. ' +
+        'This includes overwritten and deleted values. Exit code 3 if no record is found.',
     )
-    .argument('[dir]', 'directory of the store, instead of --data-dir')
-    .option('--key <key>', 'all records of KEY')
-    .option('--at <segment:offset>', 'the record at that byte of a segment', location)
+    .argument('[dir]', 'store directory (same as --data-dir)')
+    .option('--key <key>', 'show all records of KEY')
+    .option('--at <segment:offset>', 'show the record at this byte offset in a segment', location)
     .addOption(jsonOption('one line of JSON for each record'))
     .action(async (directory: string | undefined, options: RecordCommandOptions, command: Command) => {
       const dataDir = dataDirOf(command, context, directory);
       const encoding = encodingOf(options);
       if ((options.key === undefined) === (options.at === undefined))
-        throw usage('expected either --key or --at');
+        throw usage('exactly one of --key and --at is required');
       const found =
         options.at === undefined
           ? recordsWithKey(dataDir, keyArgument(options.key ?? '', encoding))
@@ -93,6 +96,6 @@ async function* recordAtOffset(
 
 function location(text: string): Place {
   const match = /^(\d{1,15}):(\d{1,15})$/.exec(text);
-  if (match === null) throw new InvalidArgumentError('Expected a segment and an offset, as 1:128.');
+  if (match === null) throw new InvalidArgumentError('Use SEGMENT:OFFSET, such as 1:128.');
   return { segmentId: Number(match[1]), offset: Number(match[2]) };
 }

@@ -25,16 +25,13 @@ htkvctl inspect segment 1 --records ./kv-data`;
 
 export function describeInspectSegment(inspect: Command, context: CommandContext): void {
   addStoreCommand(inspect, 'segment', EXAMPLE)
-    .summary('print what a segment holds')
-    .description(
-      'Print the header of a segment and what it holds, with --groups each commit group, with --records each record: ' +
-        'offset, bytes, type, sequence, version, whether its checksum matches, key.',
-    )
-    .argument('<id>', 'number of the segment, as segments prints it', positiveNumber)
-    .argument('[dir]', 'directory of the store, instead of --data-dir')
-    .option('--groups', 'one line for each commit group')
-    .option('--records', 'one line for each record')
-    .addOption(jsonOption('lines of JSON'))
+    .summary('show the contents of a segment')
+    .description('Show a summary of a segment file, or list its commit groups or records.')
+    .argument('<id>', 'segment number, as shown by the segments command', positiveNumber)
+    .argument('[dir]', 'store directory (same as --data-dir)')
+    .option('--groups', 'list the commit groups')
+    .option('--records', 'list the records: offset, size, type, sequence, version, checksum status and key')
+    .addOption(jsonOption('JSON lines'))
     .action(
       async (id: number, directory: string | undefined, options: SegmentCommandOptions, command: Command) => {
         const dataDir = dataDirOf(command, context, directory);

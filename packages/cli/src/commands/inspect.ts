@@ -13,9 +13,10 @@ htkvctl inspect record --data-dir ./kv-data --key greeting`;
 
 export const addInspect: CommandDefinition = (program, context) => {
   const inspect: Command = addCommand(program, 'inspect', EXAMPLE)
-    .summary('look into the files of a store')
+    .summary("examine a store's files")
     .description(
-      'Look into the files of a store as they are. Changes nothing, and works on a damaged store.',
+      "Examine a store's files for debugging. These commands are " +
+        'read-only and also work on a damaged store.',
     );
   describeInspectManifest(inspect, context);
   describeInspectSegment(inspect, context);

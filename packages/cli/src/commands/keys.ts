@@ -40,13 +40,16 @@ const EXAMPLE = `htkvctl keys --data-dir ./kv-data --prefix user:
 htkvctl keys --data-dir ./kv-data --histogram`;
 
 export const addKeys: CommandDefinition = (program, context) => {
-  addEncodingOptions(addRangeOptions(addAnyStoreCommand(program, 'keys', EXAMPLE)), 'keys, bounds and PREFIX')
-    .summary('print keys, or a histogram of their sizes and prefixes')
+  addEncodingOptions(
+    addRangeOptions(addAnyStoreCommand(program, 'keys', EXAMPLE)),
+    'printed keys, range bounds and PREFIX',
+  )
+    .summary('list keys, or show a histogram of sizes and prefixes')
     .description(
-      'Print keys in their order, one a line, as list does. With --histogram print instead how many bytes keys and ' +
-        'values have, and the most frequent prefixes up to the first of : / . | and NUL.',
+      'List keys in order, one per line. With --histogram, show the distribution of key and value ' +
+        'sizes and the most common prefixes. A prefix ends at the first ":", "/", ".", "|" or NUL.',
     )
-    .option('--histogram', 'sizes and prefixes instead of the keys')
+    .option('--histogram', 'show sizes and common prefixes instead of keys')
     .addOption(allOption())
     .addOption(jsonOption('one line of JSON for each key, or one for the whole histogram'))
     .action(async (options: KeysCommandOptions, command: Command) => {

@@ -32,11 +32,11 @@ export const addListUsers: CommandDefinition = (program, context) => {
 /** Defines `command` as one that lists users. */
 export function describeListUsers(command: Command, context: CommandContext): void {
   command
-    .summary('print the users')
-    .description('Print the users in the order of their names: a table on a terminal, plain lines elsewhere.')
-    .argument('[dir]', 'directory of the store, instead of --data-dir')
-    .addOption(new Option('--table', 'a table, also without a terminal').conflicts(['plain', 'json']))
-    .addOption(new Option('--plain', 'plain lines, also on a terminal').conflicts('json'))
+    .summary('list users')
+    .description('List users by name. Prints a table on a terminal, and plain lines otherwise.')
+    .argument('[dir]', 'store directory (same as --data-dir)')
+    .addOption(new Option('--table', 'always print a table').conflicts(['plain', 'json']))
+    .addOption(new Option('--plain', 'always print plain lines').conflicts('json'))
     .addOption(jsonOption('one line of JSON for each user'))
     .action(async (directory: string | undefined, options: ListUsersCommandOptions, self: Command) => {
       const damaged: unknown[] = [];

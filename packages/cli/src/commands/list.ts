@@ -36,14 +36,15 @@ htkvctl list --data-dir ./kv-data --json | jq -r .key`;
 export const addList: CommandDefinition = (program, context) => {
   addEncodingOptions(
     addRangeOptions(addAnyStoreCommand(program, 'list', EXAMPLE)),
-    'keys and values, bounds and PREFIX too,',
+    'printed entries, range bounds and PREFIX',
   )
-    .summary('print entries in the order of their keys')
+    .summary('list entries in key order')
     .description(
-      'Print entries in the order of their keys, one a line: key, tab, value. Bytes that are not visible text ' +
-        'are printed as \\xNN, \\t, \\n, \\r or \\\\; --hex, --base64 and --json print them exactly.',
+      'List entries in key order, one per line, with a tab between key and value. ' +
+        'Non-printable bytes and backslashes are escaped as \\xNN, \\t, \\n, \\r or \\\\. ' +
+        'For exact bytes, use --hex, --base64 or --json.',
     )
-    .option('-k, --keys-only', 'no values')
+    .option('-k, --keys-only', 'omit the values')
     .addOption(allOption())
     .addOption(jsonOption('one line of JSON for each entry'))
     .action(async (options: ListOptions, command: Command) => {

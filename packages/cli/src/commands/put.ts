@@ -36,30 +36,26 @@ htkvctl put --data-dir ./kv-data --if-absent --ttl 15m leader node-7`;
 
 export const addPut: CommandDefinition = (program, context) => {
   addEncodingOptions(addAnyStoreCommand(program, 'put', EXAMPLE), 'KEY and VALUE')
-    .summary('set a key')
+    .summary('set the value of a key')
     .description(
-      'Set KEY to VALUE. Done when it is on disk. A store that is not there is created, unless a condition ' +
-        'needs the key. Exit code 6, and nothing changed, if a condition does not hold.',
+      'Set KEY to VALUE and sync it to disk. Creates the store if necessary, except with --if-present ' +
+        'or --if-version. If a condition is not met, nothing changes and the exit code is 6.',
     )
-    .argument('<key>', 'text, or encoded with --hex or --base64')
-    .argument('<value>', "as KEY; '-' reads standard input, '@FILE' a file, to the last byte")
-    .option('--literal', "take VALUE as it stands, even '-' or '@name': for scripts")
+    .argument('<key>', 'the key, as text or encoded with --hex or --base64')
+    .argument('<value>', "the value; '-' reads all of standard input, and '@FILE' reads a file")
+    .option('--literal', "store VALUE literally, even if it is '-' or begins with '@'")
     .addOption(
-      new Option('--ttl <time>', 'expires after that time, as 90s, 15m, 12h or 7d')
+      new Option('--ttl <time>', 'expire after this duration, such as 90s, 15m, 12h or 7d')
         .argParser(duration)
         .conflicts('expiresAt'),
     )
-    .option('--expires-at <date>', 'expires then, as 2027-01-01 or 2027-01-01T12:00:00Z', moment)
+    .option('--expires-at <date>', 'expire at this time, such as 2027-01-01 or 2027-01-01T12:00:00Z', moment)
     .addOption(
-      new Option('--if-absent', 'only if there is no such key').conflicts(['ifPresent', 'ifVersion']),
+      new Option('--if-absent', 'write only if the key does not exist').conflicts(['ifPresent', 'ifVersion']),
     )
-    .option('--if-present', 'only if the key is there')
-    .option(
-      '--if-version <version>',
-      'only if the key has this version, as get --json prints it',
-      wholeNumber,
-    )
-    .addOption(jsonOption('{"outcome":"applied"}, or "conflict" if a condition does not hold'))
+    .option('--if-present', 'write only if the key exists')
+    .option('--if-version <version>', 'write only if the key has this version (see get --json)', wholeNumber)
+    .addOption(jsonOption('{"outcome":"applied"}, or "conflict" if a condition is not met'))
     .action(async (keyText: string, valueText: string, options: PutOptions, command: Command) => {
       const { io, stdout } = context;
       const dataDir = storeLocationOf(command, context);
@@ -69,7 +65,7 @@ export const addPut: CommandDefinition = (program, context) => {
       const { expiresAt, ifAbsent, ifPresent, ifVersion } = options;
       const ttl = options.ttl === undefined ? undefined : await millisecondsOf(context, '--ttl', options.ttl);
       if (ttl === 0 || (expiresAt !== undefined && expiresAt <= Date.now())) {
-        await say(context, 'the expiry time has passed already: there is no such key from now on');
+        await say(context, 'the expiry time has already passed, so the key expires immediately');
       }
       const conditions = { ifAbsent, ifPresent, ifVersion };
       // A write that requires an existing key would fail in a new store.

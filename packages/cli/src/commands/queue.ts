@@ -51,7 +51,7 @@ const COLUMNS: readonly RowColumn<QueueRow>[] = (
 export const addQueue: CommandDefinition = (program, context) => {
   const group = addCommand(program, 'queue', `${LIST}\n${DEAD}\n${exampleOf('retry')}`)
     .summary('list queues, and retry or discard dead jobs')
-    .description('List queues and their dead jobs, and retry or discard those.');
+    .description('List queues, and list, retry or discard dead jobs (jobs that have failed permanently).');
 
   addAnyStoreCommand(group, 'list', LIST)
     .summary('list the queues')
@@ -75,7 +75,7 @@ export const addQueue: CommandDefinition = (program, context) => {
     .description(
       'Print one line for each dead job: id, time of failure, attempts, error and data, separated by tabs.',
     )
-    .argument('<name>', 'the queue')
+    .argument('<name>', 'queue name')
     .option('--limit <count>', 'print at most this many jobs', wholeNumber)
     .addOption(jsonOption('one line of JSON for each job'))
     .action(async (name: string, options: DeadOptions, command: Command) => {
@@ -87,11 +87,11 @@ export const addQueue: CommandDefinition = (program, context) => {
   addChange(group, context, 'retry')
     .summary('run dead jobs again')
     .description(
-      'Queue dead jobs again, with all their attempts. Exit code 3 if an id is not that of a dead job.',
+      'Requeue dead jobs and reset their attempt counts. Exit code 3 if an id matches no dead job.',
     );
   addChange(group, context, 'discard')
     .summary('delete dead jobs')
-    .description('Delete dead jobs. Exit code 3 if an id is not that of a dead job.')
+    .description('Delete dead jobs. Exit code 3 if an id matches no dead job.')
     .option('-y, --yes', 'with --all, do not ask for confirmation');
 };
 
@@ -125,9 +125,9 @@ async function sayNoDeadJobs(context: CommandContext, name: string): Promise<voi
 
 function addChange(group: Command, context: CommandContext, action: Action): Command {
   return addAnyStoreCommand(group, action, exampleOf(action))
-    .argument('<name>', 'the queue')
+    .argument('<name>', 'queue name')
     .argument('[ids...]', 'ids of dead jobs')
-    .option('--all', 'all dead jobs of the queue')
+    .option('--all', 'apply to all dead jobs in the queue')
     .addOption(jsonOption('{"count":1,"missing":[]}'))
     .action(
       async (name: string, ids: string[], { all = false, yes, json }: ChangeOptions, command: Command) => {

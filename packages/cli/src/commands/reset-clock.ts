@@ -21,14 +21,15 @@ const EXAMPLE = 'htkvctl reset-clock ./kv-data';
 
 export const addResetClock: CommandDefinition = (program, context) => {
   addServerOptions(addStoreCommand(program, 'reset-clock', EXAMPLE))
-    .summary("set the store's time back to this machine's, after a clock was ahead")
+    .summary("reset the store's clock to the system time")
     .description(
-      'The time of a store never goes back by itself, so after a clock was ahead, entries expire too early or not at all; ' +
-        "`stats` says by how much. This sets it to this machine's time, which has to be right. Entries that only the wrong " +
-        'time had expired are there again, unless they were removed meanwhile. With --url of a node, it sets the time of a cluster ' +
-        'to that of its log servers.',
+      "Reset the store's clock to the system time. Make sure that the system time is correct " +
+        "first.\n\nA store's clock never moves backwards on its own. If the system clock was once set " +
+        'too far ahead, entries expire too early or not at all; stats shows the difference. After the ' +
+        'reset, entries that expired too early reappear, unless they have already been removed. With the ' +
+        "--url of a cluster node, the cluster's clock is reset to the time of its log servers.",
     )
-    .argument('[dir]', 'directory of the store, instead of --data-dir')
+    .argument('[dir]', 'store directory (same as --data-dir)')
     .addOption(jsonOption('{"setBackMs":31536000000}'))
     .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const setBackMs = await reset(storeLocationOf(command, context, directory), context);
@@ -47,6 +48,9 @@ async function reset(location: StoreLocation, context: CommandContext): Promise<
     return await maintainStore(context, location, (engine) => engine.resetClock());
   } catch (error) {
     if (errorCode(error) !== 'ENGINE_FOLLOWER') throw error;
-    throw usage("the time of a node is its cluster's: expected --url with the address of a running node");
+    throw usage(
+      "this directory belongs to a cluster node, which uses the cluster's " +
+        'clock; pass the --url of a running node',
+    );
   }
 }

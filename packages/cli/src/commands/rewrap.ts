@@ -30,16 +30,17 @@ const EXAMPLE = `htkvctl rewrap --data-dir ./kv-data --master-key-file new.key -
 
 export const addRewrap: CommandDefinition = (program, context) => {
   addAnyStoreCommand(program, 'rewrap', EXAMPLE)
-    .summary('encrypt users and API keys with another master key')
+    .summary('re-encrypt users and API keys with a new master key')
     .description(
-      'Encrypt the secrets of users and API keys with the current master key. After that the old one is not needed for this ' +
-        'store any more. Records that cannot be decrypted are named; then the exit code is 1, and all others are done. Where a ' +
-        'master key is lost for good, --discard-lost deletes what only that key opens: metadata, and all API keys. ' +
-        'Passwords stay valid. With --url the server uses the keys that it was started with.',
+      'Re-encrypt user metadata and API keys with the current master key, so that they no longer need ' +
+        'the old one. Records that cannot be decrypted are skipped and listed, and the exit code is ' +
+        '1.\n\nIf a master key is permanently lost, --discard-lost deletes the metadata and API keys ' +
+        'that depend on it. Passwords stay valid. With --url, the server uses the keys that it was ' +
+        'started with.',
     )
     .addOption(oldMasterKeyOption())
-    .option('--discard-lost', 'delete what none of the keys opens')
-    .option('-y, --yes', 'do not ask')
+    .option('--discard-lost', 'delete data that none of the master keys can decrypt')
+    .option('-y, --yes', 'do not ask for confirmation')
     .addOption(masterKeyOption())
     .addOption(jsonOption('{"examined":9,"rewrapped":4,"discarded":0,"failures":[]}'))
     .action(async (options: RewrapCommandOptions, command: Command) => {
@@ -49,16 +50,19 @@ export const addRewrap: CommandDefinition = (program, context) => {
         : inDirectory(location, options, context));
       const { examined, rewrapped, discarded, failures } = report;
       if (options.json === true) await context.stdout.writeJson({ examined, rewrapped, discarded, failures });
-      else
-        await say(context, `${examined} records, ${rewrapped} brought under the key, ${discarded} discarded`);
-      const errors = failures.map(({ record, code }) => new CodedError(code, `${record} stays as it is`));
+      else await say(context, `${examined} records, ${rewrapped} re-encrypted, ${discarded} discarded`);
+      const errors = failures.map(
+        ({ record, code }) => new CodedError(code, `${record} could not be re-encrypted`),
+      );
       await reportDamaged(context, errors);
     });
 };
 
 async function atServer(location: ServerLocation, options: RewrapCommandOptions): Promise<RewrapReport> {
   if ((options.masterKeyFile ?? options.oldMasterKeyFile ?? options.discardLost) !== undefined)
-    throw usage('expected no key files and no --discard-lost with --url: start the server with both keys');
+    throw usage(
+      'key files and --discard-lost cannot be used with --url; start the server with both master keys instead',
+    );
   return { ...(await askJson<Omit<RewrapReport, 'discarded'>>(location, 'POST', 'rewrap')), discarded: 0 };
 }
 
@@ -69,7 +73,7 @@ async function inDirectory(
 ): Promise<RewrapReport> {
   const reading = (options.oldMasterKeyFile ?? []).map((path) => readKeyFile(path, context.io));
   const discardLost = options.discardLost === true;
-  const question = 'Delete the metadata and API keys that none of these keys opens?';
+  const question = 'Delete the metadata and API keys that none of these master keys can decrypt?';
   if (discardLost) await confirmOrRefuse(context, question, options.yes === true);
   const access = { dataDir, masterKey: { writing: masterKey, reading } };
   return changeAuth(access, false, (auth) => auth.rewrapMetadata({ discardLost }));

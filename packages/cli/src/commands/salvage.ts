@@ -34,25 +34,25 @@ interface SalvageCommandOptions extends JsonOption, LogSizeOption {
 }
 
 const ANY_WRITE = { keys: [], unnamed: 0, uncertainUpToVersion: Number.MAX_SAFE_INTEGER };
-const UNCERTAIN =
-  'writes of unknown keys are lost: keys that are not named may be missing, or have older values';
+const UNCERTAIN = 'writes to unknown keys were lost, so keys not listed here may also be missing or outdated';
 const EXAMPLE = `htkvctl salvage ./kv-data ./kv-saved
 htkvctl check ./kv-saved`;
 
 export const addSalvage: CommandDefinition = (program, context) => {
   addCommand(program, 'salvage', EXAMPLE)
-    .summary('save what is left of a damaged store')
+    .summary('copy readable data from a damaged store to a new one')
     .description(
-      'Fill a new store in DST with every write of the store in SRC that is still valid, with its version ' +
-        'and times. SRC is only read. What cannot be read is printed, with file, byte and keys. A key whose ' +
-        'newest write is lost comes back as it was before, so look at what was lost. API keys that a lost ' +
-        'write may have revoked are deleted. DST appears when it is complete and checked. Exit code 5 if nothing could be saved.',
+      'Copy every intact write from the damaged store SRC to a new store DST, keeping versions and ' +
+        'timestamps. SRC is not modified. DST appears only when it is complete and verified.\n\nEach ' +
+        'loss is reported with its file, byte offset and keys. Review this report: a key whose latest ' +
+        'write was lost reverts to its previous state. API keys that a lost write may have revoked are ' +
+        'deleted. Exit code 5 if nothing could be saved.',
     )
     .argument('<src>', 'directory of the damaged store')
-    .argument('<dst>', 'directory that is empty or not there yet')
-    .addOption(logSizeOption('that of SRC'))
-    .option('--strict', 'make no store, and exit with 5, if anything is lost')
-    .addOption(jsonOption('one line of JSON for each loss, and one with the totals at the end'))
+    .argument('<dst>', 'new or empty directory')
+    .addOption(logSizeOption('same as SRC'))
+    .option('--strict', 'if any data is lost, exit with code 5 without creating DST')
+    .addOption(jsonOption('one line of JSON for each loss, then one with the totals'))
     .action(async (sourceName: string, targetName: string, options: SalvageCommandOptions) => {
       const source = requireOneStore(pathOf(sourceName, context.io.env));
       const maxLogSize = logSizeOf(options, logSizeIn(source));
@@ -108,7 +108,7 @@ async function salvage(
       const reason = writes === 0 ? 'nothing could be saved' : '--strict allows no loss';
       throw new CodedError(
         'CLI_DAMAGE_FOUND',
-        `${reason}, so no store was made; ${counted(losses.length, 'losses')}`,
+        `${reason}, so no store was created; ${counted(losses.length, 'losses')}`,
       );
     }
     const keys = losses.flatMap((loss) => loss.keys.filter(({ fate }) => fate !== 'split'));
@@ -116,7 +116,8 @@ async function salvage(
   }
   if (tornBytes > 0) {
     warnings.push(
-      `the last ${tornBytes} bytes are no whole commit: a crash cut a write short, or the end of the log is lost`,
+      `the last ${tornBytes} bytes are an incomplete commit; a crash ` +
+        'interrupted a write, or the log was truncated',
     );
     for (const line of await mendAccess(engine, ANY_WRITE)) if (!warnings.includes(line)) warnings.push(line);
   }

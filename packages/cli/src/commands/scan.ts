@@ -38,14 +38,15 @@ htkvctl scan --data-dir ./kv-data --prefix user: --limit 50 --cursor kdXNlcjo0Mg
 export const addScan: CommandDefinition = (program, context) => {
   addEncodingOptions(
     addRangeOptions(addAnyStoreCommand(program, 'scan', EXAMPLE)),
-    'keys and values, bounds and PREFIX too,',
+    'printed entries, range bounds and PREFIX',
   )
-    .summary('print a page of entries, and the cursor of the next')
+    .summary('list entries one page at a time')
     .description(
-      `Print a page of entries, ${PAGE_ENTRIES} unless --limit says otherwise, as list does. If there are more, the ` +
-        'next cursor is printed on standard error; --json prints it as a member of the page.',
+      `Print one page of entries (default: ${PAGE_ENTRIES}) in the same format as list. If there are ` +
+        'more, the cursor for the next page is printed on standard error, or included in the --json ' +
+        'output.',
     )
-    .option('-k, --keys-only', 'no values')
+    .option('-k, --keys-only', 'omit the values')
     .addOption(allOption())
     .addOption(jsonOption('the page as one line of JSON: {"entries":[...],"cursor":"..."}'))
     .action(async (options: ScanOptions, command: Command) => {

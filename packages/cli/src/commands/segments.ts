@@ -22,14 +22,14 @@ htkvctl segments --plain --data-dir ./kv-data`;
 
 export const addSegments: CommandDefinition = (program, context) => {
   addStoreCommand(program, 'segments', EXAMPLE)
-    .summary('print the segments of the log')
+    .summary('list the segment files of the log')
     .description(
-      'Print the segments of the log, oldest first: a table on a terminal, plain lines elsewhere. ' +
-        'Entries are sets and deletes, live or not.',
+      'List the segment files of the log, oldest first. Entry counts include deletions and ' +
+        'overwritten values. Prints a table on a terminal, and plain lines otherwise.',
     )
-    .argument('[dir]', 'directory of the store, instead of --data-dir')
-    .addOption(new Option('--table', 'a table, also without a terminal').conflicts(['plain', 'json']))
-    .addOption(new Option('--plain', 'plain lines, also on a terminal').conflicts('json'))
+    .argument('[dir]', 'store directory (same as --data-dir)')
+    .addOption(new Option('--table', 'always print a table').conflicts(['plain', 'json']))
+    .addOption(new Option('--plain', 'always print plain lines').conflicts('json'))
     .addOption(jsonOption('one line of JSON for each segment'))
     .action(async (directory: string | undefined, options: SegmentsOptions, command: Command) => {
       const { stdout, style } = context;

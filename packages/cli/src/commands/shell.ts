@@ -36,16 +36,15 @@ printf 'put a 1\\nput b 2\\n' | htkvctl shell ./kv-data`;
 
 export const addShell: CommandDefinition = (program, context) => {
   addAnyStoreCommand(program, 'shell', EXAMPLE)
-    .summary('type commands line by line')
+    .summary('run commands interactively')
     .description(
-      'Read commands line by line and run them on one store: get, put, list and all others, without ' +
-        'htkvctl before them. Words are split as a shell splits them. Tab completes commands, options and ' +
-        'keys. Each line opens the store again, so a service is kept out no longer than a line takes. ' +
-        'Questions are not asked: give --yes. Lines from a pipe end at the first that fails, with its exit ' +
-        'code.',
+      'Run commands on one store, one per line and without the leading "htkvctl". Quoting works as in ' +
+        'bash, and Tab completes commands, options and keys. The store is only open while a command ' +
+        'runs.\n\nThere are no confirmation prompts, so pass --yes where needed. With piped input, the ' +
+        'shell stops at the first failed command and returns its exit code.',
     )
-    .argument('[dir]', 'directory of the store, instead of --data-dir')
-    .option('--history <file>', 'keep what was typed in a file, which then holds keys and values')
+    .argument('[dir]', 'store directory (same as --data-dir)')
+    .option('--history <file>', 'save the command history, including keys and values, in FILE')
     .action(async (directory: string | undefined, words: { history?: string }, command: Command) => {
       const location = storeLocationOf(command, context, directory);
       const { stdin, env } = context.io;
@@ -82,7 +81,7 @@ function lineRunner(context: CommandContext, location: StoreLocation): RunLine {
     let words: readonly string[];
     try {
       words = withCommandName(splitWords(line));
-      if (words[0] === 'shell') throw usage('expected another command than shell: this is one');
+      if (words[0] === 'shell') throw usage('the shell is already running');
     } catch (error) {
       await context.stderr.write(errorLine(error));
       await context.stderr.flush();
@@ -127,7 +126,8 @@ async function runInteractive(
   const ahead: TypedAhead = { lines: [], rest: '' };
   await say(
     context,
-    `commands on ${typeof location === 'string' ? location : location.url}; help lists them, exit or Ctrl-D ends`,
+    `using ${typeof location === 'string' ? location : location.url}; type ` +
+      'help to list commands, and exit or Ctrl-D to quit',
   );
   await context.stderr.flush();
   for (;;) {

@@ -25,12 +25,13 @@ const EXAMPLE = `htkvctl space ./kv-data`;
 
 export const addSpace: CommandDefinition = (program, context) => {
   addStoreCommand(program, 'space', EXAMPLE)
-    .summary('print what each segment holds: live, deleted, dead')
+    .summary('show live data and garbage per segment')
     .description(
-      'Print for each segment how much of it is live entries, tombstones, dead records, and the rest. Reads the whole ' +
-        'log, and remembers every key meanwhile. Large values that are stored in files of their own do not count.',
+      'Show how much of each segment is live entries, tombstones (deletion markers), dead ' +
+        'records and overhead. Reads the whole log and keeps all keys in memory. Large ' +
+        'values stored in separate files are not counted.',
     )
-    .argument('[dir]', 'directory of the store, instead of --data-dir')
+    .argument('[dir]', 'store directory (same as --data-dir)')
     .addOption(jsonOption('one line of JSON for each segment'))
     .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const { stdout, style } = context;

@@ -50,16 +50,16 @@ htkvctl stats --json ./kv-data | jq .keys`;
 
 export const addStats: CommandDefinition = (program, context) => {
   addAnyStoreCommand(program, 'stats', EXAMPLE)
-    .summary('print the figures of a store, or watch them')
+    .summary('show store statistics')
     .description(
-      'Print the figures of a store, as its log says at the moment. With --watch again and again until Ctrl-C, with ' +
-        'what changed since; each time the whole log is read, so a large store needs a longer interval.',
+      'Show store statistics. With --watch, refresh them until Ctrl-C and include write rates. Each ' +
+        'refresh reopens the store, so use a longer --interval for a large one.',
     )
-    .argument('[dir]', 'directory of the store, or folder of namespaces or shards, instead of --data-dir')
-    .option('-w, --watch', 'print them again and again')
-    .addOption(intervalOption('time between two readings'))
-    .option('--count <count>', 'end after so many readings', positiveNumber)
-    .addOption(jsonOption('one line of JSON for each reading'))
+    .argument('[dir]', 'store directory, or folder of namespaces or shards (same as --data-dir)')
+    .option('-w, --watch', 'refresh until interrupted')
+    .addOption(intervalOption('time between refreshes'))
+    .option('--count <count>', 'with --watch, stop after COUNT samples', positiveNumber)
+    .addOption(jsonOption('one line of JSON for each sample'))
     .action(async (directory: string | undefined, options: StatsCommandOptions, command: Command) => {
       const location = storeOrFolderOf(command, context, directory);
       if (options.watch !== true) {

@@ -71,20 +71,18 @@ const BUCKET = '--region eu-central-1 --bucket cold';
 const EXAMPLE = `htkvctl tier migrate ${BUCKET} --older-than 7d ./kv-data
 htkvctl tier status --url http://127.0.0.1:8080`;
 const GARBAGE_JSON = '{"objectsRemoved":2,"bytesRemoved":48530,"objectsEmptied":1}';
-const BACKUPS_LOSE_VALUES = 'earlier backups lose values, unless they were made with --with-values';
+const BACKUPS_LOSE_VALUES = 'earlier backups made without --with-values may no longer be complete';
 
 export const addTier: CommandDefinition = (program, context) => {
   const tier = addCommand(program, 'tier', EXAMPLE)
-    .summary('move values to object storage, and back')
-    .description(
-      `Move values of a store to a bucket of S3 and back, and check what is there. ${BUCKET_HELP}`,
-    );
+    .summary('manage values offloaded to object storage')
+    .description(`Manage the cold tier, which offloads values to an S3 bucket.\n\n${BUCKET_HELP}`);
   const add = (name: string, use: BucketUse, action: (run: Run) => Promise<void>): Command => {
     // `fetch` needs the directory: a server would offload the values again.
     const isLocal = name === 'fetch';
     const example = `htkvctl tier ${name} ${isLocal ? '--all ' : ''}${BUCKET} ./kv-data`;
     return addBucketOptions((isLocal ? addStoreCommand : addAnyStoreCommand)(tier, name, example), use)
-      .argument('[dir]', 'directory of the store, instead of --data-dir')
+      .argument('[dir]', 'store directory (same as --data-dir)')
       .action(async (directory: string | undefined, options: TierCommandOptions, command: Command) => {
         const location = (isLocal ? dataDirOf : storeLocationOf)(command, context, directory);
         if (typeof location !== 'string') requireNoSettings(command);
@@ -93,52 +91,56 @@ export const addTier: CommandDefinition = (program, context) => {
   };
   add('migrate', 'write', migrate)
     .summary('move old values to the bucket')
-    .description('Move values to the bucket that were not written for some time. Done when they are there.')
+    .description('Offload values that have not been written recently to the bucket.')
     .addOption(
-      new Option('--older-than <time>', 'how long they were not written')
+      new Option('--older-than <time>', 'minimum time since the last write')
         .default(duration('1d'), '1d')
         .argParser(duration),
     )
-    .option('--disk-max <size>', 'above this size on disk, as 50GiB, younger values move too', size)
+    .option(
+      '--disk-max <size>',
+      'also offload newer values if the store exceeds this size, such as 50GiB',
+      size,
+    )
     .addOption(jsonOption('{"values":12,"bytes":48211,"objects":1}'));
   add('fetch', 'write', fetchAll)
-    .summary('bring all values back')
-    .description(
-      'Bring all values back from the bucket, and rewrite the store as one without a tier. Done when they are on disk.',
-    )
-    .addOption(new Option('--all', 'all values').makeOptionMandatory())
+    .summary('move all values back to local disk')
+    .description('Download all offloaded values, and convert the store to one without a cold tier.')
+    .addOption(new Option('--all', 'fetch all values (required)').makeOptionMandatory())
     .addOption(jsonOption('{"values":12}'));
   add('take-over', 'write', takeOver)
-    .summary('make this store the owner of its objects')
+    .summary('make this store the owner of its bucket prefix')
     .description(
-      'Make a restored backup, or a copy of a store, the owner of its prefix in the bucket. Only if the original is gone: ' +
-        'objects that this store does not need are removed in time.',
+      'Make a restored or copied store the owner of its prefix in the bucket. Do ' +
+        'this only if the original store is no longer used: objects that the new owner ' +
+        'does not reference are eventually deleted.',
     )
     .addOption(jsonOption('{"orphans":3}'));
   add('collect', 'write', collect)
     .summary('remove unused objects')
     .description(
-      'Remove objects that have been unused for --keep-garbage, and rewrite those that are mostly garbage. A server also does this by itself.',
+      'Delete objects that have been unused for longer than --keep-garbage, and rewrite ' +
+        'objects that are mostly garbage. A server does this automatically.',
     )
     .addOption(jsonOption(GARBAGE_JSON));
   add('erase', 'write', erase)
     .summary('remove deleted values from the bucket now')
     .description(
-      `Remove every deleted, expired or overwritten value from the bucket now, whatever --keep-garbage says: ${BACKUPS_LOSE_VALUES}.`,
+      'Remove every deleted, expired or overwritten value from the bucket now, ' +
+        `ignoring --keep-garbage. Afterwards, ${BACKUPS_LOSE_VALUES}.`,
     )
-    .option('-y, --yes', 'do not ask')
+    .option('-y, --yes', 'do not ask for confirmation')
     .addOption(jsonOption(GARBAGE_JSON));
   add('verify', 'read', verify)
     .summary('check every value in the bucket')
-    .description(
-      'Read everything that the store has in the bucket, and check each byte. Exit code 5 if there is damage.',
-    )
-    .option('--quick', 'only check that each object is there, with its length')
+    .description("Download and verify all of the store's objects. Exit code 5 if damage is found.")
+    .option('--quick', 'only check that each object exists and has the right size')
     .addOption(jsonOption('{"objects":1,"values":12,"damages":[]}'));
   add('status', 'read', status)
-    .summary('what is in the bucket')
+    .summary('show cold tier statistics')
     .description(
-      'Print how many values are in the bucket, without a request to it; of a server, also how its jobs ended.',
+      'Show the number and size of offloaded values, without contacting the bucket. With ' +
+        "--url, also show the results of the server's tier jobs.",
     )
     .addOption(jsonOption('{"objects":1,"objectBytes":48530,"values":12,"valueBytes":48211}'));
 };
@@ -186,11 +188,11 @@ async function erase(run: Run): Promise<void> {
   const { context, options } = run;
   await confirmOrRefuse(
     context,
-    `Erase deleted values now? Then ${BACKUPS_LOSE_VALUES}.`,
+    `Erase deleted values now? Afterwards, ${BACKUPS_LOSE_VALUES}.`,
     options.yes === true,
   );
   await printGarbage(run, await asOwner(run, ({ tier }) => tier.erase()));
-  await say(context, `${BACKUPS_LOSE_VALUES}: make a new one`);
+  await say(context, `${BACKUPS_LOSE_VALUES}; take a new backup`);
 }
 
 async function verify(run: Run): Promise<void> {
@@ -264,7 +266,8 @@ function asOwner<Result>(run: Run, job: (store: TieredStore) => Promise<Result>)
   return change(run, location, (store, engine) => {
     if (!engine.system(SHARD_KEYS.system).has(SHARD_KEYS.identity)) return job(store);
     throw usage(
-      'this store is a shard, and other shards may need its objects: run the job in the program that opens them all',
+      'this store is a shard, and other shards may need its objects; run ' +
+        'the job in the program that opens all shards',
     );
   });
 }
@@ -301,17 +304,17 @@ function read<Result>(
  */
 function requireNoNode(engine: SingleNodeEngine): void {
   if (isNodeDirectory(engine))
-    throw usage('this is the directory of a node: expected --url with the address of a node');
+    throw usage('this directory belongs to a cluster node; pass the --url of a running node');
 }
 
 function requireNoSettings(command: Command): void {
   const hasLimits = ['olderThan', 'diskMax'].some((name) => command.getOptionValueSource(name) === 'cli');
   if (hasLimits || hasBucketFlags(command))
-    throw usage('expected no settings of the tier with --url: the server has its own');
+    throw usage('tier options cannot be used with --url; the server uses its own settings');
 }
 
 function size(text: string): number {
   const bytes = parseBytes(text);
   if (bytes !== undefined) return bytes;
-  throw new InvalidArgumentError('Expected a size, as 512MiB or 50GiB.');
+  throw new InvalidArgumentError('Use a size such as 512MiB or 50GiB.');
 }

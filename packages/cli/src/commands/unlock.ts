@@ -21,16 +21,16 @@ const EXAMPLE = `htkvctl unlock ./kv-data`;
 
 export const addUnlock: CommandDefinition = (program, context) => {
   addStoreCommand(program, 'unlock', EXAMPLE)
-    .summary('say which process has a store open for writing, and remove the lock of a dead one')
+    .summary('show the lock holder, or remove a stale lock')
     .description(
-      'Say which process holds the lock of the store. If it runs, nothing is done (exit code 4); if it is ' +
-        'gone, nothing has to be done. If it ran on another machine that shares the directory over a ' +
-        'network, or in a container where the store could lock no file, that cannot be checked from here: ' +
-        'then the lock is removed after a question. --yes says that the process is known to be gone. Two ' +
-        'writers would destroy the store.',
+      "Show which process holds the store's write lock. The lock of a running process is never " +
+        'removed (exit code 4). The lock of a process that has exited is taken over ' +
+        'automatically.\n\nIf the process cannot be checked, because it ran on another machine or in a ' +
+        'container without file locks, the lock is removed after confirmation. Make sure that the ' +
+        'process has stopped: two writers would corrupt the store.',
     )
-    .argument('[dir]', 'directory of the store, instead of --data-dir')
-    .option('-y, --yes', 'the holder is known to be gone: do not ask')
+    .argument('[dir]', 'store directory (same as --data-dir)')
+    .option('-y, --yes', 'confirm that the lock holder has stopped')
     .addOption(jsonOption('{"holder":"none"|"gone"|"removed","pid":7,"host":"...","since":"..."}'))
     .action(
       async (directory: string | undefined, options: JsonOption & { yes?: boolean }, command: Command) => {
@@ -52,28 +52,28 @@ export const addUnlock: CommandDefinition = (program, context) => {
         if (seen.verdict === 'gone') {
           await print(
             'gone',
-            `the lock of ${holder}, which is gone: the next one that opens the store takes it over`,
+            `locked by ${holder}, which has exited; the next process to open the store takes over the lock`,
           );
           return;
         }
-        await say(context, `the lock of ${holder}, which cannot be looked at from here`);
-        await confirmOrRefuse(context, 'Is it certain that this process is gone?', options.yes === true);
+        await say(context, `locked by ${holder}, which cannot be checked from here`);
+        await confirmOrRefuse(context, 'Are you sure that this process has stopped?', options.yes === true);
         if (!removeLockFile(dataDir, seen))
-          throw stillHeld(dataDir, 'another process, since a moment ago', seen);
+          throw stillHeld(dataDir, 'another process that has just locked it', seen);
         await print('removed', 'removed');
       },
     );
 };
 
 function describe({ pid, host, since }: LockSurvey): string {
-  if (pid === undefined) return 'a process that has left no name';
+  if (pid === undefined) return 'an unidentified process';
   return withoutControls(`process ${pid} on host ${host ?? 'unknown'} since ${since ?? 'unknown'}`);
 }
 
 function stillHeld(dataDir: string, holder: string, { pid, host, since }: LockSurvey): CodedError {
   return new CodedError(
     'STORAGE_LOCKED',
-    `directory ${dataDir} is in use by ${holder}; end that process first`,
+    `directory ${dataDir} is in use by ${holder}; stop that process first`,
     {
       details: { path: dataDir, pid, host, since },
     },

@@ -21,14 +21,13 @@ htkvctl upgrade --json ./kv-data | jq -r .format`;
 
 export const addUpgrade: CommandDefinition = (program, context) => {
   addStoreCommand(program, 'upgrade', EXAMPLE)
-    .summary('bring the files of a store to the format of this build')
+    .summary('upgrade a store to the latest file format')
     .description(
-      'Print which version of the format the store has, and bring it to the newest that this build knows. So far there ' +
-        'is one, 1.0: the header of every file is read, nothing is changed, and it works beside a service. A store in a ' +
-        'format that this build does not know is refused with both versions (exit code 1), a damaged one with file and ' +
-        'byte (exit code 5). Opening a store never changes its version.',
+      "Show the store's file format version, and upgrade it if necessary. Only format 1.0 exists, so " +
+        'this currently changes nothing and can run while the store is in use. Opening a store never ' +
+        'changes its format. Exit code 1 if the format is not supported, 5 if a file header is damaged.',
     )
-    .argument('[dir]', 'directory of the store, instead of --data-dir')
+    .argument('[dir]', 'store directory (same as --data-dir)')
     .addOption(jsonOption('{"format":"1.0","newest":"1.0","files":7,"upgraded":false}'))
     .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const { stdout } = context;

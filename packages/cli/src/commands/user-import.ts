@@ -29,14 +29,15 @@ interface ImportCount {
 
 export function describeUserImport(command: Command, context: CommandContext): void {
   command
-    .summary('make users from the password hashes of another system')
+    .summary('import users and their password hashes')
     .description(
-      'Make a user of each line `name:hash` of a file or of standard input, as htpasswd -B, /etc/shadow and exports of ' +
-        'databases have them; a tab or a comma may stand for the colon. Hashes of Argon2id, bcrypt, scrypt and PBKDF2 are ' +
-        'taken as PHP, Django, Flask and others write them, and replaced when the user logs in. A user who is there ' +
-        'already stays. Lines that are refused are named; then the exit code is 1, and the others are imported.',
+      'Create a user for each name:hash line, as found in htpasswd -B files, /etc/shadow and database ' +
+        'exports. The separator can also be a tab or comma. Argon2id, bcrypt, scrypt and PBKDF2 hashes ' +
+        'are accepted in the formats of PHP, Django, Flask and others, and are rehashed at the next ' +
+        'login.\n\nExisting users are not changed. Invalid lines are skipped and listed, and the exit ' +
+        'code is 1.',
     )
-    .argument('[file]', 'standard input unless given')
+    .argument('[file]', 'file to read (default: standard input)')
     .addOption(masterKeyOption())
     .addOption(jsonOption('{"imported":7,"existing":0,"refused":1}'))
     .action(async (path: string | undefined, options: JsonOption, self: Command) => {
@@ -47,11 +48,11 @@ export function describeUserImport(command: Command, context: CommandContext): v
       );
       if (options.json === true) await context.stdout.writeJson(count);
       const { imported, existing, refused } = count;
-      await say(context, `${imported} imported, ${existing} there already, ${refused} refused`);
+      await say(context, `${imported} imported, ${existing} already existed, ${refused} rejected`);
       if (refused > 0)
         throw new CodedError(
           'CLI_INPUT',
-          `${refused} of ${users.length} lines refused; the others are imported`,
+          `${refused} of ${users.length} lines were rejected; the rest were imported`,
         );
     });
 }
@@ -96,7 +97,7 @@ async function contentOf(path: string | undefined, { io }: CommandContext): Prom
   try {
     for await (const chunk of stream) chunks.push(chunk);
   } catch (error) {
-    throw inputFailure('cannot read the users', error);
+    throw inputFailure('cannot read the user file', error);
   }
   return Buffer.concat(chunks);
 }

@@ -36,8 +36,8 @@ const LIST_EXAMPLE = `htkvctl user list ./kv-data`;
 
 export const addUser: CommandDefinition = (program, context) => {
   const user = addCommand(program, 'user', EXAMPLE)
-    .summary('make, import, list and delete users, and change passwords')
-    .description('Make, import, list and delete users, and change passwords.');
+    .summary('manage users and passwords')
+    .description('Create, import, list and delete users, and change passwords.');
   describeListUsers(addAnyStoreCommand(user, 'list', LIST_EXAMPLE), context);
   describeAdd(addAnyStoreCommand(user, 'add', ADD_EXAMPLE), context);
   describeUserImport(addStoreCommand(user, 'import', IMPORT_EXAMPLE), context);
@@ -47,14 +47,16 @@ export const addUser: CommandDefinition = (program, context) => {
 
 function describeAdd(add: Command, context: CommandContext): void {
   add
-    .summary('make a user')
-    .description('Make a user. The password is asked for, or is the first line of standard input.')
+    .summary('create a user')
+    .description(
+      'Create a user. Prompts for the password, or reads it from the first line of standard input.',
+    )
     .argument('<name>', 'name of the new user')
     .addOption(masterKeyOption())
     .addOption(jsonOption('the user as one line of JSON'))
     .action(async (name: string, options: JsonOption, command: Command) => {
       const location = usersLocation(command, context);
-      const password = await new SecretReader(context).read('the password', true);
+      const password = await new SecretReader(context).read('password', true);
       const user = await changeUsers(location, true, (auth) => auth.createUser(name, password));
       await context.stdout.write(
         options.json === true ? `${JSON.stringify(shownUser(user))}\n` : `${user.userId}\n`,
@@ -66,22 +68,23 @@ function describePasswd(passwd: Command, context: CommandContext): void {
   passwd
     .summary('change a password')
     .description(
-      'Change the password of a user. The old one and the new one are asked for, or are two lines of standard ' +
-        'input. With --reset only the new one is, which is for an operator: failed logins are forgotten, too. API keys ' +
-        'stay valid unless --revoke-keys is given. Exit code 1 if the old password is wrong, 3 if there is no user to reset.',
+      "Change a user's password. Prompts for the old and new passwords, or reads them as two " +
+        'lines of standard input. API keys stay valid by default. Exit code 1 if the old password ' +
+        'is wrong, 3 if the user to --reset does not exist.',
     )
-    .argument('<user>', 'name, with --reset also the id')
-    .option('--reset', 'without the old password')
-    .option('--revoke-keys', 'end all API keys of the user too')
+    .argument('<user>', 'user name; with --reset, a name or id')
+    .option('--reset', 'do not require the old password, and clear failed login attempts')
+    .option('--revoke-keys', "also revoke all of the user's API keys")
     .addOption(masterKeyOption())
     .addOption(jsonOption('{"changed":true}'))
     .action(async (user: string, options: PasswdCommandOptions, command: Command) => {
       const location = usersLocation(command, context);
-      if ('url' in location && options.reset !== true) throw usage('expected --reset with --url');
+      if ('url' in location && options.reset !== true)
+        throw usage('--url requires --reset; a server can only reset passwords');
       const reader = new SecretReader(context);
       const revokeApiKeys = options.revokeKeys === true;
-      const old = options.reset === true ? undefined : await reader.read('the old password', false);
-      const next = await reader.read('the new password', true);
+      const old = options.reset === true ? undefined : await reader.read('old password', false);
+      const next = await reader.read('new password', true);
       const changed = await changeUsers(location, false, async (auth) => {
         if (old !== undefined) return auth.changePassword(user, old, next, { revokeApiKeys });
         return auth.resetPassword(await userIdOf(auth, user), next, { revokeApiKeys });
@@ -95,14 +98,14 @@ function describePasswd(passwd: Command, context: CommandContext): void {
 function describeDelete(remove: Command, context: CommandContext): void {
   remove
     .summary('delete a user')
-    .description('Delete a user with all API keys. Asks first, unless --yes is given.')
-    .argument('<user>', 'name or id')
-    .option('-y, --yes', 'do not ask')
+    .description('Delete a user and their API keys, after confirmation.')
+    .argument('<user>', 'user name or id')
+    .option('-y, --yes', 'do not ask for confirmation')
     .addOption(masterKeyOption())
     .addOption(jsonOption('{"deleted":"usr-..."}'))
     .action(async (nameOrId: string, options: JsonOption & { yes?: boolean }, command: Command) => {
       const location = usersLocation(command, context);
-      const question = 'Delete this user with all API keys?';
+      const question = 'Delete this user and their API keys?';
       await confirmOrRefuse(context, question, options.yes === true);
       const deleted = await changeUsers(location, false, async (auth) => {
         // By the id first, which also deletes a user whose record is damaged.

@@ -61,25 +61,24 @@ htkvctl watch --data-dir ./kv-data --since 42 --json | jq -r .key`;
 export const addWatch: CommandDefinition = (program, context) => {
   addEncodingOptions(
     addBoundOptions(addAnyStoreCommand(program, 'watch', EXAMPLE)),
-    'keys and values, KEY, bounds and PREFIX too,',
+    'printed entries, KEY, range bounds and PREFIX',
   )
-    .summary('print the changes of a store as they are made')
+    .summary('print changes as they happen')
     .description(
-      'Print the changes of a store in the order in which they were made, one a line: sequence, set or delete, key, ' +
-        'value, with tabs between. It begins with what is written from now on, or after --since, and continues until Ctrl-C, ' +
-        'or to the end with --once. It works beside a service that writes; each poll reads the log again, so a large ' +
-        'store needs a longer interval.',
+      'Print changes in commit order until Ctrl-C. Each line has the sequence number, "set" or ' +
+        '"delete", the key and the value, separated by tabs. By default, only new changes are printed. ' +
+        'Each poll of a directory reopens the store, so use a longer --interval for a large one.',
     )
-    .option('--key <key>', 'only changes of KEY')
+    .option('--key <key>', 'only changes to KEY')
     .option(
       '--since <sequence>',
-      `start after this sequence; with ${OLDEST}, at the oldest change that is left`,
+      `start after this sequence number; "${OLDEST}" starts at the oldest available change`,
       sinceWord,
     )
-    .option('--expiry', 'also entries that reach their expiry time, as expire')
-    .option('--once', 'end when everything that is there is printed')
-    .option('-n, --limit <count>', 'end after so many', wholeNumber)
-    .addOption(intervalOption('time between two polls'))
+    .option('--expiry', 'also print an "expire" event when an entry expires')
+    .option('--once', 'exit at the end of the log instead of waiting')
+    .option('-n, --limit <count>', 'exit after COUNT changes', wholeNumber)
+    .addOption(intervalOption('time between polls'))
     .addOption(jsonOption('one line of JSON for each change'))
     .action(async (options: WatchCommandOptions, command: Command) => {
       const location = storeLocationOf(command, context);
@@ -178,7 +177,8 @@ async function printChanges(
 ): Promise<void> {
   const { since = 0, left, expiries } = progress;
   const last = engine.latestSequence();
-  if (since > last) throw usage(`expected --since to be at most ${last}, got ${since}`);
+  if (since > last)
+    throw usage(`--since must be at most ${last}, the latest sequence number, received ${since}`);
   const changes = engine.commitLog.read({ ...filter, from: since + 1, limit: left });
   const print = async (items: readonly (Change | ExpireChange)[]): Promise<void> => {
     for (const item of items.slice(0, progress.left)) {
@@ -227,7 +227,7 @@ function filterOf(options: WatchCommandOptions, encoding: ByteEncoding): ChangeF
   const { prefix, gt, gte, lt, lte } = rangeOf(options, encoding);
   if (options.key === undefined) return { prefix, gt, gte, lt, lte };
   if ([prefix, gt, gte, lt, lte].some((bound) => bound !== undefined)) {
-    throw usage('expected --key or a range of keys, got both');
+    throw usage('--key cannot be used with --prefix or range bounds');
   }
   return { key: keyArgument(options.key, encoding, 'KEY') };
 }
@@ -235,5 +235,5 @@ function filterOf(options: WatchCommandOptions, encoding: ByteEncoding): ChangeF
 function sinceWord(text: string): number | typeof OLDEST {
   if (text === OLDEST) return OLDEST;
   if (/^\d+$/.test(text) && Number.isSafeInteger(Number(text))) return Number(text);
-  throw new InvalidArgumentError(`Expected a whole number or ${OLDEST}.`);
+  throw new InvalidArgumentError(`It must be a sequence number or ${OLDEST}.`);
 }

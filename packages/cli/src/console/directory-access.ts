@@ -85,7 +85,11 @@ export class DirectoryAccess {
   write<Result>(use: (store: KvStore) => Promise<Result>): Promise<Result> {
     const result = this.#writes.then(async () => {
       const mode = this.#isLocked() ? await this.#mode() : 'alone';
-      if (mode === 'read-only') throw new CodedError('STORAGE_READ_ONLY', 'another program holds the store');
+      if (mode === 'read-only')
+        throw new CodedError(
+          'STORAGE_READ_ONLY',
+          'another program has locked the store; stop it, or use open() in it to share the store',
+        );
       if (mode === 'joined') return use(await this.source());
       try {
         return await changeStore(this.#dataDir, false, use);

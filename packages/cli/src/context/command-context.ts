@@ -67,30 +67,33 @@ export function addStoreCommand(program: Command, nameAndArguments: string, exam
 /** Adds the options that every command has. `switches.ts` evaluates them. */
 export function addSwitches(command: Command): Command {
   return command
-    .addOption(new Option('-q, --quiet', 'print only data and failures'))
-    .addOption(new Option('--no-color', 'no colours, as with NO_COLOR in the environment'));
+    .addOption(new Option('-q, --quiet', 'print only data and errors'))
+    .addOption(new Option('--no-color', 'disable colours (or set NO_COLOR)'));
 }
 
 /** `switches.ts` evaluates it. */
 export function toleranceOption(): Option {
-  return new Option('--tolerate-damage', 'use the undamaged keys of a damaged store');
+  return new Option('--tolerate-damage', 'open a damaged store and use its intact keys');
 }
 
 export function dataDirOption(): Option {
-  return new Option('-d, --data-dir <dir>', 'directory of the store; HTKV_DATA_DIR unless given');
+  return new Option('-d, --data-dir <dir>', 'store directory (default: HTKV_DATA_DIR)');
 }
 
 export function addServerOptions(command: Command): Command {
   return command
-    .option('--url <url>', 'address of a server, instead of a directory')
-    .option('--token <token>', 'API key for the server; better in HTKV_TOKEN, which other users cannot see');
+    .option('--url <url>', 'use the server at URL instead of a directory')
+    .option(
+      '--token <token>',
+      'API token for the server; prefer HTKV_TOKEN, which is not visible in the process list',
+    );
 }
 
 /** Adds `--hex` and `--base64`; `what` names the encoded text in the help. */
 export function addEncodingOptions(command: Command, what: string): Command {
   return command
-    .addOption(new Option('--hex', `${what} as hexadecimal digits`).conflicts('base64'))
-    .addOption(new Option('--base64', `${what} as base64`));
+    .addOption(new Option('--hex', `use hex for ${what}`).conflicts('base64'))
+    .addOption(new Option('--base64', `use base64 for ${what}`));
 }
 
 export function jsonOption(shape: string): Option {
@@ -132,14 +135,14 @@ export function storeOrFolderOf(command: Command, context: CommandContext, argum
   const url = serverOption(command, 'url');
   const token = serverOption(command, 'token');
   if (url === undefined) {
-    if (token !== undefined) throw usage('expected --url with --token');
+    if (token !== undefined) throw usage('--token requires --url');
     return directoryOrFolderOf(command, context, argument);
   }
   if (argument !== undefined || command.optsWithGlobals()['dataDir'] !== undefined) {
-    throw usage('expected a data directory or --url, got both');
+    throw usage('--url cannot be used with a data directory');
   }
   if (toleratesDamage())
-    throw usage('expected --tolerate-damage with a directory; a server takes TOLERATE_DAMAGE');
+    throw usage('--tolerate-damage cannot be used with --url; set TOLERATE_DAMAGE on the server instead');
   return serverLocation(url, token, context.io.env);
 }
 
@@ -150,6 +153,6 @@ export function serverOption(command: Command, name: 'url' | 'token'): string | 
     const value = each.opts<{ url?: string; token?: string }>()[name];
     if (value !== undefined) given.add(value);
   }
-  if (given.size > 1) throw usage(`expected one --${name}, got two`);
+  if (given.size > 1) throw usage(`--${name} was given twice with different values`);
   return [...given][0];
 }

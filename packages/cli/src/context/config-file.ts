@@ -55,17 +55,20 @@ function parseConfig(text: string, path: string): ConfigFile {
   try {
     parsed = JSON.parse(text);
   } catch {
-    throw usage(`expected ${path} to hold JSON`);
+    throw usage(`the configuration file ${path} is not valid JSON`);
   }
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) {
-    throw usage(`expected ${path} to hold an object`);
+    throw usage(`the configuration file ${path} must contain a JSON object`);
   }
   for (const [name, value] of Object.entries(parsed)) {
     const expected = Object.entries(MEMBERS).find(([member]) => member === name)?.[1];
     if (expected === undefined) {
-      throw usage(`expected ${path} to have the members ${Object.keys(MEMBERS).join(', ')} only`);
+      throw usage(
+        `the configuration file ${path} has an unknown setting; valid ` +
+          `settings are ${Object.keys(MEMBERS).join(', ')}`,
+      );
     }
-    if (typeof value !== expected) throw usage(`expected ${name} in ${path} to be a ${expected}`);
+    if (typeof value !== expected) throw usage(`${name} in ${path} must be a ${expected}`);
   }
   return parsed;
 }

@@ -18,13 +18,13 @@ export function chooseDataDir(named: NamedDirectories, env: Io['env'], configure
   const given = [named.argument, named.option, named.globalOption].filter(
     (directory) => directory !== undefined,
   );
-  if (new Set(given).size > 1) throw usage('expected one data directory, got two');
+  if (new Set(given).size > 1) throw usage('two different data directories were given; pass only one');
   const directory = given[0] ?? env['HTKV_DATA_DIR'] ?? configured;
   if (directory === undefined) {
-    throw usage('expected a data directory: --data-dir DIR, or HTKV_DATA_DIR in the environment');
+    throw usage('a data directory is required; pass --data-dir DIR or set HTKV_DATA_DIR');
   }
   if (directory === '' || directory.includes('\0')) {
-    throw usage('expected the path of a data directory, got an empty one');
+    throw usage('the data directory path is empty or invalid');
   }
   return pathOf(directory, env);
 }

@@ -120,7 +120,8 @@ export class HeldFiles {
       if (errorCode(cause) !== 'ENOENT' || !this.#files.has(held)) throw cause;
       throw new CodedError(
         'STORAGE_LOCKED',
-        `the writer has removed ${path}, and this process may not keep all files of the store open: raise ulimit -n, or use --url`,
+        `the writer deleted ${path} before it was read, and the store has too many files ` +
+          'to keep them all open; raise ulimit -n, or use --url',
         { details: { path }, cause },
       );
     }

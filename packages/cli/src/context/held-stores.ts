@@ -106,7 +106,8 @@ function captureAll(
 function neverPaused(path: string): CodedError {
   return new CodedError(
     'STORAGE_LOCKED',
-    `the stores in ${path} are being written, and cannot be saved as of one moment: pause or stop the program that has them open`,
+    `cannot take a consistent snapshot of the stores in ${path} because writes ` +
+      'never pause; pause or stop the program that has them open',
     { details: { path } },
   );
 }

@@ -23,7 +23,7 @@ export async function confirmOrRefuse(
 ): Promise<void> {
   if (isYes) return;
   const streams = terminalOf(io);
-  if (streams === undefined) throw usage('expected --yes without a terminal');
+  if (streams === undefined) throw usage('cannot ask for confirmation without a terminal; pass --yes');
   await stderr.flush();
   const { confirm, isCancel } = await import('@clack/prompts');
   const answer = await confirm({ message: question, initialValue: false, withGuide: false, ...streams });
@@ -55,14 +55,15 @@ export class SecretReader {
       return answer ?? '';
     };
     const typed = await ask(what);
-    if (isNew && (await ask(`${what}, once more`)) !== typed) throw usage('expected the same password twice');
+    if (isNew && (await ask(`repeat ${what}`)) !== typed) throw usage('the passwords do not match');
     return typed;
   }
 
   async #nextLine(what: string): Promise<string> {
     this.#lines ??= await linesOf(this.#context.io.stdin);
     const line = this.#lines.shift();
-    if (line === undefined || line === '') throw usage(`expected ${what} as a line of standard input`);
+    if (line === undefined || line === '')
+      throw usage(`the ${what} is missing; pass it as a line on standard input`);
     return line;
   }
 }
@@ -91,10 +92,11 @@ async function linesOf(stdin: InputStream): Promise<string[]> {
   } catch (error) {
     throw inputFailure('cannot read standard input', error);
   }
-  if (bytes > SECRET_BYTES_MAX) throw usage('expected lines with passwords on standard input, got more');
+  if (bytes > SECRET_BYTES_MAX)
+    throw usage('standard input is too long; it must contain only passwords, one per line');
   const all = Buffer.concat(chunks);
   // All invalid bytes would decode to the same replacement character, so different passwords would become equal.
-  if (!isUtf8(all)) throw usage('expected passwords on standard input as UTF-8');
+  if (!isUtf8(all)) throw usage('passwords on standard input must be valid UTF-8');
   return all
     .toString('utf8')
     .split('\n')

@@ -49,8 +49,9 @@ export function requireOneStore(path: string): string {
   if (folderAt(path) === undefined) return path;
   throw new CodedError(
     'STORAGE_FOREIGN_FILE',
-    `${path} is a folder of namespaces or shards, whose stores belong together: backup, check and stats take it whole; ` +
-      `its entries are reached by the program that made it; to inspect or repair one store, name it, as ${join(path, '0')}`,
+    `${path} is a folder of namespaces or shards, which only backup, check and stats ` +
+      'accept; access its entries through your application, or name a single store to ' +
+      `inspect or repair, such as ${join(path, '0')}`,
     { details: { path } },
   );
 }
@@ -65,10 +66,10 @@ export function requireComplete({ path, missing: [first] }: StoreFolder): void {
 
 /** For a store that the shards or namespaces of its folder need, and that is missing or has nothing of them. */
 export function storeAbsent(path: string): CodedError {
-  const hint = '--skip-damaged accepts a backup without its keys';
+  const hint = 'use --skip-damaged to back up the remaining stores';
   return new CodedError(
     'STORAGE_INCOMPLETE',
-    `${path} is missing, or is not the store that its folder needs; ${hint}`,
+    `${path} is missing or does not belong to this folder; ${hint}`,
     {
       details: { path },
     },

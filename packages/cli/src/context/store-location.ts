@@ -28,11 +28,14 @@ export function serverLocation(url: string, token: string | undefined, env: Io['
   const { protocol, username, password, search, hash } = URL.canParse(url) ? new URL(url) : {};
   const isPlain = [username, password, search, hash].every((part) => part === '');
   if (!isPlain || (protocol !== 'http:' && protocol !== 'https:')) {
-    throw usage('expected the address of a server with --url, as http://127.0.0.1:8080');
+    throw usage(
+      '--url must be an HTTP or HTTPS URL without credentials, query or ' +
+        'fragment, such as http://127.0.0.1:8080',
+    );
   }
   const given = token ?? (env['HTKV_TOKEN'] === '' ? undefined : env['HTKV_TOKEN']);
   if (given !== undefined && !TOKEN.test(given)) {
-    throw usage('expected a token as apikey create prints it, in --token or HTKV_TOKEN');
+    throw usage('--token or HTKV_TOKEN is malformed; use the token printed by apikey create');
   }
   return { url, token: given };
 }
@@ -110,7 +113,7 @@ export async function withServer<Result>(
   } finally {
     // As the opening of such a directory warns.
     if (store.supports.uncertainUpToVersion !== undefined)
-      process.emitWarning('the store has lost writes of unknown keys, so keys may show older values', {
+      process.emitWarning('the store has lost writes to unknown keys, so some values may be outdated', {
         code: 'STORAGE_CORRUPT',
       });
     await store.close();
@@ -137,9 +140,13 @@ export function impatientFetch(url: string): typeof fetch {
       const reason = error instanceof Error ? errorCode(error.cause) : undefined;
       const wasSent = reason === undefined || WAS_SENT.test(reason);
       if (hasResponded || wasSent || init?.signal?.aborted === true) throw error;
-      throw new CodedError('CLIENT_UNREACHABLE', `no server responds at ${url} (${reason})`, {
-        cause: error,
-      });
+      throw new CodedError(
+        'CLIENT_UNREACHABLE',
+        `cannot connect to ${url} (${reason}); check the URL and that the server is running`,
+        {
+          cause: error,
+        },
+      );
     }
   };
 }

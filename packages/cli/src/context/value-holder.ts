@@ -86,7 +86,7 @@ export class ValueHolder {
 /** A range of `file` as a read-only file of its own. Closing it leaves `file` open. */
 export function partOf(file: File, path: string, start: number, bytes: number): File {
   const refuse = (): never => {
-    throw new TypeError(`${path} is held for reading only`);
+    throw new TypeError(`${path} is open read-only`);
   };
   return {
     path,

@@ -1,5 +1,5 @@
 /** Parses the command line: commands, their help, and errors for invalid ones. Nothing here touches a store. */
-import { Command, CommanderError } from 'commander';
+import { Command, CommanderError, Help } from 'commander';
 
 import { meantBy, withCommandName } from '../completion/command-words.ts';
 import {
@@ -14,23 +14,22 @@ import {
 import { ExitCode } from '../terminal/exit-codes.ts';
 import { needsDirectory, usage } from '../terminal/failure.ts';
 import { AlreadyReported } from '../terminal/output.ts';
-import { neededCommands } from './command-list.ts';
+import { headingOf, neededCommands } from './command-list.ts';
 
 const MORE_HELP = `
-Keys and values are text as it is typed, or encoded with --hex or --base64. A word that begins with a dash
-comes after --, as in: htkvctl get --data-dir ./kv-data -- -1
-
-Commands that only read create, change and lock nothing, and work beside a service that has the store open.
+Keys and values are text; use --hex or --base64 for binary data. Put -- before
+an argument that begins with a dash: htkvctl get --data-dir ./kv-data -- -1
+Read-only commands take no lock and can run while the store is in use.
 
 Exit codes:
-  0  it worked
-  1  it failed
-  2  the command line was wrong
-  3  there is no such key, user, API key, segment, record, backup or time
+  0  success
+  1  general failure
+  2  invalid command line
+  3  not found (key, user, API key, segment, record, backup or restore point)
   4  another process has the store open for writing
-  5  the store, or the backup, is damaged
-  6  a condition such as --if-absent does not hold; nothing was changed
-  130  it was interrupted, and ended cleanly
+  5  the store or backup is damaged
+  6  a condition such as --if-absent was not met; nothing was changed
+  130  interrupted; the command stopped cleanly
 
 Example:
   htkvctl put --data-dir ./kv-data greeting hello
@@ -75,7 +74,7 @@ function createProgram(
   const { stdout, style } = context;
   const program = addServerOptions(addSwitches(new Command('htkvctl')).addOption(dataDirOption()))
     .addOption(toleranceOption())
-    .description('Look into a Hightower KV store, and change it, from a shell.')
+    .description('Read, write, back up and repair a Hightower KV store.')
     .version(version, '-V, --version', 'print the version')
     .helpOption('-h, --help', 'print help')
     .helpCommand('help [command]', 'print help for a command')
@@ -95,7 +94,25 @@ function createProgram(
     })
     .addHelpText('after', MORE_HELP.replaceAll(/^.+:$/gm, style.heading));
   for (const addCommand of commands) addCommand(program, context);
-  return program;
+  return groupCommands(program);
+}
+
+/** Groups the commands in the help by task. Called after they are added, so that they do not inherit the layout. */
+function groupCommands(program: Command): Command {
+  const headings = new Set<string>();
+  for (const command of new Help().visibleCommands(program)) {
+    command.helpGroup(headingOf(command.name()));
+    headings.add(command.helpGroup());
+  }
+  return program.configureHelp({
+    ...program.configureHelp(),
+    subcommandTerm: (command) => command.name(),
+    formatItemList: (heading, items, helper) => {
+      const lines = new Help().formatItemList(heading, items, helper);
+      // Scripts read the list of commands up to the first blank line.
+      return headings.has(heading) && heading !== headingOf('help') ? lines.slice(0, -1) : lines;
+    },
+  });
 }
 
 function names(program: Command): string {
@@ -109,7 +126,9 @@ function commandAt(program: Command, words: readonly string[]): Command {
     if (command !== undefined) return command;
     const isGroup = group.commands.length > 0;
     throw usage(
-      isGroup ? `expected one of the commands ${names(group)}` : `${group.name()} has no commands of its own`,
+      isGroup
+        ? `missing or unknown command; choose one of ${names(group)}`
+        : `${group.name()} has no subcommands`,
     );
   }, program);
 }
@@ -125,10 +144,10 @@ function explanation(error: CommanderError, commands: string): string {
   const message = error.message.replace(/^error: /, '').replaceAll('\n', ' ');
   switch (error.code) {
     case 'commander.help':
-      return `expected one of the commands ${commands}`;
+      return `missing or unknown command; choose one of ${commands}`;
     case 'commander.excessArguments':
       // The rest of the message is dropped: it quotes the arguments, which may be keys or values.
-      return `${/^too many arguments(?: for '[a-z-]+')?/.exec(message)?.[0]}; a word with blanks needs quotes`;
+      return `${/^too many arguments(?: for '[a-z-]+')?/.exec(message)?.[0]}; quote arguments that contain spaces`;
     case 'commander.unknownCommand': {
       const meant = meantBy(/'(.*?)'/.exec(message)?.[1] ?? '');
       return meant === undefined
@@ -140,7 +159,7 @@ function explanation(error: CommanderError, commands: string): string {
       // A word such as `--verbose` is considered an option; anything else may be a key or a value.
       return /^unknown option '--[a-z][a-z-]*'/.test(message)
         ? message
-        : 'unknown option; a key or value that begins with a dash comes after --';
+        : 'unknown option; put -- before a key or value that begins with a dash';
     default:
       return message;
   }

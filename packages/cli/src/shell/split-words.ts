@@ -21,7 +21,7 @@ const UNSAFE = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/u;
 /** Throws `CLI_USAGE` if a quote is not closed. A `#` at the beginning of a word begins a comment. */
 export function splitWords(line: string): string[] {
   const { words, word, quote } = scan(line);
-  if (quote !== undefined) throw usage('expected the quote to be closed');
+  if (quote !== undefined) throw usage('missing closing quote');
   return word === undefined ? words : [...words, word];
 }
 

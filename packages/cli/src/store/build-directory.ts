@@ -11,8 +11,8 @@ export async function buildDirectory<Result>(
 ): Promise<Result> {
   requireOutsideStores(name);
   const failures = {
-    taken: (target: string) => targetTaken(target, 'an empty directory or a new name'),
-    unreadable: (target: string, cause: unknown) => inputFailure(`cannot look at ${target}`, cause),
+    taken: (target: string) => targetTaken(target, 'choose a new or empty directory'),
+    unreadable: (target: string, cause: unknown) => inputFailure(`cannot access ${target}`, cause),
     unwritable: outputFailure,
   };
   return fillDirectory(name, failures, build);

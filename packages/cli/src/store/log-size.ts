@@ -9,10 +9,10 @@ const GIB = 2 ** 30;
 const LOG_GIB_MAX = 1024;
 
 export function logSizeOption(otherwise: string): Option {
-  const description = `GiB that the log of the new store can have, up to ${LOG_GIB_MAX}; unless given, ${otherwise}`;
+  const description = `maximum log size of the new store in GiB, up to ${LOG_GIB_MAX} (default: ${otherwise})`;
   return new Option('--max-log-gb <size>', description).argParser((text) => {
     if (/^[1-9]\d*$/.test(text) && Number(text) <= LOG_GIB_MAX) return Number(text);
-    throw new InvalidArgumentError(`Expected a whole number from 1 to ${LOG_GIB_MAX}.`);
+    throw new InvalidArgumentError(`It must be an integer from 1 to ${LOG_GIB_MAX}.`);
   });
 }
 

@@ -9,6 +9,7 @@ export function isNodeDirectory(engine: SingleNodeEngine): boolean {
 
 export function valuesAtOtherNodes(): Error {
   return usage(
-    'this directory of a node lacks values that other nodes keep, or a bucket: expected --url with the address of a node',
+    'this directory belongs to a cluster node, and some values are on other ' +
+      'nodes or in a bucket; pass the --url of a running node',
   );
 }

@@ -28,7 +28,7 @@ export function readValues<Result>(
       const code = errorCode(error);
       if (code?.endsWith('_VALUE_OUTSIDE') !== true) throw error;
       if (isNode) throw valuesAtOtherNodes();
-      const message = `a value is in object storage: expected ${NO_BUCKET}, and S3_ENDPOINT unless it is AWS`;
+      const message = `a value is offloaded to object storage; set ${NO_BUCKET} (and S3_ENDPOINT if not on AWS)`;
       throw new CodedError(code, message, { cause: error });
     }
   });

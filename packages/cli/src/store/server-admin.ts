@@ -22,7 +22,7 @@ export async function askCluster(location: ServerLocation, method: Method, path:
     return await sendOnce(location, method, `/cluster${path}`);
   } catch (error) {
     if (errorCode(error) !== 'SERVER_ROUTE_NOT_FOUND') throw error;
-    throw new CodedError('SERVER_NOT_SUPPORTED', `the server at ${location.url} is no node of a cluster`);
+    throw new CodedError('SERVER_NOT_SUPPORTED', `the server at ${location.url} is not a cluster node`);
   }
 }
 
@@ -57,7 +57,10 @@ async function sendOnce(...parts: Parameters<typeof request>): Promise<Response>
   const response = await request(...parts);
   if (response.ok) return response;
   const failure = (await response.json().catch(() => ({}))) as { error?: string; code?: string };
-  const { error = `expected the response of a store, got HTTP status ${response.status}`, code } = failure;
+  const {
+    error = `unexpected response with HTTP status ${response.status}; check that --url points to an htkv server`,
+    code,
+  } = failure;
   throw new CodedError(code ?? 'CLIENT_NO_STORE', error);
 }
 

@@ -26,10 +26,10 @@ export async function askTier<Result>(
   if (!response.ok)
     throw new CodedError(
       'CLIENT_NO_STORE',
-      `expected the response of a store, got HTTP status ${response.status}`,
+      `unexpected response with HTTP status ${response.status}; check that --url points to an htkv server`,
     );
   if (body === undefined) {
-    const message = `the server at ${location.url} has not sent the result; the job may still be running`;
+    const message = `the server at ${location.url} did not send a result; the job may still be running`;
     throw new CodedError('CLIENT_UNREACHABLE', message);
   }
   return body as Result;

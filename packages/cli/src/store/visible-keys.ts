@@ -16,7 +16,7 @@ export interface AllOption {
 }
 
 export function allOption(): Option {
-  return new Option('-a, --all', 'also the records of users and API keys');
+  return new Option('-a, --all', 'include user and API key records');
 }
 
 /** Whether a command leaves nothing out. A server never returns the records of users and API keys. */
@@ -72,7 +72,7 @@ export async function hiddenIn(store: KvStore, range: RangeOptions): Promise<num
 export async function sayHidden(context: CommandContext, hidden: number): Promise<void> {
   if (hidden === 0) return;
   await context.stdout.flush();
-  await say(context, `${hidden} records of users and API keys are left out; --all has them`);
+  await say(context, `user and API key records not shown: ${hidden}; use --all to include them`);
 }
 
 /** The parts of `range` between the records of users and API keys. */

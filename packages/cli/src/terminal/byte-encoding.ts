@@ -15,8 +15,8 @@ export type ByteEncoding = 'utf8' | 'hex' | 'base64';
 const GROUP_DIGITS = { hex: 2, base64: 4 } as const;
 const DIGITS = { hex: /^[0-9a-fA-F]*$/, base64: /^(?:[A-Za-z0-9+/]*|[A-Za-z0-9_-]*)={0,2}$/ } as const;
 const EXPECTED = {
-  hex: 'hexadecimal digits in pairs',
-  base64: 'base64 digits with their padding, or all of them without',
+  hex: 'an even number of hexadecimal digits',
+  base64: 'valid base64',
 } as const;
 
 /** Bytes that are encoded at a time: a multiple of both group sizes. */
@@ -29,7 +29,7 @@ const PIECE_BYTES = 48 * 1024;
 export function decodeText(text: string, encoding: ByteEncoding, what: string): Uint8Array {
   if (encoding === 'utf8') {
     if (text.includes('\uFFFD'))
-      throw usage(`expected ${what} as UTF-8; give other bytes with --hex or --base64`);
+      throw usage(`${what} is not valid UTF-8; use --hex or --base64 for binary data`);
     return Buffer.from(text, 'utf8');
   }
   const decoder = new DigitDecoder(encoding, what);
@@ -92,6 +92,6 @@ export class DigitDecoder {
   }
 
   #refusal(): Error {
-    return usage(`expected ${this.#what} as ${EXPECTED[this.#encoding]}`);
+    return usage(`${this.#what} must be ${EXPECTED[this.#encoding]}`);
   }
 }

@@ -13,7 +13,7 @@ export function usage(message: string): CodedError {
 
 /** `what`, a command or an option, does not work with `--url`. */
 export function needsDirectory(what: string): CodedError {
-  return usage(`${what} needs the directory of the store: expected --data-dir, got --url`);
+  return usage(`${what} requires --data-dir and cannot be used with --url`);
 }
 
 export function keyNotFound(): CodedError {
@@ -27,12 +27,16 @@ export function conditionFailed(): CodedError {
 
 /** An import that may replace nothing has found a key of the file in the store. */
 export function keyTaken(): CodedError {
-  return new CodedError('CLI_CONDITION', 'a key of the file is in the store already, or twice in the file');
+  return new CodedError(
+    'CLI_CONDITION',
+    'a key already exists in the store or appears twice in the file; ' +
+      'use --existing keep or --existing replace',
+  );
 }
 
 /** The command was interrupted and ended cleanly. */
 export function interrupted(): CodedError {
-  return new CodedError('CLI_INTERRUPTED', 'interrupted; nothing is half done');
+  return new CodedError('CLI_INTERRUPTED', 'interrupted; the command stopped cleanly');
 }
 
 /** A check has found damage. */
@@ -69,32 +73,28 @@ export function notInStore(what: string): CodedError {
 
 /** The user answered a confirmation with no. */
 export function declined(): CodedError {
-  return new CodedError('CLI_DECLINED', 'not confirmed; nothing was done');
+  return new CodedError('CLI_DECLINED', 'cancelled; nothing was changed');
 }
 
 /** The target already exists. */
-export function targetTaken(path: string, expected: string): CodedError {
-  return new CodedError(
-    'CLI_TARGET_TAKEN',
-    `${path} exists already, expected ${expected}; nothing was done`,
-    {
-      details: { path },
-    },
-  );
+export function targetTaken(path: string, advice: string): CodedError {
+  return new CodedError('CLI_TARGET_TAKEN', `${path} already exists; ${advice}`, {
+    details: { path },
+  });
 }
 
 /** The target would become a file of a store, which would then refuse to open. */
 export function targetInsideStore(path: string, dataDir: string): CodedError {
   return new CodedError(
     'CLI_TARGET_TAKEN',
-    `expected a path outside the store, and ${path} is in the store ${dataDir}; nothing was done`,
+    `${path} is inside the store ${dataDir}; choose a path outside the store`,
     { details: { path } },
   );
 }
 
 /** The input is malformed. `location` says where, as in `line 7`. */
-export function malformedInput(location: string, expected: string): CodedError {
-  return new CodedError('CLI_INPUT', `expected ${expected} at ${location}`);
+export function malformedInput(location: string, problem: string): CodedError {
+  return new CodedError('CLI_INPUT', `${location}: ${problem}`);
 }
 
 /** Reading an input failed. */
@@ -127,5 +127,8 @@ export function errorLine(error: unknown): string {
 /** The message of a held lock recommends `open`, which does not help every command. */
 function adviceFor(error: unknown): string {
   if (errorCode(error) !== 'STORAGE_LOCKED' || !('pid' in ((error as CodedError).details ?? {}))) return '';
-  return '. put, delete, import, queue and console can write next to a program that uses open(); for other commands, stop the program or use --url';
+  return (
+    '. put, delete, import, queue and console can write concurrently with a program that ' +
+    'uses open(); for other commands, stop the program or use --url'
+  );
 }

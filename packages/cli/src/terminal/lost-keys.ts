@@ -27,7 +27,8 @@ export async function printSkipped(output: Output, skipped: SkippedKeys | undefi
   if (skipped.unnamed > 0) await output.write(`losses whose keys cannot be read: ${skipped.unnamed}\n`);
   if (skipped.uncertainUpToVersion === undefined) return;
   await output.write(
-    `writes of unknown keys are lost: entries up to version ${skipped.uncertainUpToVersion} may be outdated, and others missing\n`,
+    'writes to unknown keys were lost; entries up to version ' +
+      `${skipped.uncertainUpToVersion} may be outdated, and others may be missing\n`,
   );
 }
 

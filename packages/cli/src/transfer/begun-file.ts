@@ -50,13 +50,17 @@ export async function readBegunFile(
       const isStamped = entry.version !== undefined && entry.timestamp !== undefined;
       const isNext = lastKey === undefined || Buffer.compare(lastKey, entry.key) < 0;
       if (!isStamped || !isNext || !isWithin(range, entry.key)) {
-        throw targetTaken(path, 'a file that an export of the same keys has begun');
+        throw targetTaken(
+          path,
+          '--resume cannot continue it because it is not an export of the same key range',
+        );
       }
       last[entries % LAST_ENTRIES] = entry;
       begun = { entries: entries + 1, bytes: end, lastKey: entry.key.slice(), last };
     }
   } catch (error) {
-    if (reportedCode(error) === 'CLI_INPUT') throw targetTaken(path, 'a file that an export has begun');
+    if (reportedCode(error) === 'CLI_INPUT')
+      throw targetTaken(path, '--resume cannot continue it because it is not an export in this format');
     if (error instanceof CodedError) throw error;
     if (errorCode(error) !== 'ENOENT') throw inputFailure(`cannot read ${path}`, error);
   }

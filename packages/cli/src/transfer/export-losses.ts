@@ -5,7 +5,7 @@ import { LostValues } from '@htkv/transfer/internal';
 
 import { reportedCode } from '../terminal/failure.ts';
 
-const HINT = '--skip-damaged accepts an export without them';
+const HINT = 'use --skip-damaged to accept an incomplete export';
 const OWNER_EPOCH = /^auth\/apikey_by_user\/usr-\w+$/;
 const OWNER_LIST = /^auth\/apikey_by_user\/usr-\w+\//;
 
@@ -53,9 +53,9 @@ export class ExportLosses extends LostValues {
     const { cause, keys, message, missing } = this;
     if (this.skipped === undefined) return;
     const reasons = [
-      ...(cause === undefined ? [] : [`${message}; the first: ${cause.message}`]),
+      ...(cause === undefined ? [] : [`${message}; first error: ${cause.message}`]),
       ...(missing === 0 ? [] : [`${missing} of the keys were not found`]),
-      ...(this.uncertainUpToVersion === undefined ? [] : ['the store has lost writes of unknown keys']),
+      ...(this.uncertainUpToVersion === undefined ? [] : ['the store has lost writes to unknown keys']),
     ];
     const code = cause === undefined ? 'STORAGE_CORRUPT' : reportedCode(cause);
     throw Object.assign(new CodedError(code, [...reasons, HINT].join('; '), { cause }), { keys });

@@ -42,21 +42,21 @@ export async function openImportSource(
   options: SourceOptions,
 ): Promise<ImportSource> {
   if (path !== undefined && isRedisUrl(path)) {
-    requireNoChoice(options, 'a running Redis');
+    requireNoChoice(options, 'a Redis server');
     const { redisServerEntries } = await import('./redis-server.ts');
     return { entries: redisServerEntries(path, options.notes), totalBytes: undefined, doneBytes: () => 0 };
   }
   if (path !== undefined && statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) {
     const { isLevelDirectory, levelEntries } = await import('./level-entries.ts');
     if (!isLevelDirectory(path))
-      throw usage(`expected a file, or a directory of LevelDB, and ${path} is neither`);
+      throw usage(`${path} is a directory but not a LevelDB database; name the file to import`);
     requireNoChoice(options, 'a directory');
-    options.notes.readAs('a directory of LevelDB');
+    options.notes.readAs('a LevelDB directory');
     return { entries: levelEntries(path), totalBytes: undefined, doneBytes: () => 0 };
   }
   const decoder = options.charset === undefined ? undefined : decoderOf(options.charset);
   if (options.charset !== undefined && decoder === undefined) {
-    throw usage('expected --charset to name an encoding, as utf-8, utf-16le, windows-1252 or shift_jis');
+    throw usage('unknown --charset; use an encoding such as utf-8, utf-16le, windows-1252 or shift_jis');
   }
   const source = openSourceFile(path, stdin, options.signal);
   const loadCbor = async (): Promise<CborCodec> => (await import('./cbor-sequence.ts')).cborCodec;
@@ -66,7 +66,7 @@ export async function openImportSource(
 /** Throws `CLI_USAGE` if the options choose members of a source that has none. */
 function requireNoChoice({ key, value }: SourceOptions, source: string): void {
   if ((key ?? value) !== undefined)
-    throw usage(`--key and --value are for JSON, CSV and CBOR, not for ${source}`);
+    throw usage(`--key and --value only apply to JSON, CSV and CBOR, not to ${source}`);
 }
 
 interface SourceFile {

@@ -18,5 +18,5 @@ export async function loadOptional<Exports>(name: string, purpose: string): Prom
     }
     return (await import(pathToFileURL(path).href)) as Exports;
   }
-  throw usage(`${purpose} needs the package ${name}: npm install ${name}, and again`);
+  throw usage(`importing from ${purpose} requires the package ${name}; run npm install ${name}`);
 }

@@ -34,7 +34,7 @@ export async function* redisServerEntries(
   url: string,
   notes: ImportNotes,
 ): AsyncGenerator<readonly TransferEntry[], void, undefined> {
-  const { createClient, RESP_TYPES } = await loadOptional<RedisPackage>('redis', 'a running Redis');
+  const { createClient, RESP_TYPES } = await loadOptional<RedisPackage>('redis', 'a Redis server');
   let client: RedisClient | undefined;
   try {
     client = createClient({ url, socket: { reconnectStrategy: false } });
@@ -74,7 +74,7 @@ async function entriesOfKeys(
           : [checkedEntry({ key, value, expiresAt: left < 0 ? undefined : now + left })];
       }
       const kind = await client.type(key);
-      if (kind !== 'none' && kind !== 'string') notes.add(`keys not imported, with a ${kind} as the value`);
+      if (kind !== 'none' && kind !== 'string') notes.add(`keys skipped because the value is a ${kind}`);
       return [];
     }),
   );

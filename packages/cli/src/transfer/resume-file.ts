@@ -32,7 +32,7 @@ export function readResumeFile(path: string): ImportState {
     throw inputFailure(`cannot read ${path}`, error);
   }
   const match = FORM.exec(text);
-  if (match === null) throw usage(`expected ${path} to be a file that an import has written`);
+  if (match === null) throw usage(`${path} is not an import state file; pass a new file name to --resume`);
   return { entries: Number(match[1]), digest: match[2], storeId: match[3] };
 }
 

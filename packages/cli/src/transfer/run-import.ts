@@ -74,7 +74,9 @@ export const runImport: Run = async (context, request, notes, signal) => {
       const directory = directoryOf(location);
       const storeId = resume === undefined || directory === undefined ? '' : await storeIdOf(directory);
       if (state.storeId !== undefined && state.storeId !== storeId) {
-        throw usage(`${resume} is of an import into another store`);
+        throw usage(
+          `${resume} belongs to an import into a different store; pass a new file name to --resume`,
+        );
       }
       const imported = await importEntries(store, folders.track(store, entries), {
         skip,
@@ -84,7 +86,10 @@ export const runImport: Run = async (context, request, notes, signal) => {
         signal,
         onSkipped: (skipped) => {
           const isSame = skipped === skip && (state.digest === undefined || state.digest === digest?.value);
-          if (resume !== undefined && !isSame) throw usage(`${resume} is of an import of another file`);
+          if (resume !== undefined && !isSame)
+            throw usage(
+              `${resume} belongs to an import of a different file; pass a new file name to --resume`,
+            );
         },
         onDurable: async (durable) => {
           done = durable;
@@ -170,7 +175,8 @@ async function* noted(
       if (isLeftOut === true) continue;
       if (isForeignAuthRecord(key, value)) {
         notes.add(
-          'entries with a key that is reserved for users and API keys, and a value of another kind: list hides such a key, and a server refuses it',
+          'entries with a key that is reserved for users and API keys; list ' +
+            'hides such keys, and a server rejects them',
         );
       }
     }

@@ -31,7 +31,7 @@ export class TargetFile {
     try {
       return new TargetFile(path, openSync(path, 'wx', 0o600), 0, path.endsWith('.gz'));
     } catch (error) {
-      if (errorCode(error) === 'EEXIST') throw targetTaken(path, 'the name of a new file');
+      if (errorCode(error) === 'EEXIST') throw targetTaken(path, 'choose a new file name');
       throw outputFailure(error);
     }
   }

@@ -19,7 +19,7 @@ export interface EntryEncoder {
 }
 
 export function exportFormatOption(): Option {
-  const words = 'JSON lines, an array of JSON, CSV or CBOR; csv or cbor if the file is named so, else jsonl';
+  const words = 'output format; defaults to csv or cbor for those file extensions, otherwise jsonl';
   return new Option('-f, --format <format>', words).choices(['jsonl', 'json', 'csv', 'cbor']);
 }
 

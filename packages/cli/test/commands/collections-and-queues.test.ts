@@ -97,6 +97,9 @@ test('a command that is locked out says what open() would allow', async () => {
   await using _ = await SingleNodeEngine.open({ dataDir, memoryBudget: 2 ** 24 });
   for (const line of ['queue retry mails --all', 'compact', 'unlock']) {
     const { code, stderr } = await runCommand([...line.split(' '), '-d', dataDir]);
-    expect([code, stderr]).toEqual([4, expect.stringContaining('next to a program that uses open()')]);
+    expect([code, stderr]).toEqual([
+      4,
+      expect.stringContaining('concurrently with a program that uses open()'),
+    ]);
   }
 });

@@ -113,7 +113,7 @@ test('an entry has the expiry time that was given, as a moment or as a length of
   }
   expect(await put('--expires-at', '2001-01-01')).toMatchObject({
     code: 0,
-    stderr: 'the expiry time has passed already: there is no such key from now on\n',
+    stderr: 'the expiry time has already passed, so the key expires immediately\n',
   });
   expect(await runCommand(['get', '-d', dataDir, 'key'])).toMatchObject({ code: 3, stdout: '' });
 });
@@ -123,7 +123,8 @@ test('a length of time without a unit is milliseconds, with a warning', async ()
   const before = systemTime();
   expect(await runCommand(['put', '-d', dataDir, '--ttl', '3600000', 'key', 'value'])).toMatchObject({
     code: 0,
-    stderr: '--ttl 3600000 is 3600000 milliseconds: write 3600000ms, or 3600000s for seconds\n',
+    stderr:
+      '--ttl 3600000 has no unit and means 3600000 milliseconds; write 3600000ms, or 3600000s for seconds\n',
   });
   const { expiresAt = 0 } = await entry(dataDir, 'key');
   expect(expiresAt).toBeGreaterThanOrEqual(before + 3_600_000);

@@ -151,7 +151,7 @@ test('a range comes back into a store in use, with its media types and without A
   const { dataDir, from } = await backedUp();
   await using store = await openShared({ ...CONFIG, dataDir });
   const words = ['restore', '--from', from, '--at', SECOND, '--prefix', 'a', '-d', dataDir];
-  expect((await runCommand(words)).stderr).toContain('expected --yes');
+  expect((await runCommand(words)).stderr).toContain('pass --yes');
   expect(await runCommand([...words, '--yes'])).toMatchObject({
     code: 0,
     stderr: `2 entries written as of ${SECOND}, on disk\n`,
@@ -183,7 +183,7 @@ test.for([
   [['--from', 'backup', '--url', 'http://127.0.0.1:8080'], '--url only with --from and --prefix'],
   [['--from', 'backup', '--prefix', 'a', '-y', '--url', 'http://127.0.0.1:8080/ns/shop'], 'as --namespace'],
   [['--from', 'backup', '--prefix', 'a', '--max-log-gb', '1', 'dir'], 'only for a new store'],
-  [['--from', 's3://bucket/shop', 'dir'], 'expected AWS_ACCESS_KEY_ID'],
+  [['--from', 's3://bucket/shop', 'dir'], 'set AWS_ACCESS_KEY_ID'],
   [['--from', 'backup', '--at', '2025-06-01T10:00:00', 'dir'], 'with its zone'],
   [['s3://bucket/shop', 'dir'], 'expected --from before'],
 ] as const)('restore %j is a wrong command line', async ([words, message]) => {

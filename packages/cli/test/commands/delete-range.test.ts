@@ -29,14 +29,10 @@ test('without a terminal a range needs --yes', async () => {
 const RECORDS = ['auth/secret', 'auth/user/usr-0123456789abcdef'];
 
 test.for<[words: string[], left: string[], said: RegExp]>([
-  [['--prefix', 'auth/'], ['a', ...RECORDS], /^2 keys removed.*\n.* that stay: 2; --all/],
-  [['--gte', 'a'], RECORDS, /^3 keys removed.*\n.* that stay: 2; --all/],
-  [
-    ['--prefix', 'auth/', '--all'],
-    ['a'],
-    /^4 keys removed.*\n.*users and API keys among the removed keys: 2/,
-  ],
-  [['--prefix', 'auth/user/'], ['a', 'auth/config', 'auth/secret', 'auth/z'], /among the removed keys: 1/],
+  [['--prefix', 'auth/'], ['a', ...RECORDS], /^2 keys removed.*\n.* kept: 2; use --all/],
+  [['--gte', 'a'], RECORDS, /^3 keys removed.*\n.* kept: 2; use --all/],
+  [['--prefix', 'auth/', '--all'], ['a'], /^4 keys removed.*\n.*user and API key records deleted: 2/],
+  [['--prefix', 'auth/user/'], ['a', 'auth/config', 'auth/secret', 'auth/z'], /API key records deleted: 1/],
 ])('records of users are never removed silently: %j', async ([words, left, said]) => {
   const dataDir = await storeOf(['a', 'auth/config', 'auth/z', ...RECORDS].map((key) => [key, '1'] as const));
   expect((await runCommand(['delete', '-d', dataDir, '--yes', ...words])).stderr).toMatch(said);

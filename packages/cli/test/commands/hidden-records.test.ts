@@ -8,7 +8,7 @@ import { storeOf } from '../store-of.ts';
 const ENTRIES = ['a', 'auth', 'auth/secret', 'auth/user/usr-1', 'auth0', 'z'].map(
   (key) => [key, '1'] as const,
 );
-const TOLD = '2 records of users and API keys are left out; --all has them\n';
+const TOLD = 'user and API key records not shown: 2; use --all to include them\n';
 
 test.for<[words: string[], keys: string[], stderr: string]>([
   [[], ['a', 'auth', 'auth0', 'z'], TOLD],

@@ -22,7 +22,7 @@ test('a dry run counts, and changes and creates nothing', async () => {
   const before = contents(dataDir);
   expect(await runCommand(['import', '--dry-run', '-d', dataDir, fileOf('a', 'b')])).toMatchObject({
     code: 0,
-    stderr: '2 entries to import; 1 of them have keys that are in the store\n',
+    stderr: '2 entries to import; 1 of them already in the store\n',
   });
   const { stdout } = await runCommand([
     'import',
@@ -52,7 +52,7 @@ test('keys that are there are replaced, kept, or no entry is imported', async ()
     return [code, stderr, await list(dataDir)];
   };
   expect(await load('replace')).toEqual([0, '3 entries imported\n', 'a\tnew\nb\tnew\nc\tnew\n']);
-  const kept = '2 entries imported; 1 stay as they are in the store\n';
+  const kept = '2 entries imported; 1 already in the store and left unchanged\n';
   expect(await load('keep')).toEqual([0, kept, 'a\tnew\nb\told\nc\tnew\n']);
   const refused = [6, expect.stringMatching(/ \(CLI_CONDITION\)\n$/), 'b\told\n'];
   expect(await load('fail')).toEqual(refused);
@@ -120,6 +120,6 @@ test('an export as an array is JSON, also without entries', async () => {
 test('a file named .json has lines, and the export says how to get an array', async () => {
   const file = join(freshDirectory(), 'all.json');
   const { stderr } = await runCommand(['export', '-d', await storeOf([['a', '1']]), '--output', file]);
-  expect(stderr).toMatch(/--format json writes one array/);
+  expect(stderr).toMatch(/--format json for a single array/);
   expect(readFileSync(file, 'utf8')).toMatch(/^\{"key":"a".*\}\n$/);
 });

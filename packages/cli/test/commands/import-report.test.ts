@@ -27,19 +27,19 @@ test.for<[words: string[], stderr: RegExp, content: Uint8Array | string, listing
   [['--json-values'], /^1 entry imported\n$/, '{"key":"a","value":1.50}', 'a\t1.50\n'],
   [
     ['--key', 'id', '--value', 'name'],
-    /\n1 entry with the same key/,
+    /\n1 entry with a duplicate key/,
     'id,name\n1,a\n2,b\n1,c\n',
     '1\tc\n2\tb\n',
   ],
   [
     [],
-    /^read as redis; --from .*\n1 entry imported\n1 line left out as comments/,
+    /^read as redis; use --from .*\n1 entry imported\n1 line skipped as comments/,
     '# one\nSET a 1\n',
     'a\t1\n',
   ],
   [[], /\n1 row above/, 'Title,\nkey,value\na,1\n', 'a\t1\n'],
-  [[], /^0 entries imported\n1 entry had expired already\n$/, EXPIRED, ''],
-  [['--dry-run'], /^0 entries to import\n1 entry had expired/, EXPIRED, ''],
+  [[], /^0 entries imported\n1 entry had already expired\n$/, EXPIRED, ''],
+  [['--dry-run'], /^0 entries to import\n1 entry had already expired/, EXPIRED, ''],
 ])('an import with %j prints %s', async ([words, stderr, content, listing]) => {
   expect(await importOf(content, words)).toMatchObject({
     code: 0,
@@ -51,11 +51,11 @@ test.for<[words: string[], stderr: RegExp, content: Uint8Array | string, listing
 test.for<[words: string[], stderr: RegExp, content: Uint8Array | string]>([
   [[], /--charset/, LATIN],
   [[], /--json-values/, '{"key":"a","value":1}'],
-  [['--key', 'id'], /--key and --value .* not for the form redis/, 'SET a 1\n'],
-  [['-f', 'cbor'], /expected an entry of CBOR at byte 0/, Uint8Array.of(0x1c)],
+  [['--key', 'id'], /--key and --value .* not to the redis format/, 'SET a 1\n'],
+  [['-f', 'cbor'], /byte 0: cannot decode the CBOR entry/, Uint8Array.of(0x1c)],
   [
     ['--keep-versions'],
-    /version .* at line 2/,
+    /line 2: version must be/,
     '{"key":"a","value":"1"}\n{"key":"b","value":"2","version":0}\n{"key":"c","value":"3"}\n',
   ],
   [
@@ -84,7 +84,7 @@ test('an entry that a guess would expire is not imported, and removes nothing', 
   for (const words of [['--dry-run'], []]) {
     const { stdout, stderr } = await runCommand(['import', '-d', dataDir, '--json', ...words], { stdin });
     expect(JSON.parse(stdout)).toMatchObject({ entries: 1 });
-    expect(stderr).toMatch(/^read as cloudflare.*\n1 entry not imported: .* has passed\n$/);
+    expect(stderr).toMatch(/^read as cloudflare.*\n1 entry skipped because .* has passed\n$/);
   }
   expect((await runCommand(['list', '-d', dataDir])).stdout).toBe('a\tmine\nb\t2\n');
 });

@@ -33,7 +33,7 @@ test('users are imported, refusals are named, and a second import changes nothin
   );
   expect(await run(['user', 'import'], `ada:${BCRYPT}\ngrace:${BCRYPT}\n`)).toMatchObject({
     code: 0,
-    stderr: '1 imported, 1 there already, 0 refused\n',
+    stderr: '1 imported, 1 already existed, 0 rejected\n',
   });
   expect((await run(['user', 'list'])).stdout).toMatch(/^ada \(.*\)\ngrace \(.*\)\n$/);
   expect(await run(['user', 'passwd', 'ada'], 'correct horse €\na new one\n')).toMatchObject({ code: 0 });

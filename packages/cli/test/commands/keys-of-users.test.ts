@@ -85,7 +85,7 @@ test('a store is re-encrypted with another master key, also after the loss of th
   expect(await run(lost)).toMatchObject({ code: 2 });
   expect(await run([...lost, '--yes'])).toMatchObject({
     code: 0,
-    stderr: '2 records, 0 brought under the key, 2 discarded\n',
+    stderr: '2 records, 0 re-encrypted, 2 discarded\n',
   });
   expect(await run(['user', 'passwd', 'ada'], 'secret\nsecond\n')).toMatchObject({ code: 0 });
 });

@@ -91,7 +91,7 @@ test('JSON is one object a line, in an encoding in which nothing is lost', async
 test.for(['x', '-1', '1.5', '1e3', '', '99999999999999999999'])('%j is no limit', async (limit) => {
   const completed = await runCommand(['list', '-d', 'nowhere', `--limit=${limit}`]);
   expect(completed).toMatchObject({ code: 2, stdout: '' });
-  expect(completed.stderr).toMatch(/^error: .*--limit.*Expected a whole number\. \(CLI_USAGE\)\n$/);
+  expect(completed.stderr).toMatch(/^error: .*--limit.*It must be a non-negative integer\. \(CLI_USAGE\)\n$/);
 });
 
 test('a long list goes out in pieces, none of them before the last one was taken', async () => {

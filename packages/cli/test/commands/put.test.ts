@@ -108,17 +108,20 @@ test('encoded values come through a pipe in any pieces and lines', async () => {
 });
 
 const WRONG: readonly { words: readonly string[]; stdin?: readonly string[]; line: RegExp }[] = [
-  { words: ['--hex', 'abc', '00'], line: /expected KEY as hexadecimal digits in pairs/ },
-  { words: ['--hex', '00', 'zz'], line: /expected VALUE as hexadecimal digits in pairs/ },
-  { words: ['--hex', '00', '-'], stdin: ['abc'], line: /expected VALUE as hexadecimal digits/ },
-  { words: ['--base64', 'a', 'AAAA'], line: /expected KEY as base64 digits with their padding/ },
-  { words: ['--base64', 'AAAA', 'AA==AAAA'], line: /expected VALUE as base64/ },
-  { words: ['--base64', 'AAAA', '-'], stdin: ['AA==', 'AAAA'], line: /expected VALUE as base64/ },
-  { words: ['--base64', 'AAAA', 'AAAAA'], line: /expected VALUE as base64/ },
-  { words: ['broken \uFFFD', 'value'], line: /expected KEY as UTF-8/ },
-  { words: ['key', 'broken \uFFFD'], line: /expected VALUE as UTF-8/ },
-  { words: ['key', '@'], line: /expected the name of a file after @/ },
-  { words: ['k'.repeat(KEY_BYTES_MAX + 1), 'value'], line: /expected KEY of at most 65535 bytes, got 65536/ },
+  { words: ['--hex', 'abc', '00'], line: /KEY must be an even number of hexadecimal digits/ },
+  { words: ['--hex', '00', 'zz'], line: /VALUE must be an even number of hexadecimal digits/ },
+  { words: ['--hex', '00', '-'], stdin: ['abc'], line: /VALUE must be an even number of hexadecimal digits/ },
+  { words: ['--base64', 'a', 'AAAA'], line: /KEY must be valid base64/ },
+  { words: ['--base64', 'AAAA', 'AA==AAAA'], line: /VALUE must be valid base64/ },
+  { words: ['--base64', 'AAAA', '-'], stdin: ['AA==', 'AAAA'], line: /VALUE must be valid base64/ },
+  { words: ['--base64', 'AAAA', 'AAAAA'], line: /VALUE must be valid base64/ },
+  { words: ['broken \uFFFD', 'value'], line: /KEY is not valid UTF-8/ },
+  { words: ['key', 'broken \uFFFD'], line: /VALUE is not valid UTF-8/ },
+  { words: ['key', '@'], line: /a file name is required after @; use --literal to store @ itself/ },
+  {
+    words: ['k'.repeat(KEY_BYTES_MAX + 1), 'value'],
+    line: /KEY must be at most 65535 bytes long, received 65536/,
+  },
 ];
 
 test.for(WRONG)(
@@ -159,7 +162,7 @@ test('a value without end is refused at the longest length, not read for ever', 
     stdin: endless as readonly Uint8Array[],
   });
   expect(completed).toMatchObject({ code: 2 });
-  expect(completed.stderr).toMatch(/expected a value of at most 268435456 bytes, got more \(CLI_USAGE\)/);
+  expect(completed.stderr).toMatch(/the value exceeds the limit of 268435456 bytes \(CLI_USAGE\)/);
   expect(chunks).toBe(VALUE_BYTES_MAX / chunk.length + 1);
   expect(existsSync(dataDir)).toBe(false);
 });

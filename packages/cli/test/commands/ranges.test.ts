@@ -78,7 +78,7 @@ test('a cursor and the bound that it stands for exclude each other', async () =>
   const words = ['scan', '-d', dataDir, '--cursor', 'kYQ', '--gt', 'b'];
   expect(await runCommand(words)).toMatchObject({
     code: 2,
-    stderr: 'error: expected --cursor or --gt, got both (CLI_USAGE)\n',
+    stderr: 'error: --cursor cannot be used with --gt (CLI_USAGE)\n',
   });
 });
 

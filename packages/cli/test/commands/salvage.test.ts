@@ -90,7 +90,9 @@ test('tokens end if the log of a killed store ends in the middle of a commit, wh
     cpSync(dirname(engine.stats().segments[0]!.path), killed, { recursive: true });
   });
   truncateSync(segmentOf(killed), readFileSync(segmentOf(killed)).length - 100);
-  expect((await runCommand(['salvage', killed, saved])).stderr).toMatch(/no whole commit.*\n.*have ended/);
+  expect((await runCommand(['salvage', killed, saved])).stderr).toMatch(
+    /an incomplete commit.*\n.*have ended/,
+  );
   expect((await runCommand(['keys', '--all', '--prefix', 'auth/apikey', '-d', saved])).stdout).toBe('');
 });
 

@@ -25,7 +25,7 @@ test('a bucket and its credentials have to be given', async () => {
   const bucket = ['--endpoint', 'https://s3.example', '--bucket', 'cold'];
   expect(await runCommand(['tier', 'migrate', dataDir], { env })).toMatchObject({
     code: 2,
-    stderr: expect.stringMatching(/^error: expected --bucket or S3_BUCKET .*CLI_USAGE/) as string,
+    stderr: expect.stringMatching(/^error: the bucket .* missing; set S3_BUCKET .*CLI_USAGE/) as string,
   });
   expect(await runCommand(['tier', 'status', ...bucket, dataDir], { env: {} })).toMatchObject({ code: 2 });
   expect((await runCommand(['tier', 'fetch', ...bucket, dataDir], { env })).stderr).toContain('--all');

@@ -23,13 +23,13 @@ test.for([
   'http://me:secret@127.0.0.1',
   `${ADDRESS}/?a=b`,
 ])('%j is no address of a server', async (url) => {
-  expect(await refusal(['list', '--url', url])).toContain('expected the address of a server with --url');
+  expect(await refusal(['list', '--url', url])).toContain('--url must be an HTTP or HTTPS URL');
 });
 
 test.for([['check'], ['unlock'], ['segments'], ['user', 'import'], ['salvage', 'a', 'b']])(
   '%j needs the directory',
   async (words) => {
-    const needed = 'needs the directory of the store: expected --data-dir, got --url';
+    const needed = 'requires --data-dir and cannot be used with --url';
     expect(await refusal([...words, '--url', ADDRESS])).toContain(needed);
     expect(await refusal(['--url', ADDRESS, ...words])).toContain(needed);
   },
@@ -46,12 +46,16 @@ test.for([
 });
 
 test('words that contradict each other, and tokens that are none, are refused', async () => {
-  expect(await refusal(['list', '--url', ADDRESS, '-d', 'kv'])).toContain('got both');
-  expect(await refusal(['stats', '--url', ADDRESS, 'kv'])).toContain('got both');
-  expect(await refusal(['--url', ADDRESS, 'list', '--url', `${ADDRESS}1`])).toContain(
-    'expected one --url, got two',
+  expect(await refusal(['list', '--url', ADDRESS, '-d', 'kv'])).toContain(
+    '--url cannot be used with a data directory',
   );
-  expect(await refusal(['list', '-d', 'kv', '--token', 'a.b'])).toContain('expected --url with --token');
+  expect(await refusal(['stats', '--url', ADDRESS, 'kv'])).toContain(
+    '--url cannot be used with a data directory',
+  );
+  expect(await refusal(['--url', ADDRESS, 'list', '--url', `${ADDRESS}1`])).toContain(
+    '--url was given twice',
+  );
+  expect(await refusal(['list', '-d', 'kv', '--token', 'a.b'])).toContain('--token requires --url');
   const env = { HTKV_TOKEN: 'secret\n' };
   expect(await refusal(['list', '--url', ADDRESS], env)).not.toContain('secret');
 });
@@ -69,7 +73,7 @@ test.for([['get', 'k'], ['put', 'k', 'v'], ['list'], ['watch'], ['stats'], ['exp
     expect(await runCommand([...words, '--url', url])).toMatchObject({
       code: 1,
       stdout: '',
-      stderr: `error: no server responds at ${url} (ECONNREFUSED) (CLIENT_UNREACHABLE)\n`,
+      stderr: `error: cannot connect to ${url} (ECONNREFUSED); check the URL and that the server is running (CLIENT_UNREACHABLE)\n`,
     });
   },
 );

@@ -82,7 +82,7 @@ test.for([
   // Standard input, which would be read, is none.
   expect(await runCommand([...words, '-d', dataDir])).toMatchObject({
     code: 2,
-    stderr: expect.stringMatching(/^error: expected the master key: .* \(CLI_USAGE\)\n$/) as unknown,
+    stderr: expect.stringMatching(/^error: the master key is required; .* \(CLI_USAGE\)\n$/) as unknown,
   });
 });
 
@@ -124,7 +124,7 @@ test('passwords that are not UTF-8 are refused, not made into something that oth
   const env = { HTKV_MASTER_KEY: MASTER_KEY };
   expect(await runCommand(['user', 'add', '-d', dataDir, 'bob'], { env, stdin })).toMatchObject({
     code: 2,
-    stderr: 'error: expected passwords on standard input as UTF-8 (CLI_USAGE)\n',
+    stderr: 'error: passwords on standard input must be valid UTF-8 (CLI_USAGE)\n',
   });
   expect(await runCommand(['list-users', dataDir])).toMatchObject({ code: 1 });
 });
@@ -200,8 +200,7 @@ test('the master key file is encoded or raw, and a wrong key is never printed', 
   writeFileSync(file, 'abcdef');
   expect(await add('nine')).toMatchObject({
     code: 2,
-    stderr:
-      'error: expected the file to hold a key of 32 bytes, in hexadecimal digits or base64 (CLI_USAGE)\n',
+    stderr: 'error: the master key file must contain a 32-byte key in hex or base64 (CLI_USAGE)\n',
   });
   expect(await runCommand(['apikey', 'list', '-d', dataDir, 'one'])).toMatchObject({ code: 2, stdout: '' });
   expect((await runCommand(['list-users', dataDir])).stdout).toMatch(

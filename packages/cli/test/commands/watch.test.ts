@@ -109,9 +109,9 @@ test('what compaction has removed is told, with the place to go on from', async 
 });
 
 test.for<{ words: string[]; message: string }>([
-  { words: ['--since', '5'], message: 'expected --since to be at most 4, got 5' },
-  { words: ['--since', 'yesterday'], message: 'Expected a whole number or oldest' },
-  { words: ['--key', 'a', '--prefix', 'b'], message: 'expected --key or a range of keys, got both' },
+  { words: ['--since', '5'], message: '--since must be at most 4, the latest sequence number, received 5' },
+  { words: ['--since', 'yesterday'], message: 'It must be a sequence number or oldest' },
+  { words: ['--key', 'a', '--prefix', 'b'], message: '--key cannot be used with --prefix or range bounds' },
 ])('$words is a wrong call', async ({ words, message }) => {
   const dataDir = await storeWithPast();
   const { code, stdout, stderr } = await runCommand(['watch', '-d', dataDir, '--once', ...words]);

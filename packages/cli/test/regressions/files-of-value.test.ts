@@ -16,7 +16,9 @@ import { storeOf } from '../store-of.ts';
 const TAKEN = {
   code: 1,
   stdout: '',
-  stderr: expect.stringMatching(/^error: [^\n]*nothing was done \(CLI_TARGET_TAKEN\)\n$/) as unknown,
+  stderr: expect.stringMatching(
+    /^error: .* (?:already exists|is inside the store .*); .* \(CLI_TARGET_TAKEN\)\n$/,
+  ) as unknown,
 };
 
 test('no command puts a file of its own into a store', async () => {
@@ -90,9 +92,21 @@ test('an import resumes only with the same file and the same store', async () =>
   const state = readFileSync(at('state'), 'utf8');
   await runCommand(['put', '-d', at('other'), 'x', '1']);
   for (const [store, file, says] of [
-    ['store', 'b', /state is of an import of another file \(CLI_USAGE\)/],
-    ['store', 'short', /state is of an import of another file \(CLI_USAGE\)/],
-    ['other', 'a', /state is of an import into another store \(CLI_USAGE\)/],
+    [
+      'store',
+      'b',
+      /state belongs to an import of a different file; pass a new file name to --resume \(CLI_USAGE\)/,
+    ],
+    [
+      'store',
+      'short',
+      /state belongs to an import of a different file; pass a new file name to --resume \(CLI_USAGE\)/,
+    ],
+    [
+      'other',
+      'a',
+      /state belongs to an import into a different store; pass a new file name to --resume \(CLI_USAGE\)/,
+    ],
     ['missing', 'a', /there is no store in /],
   ] as const) {
     const { code, stderr } = await load(store, file);
@@ -130,7 +144,7 @@ test('a tilde is the home directory, and a dash standard output', async () => {
   const { stdout } = await runCommand(['export', '--output', '-'], { env });
   expect(stdout).toBe(readFileSync(join(home, 'out', 'x.jsonl'), 'utf8'));
   const { bytes, stderr } = await runCommand(['backup', '-'], { env });
-  expect(stderr).toBe('1 entry on standard output, not verified: restore does that\n');
+  expect(stderr).toBe('1 entry on standard output, not verified; restore verifies the backup\n');
   expect(await runCommand(['restore', '-', '~/restored'], { env, stdin: [bytes] })).toMatchObject({
     code: 0,
   });

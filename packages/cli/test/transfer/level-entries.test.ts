@@ -22,7 +22,7 @@ test('the entries of a LevelDB directory are imported, and nothing in it changes
   const dataDir = join(parent, 'store');
   expect(await runCommand(['import', '-d', dataDir, directory])).toMatchObject({
     code: 0,
-    stderr: 'read as a directory of LevelDB\n2 entries imported\n',
+    stderr: 'read as a LevelDB directory\n2 entries imported\n',
   });
   expect((await runCommand(['list', '-d', dataDir])).stdout).toBe('a\t2\nb\tzwei\n');
   expect(contents(directory)).toEqual(before);
@@ -33,5 +33,5 @@ test('another directory is refused', async () => {
   const directory = freshDirectory();
   const completed = await runCommand(['import', '-d', join(directory, 'store'), directory]);
   expect(completed).toMatchObject({ code: 2, stdout: '' });
-  expect(completed.stderr).toContain('expected a file, or a directory of LevelDB');
+  expect(completed.stderr).toContain('is a directory but not a LevelDB database');
 });

@@ -48,7 +48,7 @@ test('the texts of a server are imported, page by page', async () => {
   const before = systemTime();
   expect(await runCommand(['import', '-d', dataDir, `redis://127.0.0.1:${port}`])).toMatchObject({
     code: 0,
-    stderr: '2 entries imported\n1 key not imported, with a hash as the value\n',
+    stderr: '2 entries imported\n1 key skipped because the value is a hash\n',
   });
   expect((await runCommand(['list', '-d', dataDir])).stdout).toBe('a\t1\nb\tzwei\n');
   const { expiresAt } = JSON.parse((await runCommand(['get', '-d', dataDir, '--json', 'b'])).stdout) as {

@@ -45,7 +45,7 @@ const SIZE: Syntax = {
 };
 const PREFIXES: Syntax = {
   placeholder: 'prefixes',
-  expected: 'prefixes of keys, with commas between them',
+  expected: 'a comma-separated list of key prefixes',
   parse: (text) => {
     const prefixes = text.split(',').map((prefix) => prefix.trim());
     // Users and API keys are read without the tier, so a list without them would lock everyone out.
@@ -57,40 +57,52 @@ export const TIER_VARIABLES: readonly TierVariable[] = [
   ...S3_VARIABLES,
   ...(
     [
-      ['keep', 'TIER_KEEP', 'jobs', PREFIXES, 'keys whose values stay on disk, besides auth/; stored'],
-      ['valueBytesMin', 'TIER_VALUE_MIN', 'jobs', SIZE, 'shorter values stay on disk; stored'],
+      [
+        'keep',
+        'TIER_KEEP',
+        'jobs',
+        PREFIXES,
+        'comma-separated key prefixes never to offload, in addition to auth/; saved in the store',
+      ],
+      [
+        'valueBytesMin',
+        'TIER_VALUE_MIN',
+        'jobs',
+        SIZE,
+        'minimum size of a value to offload; saved in the store',
+      ],
       [
         'keepGarbageMs',
         'TIER_KEEP_GARBAGE',
         'jobs',
         TIME_OR_NEVER,
-        'how long unused objects stay, for backups; stored',
+        'how long to keep unused objects for backups; saved in the store',
       ],
       [
         'eraseWithinMs',
         'TIER_ERASE_WITHIN',
         'jobs',
         TIME_OR_NEVER,
-        'how long a deleted value may stay in an object in use; stored',
+        'how long a deleted value may remain in an object that is still in use; saved in the store',
       ],
       [
         'namespaces',
         'TIER_NAMESPACES',
         'jobs',
         oneOf([true, false]),
-        'whether values of namespaces move; stored',
+        'also offload values in namespaces; saved in the store',
       ],
-      ['objectBytes', 'TIER_OBJECT_SIZE', 'jobs', SIZE, 'size of an object'],
-      ['cacheBytes', 'TIER_CACHE_SIZE', 'bucket', SIZE, 'memory for parts of objects'],
-      ['readTimeoutMs', 'TIER_READ_TIMEOUT', 'bucket', TIMEOUT, 'how long a read may make no progress'],
-      ['writeTimeoutMs', 'TIER_WRITE_TIMEOUT', 'jobs', TIMEOUT, 'how long an upload may make no progress'],
-      ['intervalMs', 'TIER_INTERVAL', 'server', TIME, 'how often the job runs; 0 for never'],
+      ['objectBytes', 'TIER_OBJECT_SIZE', 'jobs', SIZE, 'target object size'],
+      ['cacheBytes', 'TIER_CACHE_SIZE', 'bucket', SIZE, 'memory cache size for downloaded data'],
+      ['readTimeoutMs', 'TIER_READ_TIMEOUT', 'bucket', TIMEOUT, 'timeout for a stalled download'],
+      ['writeTimeoutMs', 'TIER_WRITE_TIMEOUT', 'jobs', TIMEOUT, 'timeout for a stalled upload'],
+      ['intervalMs', 'TIER_INTERVAL', 'server', TIME, 'interval between tier jobs; 0 disables them'],
       [
         'returnAtRead',
         'TIER_RETURN_AT_READ',
         'server',
         oneOf([0, 1, 2]),
-        'the read at which a value returns to disk',
+        'number of reads after which a value moves back to disk; 0 for never',
       ],
     ] as const
   ).map(([option, name, concerns, syntax, help]) => ({ option, name, concerns, syntax, help })),

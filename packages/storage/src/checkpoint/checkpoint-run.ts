@@ -18,6 +18,7 @@
 import { assert } from '@htkv/base';
 
 import { crc32 } from '../base/crc32.ts';
+import { monotonicMs, publishSoon } from '../base/diagnostics.ts';
 import { finished } from '../base/steps.ts';
 import {
   checkpointBytes,
@@ -64,6 +65,7 @@ export class CheckpointRun {
   readonly #context: LogContext;
   readonly #identity: FileIdentity;
   readonly #task = new SteppedTask((syncs) => this.#run(syncs));
+  readonly #beganAt = monotonicMs();
   #restarts = 0;
   /** The id of the current attempt's files, 0 before it has any; the ordered index beside it, if there is one. */
   #checkpointId = 0;
@@ -322,6 +324,8 @@ export class CheckpointRun {
   /** Removes the previous checkpoint, once the manifest that lists this one is durable. */
   #finish(): void {
     this.#isPublished = true;
+    const durationMs = monotonicMs() - this.#beganAt;
+    publishSoon('checkpoint', { dataDir: this.#context.directory, ...this.result!, durationMs });
     if (this.#replaced === 0) return;
     for (const id of [this.#replaced, orderFileId(this.#replaced)]) {
       removeAsync(this.#context.fileSystem, pathOf(this.#context, 'checkpoint', id));

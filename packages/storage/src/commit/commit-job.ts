@@ -372,6 +372,7 @@ export function applyResult({ control, segments, groups, cell }: JobContext, log
     const { segmentId, group, durable, written } = cell.job();
     const segment = segments.inOrder.findLast((each) => each.segmentId === segmentId);
     if (segment === undefined) return;
+    groups.meter.addJob();
     const result = cell.result(segment.path);
     if (result !== undefined && 'failure' in result) throw result.failure;
     // A lost job is done again, which writes the same bytes to the same offsets.

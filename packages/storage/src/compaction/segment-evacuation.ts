@@ -8,6 +8,7 @@
  */
 import { CodedError } from '@htkv/base';
 
+import { monotonicMs } from '../base/diagnostics.ts';
 import { corrupt, isDamage } from '../base/failure.ts';
 import {
   decodeRecordHeader,
@@ -66,6 +67,8 @@ export class SegmentEvacuation {
   forgettableAt = 0;
   /** @internal Whether a rollback has made it begin again. */
   isRepeated = false;
+  /** @internal */
+  readonly beganAt: number = monotonicMs();
   readonly #context: LogContext;
   /** Whether records are appended in the order of their keys. */
   readonly #isInKeyOrder: boolean;

@@ -14,6 +14,7 @@ import type { Segment } from '../segment/segment.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import type { LogSignal } from '../threads/log-signal.ts';
 import { Field } from '../threads/store-fields.ts';
+import type { CommitMeter } from './commit-meter.ts';
 import { groupEnd, type ClosedGroup } from './group-writer.ts';
 import { placeTrailer } from './log-tail.ts';
 
@@ -26,6 +27,8 @@ export class CommitGroups {
   readonly #signal: LogSignal;
   /** Sequence of the record that recovery is rewriting, 0 for none. Groups of such records are flagged. */
   rewriteSequence = 0;
+  /** @internal Set by its creator: released declarations fix the parameters of the constructor. */
+  meter!: CommitMeter;
 
   constructor({ ring, segments, control, signal }: GroupContext) {
     this.#ring = ring;
@@ -131,13 +134,13 @@ export class CommitGroups {
   finishSyncOf(segment: Segment, bytes?: number, lastSequence?: number): void {
     assert((this.#segments.unsynced ?? segment) === segment, 'segments become durable in their order');
     const control = this.#control;
+    const [sequenceBefore, bytesBefore] = [control.get(Field.durableSequence), segment.durableBytes];
+    const sequence = Math.max(sequenceBefore, lastSequence ?? segment.lastSequence);
     // In this order: if the thread dies in between, the next one syncs again.
-    control.set(
-      Field.durableSequence,
-      Math.max(control.get(Field.durableSequence), lastSequence ?? segment.lastSequence),
-    );
+    control.set(Field.durableSequence, sequence);
     segment.markDurable(bytes);
     this.#signal.notify();
+    this.meter.addSync(sequence - sequenceBefore, segment.durableBytes - bytesBefore);
   }
 }
 

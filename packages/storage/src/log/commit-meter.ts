@@ -1,0 +1,66 @@
+/**
+ * Measures commits for the channel `htkv.commit`. The totals are in shared memory: the commit thread has no subscribers,
+ * so the next writer that finishes a sync reports its work too. Except for `timeJob`, callers hold the writer lock.
+ */
+
+import { hasSubscribers, monotonicMs, publishSoon } from '../base/diagnostics.ts';
+
+const [SYNCS, WRITES, BYTES, DURATION, JOB_DURATION] = [0, 1, 2, 3, 4];
+
+export class CommitMeter {
+  readonly #totals: Float64Array;
+  readonly #dataDir: string | undefined;
+  /** The message that is not published yet. Further syncs are added to it, so a loop that never yields queues only one. */
+  #pending: { dataDir: string; syncs: number; writes: number; bytes: number; durationMs: number } | undefined;
+
+  /** Without `dataDir`, this thread only adds to the totals. */
+  constructor(totals: Float64Array, dataDir?: string) {
+    this.#totals = totals;
+    this.#dataDir = dataDir;
+  }
+
+  /** Runs a write or a sync of the log on this thread. */
+  time<Result>(step: () => Result): Result {
+    if (!hasSubscribers('commit')) return step();
+    const beganAt = monotonicMs();
+    const result = step();
+    this.#totals[DURATION]! += monotonicMs() - beganAt;
+    return result;
+  }
+
+  /** Runs a job on the commit thread, which cannot know whether another thread has subscribers. */
+  timeJob<Result>(job: () => Result): Result {
+    const beganAt = monotonicMs();
+    const result = job();
+    this.#totals[JOB_DURATION] = monotonicMs() - beganAt;
+    return result;
+  }
+
+  /** Must be called when the result of a job is applied. */
+  addJob(): void {
+    this.#totals[DURATION]! += this.#totals[JOB_DURATION]!;
+    this.#totals[JOB_DURATION] = 0;
+  }
+
+  /** Records a sync that has made more writes and bytes durable. */
+  addSync(writes: number, bytes: number): void {
+    const totals = this.#totals;
+    totals[SYNCS]! += 1;
+    totals[WRITES]! += writes;
+    totals[BYTES]! += bytes;
+    if (this.#dataDir === undefined) return;
+    if (hasSubscribers('commit')) this.#publish(this.#dataDir);
+    totals.fill(0, 0, JOB_DURATION);
+  }
+
+  #publish(dataDir: string): void {
+    if (this.#pending === undefined) {
+      this.#pending = { dataDir, syncs: 0, writes: 0, bytes: 0, durationMs: 0 };
+      publishSoon('commit', this.#pending, () => (this.#pending = undefined));
+    }
+    this.#pending.syncs += this.#totals[SYNCS]!;
+    this.#pending.writes += this.#totals[WRITES]!;
+    this.#pending.bytes += this.#totals[BYTES]!;
+    this.#pending.durationMs += this.#totals[DURATION]!;
+  }
+}

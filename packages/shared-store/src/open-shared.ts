@@ -84,7 +84,7 @@ export async function openShared(options: SharedOptions): Promise<SharedStore> {
   // A store that was removed meanwhile must not come back empty.
   createIfMissing = false;
   const store = new LinkedStore(membership, {
-    isOrdered: config.ordered !== false,
+    isOrdered: config.ordered ?? config.indexMemoryBudget === undefined,
     durability: config.durability ?? 'disk',
   });
   return Object.defineProperties(store, {

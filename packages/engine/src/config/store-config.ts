@@ -18,157 +18,142 @@ import {
 import { defaultBudgets, ORDER_BUDGET_MIN } from './memory-budget.ts';
 
 export interface StoreConfig {
-  /** Directory of the store; created with mode 0700. `.hightower` unless given. */
+  /** The directory of the store. It is created with mode 0700. Default: `.hightower`. */
   readonly dataDir?: string | undefined;
-  /** Bytes, 4 KiB to 64 MiB: a segment is sealed when the next record does not fit. 64 MiB unless given. */
+  /** The maximum size of one log file in bytes, from 4 KiB to 64 MiB. Default: 64 MiB. */
   readonly maxSegmentSize?: number | undefined;
   /**
-   * Bytes that the log must be able to have, garbage included: up to 16,384 segments, 1 TiB. Every store can have 1,024,
-   * 64 GiB. A new store is made large enough, and an existing one that is too small is refused.
+   * The size in bytes to which the log can grow, including garbage: up to 16,384 segments (1 TiB). It is fixed when the
+   * store is created; opening fails if an existing store's limit is lower. Default: 1,024 segments (64 GiB).
    */
   readonly maxLogSize?: number | undefined;
   /**
-   * Bytes for resident pages of the log, from 1 MiB, of which up to 2,047 MiB are used; the index comes on top.
-   * 256 MiB unless given, and less if the process may take less than 1.2 GiB.
+   * Memory for log pages and the read cache in bytes, at least 1 MiB. At most 2,047 MiB are used, and the indexes are
+   * not included. Default: 256 MiB, or less if the process is limited to less than 1.2 GiB.
    */
   readonly memoryBudget?: number | undefined;
-  /**
-   * The durability at which promises of writes resolve. `'disk'` unless given; `*Sync` calls return at
-   * `'memory'`.
-   */
+  /** The level that a write reaches before its promise resolves. `*Sync` calls use `'memory'`. Default: `'disk'`. */
   readonly durability?: Durability | undefined;
-  /** Longest time in milliseconds that a write stays undurable, 0 to 60,000. 25 unless given. */
+  /** The maximum delay in milliseconds before a write is synced, from 0 to 60,000. Default: 25. */
   readonly fsyncIntervalMs?: number | undefined;
   /**
-   * 1 starts a background commit thread, so that neither checksums nor the disk delay the caller's thread; 0
-   * does everything on the calling thread. 1 unless given.
+   * An upper limit for the number of background threads. The engine needs only one, which computes checksums, writes
+   * and syncs. With 0, the calling thread does that work. Default: 1.
    */
   readonly workerThreads?: number | undefined;
   /**
-   * Whether a lone awaited write may be synced on the calling thread, which nearly doubles its speed, while syncs take well under a
-   * millisecond. The event loop waits for each such sync, and so once in full when a fast disk stalls. True unless given.
+   * Syncs a single awaited write on the calling thread while syncs take well under a millisecond, which nearly doubles
+   * its speed. If the disk then stalls, the event loop is blocked for one sync. Default: true.
    */
   readonly inlineSync?: boolean | undefined;
-  /** Load factor at which the index is rebuilt, larger if necessary, 0.1 to 0.9. 0.8 unless given. */
+  /** The load factor at which the hash index is rebuilt, from 0.1 to 0.9. Default: 0.8. */
   readonly indexLoadFactor?: number | undefined;
   /**
-   * Milliseconds between two checks of whether compaction is worthwhile, up to 2^31 - 1; 0 leaves compaction to
-   * `runCompactionNow()`, and to writes that find the log far too long. 60,000 unless given.
+   * How often to check whether compaction is worthwhile, in milliseconds, up to 2^31 - 1. With 0, compaction runs only
+   * in `runCompactionNow()` and when a write finds far too much garbage. Default: 60,000.
    */
   readonly compactionIntervalMs?: number | undefined;
-  /** Share of garbage at which a segment is compacted, 0.1 to 0.9. 0.5 unless given. */
+  /** The fraction of garbage at which a segment is compacted, from 0.1 to 0.9. Default: 0.5. */
   readonly compactionGarbageRatio?: number | undefined;
   /**
-   * Minimum time in milliseconds for which a deletion is remembered, so that an older version that arrives late
-   * is stale. 300,000 unless given. After that each engine forgets it at a time of its own, unless
-   * `tombstoneGraceBy` is `'commands'`.
+   * The minimum time in milliseconds for which a tombstone is kept, so that a late write with an older version is
+   * rejected as stale. Default: 300,000.
    */
   readonly tombstoneGraceMs?: number | undefined;
   /**
-   * What the age of a deletion, or of an expired entry, is measured by. `'clock'`: the engine's clock; it is
-   * forgotten when compaction reaches it. `'commands'`: the timestamps of the commands; it is forgotten at the
-   * first command whose timestamp is later by `tombstoneGraceMs`, whether or not compaction has removed it. So
-   * the engines of a replicated log, whose timestamps never go back, decide alike whenever each is compacted.
-   * They need the same `tombstoneGraceMs`. `'clock'` unless given.
+   * How the age of tombstones and expired entries is measured. Default: `'clock'`.
+   *
+   * - `'clock'`: by the engine's clock. A tombstone has effect until compaction removes it.
+   * - `'commands'`: by the timestamps of commands. A tombstone has no effect on commands that are `tombstoneGraceMs`
+   *   later, regardless of compaction. Replicas with the same `tombstoneGraceMs` therefore get the same results, provided
+   *   that timestamps never decrease.
    */
   readonly tombstoneGraceBy?: 'clock' | 'commands' | undefined;
   /**
-   * Milliseconds for which background compaction leaves changes in the log, so that `watch({ since })` can resume;
-   * 0 for none. `runCompactionNow()` ignores it, and it yields when the device, the segments or the index are nearly
-   * full. 300,000 unless given.
+   * How long background compaction keeps changes for `watch({ since })`, in milliseconds. It does not apply to
+   * `runCompactionNow()`, or when the device, the log or the index is nearly full. Default: 300,000.
    */
   readonly historyMs?: number | undefined;
-  /**
-   * Only changes within the newest so many bytes of the log are kept for `historyMs`; the store may be that much larger.
-   * 16 times `maxSegmentSize` unless given.
-   */
+  /** The maximum number of log bytes that are kept for `historyMs`. Default: 16 times `maxSegmentSize`. */
   readonly historyBytes?: number | undefined;
   /**
-   * Takes a checkpoint after each compaction pass that has removed segments. An older checkpoint may point into
-   * them, and the next opening would read the whole log. True unless given.
+   * Takes a checkpoint after each compaction that removes segments. Otherwise the next `open` may have to read the
+   * whole log. Default: true.
    */
   readonly emitSnapshotAfterCompaction?: boolean | undefined;
   /**
-   * Entries of a sealed segment's index that one read loads, 8 to 4,096. With fewer, a lookup in the file reads
-   * less; with more, the part of the index that is kept in memory is smaller. 128 unless given.
+   * Entries per block of a segment's sparse index, from 8 to 4,096. Smaller blocks make lookups read less, and take
+   * more memory. Default: 128.
    */
   readonly sparseIndexEvery?: number | undefined;
   /**
-   * False-positive rate of a sealed segment's Bloom filter, 0.001 to 0.5: 1 % takes 11 bits a key, 0.1 % takes
-   * 18. 0.01 unless given.
+   * The false-positive rate of a segment's Bloom filter, from 0.001 (18 bits per key) to 0.5. Default: 0.01 (11 bits
+   * per key).
    */
   readonly bloomFalsePositiveRate?: number | undefined;
   /**
-   * Milliseconds between the end of one background check of all files against their checksums and the start of
-   * the next, up to 2,147,483,647; 0 for none. The first starts one interval after the store was opened. A day
-   * unless given: disk sectors fail silently, and the sooner it is known, the more likely a good copy still
-   * exists.
+   * The pause before each background verification of all checksums, in milliseconds, up to 2^31 - 1; 0 disables it.
+   * It finds silent disk failures while a good copy is still likely to exist. Default: one day.
    */
   readonly scrubIntervalMs?: number | undefined;
-  /** Maximum bytes that the background check reads per second, 64 KiB to 1 GiB. 8 MiB unless given. */
+  /** The maximum read rate of that verification, from 64 KiB to 1 GiB. Default: 8 MiB. */
   readonly scrubBytesPerSecond?: number | undefined;
   /**
-   * Maximum size of the reserve file that is released when the device is full, up to 1 GiB; 0 for none. It
-   * grows with the log, from 128 KiB to 17/16 of a segment and 64 MiB. 1 GiB unless given, which limits nothing.
+   * The maximum size of the reserve file that is released when the device is full, up to 1 GiB; 0 disables it. The file
+   * grows with the log, from 128 KiB to about 132 MiB. Default: 1 GiB.
    */
   readonly ballastBytes?: number | undefined;
   /**
-   * Milliseconds between the end of one sweep over expired entries and the start of the next, up to
-   * 2,147,483,647; 0 for none, which leaves them to compaction. The first starts one interval after the store
-   * was opened. 60,000 unless given.
+   * The pause before each sweep of expired entries, in milliseconds, up to 2^31 - 1. With 0, only compaction removes
+   * them. Default: 60,000.
    */
   readonly expirySweepIntervalMs?: number | undefined;
-  /** Maximum number of expired entries that a sweep removes per second, 100 to 1,000,000. 10,000 unless given. */
+  /** The maximum number of entries that a sweep removes per second, from 100 to 1,000,000. Default: 10,000. */
   readonly expirySweepKeysPerSecond?: number | undefined;
   /**
-   * Memory for the index in bytes, 1 MiB to 1 GiB: half for its table, and half for segment filters, of which
-   * each thread that looks up evicted keys has its own. Keys that were not written recently are evicted; a lookup
-   * finds them with a read or two in the footers of their segments, and loads them again. Implies `ordered:
-   * false`. All keys stay in the index unless given.
+   * Limits the hash index to this many bytes, from 1 MiB to 1 GiB, by evicting keys that were not written recently.
+   * Finding an evicted key takes one or two reads. Half of the budget is for Bloom filters, of which each thread has its
+   * own copy. To keep ranges, also pass `ordered: true`. Default: no limit.
    */
   readonly indexMemoryBudget?: number | undefined;
   /**
-   * Memory for the ordered index in bytes, 16 MiB to 1 GiB. Keys that do not fit stay in the file beside the last checkpoint,
-   * and ranges read them from there. What has changed since that checkpoint may take as much again, and a new one is made
-   * when it is needed. 256 MiB unless given, and less if the process may take less than 2 GiB.
+   * Memory for the ordered index in bytes, from 16 MiB to 1 GiB. Keys that do not fit are read from a file. Changes
+   * since the last checkpoint can temporarily double the amount. Default: 256 MiB, or less if the process is limited to
+   * less than 2 GiB or `indexMemoryBudget` is lower.
    */
   readonly orderMemoryBudget?: number | undefined;
-  /**
-   * False keeps no ordered index, which saves its memory and makes every range read an error. True unless
-   * given, or `indexMemoryBudget` is.
-   */
+  /** Keeps the ordered index, which ranges and `count` require. Default: true, but false with `indexMemoryBudget`. */
   readonly ordered?: boolean | undefined;
   /**
-   * The time by which entries expire and commands without a timestamp are stamped, in milliseconds since the
-   * epoch; it need not advance by itself. Replicas with the time of their log agree on what has expired.
-   * Worker threads use the time that the main thread has used last. The system's clock unless given.
+   * Returns the time for expiry and timestamps, in milliseconds since the epoch. Replicas can use the time of their log,
+   * so that they agree on what has expired. Worker threads use the main thread's latest value. Default: the system clock.
    */
   readonly clock?: (() => number) | undefined;
   /**
-   * True for a replica: only `applyEntry`, `applyCommitsSync` and `installSnapshot` change the store, in all threads, and every
-   * other write throws `ENGINE_FOLLOWER`. A store with the key `only` in `system('follower')` opens only so, or with `readOnly`.
-   * False unless given.
+   * Opens the store as a replica: writes other than `applyEntry`, `applyCommitsSync` and `installSnapshot` throw
+   * `ENGINE_FOLLOWER`, in all threads. A store with the key `only` in `system('follower')` requires this option or
+   * `readOnly`. Default: false.
    */
   readonly follower?: boolean | undefined;
   /**
-   * Keeps every key writable after a caller has used up the versions: a write without a version then gets an unused lower one,
-   * where it would throw `STATE_VERSION_EXHAUSTED`. Replicas that compare versions ignore such writes. False unless given.
+   * After a caller has written the highest possible version, assigns unused lower versions instead of throwing
+   * `STATE_VERSION_EXHAUSTED`. Replicas that compare versions ignore such writes. Default: false.
    */
   readonly wrapVersions?: boolean | undefined;
-  /** Opens without the lock, also while another process writes, and refuses writes. False unless given. */
+  /** Rejects writes and takes no lock, so another process may have the store open. Default: false. */
   readonly readOnly?: boolean | undefined;
   /**
-   * Opens a store whose log is damaged, with a warning, and lets ranges omit keys whose bytes are lost. If it is unknown which
-   * keys have lost writes, the store is read-only: see `supports.uncertainUpToVersion`. False unless given.
+   * Opens a damaged store with a warning, and lets ranges omit unreadable keys. If the affected keys cannot be
+   * determined, the store is read-only: see `supports.uncertainUpToVersion`. Default: false.
    */
   readonly tolerateDamage?: boolean | undefined;
-  /** Whether a store is created if the directory has none. True unless given. */
+  /** Creates the store if it does not exist. Default: true. */
   readonly createIfMissing?: boolean | undefined;
-  /** Whether opening fails if the store exists. False unless given. */
+  /** Fails if the store already exists. Default: false. */
   readonly errorIfExists?: boolean | undefined;
 }
 
-/** Segments of history unless `historyBytes` is given. */
+/** The default of `historyBytes`, in segments. */
 const HISTORY_SEGMENTS = 16;
 /** The most segments of a store, with the coarsest alignment of the format. */
 const SEGMENTS_MAX = 16_384;
@@ -239,7 +224,7 @@ const BOOLEANS = [
 ] as const;
 
 /** `:memory:` or a URL, also after it was resolved against the working directory. A drive letter is not a scheme. */
-const NOT_A_PATH = /(?:^|[/\\])(?::memory:$|[a-z][a-z\d+]+:[/\\])/i;
+const NOT_A_PATH = /(?:^|[/\\])(?::memory:(?:$|[/\\])|[a-z][a-z\d+]+:[/\\])/i;
 
 /** Throws a `TypeError` or `RangeError` that names the option, what was expected and what was given. */
 export function checkConfig(config: StoreConfig = {}): CheckedConfig {
@@ -281,7 +266,7 @@ export function checkConfig(config: StoreConfig = {}): CheckedConfig {
   }
   checkInteger('memoryBudget', checked.memoryBudget, 1024 * 1024, Number.MAX_SAFE_INTEGER);
   checkInteger('fsyncIntervalMs', checked.fsyncIntervalMs, 0, 60_000);
-  checkInteger('workerThreads', checked.workerThreads, 0, 1);
+  checkInteger('workerThreads', checked.workerThreads, 0, Number.MAX_SAFE_INTEGER);
   checkNumber('indexLoadFactor', checked.indexLoadFactor, 0.1, 0.9);
   checkInteger('compactionIntervalMs', checked.compactionIntervalMs, 0, TIMER_MS_MAX);
   checkNumber('compactionGarbageRatio', checked.compactionGarbageRatio, 0.1, 0.9);
@@ -304,21 +289,16 @@ export function checkConfig(config: StoreConfig = {}): CheckedConfig {
   }
   if (checked.indexMemoryBudget !== undefined) {
     checkInteger('indexMemoryBudget', checked.indexMemoryBudget, 1024 * 1024, 1024 * 1024 * 1024);
-    if (checked.ordered) {
-      throw new ArgumentTypeError(
-        'expected indexMemoryBudget without ordered, got both: the ordered index needs every key',
-      );
-    }
   }
   checkInteger('orderMemoryBudget', checked.orderMemoryBudget, ORDER_BUDGET_MIN, 1024 * 1024 * 1024);
   if (config.orderMemoryBudget !== undefined && !checked.ordered) {
-    throw new ArgumentTypeError(
-      'expected orderMemoryBudget with ordered: there is no order to keep in memory',
-    );
+    throw new ArgumentTypeError('orderMemoryBudget requires ordered: true');
   }
   if (checked.readOnly && checked.errorIfExists) {
-    throw new ArgumentTypeError('expected readOnly without errorIfExists, got both: nothing could be opened');
+    throw new ArgumentTypeError('readOnly cannot be used with errorIfExists');
   }
   const historyBytes = config.historyBytes ?? HISTORY_SEGMENTS * checked.maxSegmentSize;
-  return Object.freeze({ ...checked, historyBytes });
+  const orderBudgetMax = Math.max(ORDER_BUDGET_MIN, checked.indexMemoryBudget ?? Infinity);
+  const orderMemoryBudget = config.orderMemoryBudget ?? Math.min(checked.orderMemoryBudget, orderBudgetMax);
+  return Object.freeze({ ...checked, historyBytes, orderMemoryBudget });
 }

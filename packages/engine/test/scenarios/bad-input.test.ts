@@ -58,7 +58,7 @@ describe('configuration', () => {
     ['durability null', { durability: null }, /durability .*, got null/],
     ['a negative interval', { fsyncIntervalMs: -1 }, /fsyncIntervalMs .* between 0 and 60000, got -1/],
     ['an interval that is no number', { fsyncIntervalMs: Number.NaN }, /fsyncIntervalMs .*, got NaN/],
-    ['two threads', { workerThreads: 2 }, /workerThreads to be between 0 and 1, got 2/],
+    ['a negative number of threads', { workerThreads: -1 }, /workerThreads .* 0.* -1/],
     [
       'a sparse index of everything',
       { sparseIndexEvery: 4097 },
@@ -103,14 +103,14 @@ describe('configuration', () => {
     ],
     [
       'an order of keys that leave the index',
-      { indexMemoryBudget: 2 ** 24, ordered: true },
-      /indexMemoryBudget without ordered, got both/,
+      { indexMemoryBudget: 2 ** 24, orderMemoryBudget: 2 ** 24 },
+      /orderMemoryBudget requires ordered: true/,
     ],
     ['errorIfExists as null', { errorIfExists: null }, /errorIfExists to be a boolean, got null/],
     [
       'what cannot both hold',
       { readOnly: true, errorIfExists: true },
-      /readOnly without errorIfExists, got both/,
+      /readOnly cannot be used with errorIfExists/,
     ],
   ];
 

@@ -18,7 +18,7 @@ export function checkContents(life: Life, isWhole: boolean, engine: SingleNodeEn
     isWhole || all.length <= SAMPLE ? all : Array.from({ length: SAMPLE }, () => random.pick(all));
   for (const key of sample) agree([key, life.read(key, engine)], [key, ledger.get(key)]);
   agree({ size: engine.size }, { size: keys.length });
-  if (life.profile.evictsKeys || (life.stepsWithoutRange > 0 && engine === life.engine)) return;
+  if (!engine.supports.ranges || (life.stepsWithoutRange > 0 && engine === life.engine)) return;
   checkRange(
     life,
     engine,
@@ -56,7 +56,7 @@ function checkRange(life: Life, reader: KvReader, entries: KeptSnapshot['entries
 }
 
 export function checkSnapshot(life: Life, { view, entries }: KeptSnapshot): void {
-  if (life.profile.evictsKeys) {
+  if (!life.engine.supports.ranges) {
     for (const [key, value] of entries) agree([key, text(view.get(key))], [key, value]);
     return;
   }

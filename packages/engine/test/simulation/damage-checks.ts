@@ -80,7 +80,8 @@ async function checkTolerantOpening(copy: DamagedCopy, named: readonly string[])
   await checkBackup(copy, engine, failing, false);
   if (ranges) await checkBackup(copy, engine, failing, true);
   // An evicted key whose header is lost cannot be told from others.
-  if (writes && (ranges || copy.isOneBit)) await checkRepair(copy, machine, engine, [...failing, ...named]);
+  if (writes && (copy.config.indexMemoryBudget === undefined || copy.isOneBit))
+    await checkRepair(copy, machine, engine, [...failing, ...named]);
 }
 
 /** Returns the keys that do not show their right value. */
@@ -122,7 +123,7 @@ async function checkRepair(
     await using reader = machine.open({ ...copy.config, readOnly: true, tolerateDamage: true });
     requireWhole(reader);
   }
-  if (!engine.supports.ranges) return;
+  if (copy.config.indexMemoryBudget !== undefined) return;
   deepStrictEqual((await engine.runCompactionNow({ whole: true })).damages, []);
   await checkBackup(repaired, engine, [], false);
   await engine.close();

@@ -15,18 +15,24 @@ export interface Profile {
   readonly hasSmallDevice: boolean;
   /** Whether the life begins by filling the store to its limit of segments. */
   readonly fillsSegments: boolean;
-  /** Whether its index has a memory budget, so that the store has no ranges. */
+  /** Whether its index has a memory budget. */
   readonly evictsKeys: boolean;
   /** Whose habits the file system has. */
   readonly system: 'linux' | 'macos' | 'windows';
 }
 
-export type KindOfLife = 'usual' | 'fills segments' | 'evicts keys' | 'macos' | 'windows';
+export type KindOfLife =
+  | 'usual'
+  | 'fills segments'
+  | 'evicts keys'
+  | 'evicts ordered keys'
+  | 'macos'
+  | 'windows';
 
 const KIB = 1024;
 
 export function profileOf(random: SeededRandom, kind: KindOfLife): Profile {
-  const [fillsSegments, evictsKeys] = [kind === 'fills segments', kind === 'evicts keys'];
+  const [fillsSegments, evictsKeys] = [kind === 'fills segments', kind.startsWith('evicts')];
   // There are seven frames, and each segment has pages of its own: the eighth segment evicts the first.
   const config = {
     memoryBudget: 1024 * KIB,
@@ -43,11 +49,15 @@ export function profileOf(random: SeededRandom, kind: KindOfLife): Profile {
       indexLoadFactor: random.pick([0.1, 0.1, 0.5]),
       sparseIndexEvery: random.pick([8, 128]),
       bloomFalsePositiveRate: random.pick([0.01, 0.5]),
+      ordered: kind === 'evicts ordered keys',
     }),
   };
   const alignmentBytes = fillsSegments ? 16 : random.pick([16, 16, 16, 32, 256]);
   const storeLimits = evictsKeys
-    ? { indexMemoryBudget: 32 * KIB }
+    ? {
+        indexMemoryBudget: 32 * KIB,
+        ...(config.ordered === true && random.chance(0.5) && { orderedBytesMax: 256 * KIB }),
+      }
     : {
         ...(random.chance(0.25) && !fillsSegments && { indexBytesMax: 16 * KIB }),
         ...(random.chance(0.6) && { orderedBytesMax: random.pick([128, 256]) * KIB }),

@@ -29,11 +29,14 @@ test.runIf(IS_FULL_SCALE)('a store that has used all of its segments finds its w
   await forSeeds('life of a full store', 1, (seed) => live(seed, new Map(), 'fills segments'));
 });
 
-test.runIf(IS_FULL_SCALE)('an engine whose index evicts keys agrees with its model', async () => {
-  const met = new Map<string, number>();
-  await forSeeds('life with evictions', LIVES_WITH_EVICTIONS, (seed) => live(seed, met, 'evicts keys'));
-  expect(met.get('steps with evicted keys')).toBeGreaterThan(0);
-});
+test.runIf(IS_FULL_SCALE).for(['evicts keys', 'evicts ordered keys'] as const)(
+  'an engine whose index %s agrees with its model',
+  async (kind) => {
+    const met = new Map<string, number>();
+    await forSeeds(`life that ${kind}`, LIVES_WITH_EVICTIONS, (seed) => live(seed, met, kind));
+    expect(met.get('steps with evicted keys')).toBeGreaterThan(0);
+  },
+);
 
 test.for(['windows', 'macos'] as const)(
   'an engine agrees with its model on the files of %s',

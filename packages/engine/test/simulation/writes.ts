@@ -115,7 +115,7 @@ export function clear(life: Life, prefix: string): void {
     deletes.flatMap(({ undo }) => undo),
   );
   try {
-    if (life.profile.evictsKeys) for (const key of keys) life.engine.deleteSync(key);
+    if (!life.engine.supports.ranges) for (const key of keys) life.engine.deleteSync(key);
     else life.engine.clearSync({ prefix });
   } catch (error) {
     if (errorCode(error) === 'STORAGE_FULL') throw error;

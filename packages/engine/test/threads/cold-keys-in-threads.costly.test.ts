@@ -15,6 +15,7 @@ beforeAll(async () => {
   shared = await SharedEngine.start(2, {
     maxSegmentSize: 512 * 1024,
     indexMemoryBudget: 1024 * 1024,
+    ordered: true,
     compactionIntervalMs: 0,
     tombstoneGraceMs: 0,
   });
@@ -51,6 +52,7 @@ test('cold keys are found by every thread, whichever writes, compacts and brings
           if (engine.has(`absent ${key}`)) wrong.push(`absent ${key} is there`);
           reads += 1;
         }
+        if (engine.count({ prefix: 'key 1' }) !== 11_111) wrong.push('a range lacks keys');
       } while (Atomics.load(left, 0) === 1);
       return { wrong, reads };
     },

@@ -77,6 +77,20 @@ export const STORES: Readonly<Record<string, Column>> = {
     },
   },
   engine: { open: openEngine },
+  'index budget': {
+    async open(dataDir, use) {
+      const budget = {
+        indexMemoryBudget: 2 ** 20,
+        ordered: true,
+        indexLoadFactor: 0.1,
+        maxSegmentSize: 2 ** 16,
+      };
+      const store = use(await SingleNodeEngine.open({ ...CONFIG, ...budget, dataDir }));
+      await Promise.all(Array.from({ length: 5000 }, (_, key) => store.system('evicted').put(`${key}`, '')));
+      assert.ok(store.stats().coldIndex!.coldKeys > 0);
+      return { store, root: store, engines: [store] };
+    },
+  },
   'attached thread': {
     refuses: { 'continuous backups': 'BACKUP_UNSUPPORTED' },
     async open(dataDir, use) {

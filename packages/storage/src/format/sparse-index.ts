@@ -195,13 +195,12 @@ export function decodeSparseLevel(
   return levelChecksum(bytes, seed) === stored ? new SparseLevel(header, bytes, seed) : undefined;
 }
 
-/** Offsets in bytes of the records in a block that may have `hash`, in the order of the block. */
-export function offsetsIn(block: Uint8Array, hash: number): number[] {
+/** Offsets in bytes of the records in a block that may have `hash`, or of all, in the order of the block. */
+export function offsetsIn(block: Uint8Array, hash?: number): number[] {
   const view = new DataView(block.buffer, block.byteOffset, block.length);
-  const fingerprint = hash & 0xffff;
   const found: number[] = [];
   for (let at = 0; at + ENTRY_BYTES <= block.length; at += ENTRY_BYTES) {
-    if (view.getUint16(at, true) !== fingerprint) continue;
+    if (hash !== undefined && view.getUint16(at, true) !== (hash & 0xffff)) continue;
     found.push((view.getUint16(at + 2, true) | (view.getUint8(at + 4) << 16)) << UNIT_LOG2);
   }
   return found;

@@ -15,6 +15,7 @@ import type { OrderStorage } from './ordered/order-storage.ts';
 import { OrderedIndex } from './ordered/ordered-index.ts';
 import { LogReader } from './reader/log-reader.ts';
 import { ReadCache } from './cache/read-cache.ts';
+import { EvictedRecords } from './cold/evicted-records.ts';
 import { readCacheOf, tablesOf, type MemoryGrowth, type StoreMemory } from './store-memory.ts';
 import { LogWalk } from './walk/log-walk.ts';
 
@@ -37,13 +38,13 @@ export function indexContext(
   const cache = new ReadCache(readCacheOf(memory), below);
   const newReader = (): LogReader => new LogReader(segments, ring, lookup, cache);
   const reader = newReader();
-  const cold =
-    indexMemoryBudget === undefined ? undefined : new ColdKeys(indexMemoryBudget, below, newReader());
+  const coldReader = indexMemoryBudget === undefined ? undefined : newReader();
+  const cold = coldReader && new ColdKeys(indexMemoryBudget!, below, coldReader);
   const countKeys = cold === undefined ? (): number => control.get(Field.keys) : undefined;
   const cells = indexMemory(wholeArray(memory.index), tablesOf(memory));
   const growsToLog2 = growth && capacityLog2Max(growth.indexBytesMax / Int32Array.BYTES_PER_ELEMENT);
   const table = new HashIndex(cells, indexLoadFactor, countKeys, cold, growsToLog2);
-  const walked = { ...below, table };
+  const walked = { ...below, table, evicted: cold && new EvictedRecords(cold, table, coldReader) };
   const walk = new LogWalk(walked);
   const ordered = new OrderedIndex(
     wholeArray(memory.ordered),

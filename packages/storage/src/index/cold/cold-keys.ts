@@ -136,6 +136,31 @@ export class ColdKeys implements CellKeeper {
     return this.#searched.flatMap((asked) => this.#footers.addressesOf(asked, keyHash));
   }
 
+  /** @internal The {@link candidates} that were written after the one at `address`; undefined if that is not one of them. */
+  candidatesAfter(keyHash: number, address: number): number[] | undefined {
+    const slot = this.#context.ring.addresses.slotOf(address);
+    if (!isSearched(this.#states[slot]!)) return undefined;
+    this.#updateSearched(this.version);
+    const later: number[] = [];
+    for (const asked of this.#searched) {
+      const found = this.#footers.addressesOf(asked, keyHash);
+      if (asked.segment.slot === slot)
+        return found.includes(address) ? [...later, ...found.filter((each) => each > address)] : undefined;
+      later.push(...found);
+    }
+    return undefined;
+  }
+
+  /**
+   * @internal Visits some offsets in a segment at which the newest record of an evicted key may begin. Returns `first` for
+   * the next call; undefined at the end. The caller holds the writer lock.
+   */
+  visitOffsets({ slot }: Segment, first: number, visit: (offset: number) => void): number | undefined {
+    this.#updateSearched(this.version);
+    const asked = this.#searched.find(({ segment }) => segment.slot === slot);
+    return asked && this.#footers.visitOffsets(asked, first, visit);
+  }
+
   /**
    * Address of the newest record of a key in the first `count` of the searched segments; 0 if they have none.
    */

@@ -68,10 +68,9 @@ export class FooterCache {
    * Throws `STORAGE_CORRUPT` or `STORAGE_IO`.
    */
   find(asked: AskedSegment, keyHash: number, key: Uint8Array, isOf: (address: number) => boolean): number {
-    const footer = asked.footer ?? this.#keep(asked, this.#load(asked.segment));
-    if (!footer.mayHold(keyHash)) return 0;
+    if (!this.#footerOf(asked).mayHold(keyHash)) return 0;
     this.#lookups += 1;
-    const address = this.#find(asked, footer, keyHash, key, isOf);
+    const address = this.#search(asked, (footer) => footer.find(keyHash, key, isOf));
     if (address === 0) this.#falsePositives += 1;
     return address;
   }
@@ -81,24 +80,29 @@ export class FooterCache {
    * Throws `STORAGE_CORRUPT` or `STORAGE_IO`.
    */
   addressesOf(asked: AskedSegment, keyHash: number): number[] {
-    return (asked.footer ?? this.#keep(asked, this.#load(asked.segment))).addressesOf(keyHash);
+    return this.#search(asked, (footer) => footer.addressesOf(keyHash));
   }
 
-  #find(
-    asked: AskedSegment,
-    footer: Footer,
-    keyHash: number,
-    key: Uint8Array,
-    isOf: (address: number) => boolean,
-  ): number {
+  /** @internal See {@link SegmentLookup.visitOffsets}. */
+  visitOffsets(asked: AskedSegment, first: number, visit: (offset: number) => void): number | undefined {
+    return this.#search(asked, (footer) => footer.visitOffsets(first, visit));
+  }
+
+  #footerOf(asked: AskedSegment): Footer {
+    return asked.footer ?? this.#keep(asked, this.#load(asked.segment));
+  }
+
+  /** Searches the footer, or the records if it turns out to be damaged. */
+  #search<Result>(asked: AskedSegment, search: (footer: Footer) => Result): Result {
+    const footer = this.#footerOf(asked);
     try {
-      return footer.find(keyHash, key, isOf);
+      return search(footer);
     } catch (error) {
       if (!isDamage(error) || footer instanceof RecordLookup) throw error;
       const renewed = this.#ofRecords(asked.segment);
       // A record is damaged, and it may be the key's.
       if (renewed === undefined) throw error;
-      return this.#keep(asked, renewed).find(keyHash, key, isOf);
+      return search(this.#keep(asked, renewed));
     }
   }
 
@@ -213,6 +217,12 @@ class RecordLookup {
       addresses.push(this.#addresses.addressOf(this.#slot, units[entry]! << UNIT_LOG2));
     }
     return addresses;
+  }
+
+  /** @internal Visits the offsets of all records in one step. */
+  visitOffsets(_first: number, visit: (offset: number) => void): undefined {
+    const { units, count } = this.#entries;
+    for (let entry = 0; entry < count; entry += 1) visit(units[entry]! << UNIT_LOG2);
   }
 
   /** The first entry whose hash is at least `hash`. */

@@ -48,6 +48,8 @@ import { readRecordStart } from '../../fs/read-around.ts';
 
 /** Size of the first read of a record; most records need no second one. */
 const FIRST_READ_BYTES = 512;
+/** Less than a millisecond of work, with the default size of a block. */
+const BLOCKS_PER_STEP = 128;
 
 /** Ranged reads of one file, local or remote. */
 export interface RangedReads {
@@ -147,6 +149,18 @@ export class SegmentLookup {
       if (!level.reachesBefore(block, hash)) break;
     }
     return addresses;
+  }
+
+  /**
+   * @internal Visits the offsets of the records in some blocks of the index, from block `first` on. Returns the next block;
+   * undefined after the last one.
+   */
+  visitOffsets(first: number, visit: (offset: number) => void): number | undefined {
+    const { blockCount } = this.#level.header;
+    const end = Math.min(blockCount, first + BLOCKS_PER_STEP);
+    for (let block = first; block < end; block += 1)
+      for (const offset of offsetsIn(this.#readBlock(block))) visit(offset);
+    return end < blockCount ? end : undefined;
   }
 
   #readBlock(block: number): Uint8Array {

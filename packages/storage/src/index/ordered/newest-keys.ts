@@ -16,7 +16,7 @@ export class NewestKeys implements SortedKeys {
   readonly key: Uint8Array = new Uint8Array(this.#keyWords.buffer);
   length = 0;
   readonly #runs: KeyRuns;
-  readonly #table: HashIndex;
+  readonly #table: Pick<HashIndex, 'holdAll'>;
   /** For each key of the group, the memory of its run, and the word at which it begins. */
   readonly #sources: Int32Array[] = [];
   readonly #starts = new Int32Array(GROUP);
@@ -29,7 +29,7 @@ export class NewestKeys implements SortedKeys {
   #index = 0;
 
   /** `runs` are merged; nothing is read yet. */
-  constructor(runs: KeyRuns, table: HashIndex) {
+  constructor(runs: KeyRuns, table: Pick<HashIndex, 'holdAll'>) {
     this.#runs = runs;
     this.#table = table;
   }

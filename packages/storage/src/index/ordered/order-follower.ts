@@ -220,10 +220,11 @@ export class OrderFollower {
   }
 
   #sort({ live, deleted }: Collected): SortedChanges[] {
+    const { evicted, table } = this.#context;
     return [deleted, live].flatMap((runs) => {
       if (runs === undefined) return [];
       runs.beginMerge();
-      return { keys: new NewestKeys(runs, this.#context.table), areDeleted: runs === deleted };
+      return { keys: new NewestKeys(runs, evicted ?? table), areDeleted: runs === deleted };
     });
   }
 

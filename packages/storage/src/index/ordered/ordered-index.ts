@@ -222,7 +222,10 @@ export class OrderedIndex implements SavableOrder {
   /** Throws `STORAGE_NOT_ORDERED` if the store has no ordered index. */
   requireOrder(): void {
     if (this.#nodes.words.length > 0) return;
-    throw new CodedError('STORAGE_NOT_ORDERED', 'the store was opened without the order of its keys');
+    throw new CodedError(
+      'STORAGE_NOT_ORDERED',
+      'ranges require the ordered index: open the store with ordered: true',
+    );
   }
 
   /**

@@ -10,6 +10,7 @@ import { assert } from '@htkv/base';
 import { UNIT_LOG2 } from '../../format/geometry.ts';
 import type { AddressSpace } from '../../format/address.ts';
 import type { Segment } from '../../segment/segment.ts';
+import type { ColdKeys } from '../cold/cold-keys.ts';
 import type { HashIndex } from '../hash/hash-index.ts';
 
 /** Maximum number of cells scanned per step: less than a millisecond. */
@@ -26,6 +27,8 @@ export class LiveMarks {
   /** Bytes of the segment that are marked. */
   readonly bytes: number;
   readonly #marks: Int32Array;
+  /** The next block of the footer for {@link addEvicted}. */
+  #footerBlock: number | undefined = 0;
 
   constructor(
     table: HashIndex,
@@ -57,6 +60,19 @@ export class LiveMarks {
   /** Continues the scan; true once all marks are set. The caller holds the writer lock. */
   advance(): boolean {
     return this.#scan.advance();
+  }
+
+  /**
+   * @internal Continues to mark the records that may be the newest of evicted keys, after the scan is complete. Returns
+   * true once all are marked.
+   */
+  addEvicted(cold: ColdKeys, segment: Segment): boolean {
+    if (this.#footerBlock === undefined) return true;
+    this.#footerBlock = cold.visitOffsets(segment, this.#footerBlock, (offset) => {
+      const unit = offset >>> UNIT_LOG2;
+      this.#marks[unit >>> 5]! |= 1 << (unit & 31);
+    });
+    return this.#footerBlock === undefined;
   }
 
   /** Offset of the first marked record at or after `offset`; the end of the marked part if there is none. */

@@ -19,6 +19,7 @@ import type { SegmentContext } from '../../segment/segment-context.ts';
 import type { Segment } from '../../segment/segment.ts';
 import type { ControlBlock } from '../../threads/control-block.ts';
 import { Field } from '../../threads/store-fields.ts';
+import type { EvictedRecords } from '../cold/evicted-records.ts';
 import type { HashIndex } from '../hash/hash-index.ts';
 import { LookupKey } from '../hash/lookup-key.ts';
 import { endBlindWrites } from '../cache/page-digests.ts';
@@ -47,6 +48,8 @@ export type VisitDamaged = (key: LookupKey) => void;
 /** The log and the hash index, which determines which of its records are live. */
 export interface WalkContext extends SegmentContext {
   readonly table: HashIndex;
+  /** @internal Takes the place of the table if that evicts keys. */
+  readonly evicted?: EvictedRecords | undefined;
 }
 
 export class LogWalk {
@@ -57,7 +60,7 @@ export class LogWalk {
    * id.
    */
   #marks: ReadonlyMap<number, LiveMarks> = NO_MARKS;
-  /** `damageReplaced` when they were marked. */
+  /** The sum of the counters that invalidate the marks, when they were set. */
   #markedAt = 0;
   readonly #group: RecordGroup;
   #damagedKey: LookupKey | undefined;
@@ -67,7 +70,7 @@ export class LogWalk {
 
   constructor(context: WalkContext) {
     this.#context = context;
-    this.#group = new RecordGroup(context.table, context.ring.addresses);
+    this.#group = new RecordGroup(context.evicted ?? context.table, context.ring.addresses);
     this.#page = new PageReader(context.ring);
   }
 
@@ -166,15 +169,17 @@ export class LogWalk {
    */
   #takeMarked(segment: Segment, start: number, visitDamaged: VisitDamaged | undefined): number {
     let marks = this.#marks.get(segment.segmentId);
-    const damageReplaced = this.#context.control.get(Field.damageReplaced);
-    if (marks === undefined || start >= marks.bytes || damageReplaced !== this.#markedAt) {
-      this.#markedAt = damageReplaced;
+    const cold = this.#context.evicted?.cold;
+    const version = this.#context.control.get(Field.damageReplaced) + (cold?.version ?? 0);
+    if (marks === undefined || start >= marks.bytes || version !== this.#markedAt) {
+      this.#markedAt = version;
       marks = this.#markFrom(segment);
       this.#page.forget();
     }
     const group = this.#group;
     group.count = 0;
     if (!marks.isComplete && !marks.advance()) return start;
+    if (cold !== undefined && !marks.addEvicted(cold, segment)) return start;
 
     const offset = marks.next(start);
     if (offset >= marks.bytes || this.#isInMemory(segment, offset)) return offset;
@@ -194,11 +199,17 @@ export class LogWalk {
 
   /** Visits the key of the damaged record at byte `from` of the page, or omits it. */
   #passDamaged(from: number, visitDamaged: VisitDamaged): void {
-    const { identity, ring, table, control, segments } = this.#context;
+    const { identity, ring, table, evicted, control, segments } = this.#context;
     const page = this.#page;
     const key = (this.#damagedKey ??= new LookupKey(identity.keyHashSeed));
     const address = ring.addresses.addressOf(page.slot, from + page.shift);
-    if (nameRecord(page.itemAt(from), key) !== undefined && table.holds(key.hash, address)) visitDamaged(key);
+    const isNamed = nameRecord(page.itemAt(from), key) !== undefined;
+    const isNewest = isNamed
+      ? table.holds(key.hash, address) || evicted?.isNewest(key.hash, address)
+      : undefined;
+    // A footer also lists records that a later segment replaces.
+    if (isNewest === false) return;
+    if (isNewest === true) visitDamaged(key);
     else if (identity.tolerateDamage !== true) throw withToleranceAdvice(page.damage(from));
     else {
       control.set(Field.hasOrderOmitted, 1);

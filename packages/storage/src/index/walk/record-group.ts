@@ -27,10 +27,10 @@ export class RecordGroup {
   /** A copy of `froms` with -1 for records that are not the newest of their keys; see {@link findNewest}. */
   readonly newest: Int32Array = new Int32Array(GROUP);
   count = 0;
-  readonly #table: HashIndex;
+  readonly #table: Pick<HashIndex, 'holdAll'>;
   readonly #addressSpace: AddressSpace;
 
-  constructor(table: HashIndex, addressSpace: AddressSpace) {
+  constructor(table: Pick<HashIndex, 'holdAll'>, addressSpace: AddressSpace) {
     this.#addressSpace = addressSpace;
     this.#table = table;
   }

@@ -1,5 +1,4 @@
 /** Proves that overwrites of records on disk need few reads, and leave the same store as overwrites that read. */
-import { utf8 } from '@htkv/base';
 import { forSeeds } from '@htkv/development/trials';
 import { checkStore, type LogStore, type RecordWrite } from '@htkv/storage';
 import { EVERY_KEY } from '@htkv/storage/internal';
@@ -7,6 +6,7 @@ import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
 import { endBlindWrites } from '../../../src/index/cache/page-digests.ts';
+import { collidingKeys } from '../../colliding-keys.ts';
 import { DIRECTORY, openTrialStore } from '../../trial-store.ts';
 import {
   BUDGET,
@@ -36,20 +36,6 @@ function compact(store: LogStore): readonly Error[] {
   const pass = store.compactor.begin(true);
   while (pass.step());
   return pass.report.damages;
-}
-
-/** Pairs of keys of one length that have the same hash. */
-function collidingKeys(store: LogStore, count: number): Uint8Array[][] {
-  const nameOf = (index: number): Uint8Array =>
-    utf8(`${Math.imul(index, 0x9e3779b1) >>> 0}`.padStart(12, '-'));
-  const seen = new Map<number, number>();
-  const pairs: Uint8Array[][] = [];
-  for (let index = 0; pairs.length < count; index += 1) {
-    const hash = store.view.hashOf(nameOf(index));
-    if (seen.has(hash)) pairs.push([nameOf(seen.get(hash)!), nameOf(index)]);
-    seen.set(hash, index);
-  }
-  return pairs;
 }
 
 const newStore = (fileSystem = new MemoryFileSystem()): LogStore =>

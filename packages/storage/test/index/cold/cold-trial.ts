@@ -2,10 +2,13 @@
  * A store whose index is to take hardly any memory, and a map of what is in it. Keys leave the index all the time:
  * tables of a thousand cells are rebuilt when a hundred are used.
  */
+import { deepStrictEqual } from 'node:assert';
+
 import { utf8 } from '@htkv/base';
 import type { CheckpointRun, LogStore, RecordWrite, StoredHead, StoreSnapshot } from '@htkv/storage';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 
+import { EVERY_KEY } from '../../../src/index/ordered/key-tree/key-range.ts';
 import { openTrialStore, type TrialOptions } from '../../trial-store.ts';
 
 export const COLD_OPTIONS = {
@@ -179,10 +182,18 @@ export class ColdTrial {
     throw new Error(`${name}: expected ${JSON.stringify(expected)}, got ${JSON.stringify(shown(entry))}`);
   }
 
+  orderedKeys(): string[] {
+    const { session, index } = this.store.context;
+    const keys = session.run(() => index.ordered.list(EVERY_KEY, false, 1e6, Infinity).toArray());
+    return keys.map((key) => Buffer.from(key).toString());
+  }
+
   /** Everything that walks over all keys. */
   checkAll(): void {
-    for (const name of this.model.keys()) this.check(name);
     const live = [...this.model].filter(([, { deleted }]) => !deleted).map(([name]) => name);
+    // First, because lookups put evicted keys back.
+    if (this.options.orderedBytesMax !== 0) deepStrictEqual(this.orderedKeys(), live.toSorted());
+    for (const name of this.model.keys()) this.check(name);
     const keys = new Set(this.store.allKeys().map((key) => Buffer.from(key).toString()));
     for (const name of live) if (!keys.has(name)) throw new Error(`${name} is not among all keys`);
     for (const key of keys) if (!this.model.has(key)) throw new Error(`${key} was never written`);

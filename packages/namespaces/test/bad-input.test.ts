@@ -13,8 +13,7 @@ const snapshotDir = '/never';
 const autosave = { namespaceName: 'app', intervalMs: 1_000, filenamePattern: '{ns}' };
 
 test.for([
-  ['no options', undefined, 'VALIDATION_TYPE'],
-  ['no place', {}, 'VALIDATION_TYPE'],
+  ['null as options', null, 'VALIDATION_TYPE'],
   ['a number as place', { dataDir: 5 }, 'VALIDATION_TYPE'],
   ['an unknown option', { dataDir: '/never', shards: 4 }, 'VALIDATION_TYPE'],
   ['a negative limit', { dataDir: '/never', maxNamespaces: -1 }, 'VALIDATION_RANGE'],

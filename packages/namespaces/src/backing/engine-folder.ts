@@ -1,9 +1,9 @@
-/** A folder of engines, `0`, `1` and so on. A namespace with n shards is stored in the first n of them. */
+/** A folder of engines, `0`, `1` and so on. A namespace with n shards is stored in the first n of them. Without a directory, the engines are in memory. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { SingleNodeEngine, type KvStore, type StoreConfig } from '@htkv/engine';
-import { PinnedDirectory } from '@htkv/engine/internal';
+import { openInMemory, PinnedDirectory } from '@htkv/engine/internal';
 import { ShardedStore } from '@htkv/sharding';
 import { hasLostRecords, noteLoss, restoreLayout } from '@htkv/sharding/internal';
 import { errorCode } from '@htkv/state';
@@ -33,6 +33,10 @@ export class EngineFolder implements Backing {
     this.#options = options;
     this.#engines = [first];
     this.catalog = new NamespaceCatalog(first, 'exclusive');
+  }
+
+  static inMemory(options: EngineOptions = {}): EngineFolder {
+    return new EngineFolder(options, openVolatile(options));
   }
 
   static async open(directory: string, options: EngineOptions = {}): Promise<EngineFolder> {
@@ -130,16 +134,17 @@ export class EngineFolder implements Backing {
    */
   async #engine(index: number): Promise<SingleNodeEngine> {
     while (this.#engines.length <= index) {
-      this.#opening ??= openEngine(
-        this.#directory!.path({ mustExist: true }),
-        this.#options,
-        this.#engines.length,
-      )
+      this.#opening ??= this.#openNext()
         .then((engine) => this.#engines.push(engine))
         .finally(() => (this.#opening = undefined));
       await this.#opening;
     }
     return this.#engines[index]!;
+  }
+
+  async #openNext(): Promise<SingleNodeEngine> {
+    if (this.#directory === undefined) return openVolatile(this.#options);
+    return openEngine(this.#directory.path({ mustExist: true }), this.#options, this.#engines.length);
   }
 }
 
@@ -159,6 +164,10 @@ function openEngine(directory: string, options: EngineOptions, index: number): P
     ...options,
     dataDir: join(directory, String(index)),
   });
+}
+
+function openVolatile(options: EngineOptions): SingleNodeEngine {
+  return openInMemory({ memoryBudget: MEMORY_BUDGET, ...options });
 }
 
 function namesIn(directory: string): string[] {

@@ -11,8 +11,6 @@ import type { AutosaveState } from '../autosave/autosave-tasks.ts';
 import { Autosaves } from '../autosave/autosaves.ts';
 import type { Backing, Space } from '../backing/backing.ts';
 import type { NamespaceCatalog, CatalogEntry, Listed } from '../backing/catalog.ts';
-import { EngineFolder } from '../backing/engine-folder.ts';
-import { OpenStore } from '../backing/open-store.ts';
 import {
   claimUnnamed,
   describeUnnamed,
@@ -58,6 +56,7 @@ import { encodeNamespaces, type SavedNamespace } from '../snapshots/namespace-sn
 import { checkSaved, chooseOne, type ChosenNames } from '../snapshots/saved-choice.ts';
 import { showNamespaces } from '../snapshots/show-namespaces.ts';
 import { SnapshotFiles } from '../snapshots/snapshot-files.ts';
+import { openBacking } from './open-backing.ts';
 
 const DEFAULT_SHARDS = 4;
 /** Another storage may still be writing a load that is younger. */
@@ -94,13 +93,13 @@ export class StorageManager {
     this.#autosaves = new Autosaves(this, this.#files, options);
   }
 
-  static async open(options: StorageOptions): Promise<StorageManager> {
+  static async open(options: StorageOptions = {}): Promise<StorageManager> {
     checkStorageOptions(options);
-    const { dataDir, store, engine } = options;
-    const backing = store === undefined ? await EngineFolder.open(dataDir!, engine) : new OpenStore(store);
+    const backing = await openBacking(options);
     const storage = new StorageManager(backing, options) satisfies EngineOwner;
     try {
       await storage.#load();
+      await storage.#autosaves.loadVolatile();
     } catch (error) {
       backing.catalog.close();
       await backing.close();
@@ -347,10 +346,14 @@ export class StorageManager {
   async #close(): Promise<void> {
     this.#isClosed = true;
     this.#catalog.close();
+    const { finalFile } = this.#autosaves;
     await this.#autosaves.stopAll();
     await Promise.allSettled([this.#turn, ...this.#saving]);
     try {
-      for (const { ledger } of this.#namespaces.values()) await ledger.close();
+      const open = [...this.#namespaces.values()];
+      for (const { ledger } of open) await ledger.settled();
+      if (finalFile !== undefined) await this.#write(finalFile, open);
+      for (const { ledger } of open) await ledger.close();
     } finally {
       await this.#backing.close();
     }

@@ -146,10 +146,14 @@ export class Ledger {
     await resizing;
   }
 
-  /** Waits for the calls under way, and closes the shards. */
-  async close(): Promise<void> {
+  /** Waits for the calls in progress. */
+  async settled(): Promise<void> {
     while (this.#running.size > 0) await Promise.allSettled(this.#running);
     await this.#turn;
+  }
+
+  async close(): Promise<void> {
+    await this.settled();
     await this.#mark?.close();
     await this.#space.sharded?.close();
   }

@@ -26,16 +26,17 @@ export interface NamespaceAutosave {
 }
 
 export interface StorageOptions {
-  /** A folder for the data, with one engine for each shard. */
+  /** The data directory, with one engine per shard. If both this and `store` are omitted, the data is only in memory. */
   readonly dataDir?: string | undefined;
   /** A store that is already open, instead of `dataDir`; closing the storage leaves it open. */
   readonly store?: KvStore | undefined;
-  /** Options of the engines in `dataDir`. */
+  /** Options of each shard's engine. Cannot be used with `store`. */
   readonly engine?: EngineOptions | undefined;
-  /** A folder for snapshots. */
+  /** The directory for snapshot files. */
   readonly snapshotDir?: string | undefined;
-  /** 0, the default, is no limit. */
+  /** Default: 0, which means no limit. */
   readonly maxNamespaces?: number | undefined;
+  /** For a storage in memory, `open` also loads this file if it exists, and `close` saves it. */
   readonly managerAutosave?: ManagerAutosave | undefined;
   readonly namespaceAutosave?: readonly NamespaceAutosave[] | undefined;
 }
@@ -52,6 +53,10 @@ const NAMES = [
 
 const AUTOSAVE_NAMES = ['namespaceName', 'intervalMs', 'filenamePattern', 'keep'];
 
+export function isInMemory({ dataDir, store }: StorageOptions): boolean {
+  return dataDir === undefined && store === undefined;
+}
+
 /** Throws a `TypeError` or `RangeError` for an invalid option. */
 export function checkStorageOptions(options: StorageOptions): void {
   checkKnownOptions(options, NAMES, 'options');
@@ -64,11 +69,16 @@ export function checkStorageOptions(options: StorageOptions): void {
     managerAutosave,
     namespaceAutosave = [],
   } = options;
-  if ((dataDir === undefined) === (store === undefined)) {
-    throw new ArgumentTypeError(`expected dataDir or store, got ${store === undefined ? 'none' : 'both'}`);
-  }
+  if (dataDir !== undefined && store !== undefined)
+    throw new ArgumentTypeError('dataDir cannot be used with store');
+  // An unset environment variable must not turn a durable storage into a volatile one.
+  const unset = ['dataDir', 'store'].find((name) => name in options);
+  if (isInMemory(options) && unset !== undefined)
+    throw new ArgumentTypeError(
+      `${unset} is undefined; pass a value, or omit the option to keep the data only in memory`,
+    );
   if (engine !== undefined && store !== undefined) {
-    throw new ArgumentTypeError('expected engine with a dataDir, got it with a store');
+    throw new ArgumentTypeError('engine cannot be used with store');
   }
   // The engines check their other options; each has a folder of its own in the `dataDir` of the storage.
   checkReleasedOptions(
@@ -87,8 +97,7 @@ export function checkStorageOptions(options: StorageOptions): void {
   }
   for (const each of namespaceAutosave) checkNamespaceAutosave(each);
   const isSaving = managerAutosave !== undefined || namespaceAutosave.length > 0;
-  if (isSaving && snapshotDir === undefined)
-    throw new ArgumentTypeError('expected a snapshotDir for autosave, got none');
+  if (isSaving && snapshotDir === undefined) throw new ArgumentTypeError('autosave requires snapshotDir');
 }
 
 /** Throws a `TypeError` or `RangeError` for an invalid autosave. */

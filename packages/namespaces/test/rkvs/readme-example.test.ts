@@ -7,10 +7,10 @@ import { expect, test } from 'vitest';
 import { freshDirectory } from '../fresh-directory.ts';
 import { text } from '../storage-of.ts';
 
-test('the example of RKVS works', async () => {
+test.for(['in memory', 'on disk'])('the example of RKVS works %s', async (place) => {
   const directory = freshDirectory();
   const storage = await StorageManager.open({
-    dataDir: `${directory}/data`,
+    ...(place === 'on disk' && { dataDir: `${directory}/data` }),
     snapshotDir: `${directory}/snapshots`,
     managerAutosave: { intervalMs: 300_000, filename: 'full_db_snapshot.bin' },
   });

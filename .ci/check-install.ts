@@ -86,6 +86,11 @@ function useProject(project: string): void {
     ['--eval', `require('hightower-kv').SingleNodeEngine.openSync({ dataDir: 'kv' }).close()`],
     inProject,
   );
+  const inventory = readFileSync(join(installed, 'dist/sbom.cdx.json'), 'utf8');
+  // A direct dependency, an indirect one, and two that are embedded in the console.
+  for (const name of ['fastify', 'pino', 'uplot', '%40speed-highlight/core']) {
+    if (!inventory.includes(`"pkg:npm/${name}@`)) throw new Error(`the inventory lacks ${name}`);
+  }
   runCommand('npx', ['--no-install', 'htkvctl', 'stats', '--data-dir', 'kv'], inProject);
   runCommand('npx', ['--no-install', 'htkv-server', '--version'], inProject);
 

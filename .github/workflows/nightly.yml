@@ -62,3 +62,19 @@ jobs:
           package-manager-cache: false
       - run: sudo apt-get update && sudo apt-get install -y wrk redis-server
       - run: npx -y pnpm@12 bench
+
+  audit:
+    name: Audit of the bundled libraries
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+          package-manager-cache: false
+      - run: npx -y pnpm@12 audit:bundled

@@ -19,17 +19,18 @@ import { licenceComment } from './licences.ts';
 const OWN_FILE = /new URL\('(\.\/[\w/-]+(?:-worker\.ts|-page\.ts|\.css))', import\.meta\.url\)/g;
 const PACKAGE_FILE = /new URL\(import\.meta\.resolve\('([^']+)'\)\)/g;
 
-/** `alias` gives the paths of packages that are not installed. */
-export function filesInside(alias: Readonly<Record<string, string>> = {}): Plugin {
+/** `alias` gives the paths of packages that are not installed. The paths of all embedded modules are added to `embedded`. */
+export function filesInside(alias: Readonly<Record<string, string>> = {}, embedded: string[] = []): Plugin {
   return {
     name: 'files-inside',
     async transform(code, id) {
       const texts = new Map<string, string>();
       for (const [expression, file = ''] of code.matchAll(OWN_FILE)) {
-        texts.set(expression, await textOf(join(dirname(id), file), alias));
+        texts.set(expression, await textOf(join(dirname(id), file), alias, embedded));
       }
       for (const [expression, file = ''] of code.matchAll(PACKAGE_FILE)) {
         const path = createRequire(id).resolve(file);
+        embedded.push(path);
         texts.set(expression, licenceComment([path]) + readFileSync(path, 'utf8'));
       }
       if (texts.size === 0) return undefined;
@@ -42,7 +43,11 @@ export function filesInside(alias: Readonly<Record<string, string>> = {}): Plugi
   };
 }
 
-async function textOf(path: string, alias: Readonly<Record<string, string>>): Promise<string> {
+async function textOf(
+  path: string,
+  alias: Readonly<Record<string, string>>,
+  embedded: string[],
+): Promise<string> {
   if (path.endsWith('.css')) return readFileSync(path, 'utf8');
   const isPage = path.endsWith('-page.ts');
   const bundle = await rolldown({
@@ -62,5 +67,6 @@ async function textOf(path: string, alias: Readonly<Record<string, string>>): Pr
   });
   await bundle.close();
   const [{ code, moduleIds }] = output;
+  embedded.push(...moduleIds);
   return licenceComment(moduleIds) + code;
 }

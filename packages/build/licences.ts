@@ -4,11 +4,15 @@ import { join } from 'node:path';
 
 import { withSlashes } from './slashes.ts';
 
+/** The directories of the third-party packages that the modules belong to. */
+export function librariesOf(moduleIds: readonly string[]): string[] {
+  const packages = moduleIds.map((id) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(withSlashes(id))?.[0]);
+  return [...new Set(packages)].filter((directory) => directory !== undefined);
+}
+
 /** The texts, one after the other, for the modules of a bundle. Throws where a package has none. */
 export function licencesOf(moduleIds: readonly string[]): string {
-  const packages = moduleIds.map((id) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(withSlashes(id))?.[0]);
-  return [...new Set(packages)]
-    .filter((directory) => directory !== undefined)
+  return librariesOf(moduleIds)
     .map((directory) => `${directory.replace(/^.*\/node_modules\//, '')}\n\n${readLicence(directory)}\n`)
     .toSorted()
     .join('\n');

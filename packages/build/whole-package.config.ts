@@ -17,6 +17,7 @@ import { isolatedDeclarationSync } from 'rolldown/experimental';
 
 import { packageFolders, readManifest } from './manifest.ts';
 import { filesInside } from './files-inside.ts';
+import { inventoryOf } from './inventory.ts';
 import { licencesOf } from './licences.ts';
 import { lateNames, nodeCheck } from './node-check.ts';
 import { portableRequire } from './portable-require.ts';
@@ -72,6 +73,7 @@ export default [];
 
 /** Node takes the modules, for `import` and `require` alike; CommonJS is for tools that cannot load a module by `require`. */
 async function make(input: Record<string, string>, format: ModuleFormat, ending: string): Promise<void> {
+  const embedded: string[] = [];
   await build({
     input,
     platform: 'node',
@@ -80,13 +82,14 @@ async function make(input: Record<string, string>, format: ModuleFormat, ending:
     // The user's runtime or bundler resolves `imports`, by its own conditions.
     external: [...peers, ...Object.keys(manifest.imports ?? {})],
     plugins: [
-      filesInside(sources),
+      filesInside(sources, embedded),
       lateNames,
       portableRequire,
       {
         name: 'beside-the-code',
         generateBundle(_options, bundle) {
-          addTypesAndLicences(this, bundle, ending);
+          addTypes(this, ending);
+          if (ending === 'js') addNotices(this, bundle, embedded);
         },
       },
     ],
@@ -114,15 +117,19 @@ function publishedName(path: string): string {
   return withSlashes(relative(packages, path)).replace('/src/', '/').replace(/\.ts$/, '');
 }
 
-function addTypesAndLicences(context: PluginContext, bundle: OutputBundle, ending: string): void {
-  const add = (fileName: string, source: string): void =>
-    void context.emitFile({ type: 'asset', fileName, source });
-  const modules = Object.values(bundle).flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
-  if (ending === 'js') add('LICENCES.txt', licencesOf(modules));
+function addNotices(context: PluginContext, bundle: OutputBundle, embedded: readonly string[]): void {
+  const bundled = Object.values(bundle).flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
+  const modules = [...bundled, ...embedded];
+  context.emitFile({ type: 'asset', fileName: 'LICENCES.txt', source: licencesOf(modules) });
+  context.emitFile({ type: 'asset', fileName: 'sbom.cdx.json', source: inventoryOf(cwd(), modules) });
+}
+
+function addTypes(context: PluginContext, ending: string): void {
   const found = new Set(Object.values(sources));
   // The loop also visits the sources that `typesOf` adds.
   for (const path of found) {
-    add(`${publishedName(path)}.d.${ending.replace('js', 'ts')}`, typesOf(path, found, ending));
+    const fileName = `${publishedName(path)}.d.${ending.replace('js', 'ts')}`;
+    context.emitFile({ type: 'asset', fileName, source: typesOf(path, found, ending) });
   }
 }
 

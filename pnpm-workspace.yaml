@@ -14,6 +14,7 @@ publicHoistPattern:
   - '@htkv/development'
   - '@seriousme/openapi-schema-validator'
   - '@types/node'
+  - '@vitest/coverage-v8'
   - classic-level
   - fast-check
   - node
@@ -46,6 +47,7 @@ catalog:
   '@types/better-sqlite3': 9.6.0
   '@types/node': 24.13.6
   '@types/tape': 5.8.1
+  '@vitest/coverage-v8': 5.1.0
   abstract-level: 3.1.1
   ajv: 8.20.0
   bcryptjs: 3.0.3
@@ -59,6 +61,7 @@ catalog:
   keyv: 5.6.0
   keyv-6: npm:keyv@6.1.0
   lmdb: 3.5.6
+  mitata: 1.0.34
   node: 24.21.0
   oxfmt: 0.78.0
   oxlint: 1.94.0

@@ -94,6 +94,11 @@ export default defineConfig(({ mode }) => {
       expect: { poll: { timeout: timeoutMs, interval: 5 } },
       // Only the verbose one tells of a failed test before its file has ended.
       reporters: [new CpuTimeReporter(), mode === 'long' ? 'verbose' : 'default'],
+      coverage: {
+        include: ['packages/*/src/**/*.ts'],
+        reporter: ['text-summary', 'html', 'lcovonly'],
+        reportOnFailure: true,
+      },
       setupFiles: [
         'packages/repo-tests/runner/measure-file.ts',
         'packages/repo-tests/runner/compare-bytes.ts',

@@ -36,12 +36,12 @@ test('a new certificate is used once its key is there too', async () => {
     expect.poll(() => (vi.advanceTimersByTime(5000), log)).toContain(text);
 
   install('renewed.crt', cert);
-  await logged('the key does not match');
+  await logged('the private key does not match');
   expect(await nameOfCertificate(server.url)).toBe('localhost');
   rmSync(key);
   await logged('ENOENT');
   expect(await nameOfCertificate(server.url)).toBe('localhost');
   install('renewed.key', key);
-  await logged('the certificate is reloaded');
+  await logged('reloaded the TLS certificate');
   expect(await nameOfCertificate(server.url)).toBe('renewed');
 });

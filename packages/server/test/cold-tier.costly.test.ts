@@ -83,7 +83,7 @@ test('a start without the bucket that has values says so', async () => {
   const output = { write: (text: string): unknown => (said += text) };
   const env = { DATA_DIR, HTTP_PORT: '0' };
   await runServer([], { env, stdout: output, stderr: output, once: (_signal, stop) => stop() }, '1.2.3');
-  expect(said).toContain('warning: values of this store are in a bucket');
+  expect(said).toContain('warning: some values are offloaded to a bucket');
   await using without = await served({}, { dataDir: DATA_DIR });
   expect(await (await fetch(`${without.url}/health`)).json()).toMatchObject({ status: 'degraded' });
 });

@@ -130,7 +130,7 @@ test('settings of TieredKV without a meaning here are named, and stop nothing', 
   program.stop();
   expect(await program.code).toBe(0);
   expect(program.stderr).toContain(
-    'MEMORY_MAX_ENTRIES has no effect: memory is limited in bytes, by MEMORY_MAX_SIZE_MB',
+    'MEMORY_MAX_ENTRIES has no effect: use MEMORY_MAX_SIZE_MB to limit memory',
   );
   expect(program.stderr).toContain('S3_BUCKET');
   expect(program.stderr).not.toContain('S3_ENDPOINT');
@@ -179,7 +179,7 @@ test('a bucket that does not respond is reported at the start, and the store is 
     AWS_ACCESS_KEY_ID: 'id',
     AWS_SECRET_ACCESS_KEY: 'secret',
   });
-  await expect.poll(() => running.stderr).toContain('no values move to the bucket');
+  await expect.poll(() => running.stderr).toContain('cannot offload values to the bucket');
   await expect.poll(() => running.stdout).toContain('is served at');
   running.stop();
   expect(await running.code).toBe(0);
@@ -211,7 +211,7 @@ test('the variables of a continuous backup are read, refused by name, or said to
     ['BACKUP_RESTORE', 'yes'],
   ] as const;
   for (const [name, text] of wrong)
-    expect(() => settingsOf({ ...env, [name]: text })).toThrow(`expected ${name} to be`);
+    expect(() => settingsOf({ ...env, [name]: text })).toThrow(`${name} must be`);
   expect(() => settingsOf({ ...env, BACKUP_RESTORE: 'true', CLUSTER_SERVERS: 'nats://log' })).toThrow(
     'without CLUSTER_SERVERS',
   );

@@ -41,7 +41,7 @@ test('a node on a network does not start without a master key', async () => {
   const env = new Nodes(['nats://log.invalid']).env('a', { HTTP_HOST: LIKE_A_NETWORK, HTKV_MASTER_KEY: '' });
   expect(await run([], env)).toMatchObject({
     code: 2,
-    stderr: expect.stringContaining('expected a master key'),
+    stderr: expect.stringContaining('init requires a master key'),
   });
 });
 
@@ -59,7 +59,7 @@ test.runIf(NATS_SERVER !== undefined)(
     expect(await statusesAt(port!)).toEqual([200, 200, 401]);
     expect(await nodes.init('a')).toMatchObject({
       code: 2,
-      stderr: expect.stringContaining('has users already'),
+      stderr: expect.stringContaining('already has users'),
     });
 
     // While it hangs, it cannot object.

@@ -94,7 +94,7 @@ test.runIf(NATS_SERVER !== undefined)(
 test.for([
   [['status'], 'expected --url'],
   [['remove', '--url', 'http://node.invalid', '..'], 'expected the name of a node'],
-  [['leave', 'a'], 'expected --yes'],
+  [['leave', 'a'], 'pass --yes'],
   [['leave', '--url', 'http://node.invalid', 'a'], 'directory'],
 ] as const)('htkvctl cluster %j is a wrong command line', async ([words, message]) => {
   expect(await htkvctl(['cluster', ...words])).toMatchObject({

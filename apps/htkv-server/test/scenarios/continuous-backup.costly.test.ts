@@ -76,7 +76,7 @@ test('after a kill and the loss of the disk, users, namespaces, media types and 
   await plain.stop('SIGTERM');
 
   const objects = bucket.objects.size;
-  expect((await run([], { ...env, HTKV_MASTER_KEY: '' })).stderr).toContain('takes its master key');
+  expect((await run([], { ...env, HTKV_MASTER_KEY: '' })).stderr).toContain('its master key is required');
   expect(bucket.objects.size).toBe(objects);
   const first = await serve(env, token);
   await first.send('PUT /ns/shop', '{"maxKeys":5}');

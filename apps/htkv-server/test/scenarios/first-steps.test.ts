@@ -61,7 +61,7 @@ test.runIf(IS_FULL_SCALE)('init prints a token once, which the server accepts', 
   });
   expect(await run(['init'], env)).toMatchObject({
     code: 2,
-    stderr: expect.stringContaining('users already'),
+    stderr: expect.stringContaining('already has users'),
   });
 
   const url = await addressOf(start([], env));

@@ -9,15 +9,15 @@ export const ExitCode = {
   ok: 0,
   /** The operation failed. */
   failed: 1,
-  /** The command line was wrong; nothing was done. */
+  /** The command line was invalid; nothing was changed. */
   usage: 2,
-  /** There is no such key, user, API key, backup or time. */
+  /** The key, user, API key, backup or restore point was not found. */
   notFound: 3,
   /** Another process has the store open for writing. */
   locked: 4,
   /** The store, or the backup, is damaged. */
   corrupt: 5,
-  /** The condition of a write did not hold; nothing was changed. */
+  /** A write condition was not met; nothing was changed. */
   conflict: 6,
   /** The command was interrupted and ended cleanly. */
   interrupted: 130,

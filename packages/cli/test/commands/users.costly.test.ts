@@ -155,7 +155,7 @@ test('an API key is made, rotated, listed and revoked; its token is printed once
   const second = await run(['apikey', 'create', 'bob', '--expires', '2100-01-01']);
   expect(second).toMatchObject({
     code: 0,
-    stderr: expect.stringMatching(/^token of key-\S+; it is not/) as unknown,
+    stderr: expect.stringMatching(/^save this token for key-\S+; it cannot/) as unknown,
   });
 
   const listed = await run(['apikey', 'list', 'bob']);

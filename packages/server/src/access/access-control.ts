@@ -170,7 +170,8 @@ export class AccessControl {
     const token = /^Bearer +(\S+)$/i.exec(authorization)?.[1];
     const position = this.#options.cluster?.position;
     const record = token === undefined ? undefined : await this.#options.auth?.authenticateApiKey(token);
-    if (record === undefined) throw unauthenticated('the token is not valid', 'error="invalid_token"');
+    if (record === undefined)
+      throw unauthenticated('the token is invalid, expired or revoked', 'error="invalid_token"');
     this.close();
     const { scopes, keyId, ownerId } = record;
     return new Caller(scopes, keyId, position === undefined ? undefined : { ownerId, position });
@@ -189,8 +190,7 @@ export class AccessControl {
       if (isOpen) return EVERYONE;
       if (isLocal(request.raw, origins)) return THIS_MACHINE;
     }
-    const reason =
-      'without a token, proxies, pages of other sites and other names of this machine are refused';
+    const reason = 'requests through a proxy, from another site or to another host name require an API token';
     throw new HttpFailure(403, 'SERVER_FOREIGN_REQUEST', reason);
   }
 }

@@ -80,7 +80,7 @@ export class AsyncWrites {
         if (reply.statusCode !== 202) return;
         this.#counts.add('asyncLost', 1);
         if (error instanceof NeedsBarrier)
-          request.log.error('an asynchronous write is dropped: its API key has changed');
+          request.log.error('an asynchronous write was dropped because its API key changed');
         else request.log.error({ err: error }, 'an asynchronous write may be lost');
       })
       .finally(() => {

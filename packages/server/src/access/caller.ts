@@ -45,7 +45,7 @@ export class Caller {
   requireRole(role: Role, namespace?: string): void {
     if (this.hasRole(role, namespace)) return;
     if (this.keyId === undefined) throw tokenNeeded();
-    throw new HttpFailure(403, 'SERVER_FORBIDDEN', `expected an API key with the scope ${role}`);
+    throw new HttpFailure(403, 'SERVER_FORBIDDEN', `this request requires an API key with the scope ${role}`);
   }
 
   /** Throws `SERVER_FORBIDDEN` unless the caller may read at least a part of the namespace. */
@@ -71,7 +71,7 @@ export class Caller {
 }
 
 export function tokenNeeded(): HttpFailure {
-  return unauthenticated('expected the header "Authorization: Bearer TOKEN"');
+  return unauthenticated('authentication is required; send the header "Authorization: Bearer TOKEN"');
 }
 
 export function unauthenticated(message: string, detail = ''): HttpFailure {

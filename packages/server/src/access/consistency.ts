@@ -45,9 +45,9 @@ export function barrierOf(
     const { headers, exchange } = request;
     const { 'htkv-consistency': consistency = unlessGiven, 'htkv-after': after } = headers;
     if (consistency !== 'linearizable' && consistency !== 'local')
-      throw invalidRequest('expected Htkv-Consistency to be linearizable or local');
+      throw invalidRequest('Htkv-Consistency must be linearizable or local');
     if (after !== undefined && !/^\d{1,15}$/.test(String(after)))
-      throw invalidRequest('expected Htkv-After to be the Htkv-Position of a response');
+      throw invalidRequest('Htkv-After must be the Htkv-Position of an earlier response');
     const isBehind = Number(after ?? 0) > cluster.position;
     if (assume !== undefined && !isBehind) await assume(request);
     if (exchange.assumed === undefined && (writes || consistency === 'linearizable' || isBehind))

@@ -20,7 +20,7 @@ export function requireDeclaredParts(route: RouteOptions): (request: FastifyRequ
   if (schema.body === undefined || schema.isBodyOptional === true) {
     route.preValidation = async (request) => {
       if (schema.body !== undefined) request.body ??= {};
-      else if (!isEmpty(request.body)) throw invalidRequest('expected no body');
+      else if (!isEmpty(request.body)) throw invalidRequest('this route does not accept a request body');
     };
   }
   const refused = WRITE_HEADERS.filter(
@@ -44,12 +44,12 @@ function refusal(name: string, url: string): HttpFailure {
   if (name === 'Content-Encoding') return encodingRefused('identity');
   const hint =
     name.startsWith('If-') && url.endsWith('/batch') ? '; use ifVersion or conditions in the body' : '';
-  return invalidRequest(`expected no ${name}: this route cannot honour it${hint}`);
+  return invalidRequest(`this route does not support the header ${name}${hint}`);
 }
 
 /** `accepted` are the content codings that the route takes. */
 export function encodingRefused(accepted: string): HttpFailure {
-  return new HttpFailure(415, 'SERVER_MEDIA_TYPE', `expected Content-Encoding to be ${accepted}, or none`, {
+  return new HttpFailure(415, 'SERVER_MEDIA_TYPE', `Content-Encoding must be ${accepted} or omitted`, {
     'accept-encoding': accepted,
   });
 }

@@ -11,5 +11,9 @@ export async function checkMasterKey(auth: AuthService | undefined): Promise<voi
 }
 
 export function masterKeyNeeded(): CodedError {
-  return new CodedError('SERVER_CONFIG', 'the store has API keys, and checking them takes its master key');
+  return new CodedError(
+    'SERVER_CONFIG',
+    'the store has API keys, so its master key is required; pass --master-key-file ' +
+      'or set HTKV_MASTER_KEY (with serveStore, pass auth)',
+  );
 }

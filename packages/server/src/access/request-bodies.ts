@@ -71,11 +71,11 @@ export class RequestBodies {
 
   #admitJson(body: Buffer, held: RequestMemory): void {
     // Decoding would put U+FFFD in place of other bytes, and the original ones would be lost.
-    if (!isUtf8(body)) throw invalidRequest('expected JSON in UTF-8');
+    if (!isUtf8(body)) throw invalidRequest('the JSON body is not valid UTF-8');
     if (body.length <= SMALL_BYTES) return;
     const most = Math.min(JSON_VALUES_MAX, Math.floor(this.#memory.most / JSON_VALUE_BYTES));
     const values = countJsonValues(body, most);
-    if (values > most) throw tooLarge(`expected JSON of at most ${most} values`);
+    if (values > most) throw tooLarge(`the body contains more than ${most} JSON values; split the request`);
     held.grow(body.length, JSON_COPIES * body.length + JSON_VALUE_BYTES * values);
   }
 
@@ -84,7 +84,7 @@ export class RequestBodies {
     const declared = declaredBytes(request);
     const admit = (bytes: number, extraCopies: number): void => {
       const most = bytes > SMALL_BYTES ? request.routeOptions.bodyLimit : this.#bytesMax;
-      if (bytes > most) throw tooLarge(`expected a body of at most ${most} bytes`);
+      if (bytes > most) throw tooLarge(`the body exceeds the limit of ${most} bytes`);
       held.grow(bytes, extraCopies * bytes);
     };
     const chunks: Buffer[] = [];
@@ -96,7 +96,7 @@ export class RequestBodies {
       raw.off('data', onData).off('end', onEnd).off('error', onError);
       done(error as Error);
     };
-    const onError = (): void => fail(invalidRequest('the body was cut off'));
+    const onError = (): void => fail(invalidRequest('the connection closed before the whole body arrived'));
     const onData = (chunk: Buffer): void => {
       if (whole === undefined) chunks.push(chunk);
       else whole.set(chunk, bytes);

@@ -57,7 +57,7 @@ export function guardRoutes(
         audit.note(request, url, isAdministration);
       });
       // Refuse an admin request whose client has left: its audit line is already written, without the caller.
-      if (isAdministration && exchange.hasEnded) throw invalidRequest('the client has left');
+      if (isAdministration && exchange.hasEnded) throw invalidRequest('the client disconnected');
       admit(exchange, request.raw.socket);
       if (barrier !== undefined) await barrier(request);
       if (exchange.assumed === undefined) await access.identify(request);

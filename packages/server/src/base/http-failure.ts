@@ -35,7 +35,12 @@ export function notSupported(what: string): HttpFailure {
 }
 
 export function inProgressElsewhere(): HttpFailure {
-  return new HttpFailure(503, 'SERVER_BUSY', 'the same request is being answered; try again', {
-    'retry-after': '1',
-  });
+  return new HttpFailure(
+    503,
+    'SERVER_BUSY',
+    'a request with this Idempotency-Key is still in progress; try again',
+    {
+      'retry-after': '1',
+    },
+  );
 }

@@ -1,7 +1,7 @@
 /**
- * What the server uses of a store: `KvStore`, and what an engine has beyond it. Another kind of store may
- * lack the rest; then its responses are as durable as its reads are, and the routes that need more refuse
- * with `SERVER_NOT_SUPPORTED`.
+ * A `KvStore` with optional engine methods. Routes that need a missing method fail with
+ * `SERVER_NOT_SUPPORTED`. Without `durable`, the server does not wait for data to reach disk before
+ * returning it from a read.
  */
 import type { ClusterStore } from '@htkv/cluster';
 import type { KvStore, SingleNodeEngine } from '@htkv/engine';

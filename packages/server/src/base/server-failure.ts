@@ -46,14 +46,14 @@ const STATUS_OF_STORE: Readonly<Record<string, number>> = {
 
 /** Replacements for messages that may name local files. The originals go to the log. */
 const PUBLIC_MESSAGES: Readonly<Record<string, string>> = {
-  STORAGE_NO_SPACE: 'the device of the store is full; the write was not made',
-  STORAGE_READ_ONLY: 'the store takes no writes',
+  STORAGE_NO_SPACE: "the server's disk is full; the write was not applied",
+  STORAGE_READ_ONLY: 'the store is read-only',
   STORAGE_NOT_OPENER: 'only the thread that opened the store can do this',
   STORAGE_BUSY: 'the store is busy; try again',
-  ENGINE_POISONED: 'the store takes no writes since one has failed; the log says more',
-  ENGINE_COMMIT_UNKNOWN: 'a write has failed, and may have been made or not; the log says more',
-  CLUSTER_CLOSED: 'this node has ended; try another',
-  CLUSTER_OUTCOME_UNKNOWN: 'the write was not confirmed in time, and may still be made',
+  ENGINE_POISONED: 'the store is read-only after a failed write; see the server log',
+  ENGINE_COMMIT_UNKNOWN: 'the write failed, but may have been applied; see the server log',
+  CLUSTER_CLOSED: 'this node has shut down; try another node',
+  CLUSTER_OUTCOME_UNKNOWN: 'the write timed out, but may still be applied',
 };
 
 /** Error codes for the refusals that Fastify makes itself, by status. */
@@ -85,7 +85,7 @@ export function responseTo(error: unknown): ErrorResponse {
     return { status, code, message: replaced === undefined ? message : replaced + remarkOnTokens(error) };
   }
   if (statusCode >= 400 && statusCode < 500) {
-    const reported = statusCode === 415 ? 'expected the header Content-Type: application/json' : message;
+    const reported = statusCode === 415 ? 'Content-Type must be application/json' : message;
     return { status: statusCode, code: REFUSALS[statusCode] ?? 'SERVER_REQUEST_INVALID', message: reported };
   }
   // The message may name files of this machine; it is in the log.
@@ -93,7 +93,7 @@ export function responseTo(error: unknown): ErrorResponse {
   return {
     status: 500,
     code: reported,
-    message: `the server failed; its log says more${remarkOnTokens(error)}`,
+    message: `internal server error; see the server log${remarkOnTokens(error)}`,
   };
 }
 

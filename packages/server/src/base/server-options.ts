@@ -17,59 +17,56 @@ export type LogLevel = 'fatal' | 'error' | 'warn' | 'info' | 'debug' | 'trace' |
 
 /** Server-wide resource limits. Requests beyond them are refused with `SERVER_BUSY`. */
 export interface ServerLimits {
-  /** Connections at a time; 10,000 unless given. */
+  /** Maximum concurrent connections. Default: 10,000. */
   readonly connections?: number | undefined;
-  /** Requests at a time; 10,000 unless given. */
+  /** Maximum concurrent requests. Default: 10,000. */
   readonly requests?: number | undefined;
-  /** Clients that follow changes; 5,000 unless given. */
+  /** Maximum concurrent watches. Default: 5,000. */
   readonly watches?: number | undefined;
-  /** Bytes of one body; unless given 256 MiB, the size of the largest value. */
+  /** Maximum size of a request body. Default: 256 MiB, the maximum value size. */
   readonly bodyBytes?: number | undefined;
-  /** Bytes of all bodies that are being received or sent; 1 GiB unless given. */
+  /** Maximum total size of the request and response bodies in memory. Default: 1 GiB. */
   readonly memoryBytes?: number | undefined;
 }
 
 export interface ServerOptions {
-  /** The server never closes it. A `ClusterStore` makes the server a node of that cluster. */
+  /** The store to serve; the caller closes it. With a `ClusterStore`, the server is a cluster node. */
   readonly store: KvStore | ServedStore | ClusterStore;
-  /** The cold tier that is open over `store`, if that is a `ClusterStore`; the server never closes it. Any other tier is passed as `store`. */
+  /** The cold tier of a `ClusterStore`; the caller closes it. Without a cluster, pass the tier as `store`. */
   readonly tiered?: TieredStore | undefined;
-  /** The continuous backup of `store`, which the log, `/health`, `/stats` and `/metrics` report. The server never closes it. */
+  /** A continuous backup to report in the log, `/health`, `/stats` and `/metrics`. The caller closes it. */
   readonly backup?: Pick<ContinuousBackup, 'stats'> | undefined;
-  /** Checks the tokens of API keys. Needed for a store that has any. */
+  /** Verifies API tokens. Required if the store has API keys. */
   readonly auth?: AuthService | undefined;
-  /** Serves the namespaces of this storage below `/ns/`. If it is over `store`, no other route shows their keys. */
+  /** Namespaces to serve under `/ns/`. Other routes never expose their keys. */
   readonly namespaces?: StorageManager | undefined;
-  /** Lets everyone read and write, without a token. False unless given. */
+  /** Allows anyone to read and write without a token. Default: false. */
   readonly isOpen?: boolean | undefined;
-  /**
-   * Lets programs on this machine do everything without a token while the store has no API key, although it has had users or
-   * keys. False unless given.
-   */
+  /** Gives local clients full access while no API key exists, even if the store has had users. Default: false. */
   readonly trustsLocal?: boolean | undefined;
-  /** 127.0.0.1 unless given. Others need an API key in the store, or `isOpen`. */
+  /** Address to listen on. Default: 127.0.0.1. A non-loopback address requires an API key or `isOpen`. */
   readonly host?: string | undefined;
-  /** 8080 unless given; 0 takes a free one. */
+  /** Port to listen on; 0 picks a free one. Default: 8080. */
   readonly port?: number | undefined;
-  /** Certificate and key in PEM: the server speaks HTTPS. */
+  /** Enables HTTPS with this PEM certificate and private key. */
   readonly tls?:
     | {
         readonly cert: string | Uint8Array;
         readonly key: string | Uint8Array;
-        /** The paths that both were read from. They are read again every five seconds, and a new pair is used for new connections. */
+        /** Files to reload every five seconds. A renewed certificate applies to new connections. */
         readonly files?: { readonly cert: string; readonly key: string } | undefined;
       }
     | undefined;
   /** Addresses of proxies whose `X-Forwarded-*` headers are trusted, separated by commas. */
   readonly trustedProxies?: string | undefined;
-  /** Other sites whose pages may send requests, such as `https://example.com`. */
+  /** Origins that may send cross-origin (CORS) requests, such as `https://example.com`. */
   readonly origins?: readonly string[] | undefined;
   readonly limits?: ServerLimits | undefined;
-  /** The version that `/health` and the OpenAPI description report; by default that of this package. */
+  /** The version that `/health` and the OpenAPI description report. Default: the package version. */
   readonly version?: string | undefined;
-  /** The size that `/stats` calls 100 %, in bytes. 50 GiB unless given. */
+  /** The disk usage in bytes that `/stats` reports as 100%. Default: 50 GiB. */
   readonly diskBytesMax?: number | undefined;
-  /** `info` unless given; lines of JSON on standard error. `debug` has a line for each request. */
+  /** Level of the JSON log on standard error; `debug` logs every request. Default: `info`. */
   readonly logLevel?: LogLevel | undefined;
 }
 
@@ -82,8 +79,8 @@ export interface ResolvedOptions extends ServerOptions {
 }
 
 export interface KvServer extends AsyncDisposable {
-  /** Such as `http://127.0.0.1:8080`. */
+  /** The base URL, such as `http://127.0.0.1:8080`. */
   readonly url: string;
-  /** Takes no more requests, and resolves when the running ones have ended, or are cut off after five seconds. Idempotent. */
+  /** Stops accepting requests, waits up to five seconds for running ones, then aborts them. Idempotent. */
   close(): Promise<void>;
 }

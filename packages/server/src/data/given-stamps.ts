@@ -29,9 +29,9 @@ export function checkStamps(commands: readonly KeyCommand[], reach: Reach, lates
   // The same commands without versions would raise the counter as far.
   const most = Math.max(allowed, latestVersion + commands.length);
   for (const { version = 0, timestamp = 0 } of commands) {
-    if (version > most) throw invalidRequest(`expected version to be at most ${most}`);
+    if (version > most) throw invalidRequest(`version must be at most ${most}`);
     if (reach !== 'admin' && timestamp > now + AHEAD_MS_MAX) {
-      throw invalidRequest('expected timestamp to be at most a day ahead, in milliseconds since the epoch');
+      throw invalidRequest('timestamp must be Unix time in milliseconds, at most one day in the future');
     }
   }
 }

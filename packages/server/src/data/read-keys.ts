@@ -46,6 +46,6 @@ function tooLarge(): HttpFailure {
   return new HttpFailure(
     413,
     'SERVER_BODY_TOO_LARGE',
-    'the values have more than 64 MiB; ask for fewer keys',
+    'the requested values exceed 64 MiB in total; request fewer keys',
   );
 }

@@ -76,7 +76,7 @@ export interface Page<Item> {
 /** What an export reads at a time. */
 const PAGE: PageOptions = { limit: 1000, bytesMax: 1024 * 1024 };
 const RESERVED =
-  ': they are reserved for users and API keys, which only htkvctl with a directory, or a backup, moves';
+  ': they are reserved for users and API keys; copy those with a backup, or with htkvctl --data-dir';
 
 export class UserData {
   readonly #store: ServedStore;

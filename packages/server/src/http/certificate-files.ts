@@ -25,15 +25,17 @@ export function reloadCertificate(server: HttpServer, tls: ServerOptions['tls'])
       if (!found.equals(used)) {
         const certificate = new X509Certificate(cert);
         // OpenSSL accepts a key of another algorithm, and then fails every handshake.
-        if (!certificate.checkPrivateKey(createPrivateKey(key))) throw new Error('the key does not match');
+        if (!certificate.checkPrivateKey(createPrivateKey(key)))
+          throw new Error('the private key does not match the certificate');
         (server.server as unknown as Server).setSecureContext({ cert, key });
         used = found;
-        server.log.info(`the certificate is reloaded, and valid until ${certificate.validTo}`);
+        server.log.info(`reloaded the TLS certificate, valid until ${certificate.validTo}`);
       }
       lastProblem = undefined;
     } catch (error) {
       const { message } = error as Error;
-      if (message !== lastProblem) server.log.warn(`the last certificate stays in use: ${message}`);
+      if (message !== lastProblem)
+        server.log.warn(`cannot reload the TLS certificate, so the previous one stays in use: ${message}`);
       lastProblem = message;
     }
   };

@@ -15,17 +15,25 @@ import { findingsOf, uncertainUpTo } from './store-damage.ts';
 type Figure<Source> = readonly [name: string, help: string, value: (source: Source) => number];
 
 const OF_ENGINE: readonly Figure<EngineStats>[] = [
-  ['htkv_keys', 'Keys that are present', ({ size }) => size],
+  ['htkv_keys', 'Number of keys', ({ size }) => size],
   ['htkv_log_bytes', 'Size of the log on disk', ({ logBytes }) => logBytes],
-  ['htkv_value_file_bytes', 'Values in files of their own', ({ valueBytes }) => valueBytes],
+  [
+    'htkv_value_file_bytes',
+    'Size of the large values stored in separate files',
+    ({ valueBytes }) => valueBytes,
+  ],
   ['htkv_log_garbage_bytes', 'Bytes of the log that compaction can free', garbageOf],
-  ['htkv_segments', 'Files of the log', ({ segments }) => segments.length],
-  ['htkv_resident_bytes', 'Pages of the log in memory', ({ residentBytes }) => residentBytes],
-  ['htkv_read_cache_bytes', 'Records in the read cache', ({ readCache }) => readCache.bytes],
+  ['htkv_segments', 'Number of log segment files', ({ segments }) => segments.length],
+  ['htkv_resident_bytes', 'Size of the log pages in memory', ({ residentBytes }) => residentBytes],
+  ['htkv_read_cache_bytes', 'Size of the read cache', ({ readCache }) => readCache.bytes],
   ['htkv_read_cache_hits_total', 'Lookups that hit the read cache', ({ readCache }) => readCache.hits],
-  ['htkv_read_cache_misses_total', 'Lookups that missed it', ({ readCache }) => readCache.misses],
-  ['htkv_index_bytes', 'Memory of both indexes', ({ indexBytes, orderedBytes }) => indexBytes + orderedBytes],
-  ['htkv_writes_total', 'Writes since the store was made', ({ lastSequence }) => lastSequence],
+  ['htkv_read_cache_misses_total', 'Lookups that missed the read cache', ({ readCache }) => readCache.misses],
+  [
+    'htkv_index_bytes',
+    'Memory used by the hash index and the ordered index',
+    ({ indexBytes, orderedBytes }) => indexBytes + orderedBytes,
+  ],
+  ['htkv_writes_total', 'Writes since the store was created', ({ lastSequence }) => lastSequence],
   ['htkv_durable_writes_total', 'Writes that are on disk', ({ durableSequence }) => durableSequence],
   ['htkv_commits_total', 'Groups of writes that were synced together', ({ commits }) => commits],
   [
@@ -36,12 +44,12 @@ const OF_ENGINE: readonly Figure<EngineStats>[] = [
   ['htkv_open_snapshots', 'Snapshots that keep old versions', ({ openSnapshots }) => openSnapshots],
   [
     'htkv_clock_ahead_seconds',
-    'How far the time of the store is ahead of the clock',
+    'How far the store clock is ahead of the system clock',
     ({ clockAheadMs = 0 }) => clockAheadMs / 1000,
   ],
   [
     'htkv_writable',
-    '1 if the store takes writes',
+    '1 if the store accepts writes',
     ({ readOnlyReason }) => (readOnlyReason === undefined ? 1 : 0),
   ],
 ];
@@ -50,7 +58,7 @@ const OF_DAMAGE: readonly Figure<readonly DamageFinding[]>[] = [
   ['htkv_damage_findings', 'Parts of files that are known to be damaged', ({ length }) => length],
   [
     'htkv_damaged_keys',
-    'Keys whose newest record is in one of those, as last counted',
+    'Keys whose latest record is damaged, as of the last check',
     (findings) => findings.reduce((sum, { affectedKeys = 0 }) => sum + affectedKeys, 0),
   ],
 ];
@@ -58,7 +66,7 @@ const OF_DAMAGE: readonly Figure<readonly DamageFinding[]>[] = [
 const OF_DOUBT: readonly Figure<number | undefined>[] = [
   [
     'htkv_writes_lost',
-    '1 if writes of unknown keys are lost, so that any key may be outdated',
+    '1 if writes to unknown keys were lost, so that any key may be outdated',
     (uncertainUpToVersion) => Number(uncertainUpToVersion !== undefined),
   ],
 ];
@@ -77,16 +85,24 @@ const OF_BACKGROUND: readonly Figure<readonly EngineStats[]>[] = [
 ];
 
 const OF_NODE: readonly Figure<ClusterStats>[] = [
-  ['htkv_cluster_position', 'How far this node has applied the commit order', ({ position }) => position],
+  [
+    'htkv_cluster_position',
+    'Last position in the replicated log that this node has applied',
+    ({ position }) => position,
+  ],
   [
     'htkv_cluster_lag_records',
-    'Records of the log that it has not applied yet',
+    'Log records that this node has not applied yet',
     ({ lagRecords }) => lagRecords,
   ],
-  ['htkv_cluster_silence_seconds', 'Time since it got a record', ({ silenceMs }) => silenceMs / 1000],
+  [
+    'htkv_cluster_silence_seconds',
+    'Time since this node last received a log record',
+    ({ silenceMs }) => silenceMs / 1000,
+  ],
   [
     'htkv_cluster_waiting_commits',
-    'Its commits that wait for the log',
+    'Commits on this node that are waiting for the replicated log',
     ({ waitingCommits }) => waitingCommits,
   ],
   [
@@ -95,11 +111,15 @@ const OF_NODE: readonly Figure<ClusterStats>[] = [
     ({ leaseReads }) => leaseReads,
   ],
   ['htkv_cluster_log_bytes', 'Size of the replicated log', ({ logBytes }) => logBytes],
-  ['htkv_cluster_log_max_bytes', 'Size at which that takes no more writes', ({ logBytesMax }) => logBytesMax],
-  ['htkv_cluster_members', 'Members of the cluster, absent ones too', ({ members }) => members],
+  [
+    'htkv_cluster_log_max_bytes',
+    'Size at which the replicated log rejects writes',
+    ({ logBytesMax }) => logBytesMax,
+  ],
+  ['htkv_cluster_members', 'Cluster members, including absent ones', ({ members }) => members],
   [
     'htkv_cluster_values_elsewhere',
-    'Long values that only other nodes keep',
+    'Large values stored only on other nodes',
     ({ valuesElsewhere }) => valuesElsewhere,
   ],
   [
@@ -107,15 +127,19 @@ const OF_NODE: readonly Figure<ClusterStats>[] = [
     'Values fetched from other nodes',
     ({ valuesFetched }) => valuesFetched,
   ],
-  ['htkv_cluster_values_dropped_total', 'Values left to their owners', ({ valuesDropped }) => valuesDropped],
+  [
+    'htkv_cluster_values_dropped_total',
+    'Local copies of values dropped because other nodes own them',
+    ({ valuesDropped }) => valuesDropped,
+  ],
   [
     'htkv_cluster_values_missing',
-    'Values of its shards that this node lacks',
+    'Values that this node should store but does not have',
     ({ valuesMissing }) => valuesMissing,
   ],
   [
     'htkv_cluster_copies_missing',
-    'The sum of that over all running members',
+    'Missing copies of values across all running members',
     ({ copiesMissing }) => copiesMissing,
   ],
   ['htkv_cluster_members_absent', 'Members that do not respond', ({ membersAbsent }) => membersAbsent],
@@ -126,7 +150,7 @@ const OF_NODE: readonly Figure<ClusterStats>[] = [
   ],
   [
     'htkv_cluster_keys_mended_total',
-    'Damaged keys replaced by the copies of other nodes',
+    'Damaged keys repaired from other nodes',
     ({ keysMended }) => keysMended,
   ],
   [
@@ -138,13 +162,13 @@ const OF_NODE: readonly Figure<ClusterStats>[] = [
 
 const OF_TIER: readonly Figure<TierStats>[] = [
   ['htkv_tier_values', 'Values in the bucket', ({ values }) => values],
-  ['htkv_tier_value_bytes', 'Size of those values', ({ valueBytes }) => valueBytes],
+  ['htkv_tier_value_bytes', 'Size of the values in the bucket', ({ valueBytes }) => valueBytes],
   ['htkv_tier_objects', 'Objects in the bucket', ({ objects }) => objects],
-  ['htkv_tier_object_bytes', 'Size of those objects', ({ objectBytes }) => objectBytes],
-  ['htkv_tier_garbage_bytes', 'Bytes of the objects that no key needs', ({ garbageBytes }) => garbageBytes],
+  ['htkv_tier_object_bytes', 'Size of the objects in the bucket', ({ objectBytes }) => objectBytes],
+  ['htkv_tier_garbage_bytes', 'Unreferenced bytes in the bucket', ({ garbageBytes }) => garbageBytes],
   ['htkv_tier_moved_values_total', 'Values moved to the bucket', ({ moved }) => moved.values],
   ['htkv_tier_moved_bytes_total', 'Size of the moved values', ({ moved }) => moved.bytes],
-  ['htkv_tier_failures_total', 'Jobs that failed', ({ failures }) => failures],
+  ['htkv_tier_failures_total', 'Failed cold tier jobs', ({ failures }) => failures],
   ['htkv_tier_failing', '1 if the last job failed', ({ failure }) => Number(failure !== undefined)],
   [
     'htkv_tier_last_success_timestamp_seconds',
@@ -154,30 +178,30 @@ const OF_TIER: readonly Figure<TierStats>[] = [
 ];
 
 const OF_BACKUP: readonly Figure<BackupStats>[] = [
-  ['htkv_backup_lag_seconds', 'Wait of the oldest write that is not shipped', ({ lagMs }) => lagMs / 1000],
+  ['htkv_backup_lag_seconds', 'Age of the oldest write that is not backed up', ({ lagMs }) => lagMs / 1000],
   [
     'htkv_backup_last_success_timestamp_seconds',
-    'When all writes were last found shipped; 0 before that',
+    'When the backup was last up to date; 0 if never',
     ({ lastSuccessAt = 0 }) => lastSuccessAt / 1000,
   ],
-  ['htkv_backup_failing', '1 while the backup fails', ({ failure }) => Number(failure !== undefined)],
-  ['htkv_backup_failures_total', 'Attempts that failed', ({ failures }) => failures],
-  ['htkv_backup_shipping', '1 if this server is the one that ships', ({ isShipping }) => Number(isShipping)],
-  ['htkv_backup_objects_total', 'Objects of changes that were uploaded', ({ objects }) => objects],
-  ['htkv_backup_object_bytes_total', 'Size of those objects', ({ bytes }) => bytes],
+  ['htkv_backup_failing', '1 while the backup is failing', ({ failure }) => Number(failure !== undefined)],
+  ['htkv_backup_failures_total', 'Failed backup attempts', ({ failures }) => failures],
+  ['htkv_backup_shipping', '1 if this server uploads the backup', ({ isShipping }) => Number(isShipping)],
+  ['htkv_backup_objects_total', 'Change objects uploaded', ({ objects }) => objects],
+  ['htkv_backup_object_bytes_total', 'Size of the change objects uploaded', ({ bytes }) => bytes],
   ['htkv_backup_snapshots_total', 'Snapshots that were uploaded', ({ snapshots }) => snapshots],
   ['htkv_backup_gaps_total', 'Spans of time that cannot be restored', ({ gaps }) => gaps],
 ];
 
 const OF_SERVER: readonly Figure<SharedCounts>[] = [
   ['http_requests_in_flight', 'Requests in progress', (counts) => counts.sum('requests')],
-  ['htkv_watches', 'Clients that follow changes', (counts) => counts.sum('watches')],
-  ['htkv_memory_reads_total', 'Values that were in memory', (counts) => counts.sum('memory')],
+  ['htkv_watches', 'Open watches', (counts) => counts.sum('watches')],
+  ['htkv_memory_reads_total', 'Values that were read from memory', (counts) => counts.sum('memory')],
   ['htkv_disk_reads_total', 'Values that were read from disk', (counts) => counts.sum('disk')],
   ['htkv_object_reads_total', 'Values that were read from object storage', (counts) => counts.sum('object')],
   [
     'htkv_async_writes_lost_total',
-    'Writes that got 202, and may not have been made',
+    'Asynchronous writes that were accepted but may not have been applied',
     (counts) => counts.sum('asyncLost'),
   ],
 ];

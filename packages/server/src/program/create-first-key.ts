@@ -42,7 +42,8 @@ async function createInCluster(
   const create = isAnother || (await hasData(ofNode)) ? undefined : settings.create;
   if (create === undefined && !isAnother)
     surroundings.stderr.write(
-      `${ofNode} has data, so init joins a log and creates none: see docs/operate/cluster-operations.md\n`,
+      `${ofNode} already contains data, so init joins an existing cluster log instead of ` +
+        'creating one; see docs/operate/cluster-operations.md\n',
     );
   const dataDir = await mkdtemp(join(tmpdir(), 'htkv-init-'));
   try {
@@ -77,7 +78,8 @@ async function createAndClose(
     await auth.check();
     if (!isAnother && reader.count({ prefix: AUTH_KEYS.users, limit: 1 }) > 0) {
       throw configFailure(
-        'the store has users already; `htkvctl apikey create` makes another key, and so does `init --another-key`',
+        'the store already has users; create another key with `htkvctl ' +
+          'apikey create` or `init --another-key`',
       );
     }
     // The password is random and not kept: `htkvctl user passwd --reset` sets one.

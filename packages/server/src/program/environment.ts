@@ -47,13 +47,13 @@ const LEVELS = ['fatal', 'error', 'warn', 'info', 'debug', 'trace'] as const;
 
 /** Variables of TieredKV that change nothing here, and why. */
 const WITHOUT_EFFECT: Readonly<Record<string, string>> = {
-  MEMORY_MAX_ENTRIES: 'memory is limited in bytes, by MEMORY_MAX_SIZE_MB',
+  MEMORY_MAX_ENTRIES: 'use MEMORY_MAX_SIZE_MB to limit memory',
   FLUSH_EVERY_N_WRITES: 'each write is acknowledged once it is on disk',
-  TTL_RULES: 'give each value its ttl',
+  TTL_RULES: 'set a ttl on each write instead',
 };
 
 const OF_TIER = ['DISK_MIGRATION_AGE_HOURS', ...TIER_VARIABLES.map(({ name }) => name)].map(
-  (name) => [name, `everything stays on disk without ${NO_BUCKET}`] as const,
+  (name) => [name, `the cold tier requires ${NO_BUCKET}`] as const,
 );
 
 /** Reads the settings; `isInit` is true for the command `init`. Throws `SERVER_CONFIG`. */
@@ -65,14 +65,15 @@ export function settingsOf(environment: Environment, isInit = false): Settings {
   const threads = numberOf(env, 'HTTP_THREADS', 1, THREADS_MAX) ?? 1;
   const cluster = clusterOf(env, isInit);
   if (cluster !== undefined && threads > 1)
-    throw configFailure('expected HTTP_THREADS to be 1 with CLUSTER_SERVERS; start more nodes instead');
+    throw configFailure('HTTP_THREADS must be 1 when CLUSTER_SERVERS is set; start more nodes instead');
   // Elsewhere, threads cannot listen on one port, or one of them gets all connections.
   if (threads > 1 && !isInit && process.platform !== 'linux')
-    throw configFailure('expected HTTP_THREADS to be 1: several threads share a port only on Linux');
+    throw configFailure('HTTP_THREADS must be 1 on this system; threads can share a port only on Linux');
   const tolerateDamage = choiceOf(env, 'TOLERATE_DAMAGE', ['true', 'false']) === 'true';
   if (cluster !== undefined && tolerateDamage)
     throw configFailure(
-      'expected TOLERATE_DAMAGE without CLUSTER_SERVERS; a damaged node refills an empty directory',
+      'TOLERATE_DAMAGE cannot be used with CLUSTER_SERVERS; a damaged ' +
+        'node repairs itself from the other nodes',
     );
   return {
     tier,
@@ -93,8 +94,13 @@ export function settingsOf(environment: Environment, isInit = false): Settings {
       host: env['HTTP_HOST'],
       port: numberOf(env, 'HTTP_PORT', 0, 65_535),
       tls: tlsOf(env),
-      trustedProxies: listOf(env, 'TRUSTED_PROXIES', isNetwork, 'addresses such as 10.0.0.0/8')?.join(','),
-      origins: listOf(env, 'HTTP_ORIGINS', isOrigin, 'origins such as https://example.com'),
+      trustedProxies: listOf(
+        env,
+        'TRUSTED_PROXIES',
+        isNetwork,
+        'comma-separated addresses such as 10.0.0.0/8',
+      )?.join(','),
+      origins: listOf(env, 'HTTP_ORIGINS', isOrigin, 'comma-separated origins such as https://example.com'),
       limits: {
         connections: numberOf(env, 'MAX_CONNECTIONS', 1, 1_000_000),
         requests: numberOf(env, 'MAX_CONCURRENT_REQUESTS', 1, 1_000_000),
@@ -138,7 +144,7 @@ function bucketsOf(env: Environment): [TierSettings | undefined, BackupSettings 
     return [bucket && { ...bucket, migrationAgeMs, diskBytesMax }, backupOf(env)];
   } catch (error) {
     if (errorCode(error) !== 'VALIDATION_RANGE') throw error;
-    throw configFailure(`the S3_* variables do not fit together: ${(error as Error).message}`);
+    throw configFailure(`invalid combination of S3_* variables: ${(error as Error).message}`);
   }
 }
 
@@ -146,7 +152,7 @@ function tlsOf(env: Environment): ServerOptions['tls'] {
   const { TLS_CERT_FILE: cert, TLS_KEY_FILE: key } = env;
   if (cert === undefined && key === undefined) return undefined;
   if (cert === undefined || key === undefined)
-    throw configFailure('expected TLS_CERT_FILE and TLS_KEY_FILE, got one of them');
+    throw configFailure('TLS_CERT_FILE and TLS_KEY_FILE must be set together');
   const tls = { cert: contentOf(cert, 'TLS_CERT_FILE'), key: contentOf(key, 'TLS_KEY_FILE') };
   try {
     createSecureContext(tls as SecureContextOptions);
@@ -154,7 +160,7 @@ function tlsOf(env: Environment): ServerOptions['tls'] {
   } catch (error) {
     const problem = (error as Error).message;
     throw configFailure(
-      `expected TLS_CERT_FILE and TLS_KEY_FILE to be a certificate and its key in PEM: ${problem}`,
+      `TLS_CERT_FILE and TLS_KEY_FILE must contain a PEM certificate and its private key: ${problem}`,
     );
   }
 }

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 
 import { parseMasterKey, type MasterKeys } from '@htkv/auth';
+import { errorCode } from '@htkv/engine';
 
 import { configFailure, type Environment } from './variables.ts';
 
@@ -18,7 +19,9 @@ export function masterKeysOf(
   const old = givenKey(env, 'HTKV_OLD_MASTER_KEY', oldFile);
   if (writing !== undefined) return { writing, reading: old === undefined ? [] : [old] };
   if (old === undefined) return undefined;
-  throw configFailure('expected a master key beside the old one');
+  throw configFailure(
+    'the old master key also requires the current one; pass --master-key-file or set HTKV_MASTER_KEY',
+  );
 }
 
 function givenKey(env: Environment, name: string, file: string | undefined): Uint8Array | undefined {
@@ -32,13 +35,17 @@ function keyOfFile(path: string): Uint8Array {
   try {
     bytes = readFileSync(path);
   } catch (error) {
-    throw configFailure(`cannot read the file with the master key: ${(error as Error).message}`);
+    const remedy =
+      errorCode(error) === 'EACCES'
+        ? '; make it readable by the user that runs the server (for a container, use chown on the host)'
+        : '';
+    throw configFailure(`cannot read the master key file: ${(error as Error).message}${remedy}`);
   }
-  return keyOf(bytes, 'the file');
+  return keyOf(bytes, 'the master key file');
 }
 
 function keyOf(source: Uint8Array | string, name: string): Uint8Array {
   const key = parseMasterKey(source);
   if (key !== undefined) return key;
-  throw configFailure(`expected ${name} to hold a key of 32 bytes, in hexadecimal digits or base64`);
+  throw configFailure(`${name} must contain a 32-byte key in hex or base64`);
 }

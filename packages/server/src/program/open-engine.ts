@@ -18,7 +18,8 @@ export async function openAtAnySize<Store>(
   } catch (error) {
     if (errorCode(error) !== 'STORAGE_TOO_SMALL') throw error;
     warn(
-      `the store may be full before DISK_MAX_SIZE_GB, which needs twice that as maxLogSize: ${(error as Error).message}`,
+      'the store may fill up before it reaches DISK_MAX_SIZE_GB, which requires a ' +
+        `maxLogSize of twice that size: ${(error as Error).message}`,
     );
     return open({ ...config, maxLogSize: undefined });
   }

@@ -36,36 +36,40 @@ const OPTIONS = {
 } as const satisfies ParseArgsOptionsConfig;
 
 const HELP = `Usage: htkv-server [options]        serve the store in DATA_DIR over HTTP
-       htkv-server init [options]   make its first user, and print an API key once
+       htkv-server init [options]   create the user admin and print an API token
 
 Options:
-  --master-key-file FILE  the master key, which encrypts what is secret about users; else HTKV_MASTER_KEY
+  --master-key-file FILE  read the master key, which protects users and API keys,
+                          from FILE (default: the key in HTKV_MASTER_KEY)
   --old-master-key-file FILE
-                          the key that it replaces, until \`htkvctl rewrap\` has run; else HTKV_OLD_MASTER_KEY
-  --another-key           with init: make another API key for the user admin, as when all tokens are lost
-  --open                  let everyone read and write without an API key
-  --trust-local           while there is no API key, let this machine do everything, though there have been users
-  -h, --help              print this
+                          previous master key, needed until \`htkvctl rewrap\` has
+                          run (default: the key in HTKV_OLD_MASTER_KEY)
+  --another-key           with init, create an additional admin API key, for
+                          example if all tokens are lost
+  --open                  allow anyone to read and write without an API key
+  --trust-local           give local clients full access while no API key exists,
+                          even if the store has had users
+  -h, --help              print help
   -V, --version           print the version
 
 Environment:
-  DATA_DIR                directory of the store, ./data unless given
-  HTTP_PORT               port, 8080 unless given; 0 takes a free one
-  HTTP_HOST               address to listen on, 127.0.0.1 unless given
-  LOG_LEVEL               fatal, error, warn, info, debug, trace or silent; info unless given
-  TOLERATE_DAMAGE         true serves the undamaged keys of a damaged store
-  CLUSTER_SERVERS         URLs of NATS servers, with commas: makes this server a node of a cluster
-  S3_BUCKET               a bucket to which unused values move
-  BACKUP_URL              s3://bucket/prefix or a directory, to which all changes are shipped
-  BACKUP_RESTORE          true fills an empty DATA_DIR from that backup
-  and more in docs/reference/configuration.md
+  DATA_DIR                store directory (default: ./data)
+  HTTP_PORT               port; 0 picks a free one (default: 8080)
+  HTTP_HOST               address to listen on (default: 127.0.0.1)
+  LOG_LEVEL               fatal, error, warn, info (default), debug, trace, silent
+  TOLERATE_DAMAGE         if true, serve the intact keys of a damaged store
+  CLUSTER_SERVERS         comma-separated NATS URLs, to run as a cluster node
+  S3_BUCKET               bucket for offloading rarely used values
+  BACKUP_URL              continuous backup to s3://bucket/prefix or a directory
+  BACKUP_RESTORE          if true, restore that backup when DATA_DIR is empty
+  See docs/reference/configuration.md for all variables.
 
-Exit codes: 0 it was stopped, 1 it failed, 2 a setting is wrong
+Exit codes: 0 clean shutdown, 1 failure, 2 invalid configuration
 `;
 
 /**
- * Resolves with the exit code when the server has stopped. Never throws. `program` is the module that calls this: with
- * `HTTP_THREADS` other threads run it too.
+ * Runs `htkv-server`, and resolves with its exit code when it has stopped. Never rejects. `program` is the
+ * URL of the calling module, which worker threads load if `HTTP_THREADS` is above 1.
  */
 export async function runServer(
   argv: readonly string[],
@@ -83,10 +87,10 @@ export async function runServer(
     const { values, positionals } = parseArgs({ args: [...argv], options: OPTIONS, allowPositionals: true });
     const [command, ...others] = positionals;
     if (others.length > 0 || (command !== undefined && command !== 'init')) {
-      throw configFailure('expected no command, or init; see htkv-server --help');
+      throw configFailure('unexpected argument; the only command is init, see htkv-server --help');
     }
     const isAnother = values['another-key'] === true;
-    if (isAnother && command !== 'init') throw configFailure('expected --another-key only with init');
+    if (isAnother && command !== 'init') throw configFailure('--another-key requires the init command');
     if (values.help === true || values.version === true) {
       stdout.write(values.help === true ? HELP : `${version}\n`);
       return 0;
@@ -96,14 +100,17 @@ export async function runServer(
     const masterKey = masterKeysOf(env, values['master-key-file'], values['old-master-key-file']);
     if (command === 'init') {
       if (masterKey === undefined) {
-        throw configFailure('expected a master key; `openssl rand -hex 32 > master.key` makes one');
+        throw configFailure(
+          'init requires a master key; create one with `openssl rand -hex 32 > ' +
+            'master.key` and pass --master-key-file master.key',
+        );
       }
       stdout.write(`${await createFirstKey(settings, masterKey, isAnother, surroundings)}\n`);
-      stderr.write('This token may do everything, and is not shown again.\n');
+      stderr.write('Save this admin token; it will not be shown again.\n');
       return 0;
     }
     if (settings.threads > 1 && program === undefined) {
-      throw configFailure('expected HTTP_THREADS to be 1: this program has not named its module');
+      throw configFailure('HTTP_THREADS above 1 requires the program argument of runServer()');
     }
     const isOpen = values.open === true;
     const server = { ...settings.server, isOpen, trustsLocal: values['trust-local'], version };
@@ -147,7 +154,7 @@ async function serve(
     const served = await withTier(engine, wanted, warn);
     const tier = served === engine ? undefined : wanted;
     if (tier === undefined && engine.stats().hasValuesOutside) {
-      warn(`values of this store are in a bucket, and cannot be read without ${NO_BUCKET}`);
+      warn(`some values are offloaded to a bucket and cannot be read; set ${NO_BUCKET}`);
     }
     probeBucket(served, warn);
     const namespaces = await StorageManager.open({ store: served });

@@ -16,7 +16,7 @@ export interface StartingServer extends AsyncDisposable {
 }
 
 const NOT_READY = {
-  error: 'this server is starting; its log says what it waits for',
+  error: 'this server is still starting; try again, or see the server log',
   code: 'SERVER_NOT_READY',
 };
 

@@ -14,7 +14,7 @@ export function numberOf(env: Environment, name: string, least: number, most: nu
   if (text === undefined) return undefined;
   const value = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
   if (value >= least && value <= most) return value;
-  throw wrong(name, `a whole number from ${least} to ${most}`, text);
+  throw wrong(name, `an integer from ${least} to ${most}`, text);
 }
 
 export function choiceOf(env: Environment, name: string, choices: readonly string[]): string | undefined {
@@ -48,5 +48,5 @@ export function contentOf(path: string, name: string): Uint8Array {
 }
 
 export function wrong(name: string, expected: string, text: string): CodedError {
-  return configFailure(`expected ${name} to be ${expected}, got ${JSON.stringify(text)}`);
+  return configFailure(`${name} must be ${expected}, received ${JSON.stringify(text)}`);
 }

@@ -66,7 +66,7 @@ export class RepeatableRequests {
   heedIn(server: HttpServer): void {
     const begin = callbackify(async (request: FastifyRequest, reply: FastifyReply, name: string) => {
       if (name.length === 0 || name.length > 255)
-        throw invalidRequest('expected Idempotency-Key to have 1 to 255 characters');
+        throw invalidRequest('Idempotency-Key must be 1 to 255 characters long');
       if (!this.#parts.store.supports.systemKeys) throw notSupported('Idempotency-Key');
       await this.#awaitTurn(request, markKeyOf(request, name));
       this.#writers.set(request, await this.#writerOf(request, reply, name));
@@ -110,7 +110,7 @@ export class RepeatableRequests {
         throw new HttpFailure(
           422,
           'SERVER_KEY_REUSED',
-          'expected another Idempotency-Key for another request',
+          'this Idempotency-Key was already used for a different request; use a new one',
         );
       }
       const replay = replayOf(cluster === undefined ? kept : withResultOf(cluster, kept));
@@ -162,7 +162,8 @@ function replayOf({ commit, sum }: KeptWrite): RequestWriter {
     throw new HttpFailure(
       409,
       'SERVER_ANSWER_LOST',
-      'the result of the write was lost in a crash; it is not made again',
+      'the result of the original write was lost in a crash, and the write was not ' +
+        'repeated; read the data to see whether it was applied',
     );
   }
   return { commit: async () => commit, increment: async () => sum!, clear: async () => sum! };

@@ -15,12 +15,12 @@ const MigrateResponse = Type.Object(
 const CompactResponse = Type.Object(
   {
     segmentsRemoved: Type.Integer(),
-    segmentsRetained: Type.Integer({ description: 'Kept for readers of an older state.' }),
+    segmentsRetained: Type.Integer({ description: 'Segments kept because readers still use them.' }),
     bytesReclaimed: Type.Integer(),
     recordsRelocated: Type.Integer(),
     bytesRelocated: Type.Integer(),
-    keysDropped: Type.Integer({ description: 'Deleted or expired keys that were forgotten.' }),
-    damages: Type.Array(FailureSchema, { description: 'Places that cannot be read, and stay as they are.' }),
+    keysDropped: Type.Integer({ description: 'Deleted or expired keys removed from the index.' }),
+    damages: Type.Array(FailureSchema, { description: 'Damaged regions, which were left unchanged.' }),
   },
   { title: 'Compaction' },
 );
@@ -41,7 +41,7 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
     schema: {
       operationId: 'flush',
       tags,
-      summary: 'Wait until everything that was written is on disk',
+      summary: 'Sync all writes to disk',
       response: { 200: NoBody, '5xx': FailureSchema },
     },
     handler: async (_request, reply) => {
@@ -71,7 +71,7 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
     schema: {
       operationId: 'compact',
       tags,
-      summary: 'Free the space of what was replaced or deleted',
+      summary: 'Reclaim space from overwritten and deleted entries',
       response: { 200: CompactResponse, '5xx': FailureSchema },
     },
     handler: async () => {
@@ -86,7 +86,7 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
     schema: {
       operationId: 'checkpoint',
       tags,
-      summary: 'Save the index, so that the next start is short',
+      summary: 'Save the index to speed up the next start',
       response: { 200: CheckpointResponse, '5xx': FailureSchema },
     },
     handler: async () => (await store.checkpoint?.()) ?? refuse('checkpoints'),

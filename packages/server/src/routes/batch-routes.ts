@@ -18,7 +18,7 @@ const COMMANDS_MAX = 10_000;
 
 const strict = { additionalProperties: false };
 const Version = Type.Integer({ minimum: 1 });
-const Time = Type.Integer({ minimum: 0, description: 'In milliseconds since the epoch.' });
+const Time = Type.Integer({ minimum: 0, description: 'Unix time in milliseconds.' });
 const common = {
   key: Type.String(),
   encoding: Type.Optional(EncodingSchema),
@@ -34,7 +34,7 @@ const SetSchema = Type.Object(
     value: Type.String(),
     ifAbsent: Type.Optional(Type.Boolean()),
     expiresAt: Type.Optional(Time),
-    ttl: Type.Optional(Type.Number({ minimum: 0, description: 'Seconds until the value is gone.' })),
+    ttl: Type.Optional(Type.Number({ minimum: 0, description: 'Time to live in seconds.' })),
   },
   { title: 'SetCommand', ...strict },
 );
@@ -71,7 +71,8 @@ const BatchBody = Type.Object(
         type: 'string',
         enum: ['perItem', 'allOrNothing'],
         description:
-          'With `allOrNothing`, one refused command refuses all. Unless given `perItem`: the others are applied.',
+          'What happens if a command is rejected: `perItem` (default) applies ' +
+          'the others, and `allOrNothing` applies none.',
       }),
     ),
     conditions: Type.Optional(
@@ -80,11 +81,17 @@ const BatchBody = Type.Object(
           { key: Type.String(), encoding: Type.Optional(EncodingSchema), version: Type.Optional(Version) },
           { title: 'KeyCondition', ...strict },
         ),
-        { description: 'Versions that keys must have; without one, the key must be absent.' },
+        {
+          description:
+            'Apply the batch only if these keys have these versions. Omit ' +
+            '`version` to require that a key does not exist.',
+        },
       ),
     ),
     ranges: Type.Optional(
-      Type.Array(RangeSchema, { description: 'Ranges that must have exactly these keys and versions.' }),
+      Type.Array(RangeSchema, {
+        description: 'Apply the batch only if these ranges contain exactly these keys and versions.',
+      }),
     ),
     durability: Type.Optional(DurabilitySchema),
   },
@@ -95,11 +102,13 @@ const BatchResponse = Type.Object(
   {
     applied: Type.Boolean({ description: 'False if nothing was changed.' }),
     outcomes: Type.Array(Type.String()),
-    existed: Type.Array(Type.Boolean(), { description: 'Whether each key was there before.' }),
+    existed: Type.Array(Type.Boolean(), { description: 'Whether each key existed before.' }),
     versions: Type.Array(Type.Union([Version, Type.Null()]), {
       description: 'The versions that were written.',
     }),
-    sequence: Type.Union([Type.Integer(), Type.String()], { description: '`since` for `/watch`.' }),
+    sequence: Type.Union([Type.Integer(), Type.String()], {
+      description: 'Position of this commit, for use as `since` in `/watch`.',
+    }),
   },
   { title: 'BatchResult' },
 );
@@ -127,7 +136,7 @@ export function addBatchRoutes(server: HttpServer, { dataFor, clock, asyncWrites
     schema: {
       operationId: 'commit',
       tags,
-      summary: 'Apply sets and deletes as one atomic unit',
+      summary: 'Apply sets and deletes in one commit',
       needs: 'commit',
       isOneCommit: true,
       heeds: ['Idempotency-Key'],
@@ -144,7 +153,7 @@ export function addBatchRoutes(server: HttpServer, { dataFor, clock, asyncWrites
         durability = request.query.durability,
       } = request.body;
       if (durability !== (request.query.durability ?? durability)) {
-        throw invalidRequest('expected the same durability in the query and in the body');
+        throw invalidRequest('durability differs between the query and the body; specify it only once');
       }
       const given = commands.map((command) => commandOf(command, clock));
       // A client's versions and timestamps are checked against the replica.

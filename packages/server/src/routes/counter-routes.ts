@@ -12,7 +12,7 @@ import { keyOf } from '../wire/path-key.ts';
 import { DurabilitySchema, EXPIRY, FailureSchema } from './route-schemas.ts';
 
 const strict = { additionalProperties: false };
-const By = Type.Optional(Type.Integer({ description: '1 unless given.' }));
+const By = Type.Optional(Type.Integer({ description: 'Amount to add. Default: 1.' }));
 const CounterQuery = Type.Object(
   { by: By, encoding: Type.Optional(EncodingSchema), durability: Type.Optional(DurabilitySchema), ...EXPIRY },
   strict,
@@ -29,7 +29,8 @@ export function addCounterRoutes(server: HttpServer, { dataFor, clock }: ServerC
       tags: ['values'],
       summary: 'Add to a counter',
       description:
-        'A counter is a whole number in decimal digits; an absent one is 0. Its expiry time stays unless one is given.',
+        'A counter is stored as a decimal integer, and starts at 0. Its ' +
+        'expiry is unchanged unless you specify one.',
       needs: 'write',
       heeds: KEY_WRITE_HEADERS,
       querystring: CounterQuery,
@@ -40,7 +41,7 @@ export function addCounterRoutes(server: HttpServer, { dataFor, clock }: ServerC
     handler: async (request) => {
       const { query, body } = request;
       if (query.by !== undefined && body.by !== undefined)
-        throw invalidRequest('expected by in the query or in the body, got both');
+        throw invalidRequest('"by" cannot be in both the query and the body');
       const value = await dataFor(request).increment({
         key: keyOf(request, query.encoding),
         by: query.by ?? body.by ?? 1,

@@ -15,10 +15,10 @@ import { FailureSchema } from './route-schemas.ts';
 
 const BackupHealth = Type.Object(
   {
-    lagMs: Type.Integer({ description: 'For how long the oldest write that is not shipped has waited.' }),
-    lastSuccessAt: Type.Optional(Type.Integer({ description: 'In milliseconds since the epoch.' })),
+    lagMs: Type.Integer({ description: 'Age of the oldest write that is not backed up.' }),
+    lastSuccessAt: Type.Optional(Type.Integer({ description: 'Unix time in milliseconds.' })),
     failures: Type.Integer(),
-    failure: Type.Optional(Type.String({ description: 'The code of what fails at present.' })),
+    failure: Type.Optional(Type.String({ description: 'Error code, if the backup is failing.' })),
   },
   { title: 'BackupHealth', description: 'Absent without a continuous backup.' },
 );
@@ -26,19 +26,22 @@ const HealthResponse = Type.Object(
   {
     status: Type.String({
       description:
-        '`healthy`, or `degraded` while a file is damaged, the cold tier fails or has lost a value, the continuous backup fails, or a cluster has one of the counts below.',
+        '`healthy`, or `degraded` if there is a problem with the files, cold tier, ' +
+        'continuous backup or cluster. The other fields give details.',
     }),
     version: Type.String(),
-    tier: Type.Optional(Type.String({ description: "The code of the tier's failure." })),
+    tier: Type.Optional(
+      Type.String({ description: 'Error code, if the cold tier is failing or has lost a value.' }),
+    ),
     backup: Type.Optional(BackupHealth),
-    damage: Type.Optional(Type.Integer({ description: 'The number of findings, which `/stats` lists.' })),
+    damage: Type.Optional(Type.Integer({ description: 'Number of damaged regions; `/stats` lists them.' })),
     readOnly: Type.Optional(
       Type.Boolean({
-        description: 'Set if damage has hidden which writes are lost, so that only reads are served.',
+        description: 'Set if the store is read-only because writes to unknown keys were lost.',
       }),
     ),
     copiesMissing: Type.Optional(
-      Type.Integer({ description: 'Values that running members lack of their shards.' }),
+      Type.Integer({ description: 'Missing copies of values across all running members.' }),
     ),
     membersAbsent: Type.Optional(Type.Integer({ description: 'Members that do not respond.' })),
     membersDiffering: Type.Optional(
@@ -71,7 +74,7 @@ export function addHealthRoutes(
     schema: {
       operationId: 'isLive',
       tags,
-      summary: 'Whether the process responds',
+      summary: 'Check that the process is alive',
       response: { 200: HealthResponse },
     },
     handler: async () => ({ status: 'healthy', version }),
@@ -84,7 +87,7 @@ export function addHealthRoutes(
       schema: {
         operationId,
         tags,
-        summary: 'Whether the store takes reads and writes',
+        summary: 'Check that the store accepts reads and writes',
         response: { 200: HealthResponse, 503: FailureSchema },
       },
       handler: async () => {
@@ -94,13 +97,13 @@ export function addHealthRoutes(
           throw new HttpFailure(503, 'SERVER_NOT_READY', logProblem ? `${CUT_OFF}: ${logProblem}` : CUT_OFF);
         }
         if (cluster?.isReady === false) {
-          const reason = `this node lacks ${cluster.stats().valuesMissing} values of its shards`;
+          const reason = `this node still has to fetch ${cluster.stats().valuesMissing} values for its shards`;
           throw new HttpFailure(503, 'SERVER_NOT_READY', reason);
         }
         const stats = await engines.stats();
         const reasons = stats.map(({ readOnlyReason }) => readOnlyReason);
         if (reasons.length > 0 && reasons.every((reason) => reason === 'noSpace' || reason === 'poisoned'))
-          throw new HttpFailure(503, 'SERVER_NOT_READY', `the store takes no writes: ${reasons[0]}`);
+          throw new HttpFailure(503, 'SERVER_NOT_READY', `the store is not accepting writes: ${reasons[0]}`);
         // Still 200: all servers share the bucket, and they serve everything else while it is down.
         const failure =
           store.tier === undefined

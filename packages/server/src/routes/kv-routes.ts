@@ -27,7 +27,7 @@ const ValueBody = Type.Object(
       Type.Unsafe<number | null>({
         type: ['integer', 'null'],
         minimum: 0,
-        description: 'Seconds until the value is gone.',
+        description: 'Time to live in seconds.',
       }),
     ),
     expiresAt: EXPIRY.expires,
@@ -68,7 +68,11 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers, clock, asyncWr
       if (verdict === 'failed') throw conditionFailed();
       if (found === undefined) throw keyNotFound(key);
       if (!isUtf8(found.value))
-        throw new HttpFailure(406, 'SERVER_NOT_TEXT', `the value is no text; it is at /values/`);
+        throw new HttpFailure(
+          406,
+          'SERVER_NOT_TEXT',
+          'the value is not valid UTF-8; read it from /values/ instead',
+        );
       reply.header('etag', tagOf(found.version));
       if (verdict === 'notModified') return reply.code(304).send(undefined);
       return sendPieces(reply, objectPieces(key, found.value, 'utf8', { tier }));
@@ -81,7 +85,7 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers, clock, asyncWr
     config: { swagger: { exposeHeadRoute: true } },
     schema: {
       operationId: 'hasText',
-      summary: 'Whether there is a value',
+      summary: 'Check whether a key exists',
       ...conditionalRead,
       response: { 200: NoBody, 304: NoBody, '4xx': NoBody },
     },
@@ -116,11 +120,11 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers, clock, asyncWr
       const { query, body } = request;
       const misplaced = Object.keys(body).find((name) => MISPLACED.test(name));
       if (misplaced !== undefined)
-        throw invalidRequest(`the body has no member ${misplaced}; see /openapi.json`);
+        throw invalidRequest(`this route does not support the body field ${misplaced}; see /openapi.json`);
       const inQuery = expiryOf(clock, query.ttl, query.expires, 'expires');
       const inBody = expiryOf(clock, body.ttl ?? undefined, body.expiresAt, 'expiresAt');
       if (inQuery !== undefined && inBody !== undefined)
-        throw invalidRequest('expected an expiry in the query or in the body, got both');
+        throw invalidRequest('the expiry cannot be in both the query and the body');
       const set = {
         key: keyOf(request),
         value: bytesOfText(body.value, 'utf8', 'value'),

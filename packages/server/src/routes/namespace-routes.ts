@@ -9,9 +9,12 @@ import type { HttpServer } from '../http/schema-types.ts';
 import { FailureSchema, NoBody } from './route-schemas.ts';
 
 const limits = {
-  maxKeys: Type.Integer({ minimum: 0, description: '0 is no limit.' }),
-  maxValueSize: Type.Integer({ minimum: 0, description: 'In bytes; 0 is no limit.' }),
-  maxTotalSize: Type.Integer({ minimum: 0, description: 'Of all values, in bytes; 0 is no limit.' }),
+  maxKeys: Type.Integer({ minimum: 0, description: 'Maximum number of keys; 0 for no limit.' }),
+  maxValueSize: Type.Integer({ minimum: 0, description: 'Maximum value size in bytes; 0 for no limit.' }),
+  maxTotalSize: Type.Integer({
+    minimum: 0,
+    description: 'Maximum total size of all values in bytes; 0 for no limit.',
+  }),
 };
 const LimitsBody = Type.Object(
   {
@@ -26,7 +29,7 @@ const NamespaceResponse = Type.Object(
     name: Type.String(),
     ...limits,
     keyCount: Type.Integer(),
-    totalSize: Type.Integer({ description: 'Of all values, in bytes.' }),
+    totalSize: Type.Integer({ description: 'Total size of all values in bytes.' }),
   },
   { title: 'Namespace' },
 );
@@ -36,7 +39,7 @@ const Unnamed = Type.Object(
     id: Type.String(),
     keyCount: Type.Integer(),
     firstKeys: Type.Array(Type.String(), {
-      description: 'Up to ten, read as UTF-8, by which it can be recognised.',
+      description: 'The first ten keys as UTF-8, to help identify the namespace.',
     }),
   },
   { title: 'UnnamedNamespace' },
@@ -74,7 +77,7 @@ export function addNamespaceRoutes(server: HttpServer, storage: StorageManager):
     schema: {
       operationId: 'getNamespace',
       tags,
-      summary: 'Get the limits of a namespace, and how much it has',
+      summary: 'Get the limits and usage of a namespace',
       params: Params,
       response: { 200: NamespaceResponse, ...failures },
     },
@@ -94,7 +97,7 @@ export function addNamespaceRoutes(server: HttpServer, storage: StorageManager):
     schema: {
       operationId: 'putNamespace',
       tags,
-      summary: 'Make a namespace, or change its limits',
+      summary: 'Create a namespace, or change its limits',
       needs: 'admin',
       params: Params,
       body: LimitsBody,

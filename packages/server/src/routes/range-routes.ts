@@ -24,20 +24,25 @@ const PAGE_BYTES = 4 * 1024 * 1024;
 
 const PageQuery = rangeQuery({
   limit: Type.Optional(
-    Type.Integer({ minimum: 1, maximum: PAGE_ENTRIES_MAX, description: `${PAGE_ENTRIES} unless given.` }),
-  ),
-  reverse: Type.Optional(Type.Boolean({ description: 'From the last key to the first.' })),
-  values: Type.Optional(
-    Type.Boolean({
-      description: '`false` leaves them out, and is faster. A damaged record then has the version 0.',
+    Type.Integer({
+      minimum: 1,
+      maximum: PAGE_ENTRIES_MAX,
+      description: `Maximum entries per page. Default: ${PAGE_ENTRIES}.`,
     }),
   ),
-  cursor: Type.Optional(Type.String({ description: 'That of the page before.' })),
+  reverse: Type.Optional(Type.Boolean({ description: 'Use descending key order.' })),
+  values: Type.Optional(
+    Type.Boolean({
+      description:
+        'Set to `false` to omit values, which is faster. Damaged records are then listed with version 0.',
+    }),
+  ),
+  cursor: Type.Optional(Type.String({ description: 'The `cursor` from the previous page.' })),
 });
 const PageResponse = Type.Object(
   {
     entries: Type.Array(JsonEntrySchema),
-    cursor: Type.Optional(Type.String({ description: 'For the next page; absent at the end.' })),
+    cursor: Type.Optional(Type.String({ description: 'Cursor for the next page; absent on the last page.' })),
     sequence: SequenceSchema,
   },
   { title: 'Page' },
@@ -60,7 +65,8 @@ export function addRangeRoutes(server: HttpServer, { dataFor }: ServerContext): 
       tags,
       summary: 'Read a range in key order, page by page',
       description:
-        'A cursor is a key, so it stays valid whatever is written. Watch from the `sequence` of the first page.',
+        'Cursors stay valid across writes. To follow later changes, watch ' +
+        'from the `sequence` of the first page.',
       querystring: PageQuery,
       response: { 200: PageResponse, '4xx': FailureSchema },
     },
@@ -98,7 +104,7 @@ export function addRangeRoutes(server: HttpServer, { dataFor }: ServerContext): 
       const { durability, ...query } = request.query;
       const range = rangeOf(query);
       if (Object.keys(range).length === 0)
-        throw invalidRequest('expected a prefix or a bound; prefix= is every key');
+        throw invalidRequest('a prefix or range bound is required; use an empty prefix= to delete all keys');
       return { deleted: await dataFor(request).clear(range, { durability }) };
     },
   });

@@ -13,8 +13,8 @@ export interface Failure {
 export const FailureSchema: Type.TUnsafe<Failure> = Type.Unsafe<Failure>(
   Type.Object(
     {
-      error: Type.String({ description: 'For people; it may change.' }),
-      code: Type.String({ description: 'For programs; it stays.' }),
+      error: Type.String({ description: 'Human-readable message, which may change between releases.' }),
+      code: Type.String({ description: 'Stable error code.' }),
     },
     { title: 'Failure', description: 'The request was refused, or failed.' },
   ),
@@ -31,7 +31,7 @@ export const DurabilitySchema: Type.TUnsafe<Durability> = Type.Unsafe<Durability
   title: 'Durability',
   type: 'string',
   enum: ['memory', 'os', 'disk'],
-  description: 'When a write is acknowledged: once it is on disk unless given.',
+  description: 'How durable the write must be before it is acknowledged. Default: `disk`.',
 });
 
 /** The parameters by which a write says when its value is gone. */
@@ -39,14 +39,14 @@ export const EXPIRY: {
   readonly ttl: Type.TOptional<Type.TNumber>;
   readonly expires: Type.TOptional<Type.TInteger>;
 } = {
-  ttl: Type.Optional(Type.Number({ minimum: 0, description: 'Seconds until the value is gone.' })),
-  expires: Type.Optional(
-    Type.Integer({ minimum: 0, description: 'When the value is gone, in milliseconds since the epoch.' }),
-  ),
+  ttl: Type.Optional(Type.Number({ minimum: 0, description: 'Time to live in seconds.' })),
+  expires: Type.Optional(Type.Integer({ minimum: 0, description: 'Expiry as Unix time in milliseconds.' })),
 };
 
 export const SequenceSchema: Type.TOptional<Type.TInteger> = Type.Optional(
-  Type.Integer({ description: '`since` for `/watch`: no later change is missed. Absent in a namespace.' }),
+  Type.Integer({
+    description: 'Pass this as `since` to `/watch` to receive all later changes. Absent in a namespace.',
+  }),
 );
 
 /** Sends JSON that is encoded as the client reads it. */
@@ -72,7 +72,9 @@ export function rangeQuery<More extends Type.TProperties>(
   return Type.Unsafe<RangeQuery & Type.Static<Type.TObject<More>>>(
     Type.Object(
       {
-        prefix: Type.Optional(Type.String({ description: 'Bounds and prefix are combined.' })),
+        prefix: Type.Optional(
+          Type.String({ description: 'Only keys with this prefix. Can be combined with bounds.' }),
+        ),
         gt: bound,
         gte: bound,
         lt: bound,

@@ -13,7 +13,7 @@ import { Metrics } from '../observation/metrics.ts';
 import { findingsOf } from '../observation/store-damage.ts';
 import { FailureSchema } from './route-schemas.ts';
 
-const Time = Type.Optional(Type.Integer({ description: 'In milliseconds since the epoch.' }));
+const Time = Type.Optional(Type.Integer({ description: 'Unix time in milliseconds.' }));
 const TierFigures = Type.Object(
   {
     entries: Type.Integer({ description: 'Entries whose values are in the bucket, as of `counted_at`.' }),
@@ -23,7 +23,7 @@ const TierFigures = Type.Object(
     garbage_bytes: Type.Integer(),
     counted_at: Time,
     last_success_at: Time,
-    failures: Type.Integer({ description: 'Of jobs, since the server started.' }),
+    failures: Type.Integer({ description: 'Failed jobs since the server started.' }),
     failure: Type.Optional(
       Type.String({ description: 'The code of the last failure, until a job succeeds.' }),
     ),
@@ -32,41 +32,45 @@ const TierFigures = Type.Object(
 );
 const BackupFigures = Type.Object(
   {
-    shipping: Type.Boolean({ description: 'False at a node that reports the figures of another one.' }),
-    line: Type.Optional(Type.String({ description: 'As `htkvctl backups list` shows it.' })),
-    lag_ms: Type.Integer({ description: 'For how long the oldest write that is not shipped has waited.' }),
+    shipping: Type.Boolean({ description: 'False if another node uploads the backup.' }),
+    line: Type.Optional(Type.String({ description: 'Timeline id, as shown by `htkvctl backups list`.' })),
+    lag_ms: Type.Integer({ description: 'Age of the oldest write that is not backed up.' }),
     last_success_at: Time,
-    failures: Type.Integer({ description: 'Since shipping began, like the other counts.' }),
-    failure: Type.Optional(Type.String({ description: 'The code of what fails at present.' })),
-    objects: Type.Integer({ description: 'Objects of changes that were uploaded.' }),
+    failures: Type.Integer({
+      description: 'Failed attempts. All counts start when this server begins uploading.',
+    }),
+    failure: Type.Optional(Type.String({ description: 'Error code, if the backup is failing.' })),
+    objects: Type.Integer({ description: 'Change objects uploaded.' }),
     object_bytes: Type.Integer(),
     snapshots: Type.Integer(),
-    gaps: Type.Integer({ description: 'Snapshots that followed changes which the log no longer had.' }),
+    gaps: Type.Integer({
+      description: 'Periods that cannot be restored because changes left the log before they were uploaded.',
+    }),
   },
   { title: 'BackupStats', description: 'Absent without a continuous backup.' },
 );
 const Finding = Type.Object(
   {
-    file: Type.String({ description: 'Its name, after that of its directory.' }),
+    file: Type.String({ description: 'Directory and file name.' }),
     offset: Type.Integer(),
     affected_keys: Type.Optional(
-      Type.Integer({ description: 'Absent until a whole check has counted them.' }),
+      Type.Integer({ description: 'Absent until a full check has counted the keys.' }),
     ),
     found_by: Type.String({ description: '`opening`, `scrub`, `verify`, `compaction` or `read`.' }),
-    found_at: Type.Integer({ description: 'In milliseconds since the epoch.' }),
+    found_at: Type.Integer({ description: 'Unix time in milliseconds.' }),
   },
   { title: 'DamageFinding' },
 );
 const StatsResponse = Type.Object(
   {
     memory_entries: Type.Integer({
-      description: 'Entries whose values are in memory, estimated from the bytes.',
+      description: 'Estimated number of values in memory.',
     }),
     memory_size_bytes: Type.Integer(),
-    memory_hit_rate: Type.Number({ description: 'Share of the reads that needed no file.' }),
+    memory_hit_rate: Type.Number({ description: 'Fraction of reads served from memory.' }),
     disk_entries: Type.Integer(),
-    disk_size_bytes: Type.Integer({ description: 'The log, and values in files of their own.' }),
-    disk_usage_percent: Type.Number({ description: 'Of `DISK_MAX_SIZE_GB`.' }),
+    disk_size_bytes: Type.Integer({ description: 'Size of the log and the large-value files.' }),
+    disk_usage_percent: Type.Number({ description: 'Disk usage as a percentage of `DISK_MAX_SIZE_GB`.' }),
     migrations_completed: Type.Integer(),
     tier: Type.Optional(TierFigures),
     backup: Type.Optional(BackupFigures),
@@ -75,14 +79,14 @@ const StatsResponse = Type.Object(
     ),
     uncertain_up_to_version: Type.Optional(
       Type.Integer({
-        description: 'Set if writes of unknown keys are lost: entries up to it may be outdated.',
+        description: 'Set if writes to unknown keys were lost. Entries up to this version may be outdated.',
       }),
     ),
   },
   { title: 'Stats' },
 );
 const MetricsText = {
-  description: 'In the text format of Prometheus.',
+  description: 'Metrics in the Prometheus text format.',
   content: { 'text/plain': { schema: Type.String() } },
 };
 const tags = ['status'];
@@ -97,7 +101,7 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
     schema: {
       operationId: 'getStats',
       tags,
-      summary: 'Statistics',
+      summary: 'Get statistics',
       response: { 200: StatsResponse, '5xx': FailureSchema },
     },
     handler: async ({ exchange }) => {
@@ -134,7 +138,7 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
     schema: {
       operationId: 'getMetrics',
       tags,
-      summary: 'Figures for Prometheus',
+      summary: 'Get Prometheus metrics',
       description: 'Needs the scope `metrics` or `read`.',
       response: { 200: MetricsText },
     },

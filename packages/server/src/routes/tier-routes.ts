@@ -20,14 +20,14 @@ const Status = Type.Object(
     garbageBytes: Count,
     values: Count,
     valueBytes: Count,
-    lastSuccessAt: Type.Optional(Type.Integer({ description: 'In milliseconds since the epoch.' })),
-    failures: Type.Integer({ description: 'Of jobs, since the server started.' }),
+    lastSuccessAt: Type.Optional(Type.Integer({ description: 'Unix time in milliseconds.' })),
+    failures: Type.Integer({ description: 'Failed jobs since the server started.' }),
     failure: Type.Optional(Type.Object({ code: Type.Optional(Type.String()), message: Type.String() })),
   },
   { title: 'TierStatus' },
 );
 const Damage = Type.Object(
-  { message: Type.String(), keys: Type.Array(Type.String(), { description: 'In base64.' }) },
+  { message: Type.String(), keys: Type.Array(Type.String(), { description: 'Affected keys in base64.' }) },
   { title: 'TierDamage' },
 );
 const Check = Type.Object(
@@ -41,14 +41,19 @@ const Collected = Type.Object(
 );
 const TakenOver = Type.Object({ orphans: Count }, { title: 'TierTakeOver' });
 const VerifyQuery = Type.Object(
-  { quick: Type.Optional(Type.Boolean({ description: 'Only checks that each object is there.' })) },
+  {
+    quick: Type.Optional(
+      Type.Boolean({ description: 'Only check that each object exists and has the right size.' }),
+    ),
+  },
   { additionalProperties: false },
 );
 
 const COMMON = {
   tags: ['admin'],
   description:
-    'After 10 seconds the status is 200, and blanks precede the result. A failure after that is a body with `error` and `code`.',
+    'If the job takes more than 10 seconds, the server sends status 200 early, followed by spaces to ' +
+    'keep the connection open. Always check the body for `error` and `code`.',
 };
 const FAILURES = { '4xx': FailureSchema, '5xx': FailureSchema };
 /** Any other failure of the tier is 502. */
@@ -89,7 +94,7 @@ export function addTierRoutes(server: HttpServer, { store, access }: ServerConte
     schema: {
       ...COMMON,
       operationId: 'getTierStatus',
-      summary: 'Count what is in the bucket, and show the last failure',
+      summary: 'Get cold tier statistics and the last failure',
       response: { 200: Status, ...FAILURES },
     },
     handler: async (_request, reply) =>
@@ -127,7 +132,7 @@ export function addTierRoutes(server: HttpServer, { store, access }: ServerConte
     schema: {
       ...COMMON,
       operationId: 'migrateTier',
-      summary: 'Move the values that are due to the bucket',
+      summary: 'Offload eligible values to the bucket',
       response: { 200: Moved, ...FAILURES },
     },
     handler: async (_request, reply) => run(reply, (tier) => tier.migrate()),
@@ -151,7 +156,7 @@ export function addTierRoutes(server: HttpServer, { store, access }: ServerConte
     schema: {
       ...COMMON,
       operationId: 'eraseTier',
-      summary: 'Remove all deleted values from the bucket now; earlier backups lose values',
+      summary: 'Erase deleted values from the bucket now, even if earlier backups refer to them',
       response: { 200: Collected, ...FAILURES },
     },
     handler: async (_request, reply) => run(reply, (tier) => tier.erase()),

@@ -25,7 +25,7 @@ const Format = Type.Optional(
     title: 'ExportFormat',
     type: 'string',
     enum: ['jsonl', 'cbor'],
-    description: 'Lines of JSON unless given, or a sequence of CBOR maps: the formats of `htkvctl export`.',
+    description: 'JSON lines (default) or a CBOR sequence, as written by `htkvctl export`.',
   }),
 );
 const ImportQuery = Type.Object(
@@ -35,15 +35,18 @@ const ImportQuery = Type.Object(
         title: 'ImportFormat',
         type: 'string',
         enum: ['jsonl', ...SOURCE_FORMS],
-        description: 'Recognised unless given, as by `htkvctl import`.',
+        description: 'Input format. Default: detected from the body.',
       }),
     ),
-    key: Type.Optional(Type.String({ description: 'The member or column that is the key of a record.' })),
-    value: Type.Optional(Type.String({ description: 'The member or column that is the value.' })),
-    charset: Type.Optional(Type.String({ description: 'Of a text that is neither UTF-8 nor UTF-16.' })),
-    jsonValues: Type.Optional(Type.Boolean({ description: 'Takes values that are no text as their JSON.' })),
+    key: Type.Optional(Type.String({ description: 'Field or column to use as the key.' })),
+    value: Type.Optional(Type.String({ description: 'Field or column to use as the value.' })),
+    charset: Type.Optional(Type.String({ description: 'Text encoding, if it is not UTF-8 or UTF-16.' })),
+    jsonValues: Type.Optional(Type.Boolean({ description: 'Store non-string values as JSON.' })),
     keepVersions: Type.Optional(
-      Type.Boolean({ description: 'With the versions and times that are sent; newer entries stay.' }),
+      Type.Boolean({
+        description:
+          'Keep the versions and timestamps in the body. Newer entries in the store are not replaced.',
+      }),
     ),
     ...EXPIRY,
   },
@@ -53,7 +56,7 @@ const Imported = Type.Object(
   {
     imported: Type.Integer(),
     notes: Type.Optional(
-      Type.Array(Type.String(), { description: 'How the body was read, and what was left out.' }),
+      Type.Array(Type.String(), { description: 'The detected format, and anything that was skipped.' }),
     ),
   },
   { title: 'Imported' },
@@ -62,7 +65,7 @@ const stream = Type.Unsafe<Readable>({});
 /** For generated clients, which know neither of the other types. */
 const BYTES = 'application/octet-stream';
 const Entries = {
-  description: 'The entries, one after the other.',
+  description: 'A stream of entries.',
   content: {
     [MEDIA_TYPES.jsonl]: { schema: stream },
     [MEDIA_TYPES.cbor]: { schema: stream },
@@ -71,16 +74,16 @@ const Entries = {
 };
 const BackupQuery = Type.Object({
   withValues: Type.Optional(
-    Type.Boolean({ description: 'With the values of the cold tier, so that a restore needs no bucket.' }),
+    Type.Boolean({ description: 'Include offloaded values, so that a restore needs no bucket.' }),
   ),
   skipDamaged: Type.Optional(
     Type.Boolean({
-      description: 'Leaves out keys that cannot be read; the backup lists them. Not in a cluster.',
+      description: 'Skip unreadable keys and list them in the backup. Not supported in a cluster.',
     }),
   ),
 });
 const Snapshot = {
-  description: 'The whole store, as `htkvctl restore` takes it.',
+  description: 'A backup file for `htkvctl restore`.',
   content: { [BYTES]: { schema: stream } },
 };
 
@@ -100,10 +103,11 @@ export function addTransferRoutes(
     schema: {
       operationId: 'exportEntries',
       tags: ['ranges'],
-      summary: 'Read a range of any length',
+      summary: 'Export a range as a stream',
       description:
-        'Each entry is as it is when its turn comes. Namespaces are left out, which the header `htkv-left-out` says. ' +
-        'If values are lost, the last record has `error`, `code` and their `keys`, and the response is cut off after it.',
+        'The export is not a point-in-time snapshot. Namespaces are excluded, as the header ' +
+        '`Htkv-Left-Out` indicates. If values are unreadable, a final record contains `error`, ' +
+        '`code` and their `keys`, and the response is then aborted.',
       sends: ['Htkv-Sequence', 'Htkv-Left-Out'],
       querystring: rangeQuery({ format: Format }),
       response: { 200: Entries, '4xx': FailureSchema },
@@ -125,7 +129,10 @@ export function addTransferRoutes(
       const body = Readable.from(writtenEntries(entries, format, lost, isUncertain), { objectMode: false });
       body.once('end', () => {
         if (lost.count === 0 && !isUncertain) return;
-        request.log.error({ reqId: request.id, lost: lost.count, err: lost.cause }, 'an export lacks values');
+        request.log.error(
+          { reqId: request.id, lost: lost.count, err: lost.cause },
+          'an export skipped unreadable values',
+        );
         // All of the body is sent, but not the chunk that ends it: the status has gone, and clients must still see a failure.
         request.raw.socket.destroySoon();
       });
@@ -139,9 +146,11 @@ export function addTransferRoutes(
     schema: {
       operationId: 'importEntries',
       tags: ['ranges'],
-      summary: 'Store any number of entries',
+      summary: 'Import a stream of entries',
       description:
-        'They are on disk in their order. An error says how many are. `If-None-Match: *` leaves out keys that exist, `If-Match: *` those that do not. `ttl` and `expires` are for entries without `expiresAt`.',
+        'Entries are written in order, and an error reports how many were imported. ' +
+        '`If-None-Match: *` skips existing keys; `If-Match: *` skips new keys. `ttl` and ' +
+        '`expires` apply to entries without `expiresAt`.',
       needs: 'write',
       heeds: ['If-Match', 'If-None-Match', 'Content-Encoding'],
       querystring: ImportQuery,
@@ -155,7 +164,7 @@ export function addTransferRoutes(
       if (!/^(?:identity|(?:x-)?gzip)$/i.test(headers['content-encoding'] ?? 'identity'))
         throw encodingRefused('gzip');
       const condition = writeCondition(headers);
-      if (condition?.ifVersion !== undefined) throw invalidRequest('expected If-Match of an import to be *');
+      if (condition?.ifVersion !== undefined) throw invalidRequest('If-Match must be * for an import');
       const expiresAt = expiryOf(clock, ttl, expires, 'expires');
       const data = dataFor(request);
       const notes = new ImportNotes(PARAMETER_NAMES);
@@ -248,7 +257,8 @@ export function addBackupRoute(server: HttpServer, context: ServerContext): void
       tags: ['admin'],
       summary: 'Back up the whole store while it is in use',
       description:
-        'A snapshot of one moment, with users and API keys. Values of the cold tier stay in the bucket, unless `withValues` is given.',
+        'A point-in-time snapshot, including users and API keys. Offloaded ' +
+        'values are included only with `withValues`.',
       querystring: BackupQuery,
       response: { 200: Snapshot, '5xx': FailureSchema },
     },
@@ -256,12 +266,12 @@ export function addBackupRoute(server: HttpServer, context: ServerContext): void
     handler: async ({ exchange, query: { withValues = false, skipDamaged = false, ...others } }, reply) => {
       // Other parameters are ignored, as released, but this mistake would give a backup without the values.
       if (Object.keys(others).some((name) => /value/i.test(name)))
-        throw invalidRequest('expected withValues, in this spelling');
+        throw invalidRequest('unknown query parameter; did you mean withValues?');
       if (skipDamaged && cluster !== undefined)
-        throw invalidRequest('expected no skipDamaged in a cluster: back up through another node');
+        throw invalidRequest('skipDamaged is not supported in a cluster; back up from an undamaged node');
       const isFull = withValues && store.takeFullSnapshot !== undefined;
       if (withValues && !isFull && (await hasTierPointers(context)))
-        throw notSupported('settings for the bucket that has its values');
+        throw notSupported('bucket settings, which withValues requires to read offloaded values');
       const snapshot = await (isFull
         ? store.takeFullSnapshot?.({ skipDamaged })
         : store.takeSnapshot?.({ skipDamaged }));

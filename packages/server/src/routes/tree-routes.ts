@@ -22,11 +22,11 @@ const TreeQuery = Type.Object(
     separators: Type.Optional(
       Type.String({
         pattern: '^[\\x00-\\x7e]+$',
-        description: 'Characters that end a folder: `:/` unless given.',
+        description: 'Characters that end a folder name. Default: `:/`.',
       }),
     ),
     limit: Type.Optional(Type.Integer({ minimum: 1, maximum: ITEMS_MAX })),
-    cursor: Type.Optional(Type.String({ description: 'That of the page before.' })),
+    cursor: Type.Optional(Type.String({ description: 'The `cursor` from the previous page.' })),
     encoding: Type.Optional(EncodingSchema),
   },
   { additionalProperties: false },
@@ -36,14 +36,14 @@ const TreeResponse = Type.Object(
     items: Type.Array(
       Type.Object(
         {
-          key: Type.String({ description: 'Of a folder what all its keys begin with.' }),
+          key: Type.String({ description: 'The key, or the prefix of a folder.' }),
           encoding: EncodingSchema,
           version: Type.Optional(Type.Integer({ description: 'Absent for a folder.' })),
         },
         { title: 'TreeItem' },
       ),
     ),
-    cursor: Type.Optional(Type.String({ description: 'For the next page; absent at the end.' })),
+    cursor: Type.Optional(Type.String({ description: 'Cursor for the next page; absent on the last page.' })),
     sequence: SequenceSchema,
   },
   { title: 'Tree' },
@@ -58,7 +58,8 @@ export function addTreeRoutes(server: HttpServer, { dataFor }: ServerContext): v
       tags: ['ranges'],
       summary: 'List the folders and keys below a prefix',
       description:
-        'Folders are what separators make of keys; a page takes as long however many keys they have.',
+        'A folder is a key prefix that ends in a separator. Response time does ' +
+        'not depend on the number of keys in a folder.',
       querystring: TreeQuery,
       response: { 200: TreeResponse, '4xx': FailureSchema },
     },

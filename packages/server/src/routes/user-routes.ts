@@ -9,7 +9,7 @@ import { checkedTime } from '../wire/expiry.ts';
 import { FailureSchema, NoBody } from './route-schemas.ts';
 
 const strict = { additionalProperties: false };
-const Time = Type.Integer({ minimum: 0, description: 'In milliseconds since the epoch.' });
+const Time = Type.Integer({ minimum: 0, description: 'Unix time in milliseconds.' });
 
 const UserResponse = Type.Object(
   {
@@ -33,7 +33,7 @@ const KeyResponse = Type.Object(key, { title: 'ApiKey' });
 const IssuedResponse = Type.Object(
   {
     ...key,
-    token: Type.String({ description: 'It is stored nowhere, and not shown again.' }),
+    token: Type.String({ description: 'The token is not stored and cannot be shown again.' }),
   },
   { title: 'IssuedApiKey' },
 );
@@ -46,7 +46,7 @@ const UserBody = Type.Object(
 const PasswordBody = Type.Object(
   {
     password: Type.String(),
-    revokeApiKeys: Type.Optional(Type.Boolean({ description: 'Ends all API keys of the user, too.' })),
+    revokeApiKeys: Type.Optional(Type.Boolean({ description: "Also revoke all of the user's API keys." })),
   },
   { title: 'NewPassword', ...strict },
 );
@@ -59,7 +59,7 @@ const RotateQuery = Type.Object(
     overlapMs: Type.Optional(
       Type.Integer({
         minimum: 0,
-        description: 'How long the token before stays valid; an hour unless given.',
+        description: 'How long the old token stays valid. Default: one hour.',
       }),
     ),
   },
@@ -69,7 +69,11 @@ const KeyChanges = Type.Object(
   {
     label: Type.Optional(Type.String()),
     scopes: Type.Optional(Type.Array(Type.String())),
-    expiresAt: Type.Optional(Type.Union([Time, Type.Null()], { description: '`null` for never.' })),
+    expiresAt: Type.Optional(
+      Type.Union([Time, Type.Null()], {
+        description: 'Unix time in milliseconds, or `null` to remove the expiry.',
+      }),
+    ),
   },
   { title: 'ApiKeyChanges', ...strict },
 );
@@ -77,7 +81,9 @@ const KeyBody = Type.Object(
   {
     label: Type.Optional(Type.String()),
     scopes: Type.Array(Type.String(), {
-      description: '`read`, `write` or `admin`, these for some keys only, or `metrics`.',
+      description:
+        '`read`, `write`, `admin` or `metrics`. Limit a scope to a prefix or ' +
+        'namespace as in `read:orders/` or `write@shop`.',
     }),
     expiresAt: Type.Optional(Time),
   },
@@ -90,7 +96,7 @@ const RewrapResponse = Type.Object(
     failures: Type.Array(
       Type.Object({ record: Type.String(), code: Type.String() }, { title: 'RewrapFailure' }),
       {
-        description: 'Records that are damaged, or that none of the keys decrypts.',
+        description: 'Records that are damaged, or that no master key can decrypt.',
       },
     ),
   },
@@ -123,7 +129,7 @@ export function addUserRoutes(server: HttpServer, auth: AuthService, access: Acc
     schema: {
       operationId: 'createUser',
       tags,
-      summary: 'Make a user',
+      summary: 'Create a user',
       body: UserBody,
       response: { 201: UserResponse, ...failures },
     },
@@ -140,7 +146,7 @@ export function addUserRoutes(server: HttpServer, auth: AuthService, access: Acc
     schema: {
       operationId: 'deleteUser',
       tags,
-      summary: 'Delete a user with all API keys',
+      summary: 'Delete a user and their API keys',
       params: UserParams,
       response: { 204: NoBody, ...failures },
     },
@@ -156,7 +162,7 @@ export function addUserRoutes(server: HttpServer, auth: AuthService, access: Acc
     schema: {
       operationId: 'setPassword',
       tags,
-      summary: 'Give a user another password',
+      summary: "Reset a user's password",
       params: UserParams,
       body: PasswordBody,
       response: { 204: NoBody, ...failures },
@@ -187,7 +193,7 @@ export function addUserRoutes(server: HttpServer, auth: AuthService, access: Acc
     schema: {
       operationId: 'createApiKey',
       tags,
-      summary: 'Make an API key',
+      summary: 'Create an API key',
       params: UserParams,
       body: KeyBody,
       response: { 201: IssuedResponse, ...failures },
@@ -220,8 +226,8 @@ export function addUserRoutes(server: HttpServer, auth: AuthService, access: Acc
     schema: {
       operationId: 'updateApiKey',
       tags,
-      summary: 'Change what an API key may do, until when, or its label',
-      description: 'What is not given stays, and so does the token.',
+      summary: 'Update the scopes, expiry or label of an API key',
+      description: 'Omitted fields and the token are unchanged.',
       params: KeyParams,
       body: KeyChanges,
       response: { 200: KeyResponse, ...failures },
@@ -240,7 +246,7 @@ export function addUserRoutes(server: HttpServer, auth: AuthService, access: Acc
     schema: {
       operationId: 'rotateApiKey',
       tags,
-      summary: 'Issue another token for an API key',
+      summary: 'Issue a new token for an API key',
       params: KeyParams,
       querystring: RotateQuery,
       response: { 200: IssuedResponse, ...failures },
@@ -270,7 +276,7 @@ export function addUserRoutes(server: HttpServer, auth: AuthService, access: Acc
     schema: {
       operationId: 'rewrap',
       tags,
-      summary: 'Bring what the old master key encrypts under the master key',
+      summary: 'Re-encrypt users and API keys with the current master key',
       response: { 200: RewrapResponse, ...failures },
     },
     handler: async () => {

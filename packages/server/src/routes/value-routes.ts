@@ -65,8 +65,7 @@ export function addValueRoutes(server: HttpServer, context: ServerContext): void
       operationId: 'getValue',
       tags,
       summary: 'Get the bytes of a value',
-      description:
-        'The entity tag is the version; `If-Match` and `If-None-Match` are conditions. `Range` asks for a part.',
+      description: 'The ETag is the version of the entry. Supports conditional and range requests.',
       heeds: ['If-Match', 'If-None-Match', 'Range', 'If-Range'],
       sends: ['ETag', 'Htkv-Timestamp', 'Htkv-Expires-At', 'Content-Range'],
       querystring: ReadQuery,
@@ -105,8 +104,7 @@ export function addValueRoutes(server: HttpServer, context: ServerContext): void
       operationId: 'putValue',
       tags,
       summary: 'Store the body as a value',
-      description:
-        'Answers 201 for a new key and 204 for one that was there, with the version as entity tag.',
+      description: 'Returns 201 for a new key and 204 for an existing one. The ETag is the new version.',
       needs: 'write',
       isOneCommit: true,
       heeds: KEY_WRITE_HEADERS,

@@ -13,20 +13,21 @@ const WatchQuery = rangeQuery({
   key: Type.Optional(Type.String({ description: 'One key, instead of a range.' })),
   since: Type.Optional(
     Type.String({
-      description: 'The `sequence` after which to begin; now unless given. `Last-Event-ID` takes precedence.',
+      description:
+        'Start after this `sequence`. Default: only new changes. `Last-Event-ID` takes precedence.',
     }),
   ),
-  values: Type.Optional(Type.Boolean({ description: '`false` leaves them out.' })),
-  expiry: Type.Optional(
-    Type.Boolean({ description: 'Also events `expire`, for entries that reach their expiry time.' }),
-  ),
+  values: Type.Optional(Type.Boolean({ description: 'Set to `false` to omit values.' })),
+  expiry: Type.Optional(Type.Boolean({ description: 'Also send an `expire` event when an entry expires.' })),
   access_token: Type.Optional(
-    Type.String({ description: 'For `EventSource`, which cannot send a header. Proxies may log it.' }),
+    Type.String({
+      description: 'API token, for `EventSource` clients that cannot send headers. Proxies may log it.',
+    }),
   ),
 });
 
 const Events = {
-  description: 'The events, until the client leaves.',
+  description: 'A stream of events, until the client disconnects.',
   content: { 'text/event-stream': { schema: Type.Unsafe<ChangeEvents>({ type: 'string' }) } },
 };
 
@@ -42,7 +43,8 @@ export function addWatchRoutes(
       tags: ['changes'],
       summary: 'Follow changes',
       description:
-        'Events `set`, `delete` and, if asked for, `expire`, whose data is an entry. The id of an event is its sequence in the commit order.',
+        'Streams `set`, `delete` and optionally `expire` as server-sent events. The event ' +
+        'data is the entry, and the event id is its sequence number.',
       heeds: ['Last-Event-ID'],
       querystring: WatchQuery,
       response: { 200: Events, '4xx': FailureSchema },
@@ -78,7 +80,7 @@ export function addWatchRoutes(
               throw new HttpFailure(
                 413,
                 'SERVER_BODY_TOO_LARGE',
-                'the next changes are larger than MAX_BODIES_MB',
+                'the next changes exceed MAX_BODIES_MB; raise that limit on the server',
               );
             data.hold(bytes);
           },

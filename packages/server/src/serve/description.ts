@@ -10,7 +10,7 @@ import { REQUEST_HEADERS, RESPONSE_HEADERS, type ResponseHeader } from '../wire/
 
 const PARAMETERS: Readonly<Record<string, object>> = {
   namespace: { type: 'string' },
-  key: { type: 'string', description: 'Any bytes, percent-encoded. Slashes may stay as they are.' },
+  key: { type: 'string', description: 'Any bytes, percent-encoded. Slashes need no encoding.' },
 };
 
 /** Serves `/openapi.json`. Describes the routes that are added later. */
@@ -87,10 +87,8 @@ function responsesOf(
       : { ...FailureSchema, 'x-response-description': description };
   const guarded = {
     '4xx': failure('The request was refused.'),
-    503: failure('The server is busy or stops, or the store cannot respond now.'),
-    ...(method === 'GET' || method === 'HEAD'
-      ? {}
-      : { 507: failure('The device or the namespace is full.') }),
+    503: failure('The server is busy or shutting down, or the store is temporarily unavailable.'),
+    ...(method === 'GET' || method === 'HEAD' ? {} : { 507: failure('The disk or the namespace is full.') }),
     '5xx': failure('The request failed.'),
   };
   const all: Record<string, object> = {

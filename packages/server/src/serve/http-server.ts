@@ -93,8 +93,8 @@ export function createHttpServer(
 function noRouteFor({ url }: FastifyRequest, server: HttpServer): HttpFailure {
   const allow = METHODS.filter((method) => server.findRoute({ method, url }) !== null).join(', ');
   if (allow !== '')
-    return new HttpFailure(405, 'SERVER_METHOD', `expected one of the methods ${allow}`, { allow });
-  return new HttpFailure(404, 'SERVER_ROUTE_NOT_FOUND', 'there is nothing at this path; see /openapi.json');
+    return new HttpFailure(405, 'SERVER_METHOD', `method not allowed; use one of ${allow}`, { allow });
+  return new HttpFailure(404, 'SERVER_ROUTE_NOT_FOUND', 'unknown route; see /openapi.json');
 }
 
 /**
@@ -110,7 +110,9 @@ function refuseWhileStopping(server: HttpServer): void {
     reply.header('x-request-id', request.id);
     done(
       isStopping
-        ? new HttpFailure(503, 'SERVER_STOPPING', 'the server is about to stop', { 'retry-after': '1' })
+        ? new HttpFailure(503, 'SERVER_STOPPING', 'the server is shutting down; try again', {
+            'retry-after': '1',
+          })
         : undefined,
     );
   });
@@ -122,7 +124,7 @@ function problemOf({ instancePath, message, params }: FastifySchemaValidationErr
   const unknown = params['additionalProperty'];
   const subject = instancePath.slice(1) || (isQuery ? 'the query' : `the ${part}`);
   if (typeof unknown !== 'string') return `${subject} ${message ?? 'is not valid'}`;
-  return isQuery ? `there is no parameter ${unknown}` : `${subject} has no member ${unknown}`;
+  return isQuery ? `unknown query parameter ${unknown}` : `${subject} has an unknown field ${unknown}`;
 }
 
 /** A token can be in any path, parameter or message, so whole lines are filtered. Its key id stays. */

@@ -36,7 +36,7 @@ export async function openTier(engine: SingleNodeEngine, options: TieringOptions
 /** Finds a wrong setting at the start, and not at the first job. Nothing waits for it: what is on disk is served meanwhile. */
 export function probeBucket({ tier }: Pick<ServedStore, 'tier'>, warn: (message: string) => void): void {
   tier?.reach().catch((error: Error) => {
-    if (errorCode(error) !== 'TIERING_CLOSED') warn(`no values move to the bucket: ${error.message}`);
+    if (errorCode(error) !== 'TIERING_CLOSED') warn(`cannot offload values to the bucket: ${error.message}`);
   });
 }
 

@@ -4,8 +4,9 @@ import { onlyThread } from '../counts/thread-part.ts';
 import { startServer } from './start-server.ts';
 
 /**
- * Resolves when the server listens. Rejects with `SERVER_CONFIG` if that would not be safe, with `AUTH_MASTER_KEY_WRONG`, and
- * with the error of the system if the port is taken.
+ * Starts an HTTP server for a store, and resolves when it is listening. Rejects with `SERVER_CONFIG` if the
+ * configuration is unsafe, `AUTH_MASTER_KEY_WRONG` if `auth` has the wrong master key, or a system error
+ * such as `EADDRINUSE`.
  */
 export async function serveStore(options: ServerOptions): Promise<KvServer> {
   return startServer(options, onlyThread());

@@ -43,7 +43,7 @@ export interface ThreadServer extends KvServer {
   readonly respond: RequestListener;
 }
 
-const LOCKED_OUT = 'the store has had users or API keys, so every request needs a token, and it has no key';
+const LOCKED_OUT = 'the store has no API key, but requires a token because it has had users or keys';
 
 /** How long requests may still run when the server stops. `docker stop` kills after ten seconds, and the store has to close too. */
 const STOP_MS = 5000;
@@ -78,7 +78,8 @@ export async function startServer(
 
   const server = createHttpServer(options, limits, thread);
   const keyMaker = cluster === undefined ? 'htkvctl apikey create' : 'htkv-server init --another-key';
-  if (isLockedOut) server.log.warn(`${LOCKED_OUT}: make one with ${keyMaker}, or start with --trust-local`);
+  if (isLockedOut)
+    server.log.warn(`${LOCKED_OUT}; create a key with ${keyMaker}, or start with --trust-local`);
   const unused = unusedConnections(server);
   const open = openSockets(server);
   if (!isPrivate) await describeRoutes(server, version, cluster !== undefined);
@@ -135,7 +136,7 @@ async function resolved(options: ServerOptions): Promise<ResolvedOptions> {
       return { ...options, store, engines: await storeEngines(store), cluster: undefined };
     throw new CodedError(
       'SERVER_CONFIG',
-      'expected tiered only beside a cluster: pass any other tier as store',
+      'the tiered option requires a ClusterStore; without a cluster, pass the TieredStore as store',
     );
   }
   const node = Object.assign(new NodeStore(store), tiered && tierCallsOf(tiered));
@@ -163,7 +164,11 @@ async function requireSafe(
   });
   if (hasKeys && auth === undefined && !isOpen) throw masterKeyNeeded();
   if (!hasKeys && !isOpen && !isLoopback(host)) {
-    throw new CodedError('SERVER_CONFIG', `the store has no API key, so it is not served on ${host}`);
+    throw new CodedError(
+      'SERVER_CONFIG',
+      `cannot listen on ${host} because the store has no API key; create one ` +
+        'with htkv-server init, or listen on 127.0.0.1',
+    );
   }
   const isLockedOut = !hasKeys && !isOpen && !trustsLocal && (await access.hasHadUsers());
   if (hasKeys || isLockedOut) access.close();

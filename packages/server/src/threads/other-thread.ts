@@ -92,7 +92,7 @@ export class OtherThread {
     this.#past.push(...this.#latest);
     this.#latest = [];
     this.#endReporting();
-    this.#listening.reject(new Error('an HTTP thread has ended before it listened'));
+    this.#listening.reject(new Error('an HTTP thread exited during startup'));
     await delay(REPLACE_MS, undefined, { ref: false });
     if (!this.#isStopping) this.#begin();
   }

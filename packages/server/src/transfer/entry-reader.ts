@@ -65,7 +65,7 @@ export async function* readEntries(
 ): AsyncGenerator<readonly TransferEntry[], void, undefined> {
   const textDecoder = charset === undefined ? undefined : decoderOf(charset);
   if (charset !== undefined && textDecoder === undefined) {
-    throw invalidRequest('expected charset to name an encoding, such as windows-1252');
+    throw invalidRequest('unknown charset; use an encoding such as windows-1252');
   }
   const valuesMax = Math.max(VALUES_MIN, Math.floor(memoryBytes / JSON_VALUE_BYTES));
   // The reader holds at most what came since its last entry, and the rest of the chunk that had it.

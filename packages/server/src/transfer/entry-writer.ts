@@ -20,7 +20,7 @@ export const MEDIA_TYPES: Readonly<Record<TransferFormat, string>> = {
 /** Written at a time, so that small entries do not take a packet each. */
 const PIECE_BYTES = 64 * 1024;
 const UNCERTAIN = {
-  error: 'the store has lost writes of unknown keys: entries may be outdated or missing',
+  error: 'the store has lost writes to unknown keys, so entries may be outdated or missing',
   code: 'STORAGE_CORRUPT',
 };
 const LINE_FEED = Buffer.from('\n');

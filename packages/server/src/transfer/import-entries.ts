@@ -41,7 +41,7 @@ export async function importEntries(
     await options.recheck();
     const { outcomes } = await data.commit(batch, {}, types);
     for (const outcome of outcomes) {
-      if (outcome === 'conflict') notes.add('entries left out: the condition does not hold for their key');
+      if (outcome === 'conflict') notes.add('entries skipped because of If-Match or If-None-Match');
       else imported += 1;
     }
     [batch, types, bytes] = [[], [], 0];
@@ -78,7 +78,7 @@ export async function importEntries(
   } catch (error) {
     if (errorCode(error) === undefined) throw error;
     const { status, code, message, headers } = responseTo(error);
-    const failure = new HttpFailure(status, code, `${message}; ${imported} entries are imported`, headers);
+    const failure = new HttpFailure(status, code, `${message}; ${imported} entries were imported`, headers);
     throw Object.assign(failure, { cause: error });
   }
 }

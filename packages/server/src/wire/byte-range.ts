@@ -28,7 +28,12 @@ export function partOf(
   const start = first === '' ? Math.max(0, length - Number(last)) : Number(first);
   const end = first === '' || last === '' ? length : Math.min(length, Number(last) + 1);
   if (start < end) return { start, end };
-  throw new HttpFailure(416, 'SERVER_RANGE', `the value has ${length} bytes`, {
-    'content-range': `bytes */${length}`,
-  });
+  throw new HttpFailure(
+    416,
+    'SERVER_RANGE',
+    `the requested range is outside the value, which is ${length} bytes long`,
+    {
+      'content-range': `bytes */${length}`,
+    },
+  );
 }

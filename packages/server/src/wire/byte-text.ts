@@ -14,16 +14,16 @@ export const EncodingSchema: Type.TUnsafe<ByteEncoding> = Type.Unsafe<ByteEncodi
   title: 'Encoding',
   type: 'string',
   enum: ['utf8', 'base64', 'hex'],
-  description: 'How keys and values are written: `utf8` unless given. `base64` may be that for URLs.',
+  description: 'Encoding of keys and values. Default: `utf8`. `base64` also accepts the URL-safe alphabet.',
 });
 
 /** A pattern that repeats a group would overflow the stack for a value of some megabytes. */
 const BYTE_TEXTS = {
   hex: {
     isRight: (text) => text.length % 2 === 0 && !/[^0-9a-fA-F]/.test(text),
-    name: 'hexadecimal digits in pairs',
+    name: 'an even number of hexadecimal digits',
   },
-  base64: { isRight: isBase64, name: 'base64 digits' },
+  base64: { isRight: isBase64, name: 'valid base64' },
 } as const satisfies Record<string, { isRight: (text: string) => boolean; name: string }>;
 
 /** In JSON a byte can take six characters, and a string has at most 512 Mi of them. */
@@ -33,11 +33,14 @@ const TEXT_BYTES_MAX = 64 * 1024 * 1024;
 export function bytesOfText(text: string, encoding: ByteEncoding = 'utf8', name = 'key'): Uint8Array {
   if (encoding === 'utf8') {
     // All halves of surrogate pairs have the same UTF-8, so different keys would become equal.
-    if (!text.isWellFormed()) throw invalidRequest(`expected ${name} to be well-formed text`);
+    if (!text.isWellFormed())
+      throw invalidRequest(
+        `${name} contains an unpaired surrogate; use the hex or base64 encoding for binary data`,
+      );
     return Buffer.from(text);
   }
   const { isRight, name: digits } = BYTE_TEXTS[encoding];
-  if (!isRight(text)) throw invalidRequest(`expected ${name} to be ${digits}`);
+  if (!isRight(text)) throw invalidRequest(`${name} must be ${digits}`);
   return Buffer.from(text, encoding);
 }
 
@@ -47,7 +50,7 @@ export function bytesOfText(text: string, encoding: ByteEncoding = 'utf8', name 
  */
 export function bytesOfQuery(text: string, encoding: ByteEncoding | undefined, name: string): Uint8Array {
   if ((encoding ?? 'utf8') !== 'utf8' || !text.includes('\uFFFD')) return bytesOfText(text, encoding, name);
-  throw invalidRequest(`expected ${name} to be UTF-8; write other bytes with encoding=hex`);
+  throw invalidRequest(`${name} is not valid UTF-8; use encoding=hex for binary data`);
 }
 
 /** The encoding that was asked for; `base64` where `utf8` would lose bytes, and for very long values. */

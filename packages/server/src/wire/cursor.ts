@@ -34,10 +34,11 @@ export async function keyOfCursor(
   readKeys: ReadKeys,
 ): Promise<Uint8Array> {
   const [, given, text = '', digest] = /^(\w)([\w-]*)(?:\.([\w-]+))?$/.exec(cursor) ?? [];
-  if (given !== letter) throw invalidRequest('expected the cursor of a page');
+  if (given !== letter) throw invalidRequest('invalid cursor; pass the cursor from the previous page');
   const prefix = Buffer.from(text, 'base64url');
   if (digest === undefined) return prefix;
-  if (prefix.length !== BEGINNING_BYTES) throw invalidRequest('expected the cursor of a page');
+  if (prefix.length !== BEGINNING_BYTES)
+    throw invalidRequest('invalid cursor; pass the cursor from the previous page');
   // Search within the request's own range: the caller may not be permitted to read more.
   const isNarrower = bounds.prefix !== undefined && bounds.prefix.length > prefix.length;
   const range = isNarrower ? bounds : { ...bounds, prefix };
@@ -51,7 +52,8 @@ export async function keyOfCursor(
   throw new HttpFailure(
     410,
     'SERVER_CURSOR_GONE',
-    'the long key of this cursor was deleted; POST /entries has cursors that stay',
+    'the cursor refers to a long key that has been deleted; start again ' +
+      'with POST /entries, whose cursors stay valid',
   );
 }
 

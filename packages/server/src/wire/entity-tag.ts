@@ -45,17 +45,16 @@ export function holds(
 export function writeCondition(headers: IncomingHttpHeaders): WriteCondition | undefined {
   const { 'if-match': required, 'if-none-match': known } = headers;
   if (required !== undefined && known !== undefined) {
-    throw invalidRequest('expected If-Match or If-None-Match, got both');
+    throw invalidRequest('If-Match cannot be used with If-None-Match');
   }
   if (known !== undefined) {
     if (known.trim() === '*') return { ifAbsent: true };
-    throw invalidRequest('expected If-None-Match of a write to be *');
+    throw invalidRequest('If-None-Match must be * for a write');
   }
   if (required === undefined) return undefined;
   if (required.trim() === '*') return { ifPresent: true };
   const tags = tagsOf(required, 'If-Match');
-  if (tags.length > 1)
-    throw invalidRequest('expected If-Match of a write to have one entity tag, or to be *');
+  if (tags.length > 1) throw invalidRequest('If-Match must be * or a single ETag for a write');
   const ifVersion = Number(/^"([1-9]\d{0,15})"$/.exec(tags[0]!)?.[1]);
   if (!Number.isSafeInteger(ifVersion)) throw conditionFailed();
   return { ifVersion };
@@ -67,6 +66,6 @@ function matches(header: string, version: number | undefined, name: string): boo
 }
 
 function tagsOf(header: string, name: string): string[] {
-  if (!TAG_LIST.test(header)) throw invalidRequest(`expected ${name} to be * or entity tags in quotes`);
+  if (!TAG_LIST.test(header)) throw invalidRequest(`${name} must be * or quoted ETags, such as "7"`);
   return header.match(/"[^"]*"/g) ?? [];
 }

@@ -17,12 +17,14 @@ export function expiryOf(
   name: string,
 ): number | undefined {
   if (ttl === undefined) return checkedTime(time, name);
-  if (time !== undefined) throw invalidRequest(`expected ttl or ${name}, got both`);
+  if (time !== undefined) throw invalidRequest(`ttl cannot be used with ${name}`);
   return clock.now() + Math.ceil(ttl * 1000);
 }
 
 /** Refuses a time that can only be in seconds: it would expire at once. */
 export function checkedTime(time: number | undefined, name: string): number | undefined {
   if (time === undefined || time < SECONDS_MIN || time > SECONDS_MAX) return time;
-  throw invalidRequest(`expected ${name} in milliseconds since the epoch, got what looks like seconds`);
+  throw invalidRequest(
+    `${name} must be Unix time in milliseconds, but looks like seconds; multiply it by 1000`,
+  );
 }

@@ -1,27 +1,30 @@
 /** The headers that change what a request does, and those of responses, as the declarations of routes name them. */
 
 export const REQUEST_HEADERS = {
-  'If-Match': 'The entity tag that the value must have, or `*` if it must be there.',
-  'If-None-Match': 'For a write `*`: the key must be absent. For a read, entity tags that the client has.',
-  'Idempotency-Key': 'Up to 255 characters. The write is made once, however often it is sent in ten minutes.',
+  'If-Match': 'The ETag that the value must have, or `*` if the key must exist.',
+  'If-None-Match':
+    'For a write, `*` requires that the key does not exist. For a read, the ETags that the client has cached.',
+  'Idempotency-Key':
+    'A unique id of up to 255 characters. Retries with the same id within ten minutes are applied only once.',
   'Content-Encoding': '`gzip` for a compressed body.',
   Range: 'A part of the value, such as `bytes=0-99`.',
-  'If-Range': 'The entity tag for which `Range` holds.',
-  'Last-Event-ID': 'The id of the last event that the client has.',
-  'Htkv-Consistency': '`linearizable` unless given. With `local` a read is served from the replica at once.',
+  'If-Range': 'Apply `Range` only if the value has this ETag.',
+  'Last-Event-ID': 'The id of the last event that the client received.',
+  'Htkv-Consistency':
+    '`linearizable` (default), or `local` to read possibly stale data from this node without waiting.',
   Prefer: 'With `respond-async` an unconditional write may get 202 once it is queued at the node.',
-  'Htkv-After': 'An `Htkv-Position`: the node catches up to it first.',
+  'Htkv-After': 'The `Htkv-Position` of an earlier response. The node catches up to it before responding.',
 } as const;
 
 export const RESPONSE_HEADERS = {
   ETag: 'The version, in quotes.',
   'Htkv-Timestamp': 'The time of the write, in milliseconds since the epoch.',
-  'Htkv-Expires-At': 'When the value is gone, in milliseconds since the epoch.',
-  'Htkv-Sequence': '`since` for `/watch`: no later change is missed.',
-  'Htkv-Left-Out': '`namespaces` if the store has any.',
+  'Htkv-Expires-At': 'Expiry as Unix time in milliseconds.',
+  'Htkv-Sequence': 'Pass this as `since` to `/watch` to receive all later changes.',
+  'Htkv-Left-Out': '`namespaces` if the store has namespaces, which are not exported.',
   'Htkv-Position': 'The position of the node in the commit order of the cluster.',
-  'Content-Range': 'The part that the body has.',
-  'Idempotency-Replayed': '`true` if this is the first result of a request that was sent before.',
+  'Content-Range': 'The byte range in the body.',
+  'Idempotency-Replayed': '`true` if this is the stored result of an earlier request.',
   'Preference-Applied': '`respond-async`.',
   'Retry-After': 'Seconds after which the request may succeed.',
   'X-Request-Id': 'The `reqId` of the request in the log.',

@@ -26,7 +26,7 @@ export const JsonEntrySchema: Type.TUnsafe<JsonEntry> = Type.Unsafe<JsonEntry>(
       encoding: EncodingSchema,
       version: Count,
       timestamp: Type.Optional(
-        Type.Integer({ description: 'Of the write, in milliseconds since the epoch.' }),
+        Type.Integer({ description: 'Time of the write, as Unix time in milliseconds.' }),
       ),
       expiresAt: Type.Optional(Count),
     },

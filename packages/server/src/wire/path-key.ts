@@ -42,7 +42,7 @@ function percentDecoded(path: string): Uint8Array {
     if (bytes[index] === 0x25) {
       const digits = path.slice(index + 1, index + 3);
       if (!/^[0-9a-fA-F]{2}$/.test(digits)) {
-        throw invalidRequest('expected two hexadecimal digits after each % of the key');
+        throw invalidRequest('invalid percent-encoding in the key; write a literal % as %25');
       }
       bytes[end] = Number.parseInt(digits, 16);
       index += 2;

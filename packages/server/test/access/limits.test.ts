@@ -77,7 +77,7 @@ test('a stream of entries may be longer than all bodies together', async () => {
   const line = `${JSON.stringify({ key: 'k', value: 'x'.repeat(1000) })}\n`;
   const body = new Blob([line.repeat(1000)]).stream();
   const answer = await request(`${server.url}/import`, { method: 'POST', body, duplex: 'half' });
-  expect(answer.json).toEqual({ imported: 1000, notes: [expect.stringMatching(/same key.*: 999$/)] });
+  expect(answer.json).toEqual({ imported: 1000, notes: [expect.stringMatching(/duplicate key.*: 999$/)] });
 });
 
 /** Sends bytes that no client would, and resolves with all that comes back. */

@@ -160,6 +160,6 @@ test('an aborted import and a call that the store lacks are not logged as errors
   importing.write('{"key":"i","value":"1"}\n');
   expect((await server.admin.send('GET /admin/tier')).status).toBe(501);
   importing.destroy();
-  await until(() => lines.some((line) => line.includes('entries are imported')));
+  await until(() => lines.some((line) => line.includes('entries were imported')));
   expect(lines.filter((line) => line.includes('"level":50'))).toEqual([]);
 });

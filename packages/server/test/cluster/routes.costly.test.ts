@@ -116,9 +116,9 @@ test('a value that the log cannot take is refused, and one that it can take is i
 });
 
 test.for([
-  ['CLUSTER_OUTCOME_UNKNOWN', 503, 'may still be made'],
+  ['CLUSTER_OUTCOME_UNKNOWN', 503, 'may still be applied'],
   ['CLUSTER_VALUE_UNAVAILABLE', 503, 'the reason'],
-  ['CLUSTER_CLOSED', 503, 'has ended'],
+  ['CLUSTER_CLOSED', 503, 'has shut down'],
   ['CLUSTER_NO_SPACE', 507, 'the reason'],
 ] as const)('%s reaches the client with status %i', async ([code, status, words]) => {
   const node = await servedNode(new MemoryLog(), 'a');

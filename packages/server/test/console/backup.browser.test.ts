@@ -24,6 +24,6 @@ test('the statistics have the lag, the last success and the failure', async () =
   );
   objects.fault = 'busy';
   await store.put('key', 'value');
-  await state.getByText('The continuous backup fails with TIERING_UNAVAILABLE').waitFor();
+  await state.getByText('The continuous backup is failing with TIERING_UNAVAILABLE').waitFor();
   objects.fault = undefined;
 });

@@ -84,7 +84,7 @@ test('a value is found by folders, changed, deleted, and back even after other n
   expect(engine.has('orders/2026/7')).toBe(false);
   await openKey(page, 'ada');
   await press(page, 'Delete');
-  await page.getByText('ada is deleted').waitFor();
+  await page.getByText(/Deleted .*ada\./).waitFor();
   await page.getByRole('link', { name: 'Changes' }).click();
   await page.getByText('Waiting for changes').waitFor();
   await page.getByRole('button', { name: 'Undo' }).last().click();
@@ -133,7 +133,7 @@ test('edits outlast other keys and tabs, and replace a newer value only after a 
   await openKey(page, 'shared');
   expect(await value(page).inputValue()).toBe('mine');
   await press(page, 'Save');
-  await page.getByText('has changed since it was shown').waitFor();
+  await page.getByText('has changed since you opened it').waitFor();
   await answer(page, 'Cancel');
   await press(page, 'Save');
   expect(engine.getString('shared')).toBe('theirs');
@@ -197,7 +197,7 @@ test('a folder is counted, exported, filled with files, and deleted without its 
 
   await openKey(page, 'a/');
   await press(page, 'Delete folder');
-  await page.getByText('Delete a/ with its 3 keys').waitFor();
+  await page.getByText('Delete a/ and its 3 keys').waitFor();
   await answer(page, 'Delete');
   await expect.poll(() => page.getByRole('treeitem').allInnerTexts()).toEqual(['a', 'a0']);
 });
@@ -230,7 +230,7 @@ test('a token for some prefixes is offered what it may do, until it signs out or
   await expect.poll(() => engine.getString('orders/2')).toBe('two');
 
   await page.getByRole('link', { name: 'Changes' }).click();
-  await page.getByText('Waiting for changes of orders/').waitFor();
+  await page.getByText('Waiting for changes to orders/').waitFor();
   await page.getByRole('button', { name: 'Sign out' }).click();
   await page.getByLabel('Token').waitFor();
   expect(await page.evaluate('sessionStorage.length')).toBe(0);
@@ -243,7 +243,7 @@ test('a namespace is made, used with a token of its own, and deleted', async () 
   await signIn(page, admin);
   await page.getByRole('link', { name: 'Namespaces' }).click();
   await page.getByLabel('Name', { exact: true }).fill('my-shop');
-  await press(page, 'Make, or set limits');
+  await press(page, 'Create or update');
   await page.getByRole('link', { name: 'my-shop' }).click();
   await press(page, 'New key');
   await page.getByLabel('Key', { exact: true }).fill('greeting');
@@ -264,7 +264,7 @@ test('a namespace is made, used with a token of its own, and deleted', async () 
   await signIn(page, admin);
   await page.getByRole('link', { name: 'Namespaces' }).click();
   await press(page, 'Delete');
-  await page.getByText('my-shop with its 1 key').waitFor();
+  await page.getByText('my-shop and its 1 key').waitFor();
   await answer(page, 'Delete');
   await page.getByText('No namespaces').waitFor();
   expect((await admin.send('GET /ns')).json).toEqual({ namespaces: [] });
@@ -276,8 +276,8 @@ test('a token that is made stays in sight, and its key is revoked only after a q
   await page.getByRole('link', { name: 'Users' }).click();
   await page.locator('summary').click();
   await page.getByLabel('New API key').fill('reports');
-  await press(page, 'Make a key');
-  const token = (await page.getByText('not shown again').innerText()).split(' ').at(-1)!;
+  await press(page, 'Create key');
+  const token = (await page.getByText('not be shown again').innerText()).split(' ').at(-1)!;
   const status = async (): Promise<number> =>
     (await send(url, 'GET /count', undefined, { authorization: `Bearer ${token}` })).status;
   await page.getByRole('row', { name: 'reports' }).getByRole('button').click();
@@ -328,7 +328,7 @@ test('fits on a phone, and says why there are no users', async () => {
   expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
 
   await page.getByRole('link', { name: 'Users' }).click();
-  await page.getByText('They need a master key').waitFor();
+  await page.getByText('requires a master key').waitFor();
   expect(await page.getByRole('button').count()).toBe(0);
 });
 

@@ -29,9 +29,9 @@ test('the header leads to the findings, and an unnamed namespace gets a name', a
   await page.getByRole('link', { name: 'The store is damaged' }).click();
   await page.getByRole('row', { name: /value-\d+ 0 1 verify/ }).waitFor();
   await page.getByRole('link', { name: 'Namespaces' }).click();
-  await page.getByText('It begins with: <b>key').waitFor();
+  await page.getByText('Its first keys are: <b>key').waitFor();
   await page.getByLabel('New name').fill('shop');
-  await page.getByRole('button', { name: 'Name it' }).click();
+  await page.getByRole('button', { name: 'Assign name' }).click();
   await page.getByRole('row', { name: /^shop 1/ }).waitFor();
   expect(namespaces.listNamespaces()).toEqual(['shop']);
 });

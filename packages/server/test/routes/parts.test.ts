@@ -45,7 +45,9 @@ test('each route that writes refuses the parameters, headers and bodies that it 
   for (const { line, parameters = [], requestBody } of writes) {
     expect((await admin.send(`${line}?surprise=1`)).status, line).toBe(400);
     if (requestBody === undefined)
-      expect((await admin.send(line, { ifVersion: 1 })).text, line).toContain('expected no body');
+      expect((await admin.send(line, { ifVersion: 1 })).text, line).toContain(
+        'does not accept a request body',
+      );
     for (const name of [
       'If-Match',
       'If-None-Match',
@@ -128,7 +130,7 @@ test('an import takes gzip and a condition, and restores the media types of an e
     const headers = { 'content-encoding': 'gzip', 'if-none-match': '*' };
     expect((await request(`${url}/import`, { method: 'POST', body, headers })).json).toEqual({
       imported: 1,
-      notes: [expect.stringMatching(/condition.*: 1$/)],
+      notes: [expect.stringMatching(/If-None-Match: 1$/)],
     });
     expect([await typeOf('a'), await typeOf('b'), engine.getString('b')]).toEqual([
       'image/png',

@@ -126,7 +126,7 @@ test('a refusal names the parameter', async () => {
   const { json: range } = await request(`${server.url}/entries?limit=many`);
   expect(range).toMatchObject({ error: 'limit must be integer' });
   const { json: unknown } = await request(`${server.url}/entries?unknown=1`);
-  expect(unknown).toMatchObject({ error: 'there is no parameter unknown' });
+  expect(unknown).toMatchObject({ error: 'unknown query parameter unknown' });
 });
 
 test('a count stops at its limit, also across the records of users', async () => {

@@ -63,7 +63,7 @@ test('an error is reported with its position, and what came before is kept', asy
   const good = Array.from({ length: 5000 }, (_, index) => line(index)).join('');
   const half = await send('jsonl', `${good}{"key":"y"}\n`);
   expect(half).toMatchObject({ status: 400, json: { code: 'SERVER_REQUEST_INVALID' } });
-  expect((half.json as { error: string }).error).toMatch(/^line 5001: .*; 4096 entries are imported$/);
+  expect((half.json as { error: string }).error).toMatch(/^line 5001: .*; 4096 entries were imported$/);
   expect(server.engine.size).toBe(4096);
 
   for (const body of [

@@ -13,7 +13,7 @@ export function hexOf(bytes: Uint8Array): string {
 /** Spaces and line breaks between the digits are ignored. Throws a `RangeError`. */
 export function bytesOfHex(text: string): Uint8Array<ArrayBuffer> {
   const digits = text.replaceAll(/\s/g, '');
-  if (!/^([0-9a-f]{2})*$/i.test(digits)) throw new RangeError('Expected hexadecimal digits in pairs');
+  if (!/^([0-9a-f]{2})*$/i.test(digits)) throw new RangeError('Enter an even number of hexadecimal digits.');
   return Uint8Array.from(digits.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
 }
 
@@ -65,9 +65,9 @@ export function formatOf(bytes: Uint8Array): Format {
 export function written(bytes: Uint8Array, format: Format): string {
   if (format === 'hex') return (hexOf(bytes).match(/.{1,32}/g) ?? []).map(inPairs).join('\n');
   const text = textOf(bytes);
-  if (text === undefined) throw new RangeError('This value is no text.');
+  if (text === undefined) throw new RangeError('This value is not valid UTF-8. Edit it as hex.');
   if (lineEndOf(text) === undefined) {
-    throw new RangeError('This text has line ends of several kinds, which a field would make equal.');
+    throw new RangeError('This value has mixed line endings. Edit it as hex to preserve them.');
   }
   return format === 'json' && isCompact(text) ? indented(text) : text;
 }

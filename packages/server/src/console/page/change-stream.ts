@@ -34,7 +34,7 @@ export async function followChanges(
         since = id ?? since;
         listener.onProblem(undefined);
       }
-      throw new Error('The connection has ended. Connecting again…');
+      throw new Error('Connection lost. Reconnecting…');
     } catch (error) {
       if (signal.aborted) return;
       listener.onProblem(error as Error);

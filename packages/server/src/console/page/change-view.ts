@@ -22,7 +22,7 @@ export function changeView(space: KeySpace, signal: AbortSignal): HTMLElement {
     const wanted = hexOfText(search.value);
     // A watch has one prefix, and a browser only a few connections, so of several permitted prefixes the first is followed.
     const prefix = space.readable.find((each) => each.startsWith(wanted)) ?? wanted;
-    const waiting = prefix === '' ? 'Waiting for changes' : `Waiting for changes of ${shownKey(prefix)}`;
+    const waiting = prefix === '' ? 'Waiting for changes' : `Waiting for changes to ${shownKey(prefix)}`;
     state.textContent = 'Connecting…';
     void followChanges(prefix, AbortSignal.any([current.signal, signal]), {
       onChange: (change) => add(changeRow(change, space)),

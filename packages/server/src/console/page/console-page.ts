@@ -149,12 +149,13 @@ function linkedIn(spaces: readonly KeySpace[]): { readonly space: KeySpace; read
   const [, item = '', namespace] = location.hash.split('/').map(decodeURIComponent);
   const space = spaces.find((each) => each.namespace === namespace);
   if (space !== undefined) return { space, item };
-  if (namespace !== undefined) notify(`The namespace ${namespace} does not exist, or may not be read.`);
+  if (namespace !== undefined)
+    notify(`The namespace ${namespace} does not exist, or you do not have access to it.`);
   return { space: spaces[0]!, item: '' };
 }
 
 async function keyView(spaces: readonly KeySpace[]): Promise<HTMLElement> {
-  if (spaces.length === 0) return element('p', {}, 'This API key may read no keys.');
+  if (spaces.length === 0) return element('p', {}, 'This API key has no read access.');
   const { space, item: key } = linkedIn(spaces);
   // A link may be older than the token.
   const isShown = /^(?:[0-9a-f]{2})+$/.test(key) && space.mayRead(key);

@@ -31,7 +31,7 @@ export async function entryView(key: string, context: PanelContext): Promise<HTM
   const drafts = draftsOf(space.namespace);
   const draft = drafts.get(key);
   const entry = draft?.entry ?? (await space.readEntry(key));
-  if (entry === undefined) return element('p', { className: 'quiet' }, `${shownKey(key)} is not there.`);
+  if (entry === undefined) return element('p', { className: 'quiet' }, `${shownKey(key)} does not exist.`);
   const isWhole = entry.size === entry.bytes.length;
   const mayWrite = space.mayWrite(key);
   const isReadOnly = !isWhole || !mayWrite;
@@ -39,7 +39,7 @@ export async function entryView(key: string, context: PanelContext): Promise<HTM
   const store = async (content: Content): Promise<void> => {
     if (!(await writeOrAsk(space, key, content, entry.version))) return;
     drafts.delete(key);
-    notify(`${shownKey(key)} is saved.`);
+    notify(`Saved ${shownKey(key)}.`);
     await refresh(key);
   };
   const save = async (): Promise<void> =>
@@ -56,7 +56,15 @@ export async function entryView(key: string, context: PanelContext): Promise<HTM
     { className: 'entry', onsubmit: () => false },
     element('h2', { tabIndex: -1 }, shownKey(key)),
     element('p', { className: 'quiet' }, summaryOf(entry)),
-    ...(isWhole ? [] : [element('p', {}, 'This is its beginning. Download it to see or change all of it.')]),
+    ...(isWhole
+      ? []
+      : [
+          element(
+            'p',
+            {},
+            'Only the beginning of this value is shown. Download it to see or edit all of it.',
+          ),
+        ]),
     ...editor.elements,
     element(
       'div',
@@ -89,11 +97,11 @@ export function newEntryView(prefix: string, context: PanelContext): HTMLElement
   const name = element('input', { value: draft?.name ?? prefix, spellcheck: false });
   const editor = new ValueEditor(undefined, draft, { isReadOnly: false });
   const save = async (): Promise<void> => {
-    if (name.value === '') throw new RangeError('The key needs a name.');
+    if (name.value === '') throw new RangeError('Enter a key.');
     const key = hexOfText(name.value);
     if (!(await writeOrAsk(space, key, editor.content, undefined))) return;
     drafts.delete(NEW_KEY);
-    notify(`${shownKey(key)} is saved.`);
+    notify(`Saved ${shownKey(key)}.`);
     await context.refresh(key);
   };
   const discard = discardButton(NEW_KEY, context);
@@ -121,7 +129,7 @@ export async function writeOrAsk(
   version: string | undefined,
 ): Promise<boolean> {
   if (await space.writeIf(key, content, version)) return true;
-  const problem = version === undefined ? 'exists already' : 'has changed since it was shown';
+  const problem = version === undefined ? 'already exists' : 'has changed since you opened it';
   if (!(await isConfirmed(`${shownKey(key)} ${problem}. Replace its value with yours?`, 'Replace')))
     return false;
   await space.write(key, content);
@@ -140,18 +148,18 @@ async function remove(key: string, entry: StoredEntry, { space, refresh }: Panel
   if (!isWhole || drafts.has(key)) {
     const question = isWhole
       ? `Delete ${name}, and discard your edits?`
-      : `Delete ${name} for good? Its ${shownBytes(entry.size)} cannot be brought back.`;
+      : `Delete ${name} (${shownBytes(entry.size)})? This cannot be undone.`;
     if (!(await isConfirmed(question, 'Delete'))) return;
   }
   if (!(await space.deleteIf(key, entry.version))) {
-    throw new Error(`Nothing was deleted: ${name} has changed since it was shown.`);
+    throw new Error(`Nothing was deleted: ${name} has changed since you opened it.`);
   }
   drafts.delete(key);
   const undo = async (): Promise<void> => {
     if (!(await writeOrAsk(space, key, entry, undefined))) throw new Error('Nothing was written.');
     await refresh(key);
   };
-  notify(`${name} is deleted.`, isWhole ? { name: 'Undo', run: undo } : undefined);
+  notify(`Deleted ${name}.`, isWhole ? { name: 'Undo', run: undo } : undefined);
   await refresh();
 }
 

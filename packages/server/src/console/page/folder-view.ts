@@ -44,7 +44,7 @@ export function folderView(prefix: string, { space, refresh }: PanelContext): HT
     }
   };
   const remove = async (): Promise<void> => {
-    const question = `Delete ${name} with its ${shownCount(await space.count(prefix))} for good?`;
+    const question = `Delete ${name} and its ${shownCount(await space.count(prefix))}? This cannot be undone.`;
     if (!(await isConfirmed(question, 'Delete'))) return;
     notify(`${shownCount(await space.deleteFolder(prefix))} deleted.`);
     await refresh();
@@ -59,7 +59,7 @@ export function folderView(prefix: string, { space, refresh }: PanelContext): HT
     element(
       'div',
       { className: 'actions' },
-      button('Export', saveFile, { title: 'Lines of JSON, which htkvctl import reads' }),
+      button('Export', saveFile, { title: 'Download as JSON lines for htkvctl import' }),
       ...(mayWrite ? [fileButton('Upload files', upload, { multiple: true })] : []),
       ...(mayWrite && prefix !== '' ? [button('Delete folder', remove, { className: 'danger' })] : []),
     ),

@@ -8,7 +8,7 @@ const HIGHLIGHTED_LENGTH_MAX = 100_000;
 const PLACEHOLDERS: ReadonlyMap<string | undefined, string> = new Map([
   ['$encrypted', 'Encrypted: only the application can read it'],
   ['$unreadable', 'Unreadable: missing, or not in the expected format'],
-  ['$tooLarge', 'Too large to show here; htkvctl prints it'],
+  ['$tooLarge', 'Too large to show here; use htkvctl'],
 ]);
 
 /** The type that `value` stands for, such as `$date`. */

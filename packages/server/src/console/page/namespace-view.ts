@@ -33,7 +33,7 @@ export async function namespaceView(
   const list =
     rows.childElementCount === 0
       ? element('p', { className: 'quiet' }, 'No namespaces.')
-      : table(['Name', 'Keys', 'Size', 'Most keys', 'Largest value', ''], rows);
+      : table(['Name', 'Keys', 'Size', 'Max keys', 'Max value size', ''], rows);
   if (!isAdmin) return element('section', {}, list);
   const { namespaces: unnamed } = await askJson<{ namespaces: Unnamed[] }>(UNNAMED);
   return element(
@@ -49,12 +49,17 @@ function unnamedForm({ id, keyCount, firstKeys }: Unnamed, onChange: () => Promi
   const path = `${UNNAMED}/${encodeURIComponent(id)}`;
   const name = element('input', { required: true, spellcheck: false });
   const giveName = async (): Promise<void> => {
-    if (name.value === '') throw new RangeError('The namespace needs a name.');
+    if (name.value === '') throw new RangeError('Enter a name for the namespace.');
     await askJson(path, 'PUT', { name: name.value });
     await onChange();
   };
   const remove = async (): Promise<void> => {
-    if (!(await isConfirmed(`Delete this namespace with its ${shownCount(keyCount)} for good?`, 'Delete')))
+    if (
+      !(await isConfirmed(
+        `Delete this namespace and its ${shownCount(keyCount)}? This cannot be undone.`,
+        'Delete',
+      ))
+    )
       return;
     await askJson(path, 'DELETE');
     await onChange();
@@ -65,13 +70,14 @@ function unnamedForm({ id, keyCount, firstKeys }: Unnamed, onChange: () => Promi
     element(
       'p',
       { className: 'danger' },
-      `A namespace with ${shownCount(keyCount)} has lost its name. It begins with: ${firstKeys.join(', ')}`,
+      `A namespace with ${shownCount(keyCount)} has lost its name. Its ` +
+        `first keys are: ${firstKeys.join(', ')}`,
     ),
     element(
       'div',
       { className: 'row' },
       labelled('New name', name),
-      button('Name it', giveName),
+      button('Assign name', giveName),
       button('Delete', remove, { className: 'danger' }),
     ),
   );
@@ -84,7 +90,7 @@ async function namespaceRow(
   onChange: () => Promise<void>,
 ): Promise<HTMLElement> {
   const remove = async (): Promise<void> => {
-    const question = `Delete the namespace ${name} with its ${shownCount(await space.count(''))} for good?`;
+    const question = `Delete the namespace ${name} and its ${shownCount(await space.count(''))}? This cannot be undone.`;
     if (!(await isConfirmed(question, 'Delete'))) return;
     await askJson(pathOf(name), 'DELETE');
     await onChange();
@@ -123,7 +129,7 @@ function namespaceForm(onChange: () => Promise<void>): HTMLElement {
   const limitOf = ({ value }: HTMLInputElement): number | undefined =>
     value === '' ? undefined : Number(value);
   const put = async (): Promise<void> => {
-    if (name.value === '') throw new RangeError('The namespace needs a name.');
+    if (name.value === '') throw new RangeError('Enter a name for the namespace.');
     await askJson(pathOf(name.value), 'PUT', {
       maxKeys: limitOf(maxKeys),
       maxValueSize: limitOf(maxValueSize),
@@ -134,9 +140,9 @@ function namespaceForm(onChange: () => Promise<void>): HTMLElement {
     'form',
     { className: 'row', onsubmit: () => false },
     labelled('Name', name),
-    labelled('Most keys (0: no limit)', maxKeys),
-    labelled('Largest value in bytes', maxValueSize),
-    button('Make, or set limits', put),
+    labelled('Max keys (0: no limit)', maxKeys),
+    labelled('Max value size in bytes', maxValueSize),
+    button('Create or update', put),
   );
 }
 

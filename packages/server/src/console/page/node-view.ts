@@ -35,7 +35,12 @@ export async function nodeView(isAdmin: boolean, signal: AbortSignal): Promise<H
     }
   };
   await keepUpdated(update, state, INTERVAL_MS, signal);
-  return element('section', {}, state, table(['Node', 'State', 'Position', 'Values elsewhere', ''], rows));
+  return element(
+    'section',
+    {},
+    state,
+    table(['Node', 'State', 'Position', 'Values on other nodes', ''], rows),
+  );
 }
 
 async function remove(name: string, update: () => Promise<void>): Promise<void> {

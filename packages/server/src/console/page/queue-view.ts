@@ -113,7 +113,7 @@ function showDeadJobs(
       );
     },
   );
-  const heading = element('h2', {}, `Dead jobs of ${name}`);
+  const heading = element('h2', {}, `Dead jobs in ${name}`);
   panel.replaceChildren(element('div', { className: 'row' }, heading, forAll, pager.root), list);
   return pager;
 }

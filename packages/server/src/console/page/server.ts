@@ -61,7 +61,7 @@ export async function ask(path: string, init: RequestInit = {}): Promise<Respons
   const isPresentToken = token !== null && token === sessionStorage.getItem(TOKEN);
   if (response.status === 401 && isPresentToken) dispatchEvent(new Event(TOKEN_REFUSED));
   const failure = (await response.json().catch(() => ({}))) as { error?: string; code?: string };
-  const { error = `The server has answered ${response.status}.`, code = '' } = failure;
+  const { error = `The request failed with HTTP status ${response.status}.`, code = '' } = failure;
   throw new ServerFailure(response.status, code, error);
 }
 

@@ -13,7 +13,7 @@ export function signInView(problem: string, onToken: () => void): HTMLElement {
     'form',
     { className: 'entry sign-in' },
     element('h2', {}, 'Sign in'),
-    labelled('Token of an API key', token),
+    labelled('API token', token),
     alert,
     element('div', { className: 'actions' }, element('button', { className: 'primary' }, 'Open the console')),
   );

@@ -68,7 +68,7 @@ const COLOURS = ['--accent', '--second'] as const;
 const ROUNDED = new Intl.NumberFormat(undefined, { notation: 'compact', maximumSignificantDigits: 3 });
 
 const PLOTTED: readonly Plotted[] = [
-  { name: 'Requests a second', of: (each) => [each.perSecond], shown: (value) => ROUNDED.format(value) },
+  { name: 'Requests per second', of: (each) => [each.perSecond], shown: (value) => ROUNDED.format(value) },
   {
     name: 'Latency',
     lines: ['median', '99th percentile'],
@@ -76,8 +76,8 @@ const PLOTTED: readonly Plotted[] = [
     shown: (value) => `${ROUNDED.format(value)} ms`,
   },
   {
-    name: 'Errors a second',
-    lines: ['refused (4xx but 404)', 'failed (5xx)'],
+    name: 'Errors per second',
+    lines: ['rejected (4xx except 404)', 'failed (5xx)'],
     of: (each) => [each.refusedPerSecond, each.failedPerSecond],
     shown: (value) => ROUNDED.format(value),
   },
@@ -157,7 +157,7 @@ function showDamage(region: HTMLElement, findings: readonly Finding[], hasLostWr
     return element('tr', {}, ...cells.map((cell) => element('td', {}, cell)));
   });
   const list = table(
-    ['Damaged file', 'At byte', 'Keys affected', 'Found by', 'Found'],
+    ['Damaged file', 'Byte offset', 'Keys affected', 'Found by', 'Found'],
     element('tbody', {}, ...rows),
   );
   // Replacing it would end a selection.
@@ -171,11 +171,11 @@ function showJobs(
   { last_success_at: at, failures, failure }: JobFigures,
 ): void {
   const name = state.ariaLabel!;
-  const last = at === undefined ? 'none since the start' : new Date(at).toLocaleString();
+  const last = at === undefined ? 'none since the server started' : new Date(at).toLocaleString();
   const summary =
     failure === undefined
       ? `${name}.`
-      : `The ${name.toLowerCase()} fails with ${failure}; the server's log says why.`;
+      : `The ${name.toLowerCase()} is failing with ${failure}; see the server log.`;
   const text = `${summary} Last successful ${unit}: ${last}. Failed ${unit}s: ${failures}.`;
   // A screen reader announces each assignment.
   if (state.textContent !== text) state.textContent = text;

@@ -18,7 +18,8 @@ interface ApiKey {
 }
 
 const WITHOUT_USERS =
-  'This server has no users or API keys: everyone on this machine may use it. They need a master key; "htkv-server init" makes the first ones.';
+  'User management requires a master key. Run "htkv-server init" to create the ' +
+  'first user, then start the server with its master key.';
 
 export function userView(): HTMLElement {
   const list = element('div');
@@ -41,7 +42,7 @@ export function userView(): HTMLElement {
     { className: 'row', onsubmit: () => false },
     labelled('Name', name),
     labelled('Password', password),
-    button('Make a user', create),
+    button('Create user', create),
   );
   show().catch((error: Error) => {
     const isMissing = error instanceof ServerFailure && error.code === 'SERVER_ROUTE_NOT_FOUND';
@@ -53,7 +54,7 @@ export function userView(): HTMLElement {
 
 function userPart({ userId, username, lastLogin }: User, onChange: () => Promise<void>): HTMLElement {
   const keys = element('tbody');
-  const label = element('input', { placeholder: 'what it is for' });
+  const label = element('input', { placeholder: 'Label' });
   const scopes = element('input', { value: 'read', spellcheck: false });
   const path = `admin/users/${userId}`;
   const show = async (): Promise<void> => {
@@ -67,13 +68,13 @@ function userPart({ userId, username, lastLogin }: User, onChange: () => Promise
     };
     const { token } = await askJson<{ token: string }>(`${path}/keys`, 'POST', given);
     await show();
-    notify(`The token, which is not shown again: ${token}`, {
+    notify(`Copy this token now; it will not be shown again: ${token}`, {
       name: 'Copy',
       run: () => navigator.clipboard.writeText(token),
     });
   };
   const remove = async (): Promise<void> => {
-    if (!(await isConfirmed(`Delete ${username} with all API keys?`, 'Delete'))) return;
+    if (!(await isConfirmed(`Delete ${username} and their API keys?`, 'Delete'))) return;
     await askJson(path, 'DELETE');
     await onChange();
   };
@@ -87,8 +88,8 @@ function userPart({ userId, username, lastLogin }: User, onChange: () => Promise
       { className: 'row', onsubmit: () => false },
       labelled('New API key', label),
       labelled('Scopes', scopes),
-      button('Make a key', create),
-      button('Delete the user', remove),
+      button('Create key', create),
+      button('Delete user', remove),
     ),
   );
   details.addEventListener('toggle', () => {
@@ -102,13 +103,13 @@ function keyRow(
   onChange: () => Promise<void>,
 ): HTMLElement {
   const revoke = async (): Promise<void> => {
-    const question = `Revoke the API key ${label || keyId}? Programs that use it are refused at once.`;
+    const question = `Revoke the API key ${label || keyId}? Programs that use it lose access immediately.`;
     if (!(await isConfirmed(question, 'Revoke'))) return;
     await askJson(`admin/keys/${keyId}`, 'DELETE');
     await onChange();
   };
-  const used = lastUsed === undefined ? 'never used' : `used ${shownTime(lastUsed)}`;
-  const ends = expiresAt === undefined ? '' : `until ${shownTime(expiresAt)}`;
+  const used = lastUsed === undefined ? 'never used' : `last used ${shownTime(lastUsed)}`;
+  const ends = expiresAt === undefined ? '' : `expires ${shownTime(expiresAt)}`;
   const cells = [label, scopes.join(' '), used, ends].map((text) => element('td', {}, text));
   return element('tr', {}, ...cells, element('td', {}, button('Revoke', revoke)));
 }

@@ -36,6 +36,7 @@ interface Call {
   readonly signal?: AbortSignal | undefined;
 }
 
+const RETRIED_STATUSES = new Set([429, 502, 503, 504]);
 const PAUSE_MS_FIRST = 50;
 const PAUSE_MS_MAX = 2000;
 /** With several addresses, one has this share of a call's time to begin its response: a node that hangs leaves time for others. */
@@ -82,9 +83,14 @@ export class Connection {
     return this.#addresses.current;
   }
 
-  /** Sends the next requests elsewhere, if there is another address. */
-  leave(url: string): void {
-    this.#addresses.leave(url);
+  /** Aborts when the streams that are open at the current address should reconnect to another one. */
+  get moved(): AbortSignal {
+    return this.#addresses.moved;
+  }
+
+  /** Sends the next requests to another address, if there is one. With `movesStreams`, open streams follow. */
+  leave(url: string, movesStreams = true): void {
+    this.#addresses.leave(url, movesStreams);
   }
 
   /** Records a position that later reads must show. */
@@ -212,6 +218,7 @@ export class Connection {
     this.isServedPart ||= response.headers.has('htkv-partial-store');
     const upTo = response.headers.get('htkv-uncertain-up-to');
     this.#options.onCertainty?.(upTo === null ? undefined : Number(upTo));
+    if (!RETRIED_STATUSES.has(response.status)) this.#addresses.noteServing(url);
     if (response.ok) return response;
     throw refused(response.status, await response.json().catch(() => undefined));
   }
@@ -228,8 +235,7 @@ function jsonOf({ body }: Reply): unknown {
 /** Whether a request that has failed may succeed later. */
 export function canRetry(error: unknown): boolean {
   if (!(error instanceof CodedError)) return true;
-  const status = error.details['status'];
-  return status === 429 || status === 502 || status === 503 || status === 504;
+  return RETRIED_STATUSES.has(Number(error.details['status']));
 }
 
 /** False only if it is certain that a failed request has changed nothing. */
@@ -248,6 +254,9 @@ function mayHaveWritten(error: unknown): boolean {
 class Addresses {
   /** The base URLs, each ending with a slash. */
   readonly #urls: readonly string[];
+  readonly #streams = new Map<string, AbortController>();
+  /** The failed addresses whose streams have not moved yet. */
+  readonly #failed = new Set<string>();
   #index = 0;
 
   /** Throws a `TypeError` for an invalid server URL, and for an empty list. */
@@ -264,8 +273,25 @@ class Addresses {
     return this.#urls[this.#index]!;
   }
 
+  get moved(): AbortSignal {
+    if (!this.#streams.has(this.current)) this.#streams.set(this.current, new AbortController());
+    return this.#streams.get(this.current)!.signal;
+  }
+
+  /** Streams move only once another address serves requests, so a call that fails everywhere interrupts none. */
+  noteServing(url: string): void {
+    if (this.#failed.size === 0 || url !== this.current) return;
+    this.#failed.delete(url);
+    for (const failed of this.#failed) {
+      this.#streams.get(failed)?.abort();
+      this.#streams.delete(failed);
+    }
+    this.#failed.clear();
+  }
+
   /** Moves to the next address, unless another request that failed at `url` has done so already. */
-  leave(url: string): void {
+  leave(url: string, movesStreams: boolean): void {
+    if (movesStreams) this.#failed.add(url);
     if (url === this.current) this.#index = (this.#index + 1) % this.#urls.length;
   }
 }

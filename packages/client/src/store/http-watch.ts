@@ -83,10 +83,11 @@ export class HttpWatch extends BufferedStream<Item, Position> {
     const over = signal === undefined ? this.#ending.signal : AbortSignal.any([signal, this.#ending.signal]);
     let { since } = this.#query;
     while (!over.aborted && !this.#connection.isClosed) {
-      const { url } = this.#connection;
+      const { url, moved } = this.#connection;
+      let isUnreachable = false;
       try {
         let items: Item[] = [];
-        for await (const block of readEvents((alive) => this.#connect(since, over, alive))) {
+        for await (const block of readEvents((alive) => this.#connect(since, [over, moved, alive]))) {
           if (block.event !== undefined) {
             items.push(changeOf(block));
             continue;
@@ -100,22 +101,21 @@ export class HttpWatch extends BufferedStream<Item, Position> {
         }
       } catch (error) {
         if (!over.aborted && !this.#connection.isClosed && !canRetry(error)) throw error;
+        isUnreachable = !(error instanceof CodedError) || error.code === 'CLIENT_NO_STORE';
       }
-      if (!over.aborted) this.#connection.leave(url);
+      if (moved.aborted) continue;
+      // A node that refuses one watch, as at its limit of watches, still serves the others.
+      if (!over.aborted) this.#connection.leave(url, isUnreachable);
       await pause(PAUSE_MS, over);
     }
     this.#begin();
   }
 
-  #connect(
-    since: Position | undefined,
-    over: AbortSignal,
-    alive: AbortSignal,
-  ): Promise<ReadableStream<Uint8Array>> {
+  #connect(since: Position | undefined, signals: AbortSignal[]): Promise<ReadableStream<Uint8Array>> {
     const query = new URLSearchParams({ ...this.#query.bounds, encoding: 'base64' });
     if (this.#query.expiry) query.set('expiry', 'true');
     if (since !== undefined) query.set('since', String(since));
-    return this.#connection.follow(`watch?${query.toString()}`, AbortSignal.any([over, alive]));
+    return this.#connection.follow(`watch?${query.toString()}`, AbortSignal.any(signals));
   }
 }
 

@@ -124,6 +124,67 @@ test('a watch that a node ends continues at the next, and local reads show what 
   ]);
 });
 
+/** Serves watches with `watching`, and other requests with `other`. */
+const either =
+  (watching: RequestListener, other: RequestListener): RequestListener =>
+  (request, response) =>
+    (request.url!.startsWith('/watch') ? watching : other)(request, response);
+
+/** A store that records the signal of each watch request. */
+function recordingWatches(nodes: readonly Node[], signals: AbortSignal[]): HttpStore {
+  return new HttpStore(
+    nodes.map(({ url }) => url),
+    {
+      fetch: (url, init) => {
+        if (new Request(url).url.includes('/watch')) signals.push(init!.signal!);
+        return fetch(url, init);
+      },
+    },
+  );
+}
+
+test.for([
+  ['loses the connection', lose],
+  ['responds with 503', failing('CLUSTER_UNAVAILABLE')],
+] as const)('open watches follow a call away from a node that %s', async ([, listener]) => {
+  const partOfGroup = setEvent(4).replace(/id: 4\n\n$/, '');
+  const first = await node(either(events(setEvent(3) + partOfGroup), listener));
+  const second = await node(either(events(setEvent(4) + setEvent(5)), failing('KEY_NOT_FOUND', 404)));
+  const signals: AbortSignal[] = [];
+  await using store = recordingWatches([first, second], signals);
+  const [waiting, idle] = [store.watch(), store.watch()];
+  await Promise.all([waiting.next(), idle.next()]);
+  const next = waiting.next();
+  await store.get('k');
+  expect(signals.slice(0, 2).map(({ aborted }) => aborted)).toEqual([true, true]);
+  const changes = [await next, await waiting.next(), await idle.next(), await idle.next()];
+  expect(changes.map(({ value }) => value?.sequence)).toEqual([4, 5, 4, 5]);
+  expect(second.requests.filter(({ url }) => url.includes('since=3'))).toHaveLength(2);
+});
+
+test.for([
+  ['follows another watch that cannot reach', lose, true],
+  ['stays if another watch is refused by', failing('SERVER_BUSY'), false],
+] as const)('an open watch %s its node', async ([, listener, moves]) => {
+  const listeners = [events(setEvent(3)), listener];
+  const first = await node((request, response) => listeners.shift()!(request, response));
+  const signals: AbortSignal[] = [];
+  await using store = recordingWatches([first, await node(events(setEvent(4)))], signals);
+  await store.watch().next();
+  await store.watch().next();
+  expect(signals[0]!.aborted).toBe(moves);
+});
+
+test('an open watch stays if a call fails at all nodes, and then succeeds at its own', async () => {
+  const listeners = [events(setEvent(3)), failing('CLUSTER_UNAVAILABLE'), json(ANSWER)];
+  const first = await node((request, response) => listeners.shift()!(request, response));
+  const signals: AbortSignal[] = [];
+  await using store = recordingWatches([first, await node(failing('CLUSTER_UNAVAILABLE'))], signals);
+  await store.watch().next();
+  await store.put('k', 'v');
+  expect(signals.map(({ aborted }) => aborted)).toEqual([false]);
+});
+
 test('an empty list, a wrong address in a list and an unknown consistency are refused', () => {
   expect(() => new HttpStore([])).toThrow(/at least one server/);
   expect(() => new HttpStore(['http://one.invalid', 'nats://two.invalid'])).toThrow(/http: or https:/);

@@ -326,10 +326,12 @@ test.for([false, true])(
       await observer.create(settings, 1);
       if (isWritten) await a.put('k', 'later').catch(() => {});
       await a.ended;
-      const abort = new AbortController();
-      const onWait = (reason: string): void => abort.abort(new Error(reason));
-      await expect(cluster.open('b', { create: undefined, signal: abort.signal, onWait })).rejects.toThrow(
-        isWritten ? 'the log has lost records' : 'the log has no entries',
-      );
+      for (const create of [undefined, { fromData: true }]) {
+        const abort = new AbortController();
+        const onWait = (reason: string): void => abort.abort(new Error(reason));
+        await expect(cluster.open('b', { create, signal: abort.signal, onWait })).rejects.toThrow(
+          isWritten ? 'the log has lost records' : 'the log has no entries',
+        );
+      }
     }),
 );

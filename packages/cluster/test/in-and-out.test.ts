@@ -60,6 +60,31 @@ test('a plain store becomes a cluster with its versions and positions, and a pla
     expect(await left.put('k', '3', { ifVersion: second.versions[0] })).toBe('applied');
   }));
 
+test('with `fromData`, empty nodes that start first wait for the node that has a store', () =>
+  simulate(async (cluster) => {
+    const plain = await openPlain(cluster, 'a');
+    await plain.put('k', 'restored');
+    await plain.close();
+    const options = { create: { fromData: true } };
+    const empty = [cluster.open('b', options), cluster.open('c', options)];
+    await cluster.time.sleep(60_000);
+    expect(await (await cluster.log.connect('htkv', 'observer')).state()).toBeUndefined();
+    for (const store of await Promise.all([cluster.open('a', options), ...empty]))
+      expect(text(await store.get('k'))).toBe('restored');
+  }));
+
+test('a plain store that finds an existing cluster is to be kept, and starts one under another name', () =>
+  simulate(async (cluster) => {
+    const plain = await openPlain(cluster, 'a');
+    await plain.put('k', 'restored');
+    await plain.close();
+    await cluster.open('b');
+    for (const create of [undefined, {}, { fromData: true }])
+      await expect(cluster.open('a', { create })).rejects.toThrow('keep this directory');
+    const store = await cluster.open('a', { name: 'unused', create: { fromData: true } });
+    expect(text(await store.get('k'))).toBe('restored');
+  }));
+
 test.for<[string, (engine: SingleNodeEngine) => Promise<unknown>]>([
   ['shard', (engine) => engine.system('sharding').put('place', '')],
   [

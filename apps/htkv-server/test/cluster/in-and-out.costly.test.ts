@@ -8,7 +8,7 @@ import { until } from '@htkv/development/real-time';
 import { expect, test } from 'vitest';
 
 import { htkvctl } from '../htkvctl.ts';
-import { start } from '../program.ts';
+import { addressOf, start } from '../program.ts';
 import { Nodes, printed } from './nodes.ts';
 
 const PLAIN = { CLUSTER_SERVERS: '' };
@@ -86,8 +86,11 @@ test.runIf(NATS_SERVER !== undefined)(
 
     expect(await htkvctl(['restore', nodes.path('backup'), nodes.path('c')])).toMatchObject({ code: 0 });
     expect(await htkvctl(['cluster', 'leave', '--yes', nodes.path('c')])).toMatchObject({ code: 0 });
-    await nodes.start('c', { ...CREATE, CLUSTER_NAME: 'restored' });
-    expect(await contentAt(await nodes.start('d', { CLUSTER_NAME: 'restored' }))).toEqual(content);
+    const restored = { ...CREATE, CLUSTER_CREATE: 'from-data', CLUSTER_NAME: 'restored' };
+    const empty = start([], nodes.env('d', restored));
+    await printed(empty.stderr, /no log yet/);
+    await nodes.start('c', restored);
+    expect(await contentAt({ url: await addressOf(empty) })).toEqual(content);
   },
 );
 

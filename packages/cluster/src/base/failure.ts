@@ -19,6 +19,10 @@ const MESSAGES = {
   CLUSTER_LOG_UNREADABLE: 'an entry of the log is damaged, or of a newer format',
 } as const;
 
+/** The remedy for a replica that cannot be used. It may hold the only copy of some data, so it is never to be deleted. */
+export const USE_NEW_DIRECTORY =
+  'keep this directory, and start the node in a new one to copy the data from the other nodes';
+
 /** `reason` completes the message: text, or the error that is the cause. */
 export function clusterFailure(code: keyof typeof MESSAGES, reason?: unknown, cause?: unknown): CodedError {
   if (reason === undefined) return new CodedError(code, MESSAGES[code]);

@@ -1,5 +1,5 @@
 /** What a node learns from its regular roll call: whether it has diverged, whether space is short, and which nodes and copies are missing. */
-import { clusterFailure, NeedsRefill } from '../base/failure.ts';
+import { clusterFailure, NeedsRefill, USE_NEW_DIRECTORY } from '../base/failure.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
 import { hasMissed } from '../replica/system-records.ts';
 import type { Members } from './members.ts';
@@ -52,9 +52,11 @@ export class Monitor {
       .filter((report) => (report.chain ?? chain) !== chain)
       .map(({ node }) => node);
     if (others.length >= 2) {
-      const advice = 'empty its directory, and it refills';
       tasks.stop(
-        clusterFailure('CLUSTER_DIVERGED', `from ${others.join(', ')} at record ${index}; ${advice}`),
+        clusterFailure(
+          'CLUSTER_DIVERGED',
+          `from ${others.join(', ')} at record ${index}; ${USE_NEW_DIRECTORY}`,
+        ),
       );
     }
     this.#compareDigests(reports);

@@ -37,6 +37,11 @@ export interface CreateOptions {
   readonly logReplicas?: number | undefined;
   /** The size of the log, from 32 MiB. 1 GiB unless given. */
   readonly logBytes?: number | undefined;
+  /**
+   * Creates the log only if `dataDir` holds a plain store, such as a restored backup. Empty nodes wait for that
+   * node, so all can share their options and start in any order. Default: false.
+   */
+  readonly fromData?: boolean | undefined;
 }
 
 export interface ClusterOptions {
@@ -84,7 +89,9 @@ export interface ClusterOptions {
 export interface CheckedClusterOptions extends ClusterOptions {
   readonly name: string;
   readonly node: string;
-  readonly create: Required<{ [Name in keyof CreateOptions]: number }> | undefined;
+  readonly create:
+    | { readonly logReplicas: number; readonly logBytes: number; readonly fromData: boolean }
+    | undefined;
   readonly timeoutMs: number;
   readonly replaceAfterMs: number;
   readonly member: boolean;
@@ -205,13 +212,14 @@ function checkNats(nats: NatsOptions): void {
 }
 
 function checkCreate(create: CreateOptions): CheckedClusterOptions['create'] {
-  checkKnownOptions(create, ['logReplicas', 'logBytes'], 'create');
-  const { logReplicas = 3, logBytes = 1024 * MEBIBYTE } = create;
+  checkKnownOptions(create, ['logReplicas', 'logBytes', 'fromData'], 'create');
+  const { logReplicas = 3, logBytes = 1024 * MEBIBYTE, fromData = false } = create;
+  checkType('create.fromData', fromData, 'boolean');
   checkInteger('create.logReplicas', logReplicas, 1, 5);
   if (logReplicas % 2 === 0)
     throw new ArgumentRangeError(`expected create.logReplicas to be 1, 3 or 5, got ${logReplicas}`);
   checkInteger('create.logBytes', logBytes, 32 * MEBIBYTE, Number.MAX_SAFE_INTEGER);
-  return { logReplicas, logBytes };
+  return { logReplicas, logBytes, fromData };
 }
 
 /** Checks the engine options that concern a cluster; the engine checks the rest. */

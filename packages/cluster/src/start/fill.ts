@@ -7,6 +7,7 @@ import { SingleNodeEngine } from '@htkv/engine';
 import { isDamage, systemKeysOf } from '@htkv/engine/internal';
 import { errorCode } from '@htkv/state';
 
+import { USE_NEW_DIRECTORY } from '../base/failure.ts';
 import type { Log, LogState } from '../log/log.ts';
 import { rollCall, type NodeReport } from '../peers/roll-call.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -18,7 +19,6 @@ import { randomId, type Startup } from './startup.ts';
 
 /** After a second copy did not fit, it is tried again once the device has so much more space. */
 const GAIN_BYTES = 1024 * 1024;
-const ADVICE = 'or empty this directory if the others have its values';
 
 class NoSpaceForCopy extends Error {}
 
@@ -62,7 +62,7 @@ export async function fill(startup: Startup, log: Log, { copies }: LogState, has
       const [problem, remedy] =
         old === undefined ? ['cannot be read', ''] : ['leaves no space for a second copy', 'free space, '];
       throw new Error(
-        `the old replica ${problem}, and may hold the only copy of values; start all other nodes, ${remedy}${ADVICE}`,
+        `the old replica ${problem}, and may hold the only copy of values; start all other nodes, ${remedy}or ${USE_NEW_DIRECTORY}`,
       );
     }
     const { node } = sources[environment.randomBytes(1)[0]! % sources.length]!;

@@ -12,6 +12,7 @@ import { randomId, type Startup } from './startup.ts';
 
 const COPIES = 3;
 const NAME_CHECK_MS = 1_000;
+const KEEP = 'keep this directory, which may be the only copy of its data';
 const NOTHING = new Uint8Array();
 /** The highest version that an adopted store may have; it leaves the counter 2^51 versions. */
 const ADOPTED_VERSION_MAX = 1.5 * VERSION_MAX;
@@ -32,14 +33,18 @@ export async function findLog(startup: Startup, log: Log, replica: Replica | und
     if (found !== undefined) return found;
     // A replica never creates a log: another one may have applied more of the lost one.
     if (ownId !== undefined)
-      throw new Error(`the log of ${name} is missing; if it is lost, use \`htkvctl cluster leave\``);
-    if (create !== undefined) {
+      throw new Error(
+        `the log of ${name} is missing; if it is lost, or this directory is a restored backup, stop the node and run \`htkvctl cluster leave\` on the directory`,
+      );
+    if (create !== undefined && (isPlain || !create.fromData)) {
       const settings = { id: randomId(environment), copies, founder, bytesMax: create.logBytes };
       await tasks.unlessStopped(log.create(settings, create.logReplicas));
       found = await tasks.unlessStopped(log.state());
     }
     if (found !== undefined) return found;
-    throw new Error(`the cluster ${name} has no log yet; one node has to create it`);
+    throw new Error(
+      `the cluster ${name} has no log yet; to restore or convert a store, start the node that holds it with CLUSTER_CREATE=from-data; run \`htkv-server init\` only to create an empty cluster`,
+    );
   });
   if (ownId !== undefined && ownId !== state.id) {
     const advice =
@@ -56,10 +61,10 @@ export async function findLog(startup: Startup, log: Log, replica: Replica | und
   )
     throw new LogWentBack('its first record is later than all that this node has applied');
   if (isPlain && (state.founder !== founder || state.last > 1)) {
-    const advice = 'start with an empty directory, or create a cluster of another name';
+    const advice = `${KEEP}. To serve that data, start all nodes with an unused cluster name and CLUSTER_CREATE=from-data, the others in new directories`;
     throw clusterFailure(
       'CLUSTER_WRONG_LOG',
-      `it has a plain store, and the cluster ${name} exists; ${advice}`,
+      `it holds a plain store, but the cluster ${name} already exists; ${advice}`,
     );
   }
   if (options.copies !== undefined && options.copies !== state.copies) {
@@ -98,8 +103,8 @@ async function checkPlainStore({ options, tasks }: Startup, engine: SingleNodeEn
   const hasRecords = (system: string, prefix = ''): boolean =>
     engine.system(system).count({ prefix, limit: 1 }) > 0;
   if (options.create === undefined) {
-    const advice = 'start with `create` to make it the state of a new cluster, or with an empty directory';
-    throw clusterFailure('CLUSTER_WRONG_LOG', `it has a plain store; ${advice}`);
+    const advice = `${KEEP}. To create a cluster from it, set CLUSTER_CREATE=from-data or the \`create\` option`;
+    throw clusterFailure('CLUSTER_WRONG_LOG', `it holds a plain store; ${advice}`);
   }
   if (!options.member) refuse('a temporary replica would be its only copy');
   if (hasRecords(SHARD_KEYS.system))

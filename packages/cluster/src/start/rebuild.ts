@@ -5,7 +5,7 @@
  */
 import { errorCode } from '@htkv/state';
 
-import { clusterFailure } from '../base/failure.ts';
+import { clusterFailure, USE_NEW_DIRECTORY } from '../base/failure.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Startup } from './startup.ts';
 
@@ -46,6 +46,6 @@ export async function rebuild(startup: Startup, old: Replica): Promise<void> {
 }
 
 function replicaChanged(): Error {
-  const advice = 'empty it, and it refills; or keep it as a plain store with `htkvctl cluster leave`';
+  const advice = `${USE_NEW_DIRECTORY}, or convert it to a plain store with \`htkvctl cluster leave\``;
   return clusterFailure('CLUSTER_REPLICA_CHANGED', advice);
 }

@@ -62,8 +62,9 @@ export class RunningNode {
       signal?.addEventListener('abort', abort);
       let running: RunningNode | undefined;
       try {
-        running = new RunningNode(startup, await joinLog(startup));
-        await running.#catchUp();
+        const joined = await joinLog(startup);
+        running = new RunningNode(startup, joined);
+        await running.#catchUp(joined);
         return running;
       } catch (error) {
         startup.tasks.stop(error as Error);
@@ -118,7 +119,7 @@ export class RunningNode {
     return balancer.isOutOfSpace && monitor.shortage !== undefined;
   }
 
-  async #catchUp(): Promise<void> {
+  async #catchUp({ state }: Joined): Promise<void> {
     const { node, members, monitor } = this;
     const startup = this.#startup;
     const { member, create, beforeJoin, readLeases } = startup.options;
@@ -130,7 +131,8 @@ export class RunningNode {
     await startup.retry(() => node.start(FIRST_BARRIER_MS));
     await startup.retry(async () => {
       // The creator of a log writes its first entry. Without one, the log servers may have lost their disks.
-      if (create !== undefined || node.replica.hasEntries) return;
+      const mayBeCreator = create !== undefined && (!create.fromData || state.founder !== '');
+      if (mayBeCreator || node.replica.hasEntries) return;
       throw new Error(
         'the log has no entries: the node that created it has not started, or its records are lost',
       );

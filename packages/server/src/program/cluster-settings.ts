@@ -51,16 +51,17 @@ export function clusterOf(env: Environment, isInit: boolean): ClusterSettings | 
     );
   numberOf(env, 'MEMORY_MAX_SIZE_MB', MEMORY_MB_MIN, 1024 * 1024);
   const replicas = choiceOf(env, 'CLUSTER_LOG_REPLICAS', ['1', '3', '5']);
+  const mode = choiceOf(env, 'CLUSTER_CREATE', ['true', 'false', 'from-data']) ?? 'false';
   const log = {
+    ...(mode === 'from-data' && !isInit && { fromData: true }),
     logReplicas: replicas === undefined ? undefined : Number(replicas),
     logBytes: scaled(numberOf(env, 'CLUSTER_LOG_MB', 32, 1024 * 1024), MIB),
   };
-  const creates = choiceOf(env, 'CLUSTER_CREATE', ['true', 'false']) === 'true';
   return {
     servers,
     name: nameOf(env, 'CLUSTER_NAME'),
     node: nameOf(env, 'CLUSTER_NODE'),
-    create: creates || isInit ? log : undefined,
+    create: mode !== 'false' || isInit ? log : undefined,
     copies: numberOf(env, 'CLUSTER_COPIES', 1, 9),
     replaceAfterMs: scaled(numberOf(env, 'CLUSTER_REPLACE_AFTER_MINUTES', 1, 1_000_000), MINUTE_MS),
     readLeases: choiceOf(env, 'CLUSTER_READ_LEASES', ['true', 'false']) === 'true' || undefined,

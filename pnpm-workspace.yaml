@@ -26,6 +26,7 @@ publicHoistPattern:
   - turbo
   - typescript
   - vitest
+  - yaml
 
 # One version of each shared development dependency, exact, for the whole workspace.
 catalog:
@@ -77,6 +78,7 @@ catalog:
   unstorage: 1.17.6
   uplot: 1.6.32
   vitest: 5.1.0
+  yaml: 2.9.1
   zod: 4.6.7
 
 # The tests of Keyv name test runners, and a database with native code, that they do not import.

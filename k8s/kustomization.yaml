@@ -4,13 +4,16 @@ kind: Kustomization
 resources:
   - log.yaml
   - nodes.yaml
+  - restore.yaml
 configMapGenerator:
   - name: htkv-log
-    files: [nats.conf]
+    files: [nats.conf, start-log.sh]
   - name: htkv
     literals:
       - CLUSTER_SERVERS=nats://htkv-log-0.htkv-log:4222,nats://htkv-log-1.htkv-log:4222,nats://htkv-log-2.htkv-log:4222
       - CLUSTER_USER=htkv
+      # Only `init` or a pod with a restored store creates the log. With `true`, an empty pod could be first.
+      - CLUSTER_CREATE=from-data
 images:
   - name: htkv-server
     newTag: 0.4.0

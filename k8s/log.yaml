@@ -36,6 +36,8 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       topologySpreadConstraints:
         - maxSkew: 1
+          # With fewer than three machines, a pod stays pending instead of sharing one.
+          minDomains: 3
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: DoNotSchedule
           labelSelector:
@@ -43,6 +45,7 @@ spec:
       containers:
         - name: nats
           image: nats
+          command: [sh, /etc/nats/start-log.sh]
           args: [--config, /etc/nats/nats.conf, --pid, /data/nats.pid]
           env:
             - { name: SERVER_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }

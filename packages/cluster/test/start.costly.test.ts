@@ -20,7 +20,7 @@ test('without `create` a node waits for the log, says why, and can be aborted', 
     await cluster.time.sleep(2_000);
     expect(reasons).toEqual([
       'no log server responds',
-      'the cluster htkv has no log yet; one node has to create it',
+      'the cluster htkv has no log yet; to restore or convert a store, start the node that holds it with CLUSTER_CREATE=from-data; run `htkv-server init` only to create an empty cluster',
     ]);
     abort.abort('enough');
     await expect(aborted).rejects.toBe('enough');

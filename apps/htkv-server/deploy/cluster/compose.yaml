@@ -6,8 +6,11 @@ name: htkv-cluster
 
 x-log: &log
   image: nats:2.15.3-alpine
+  entrypoint: [sh, /etc/nats/start-log.sh]
   command: --config /etc/nats/nats.conf
-  configs: [{ source: nats, target: /etc/nats/nats.conf }]
+  configs:
+    - { source: nats, target: /etc/nats/nats.conf }
+    - { source: start, target: /etc/nats/start-log.sh }
   read_only: true
   restart: unless-stopped
 
@@ -31,10 +34,42 @@ x-node: &node
 
 x-node-environment: &node-environment
   CLUSTER_SERVERS: nats://log-1:4222,nats://log-2:4222,nats://log-3:4222
+  CLUSTER_CREATE: from-data
   CLUSTER_USER: htkv
   CLUSTER_PASSWORD: ${LOG_PASSWORD:?}
   HTKV_MASTER_KEY: ${HTKV_MASTER_KEY:?}
   HTKV_OLD_MASTER_KEY: ${HTKV_OLD_MASTER_KEY:-}
+  # Continuous backup and cold tier: passed on from the shell or .env, if set. See docs/reference/configuration.md.
+  AWS_ACCESS_KEY_ID:
+  AWS_SECRET_ACCESS_KEY:
+  AWS_SESSION_TOKEN:
+  BACKUP_INTERVAL:
+  BACKUP_KEEP:
+  BACKUP_PRUNE:
+  BACKUP_RESTORE:
+  BACKUP_URL:
+  DISK_MAX_SIZE_GB:
+  DISK_MIGRATION_AGE_HOURS:
+  S3_ADDRESSING:
+  S3_BUCKET:
+  S3_CONDITIONAL_WRITES:
+  S3_CREDENTIALS:
+  S3_ENCRYPTION:
+  S3_ENDPOINT:
+  S3_KMS_KEY_ID:
+  S3_PREFIX:
+  S3_REGION:
+  TIER_CACHE_SIZE:
+  TIER_ERASE_WITHIN:
+  TIER_INTERVAL:
+  TIER_KEEP:
+  TIER_KEEP_GARBAGE:
+  TIER_NAMESPACES:
+  TIER_OBJECT_SIZE:
+  TIER_READ_TIMEOUT:
+  TIER_RETURN_AT_READ:
+  TIER_VALUE_MIN:
+  TIER_WRITE_TIMEOUT:
 
 services:
   log-1:
@@ -68,6 +103,8 @@ services:
 configs:
   nats:
     file: ../../../../k8s/nats.conf
+  start:
+    file: ../../../../k8s/start-log.sh
 
 volumes:
   log-1:

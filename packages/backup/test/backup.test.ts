@@ -255,7 +255,11 @@ test('a copy that is out of date does not replace its original, until a restore 
   await original.put('later', '');
   await idle.flush();
   trial.now += 10;
-  const stale = await trial.start(trial.open({ dataDir: copyDir }));
+  const copy = trial.open({ dataDir: copyDir });
+  const stale = await trial.start(copy);
+  await stale.flush();
+  expect(await verifyBackup({ from: trial.objects })).toMatchObject({ entries: 2 });
+  await copy.put('key', 'of the copy');
   await stale.close();
   await expect(trial.restore()).rejects.toMatchObject({ code: 'BACKUP_AMBIGUOUS' });
   expect(await verifyBackup({ from: trial.objects, at })).toMatchObject({ entries: 2 });

@@ -1,11 +1,16 @@
 /** Proves what holds when stores without a volume follow each other: forks, dependencies, conflicts and pruning. */
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+
 import {
   listBackups,
   pruneBackups,
+  restoreFile,
   verifyBackup,
   type ContinuousBackupOptions,
   type RestoreOptions,
 } from '@htkv/backup';
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { CodedError, type SingleNodeEngine } from '@htkv/engine';
 import { MemoryObjects } from '@htkv/tiering/testing';
 import { expect, test, vi } from 'vitest';
@@ -55,7 +60,7 @@ test('restored stores that never finish a snapshot lose nothing, and nothing pru
   trial.refuse();
   expect(await run(trial, engine)).toBe(third);
   expect((await listBackups({ from }))[2]).not.toHaveProperty('dependsOn');
-  expect(await pruneBackups({ from })).toMatchObject({ lines: [first, second] });
+  expect(await pruneBackups({ from, keepMs: 0 })).toMatchObject({ lines: [first, second] });
   expect(await stateOf(await restore(trial))).toBe(await stateOf(engine));
   await expect(verifyBackup({ from, at })).rejects.toMatchObject({ code: 'BACKUP_OUT_OF_RANGE' });
   await expect(pruneBackups({ from, line: third })).rejects.toMatchObject(IN_USE);
@@ -131,7 +136,9 @@ test('a conflict with a parent whose clock is behind is reported by the time tha
   const parent = trial.open({ clock: () => Date.UTC(2020, 0) });
   await using old = await trial.start(parent);
   await old.flush();
-  const backup = await trial.start(await restore(trial));
+  const child = await restore(trial);
+  const backup = await trial.start(child);
+  await child.put('own', '');
   await backup.flush();
   await parent.put('late', '');
   await old.flush();
@@ -209,7 +216,7 @@ test.for(['newest', 'middle'])(
     const at = trial.now;
     from.objects.get(trial.names('.part').at(-1)!)!.fill(0, 20, 30);
     const damaged = { code: 'BACKUP_DAMAGED' };
-    if (which === 'newest') await expect(pruneBackups({ from })).rejects.toMatchObject(damaged);
+    if (which === 'newest') await expect(pruneBackups({ from, keepMs: 0 })).rejects.toMatchObject(damaged);
     else await run(trial, await restore(trial));
     await expect(pruneBackups({ from, line })).rejects.toMatchObject(damaged);
     if (which === 'newest') {
@@ -277,3 +284,104 @@ test.for(['deploys', 'restarts'])('%s after a clock step prune nothing early', a
   }
   expect(await verifyBackup({ from: trial.objects, at })).toMatchObject({ entries: 2 });
 });
+
+test('pruning on request allows for a clock that has jumped since the last upload', async () => {
+  await using trial = new Trial();
+  const lines = [await run(trial, trial.open()), await run(trial, await restore(trial))];
+  for (let deploy = 0; deploy < 2; deploy += 1) {
+    trial.now += 4 * DAY_MS;
+    await run(trial, await restore(trial));
+  }
+  // The system clock is more than a year ahead of the trial's.
+  expect(await pruneBackups({ from: trial.objects })).toMatchObject({
+    lines: [lines[0]],
+    warnings: [expect.stringContaining(lines[1]!)],
+  });
+});
+
+test('the true times of a deploy with a fast clock stay refused after its dates have passed', async () => {
+  await using trial = new Trial();
+  await run(trial, trial.open());
+  const [from, at] = [trial.objects, trial.now];
+  for (const days of [1, -1, 2]) {
+    trial.now += days * DAY_MS;
+    await run(trial, await restore(trial));
+  }
+  await expect(verifyBackup({ from, at: at + 7000 })).rejects.toMatchObject({
+    details: { restorableAt: at },
+  });
+  for (const time of [at - 1, trial.now - 1]) await verifyBackup({ from, at: time });
+  await pruneBackups({ from, keepMs: 0 });
+  expect(trial.names('.misdated')).toEqual([]);
+});
+
+test.for(['copy', 'copy with a failed upload', 'file', 'outdated file', 'file with unshipped writes'])(
+  'a store from a %s needs a snapshot only if the backup lacks its state',
+  async (kind) => {
+    await using trial = new Trial();
+    const [source, dataDir, file] = [freshDirectory(), freshDirectory(), join(freshDirectory(), 'file')];
+    const original = trial.open({ dataDir: source });
+    await run(trial, original);
+    if (kind.includes('with')) await original.put('unshipped', '');
+    const late = trial.refuse(/\.changes$/);
+    if (kind.includes('failed')) {
+      const failing = await trial.start(original);
+      await expect(failing.flush()).rejects.toThrow('refused');
+      await expect(failing.close({ timeoutMs: 0 })).rejects.toMatchObject({ code: 'BACKUP_INCOMPLETE' });
+    }
+    await original.backup(file);
+    trial.refuse(/\.part$/);
+    if (kind.includes('outdated')) await run(trial, original);
+    await original.close();
+    if (kind.includes('file')) await restoreFile({ file, dataDir });
+    else cpSync(source, dataDir, { recursive: true });
+    const engine = trial.open({ dataDir });
+    await engine.put('before the backup', '');
+    await using backup = await trial.start(engine);
+    if (kind.includes('unshipped')) {
+      await expect(backup.flush()).rejects.toThrow('refused');
+      trial.refuse();
+    }
+    await backup.flush();
+    for (const [name, bytes] of late) trial.objects.objects.set(name, bytes);
+    expect(await stateOf(await restore(trial))).toBe(await stateOf(engine));
+  },
+);
+
+test('stores that write nothing cause no conflict, until one of them writes', async () => {
+  await using trial = new Trial();
+  const old = trial.open();
+  await run(trial, old);
+  await (await trial.start(await restore(trial))).close();
+  const idle = await restore(trial);
+  await (await trial.start(idle)).close();
+  await run(trial, old);
+  await run(trial, await restore(trial));
+  expect(trial.failures).toEqual([]);
+  await (await trial.start(old)).close();
+  expect((await restore(trial)).size).toBe(6);
+  expect((await listBackups({ from: trial.objects })).map(({ status }) => status)).toEqual([
+    undefined,
+    'superseded',
+    'superseded',
+    'current',
+  ]);
+  await run(trial, idle);
+  await expect(restore(trial)).rejects.toMatchObject(AMBIGUOUS);
+});
+
+test.for(['went back on purpose', 'has the only copy of its parent'])(
+  'a timeline without writes conflicts if it %s',
+  async (kind) => {
+    await using trial = new Trial();
+    const old = trial.open();
+    await run(trial, old);
+    const outdated = await restore(trial);
+    const line = await run(trial, old);
+    const isRollback = kind === 'went back on purpose';
+    await (await trial.start(await restore(trial, isRollback ? { at: trial.now - 1 } : {}))).close();
+    if (!isRollback) await pruneBackups({ from: trial.objects, line });
+    await run(trial, isRollback ? old : outdated);
+    await expect(restore(trial)).rejects.toMatchObject(AMBIGUOUS);
+  },
+);

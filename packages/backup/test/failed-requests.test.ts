@@ -36,7 +36,9 @@ test('an unfinished first snapshot is no backup: another store starts, and pruni
   remove.mockRestore();
   trial.refuse();
   await (await trial.start(trial.open())).close();
-  expect(await pruneBackups({ from: trial.objects })).toMatchObject({ lines: [killed.stats().line] });
+  expect(await pruneBackups({ from: trial.objects, keepMs: 0 })).toMatchObject({
+    lines: [killed.stats().line],
+  });
 });
 
 test.for(['before', 'after'])(

@@ -36,6 +36,11 @@ export class Requests {
     this.#timeouts = timeouts;
   }
 
+  /** Identifies the request that has been pending for the longest time. */
+  get oldestPending(): object | undefined {
+    return this.#underWay.values().next().value;
+  }
+
   get location(): string | undefined {
     return this.#objects.location;
   }

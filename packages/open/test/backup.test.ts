@@ -96,3 +96,17 @@ test.runIf(IS_FULL_SCALE)('a program that ends without close() ships its writes,
   expect(stderr.match(/\[BACKUP_INCOMPLETE\]/g)).toHaveLength(1);
   expect(await add(to)).toBe(3);
 });
+
+test.runIf(IS_FULL_SCALE)('open reports that a first snapshot is still being uploaded', async () => {
+  const [to, onFailure, upload] = [
+    new MemoryObjects(),
+    vi.fn<(error: Error) => void>(),
+    Promise.withResolvers<void>(),
+  ];
+  const put = to.put.bind(to);
+  to.put = (...request) => upload.promise.then(() => put(...request));
+  const db = await open(newPath(), { ...SMALL, backup: { to, onFailure } });
+  upload.resolve();
+  await db.close();
+  expect(onFailure.mock.calls).toMatchObject([[{ code: 'BACKUP_INCOMPLETE' }]]);
+});

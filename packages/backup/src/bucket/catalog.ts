@@ -8,9 +8,11 @@ import {
   ORIGIN,
   parseAbandoned,
   parseLink,
+  parseMisdated,
   parseName,
   snapshotName,
   type Link,
+  type Misdated,
   type ObjectName,
   type Span,
   type State,
@@ -63,7 +65,8 @@ export interface Catalog {
   readonly links: readonly StoredLink[];
   /** By the names of their records. */
   readonly abandoned: ReadonlyMap<string, Span>;
-  /** The times at which running restores began, by the names of their leases. */
+  readonly misdated: readonly Misdated[];
+  /** The dates of the leases of restores, by their names. */
   readonly leases: ReadonlyMap<string, number>;
 }
 
@@ -72,6 +75,7 @@ export function catalogOf(listing: Iterable<readonly [name: string, bytes: numbe
   const leases = new Map<string, number>();
   const links: StoredLink[] = [];
   const abandoned = new Map<string, Span>();
+  const misdated: Misdated[] = [];
   for (const [name, bytes] of listing) {
     const parsed = parseName(name);
     if (parsed !== undefined) {
@@ -82,11 +86,13 @@ export function catalogOf(listing: Iterable<readonly [name: string, bytes: numbe
     if (time !== undefined) leases.set(name, time);
     if (link !== undefined) links.push({ ...link, name, bytes });
     if (span !== undefined) abandoned.set(name, span);
+    const dates = parseMisdated(name);
+    if (dates !== undefined) misdated.push(dates);
   }
   const branches = [...Map.groupBy(objects, ({ line }) => line)]
     .flatMap(([line, own]) => branchesOf(line, withoutLateUploads(own, abandoned, links), abandoned))
     .sort((one, other) => beginOf(one.line) - beginOf(other.line));
-  return { objects, leases, links, abandoned, branches };
+  return { objects, leases, links, abandoned, misdated, branches };
 }
 
 /** False for a location that is empty, or has only what unfinished first snapshots have left. */

@@ -46,6 +46,11 @@ export class Bucket {
     return this.#requests.providerTime;
   }
 
+  /** Identifies the request that has been pending for the longest time. */
+  get oldestPending(): object | undefined {
+    return this.#requests.oldestPending;
+  }
+
   async catalog(): Promise<Catalog> {
     const listing = await this.attempt(async () => {
       const objects: (readonly [name: string, bytes: number])[] = [];

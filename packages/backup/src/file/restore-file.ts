@@ -9,6 +9,7 @@ import { checkKnownOptions } from '@htkv/store';
 
 import { checkSignal } from '../base/check-options.ts';
 import { fillTarget } from '../base/restore-target.ts';
+import { adoptShippedState } from '../restore/own-history.ts';
 import {
   beginsSnapshot,
   isFolderBackup,
@@ -112,7 +113,8 @@ async function restoreStore(
     const maxLogSize = given ?? logSizeFor(Math.max(logBytesMin, (await statedLogSize(start)) ?? 0));
     return await fillStore({ dataDir, maxLogSize }, signal, async (engine) => {
       const contents = await installBackup(engine, whole());
-      if (contents.skipped !== undefined) notes.push(...(await mendAfterLoss(engine, contents.skipped)));
+      if (contents.skipped === undefined) adoptShippedState(engine);
+      else notes.push(...(await mendAfterLoss(engine, contents.skipped)));
       if (holdsSavedNamespaces(engine)) notes.push(SAVED_NAMESPACES);
       return contents;
     });

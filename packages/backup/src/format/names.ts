@@ -9,6 +9,7 @@
  * <line>/<from>_<to>.abandoned        the writer has given up this upload, which may still arrive
  * <line>/<other>_<state>.fork         the timeline descends from that state of another one
  * <line>/<other>_<state>.superseded   the timeline replaces another one on purpose, up to that state
+ * <line>/<time>_<time>.misdated       the commits with these dates were made earlier, while the clock was ahead
  * ```
  *
  * Every state has a random token, so two copies of a store never write different histories under one name.
@@ -59,6 +60,13 @@ export interface Link {
   readonly base?: { readonly until: number | undefined; readonly root: State } | undefined;
 }
 
+/** The commits of `line` that are dated after `from`, up to `to`, were really made earlier. */
+export interface Misdated {
+  readonly line: string;
+  readonly from: number;
+  readonly to: number;
+}
+
 /** A time that is further in the future comes from a wrong clock. */
 export const CLOCK_SKEW_MS_MAX = 60_000;
 
@@ -69,13 +77,26 @@ const LINK = new RegExp(
   String.raw`^(${LINE})/(${LINE})_(${STATE})(?:_(\d{1,16}|all)_(${STATE}))?\.(fork|superseded)$`,
 );
 const ABANDONED = new RegExp(String.raw`^(${LINE})/(${STATE})_(${STATE})\.abandoned$`);
+const MISDATED = new RegExp(String.raw`^(${LINE})/(\d{1,16})_(\d{1,16})\.misdated$`);
+/** Begins the token of a state that has no commit since its timeline forked. */
+const UNCHANGED = '000000';
 const LEASE = /^restoring-(\d+)-[0-9a-f]{12}$/;
 
 /** Before the first snapshot of each line. */
 export const ORIGIN: State = parseState('000000000000-0-000000000000');
 
 export function newToken(): string {
-  return randomBytes(6).toString('hex');
+  const token = randomBytes(6).toString('hex');
+  return token.startsWith(UNCHANGED) ? newToken() : token;
+}
+
+export function unchangedToken(token: string = newToken()): string {
+  return UNCHANGED + token.slice(UNCHANGED.length);
+}
+
+/** Whether a state equals the one at which its timeline forked. */
+export function isUnchanged({ index, id }: State): boolean {
+  return index > 0 && id.slice(-12).startsWith(UNCHANGED);
 }
 
 export function nextState(before: State, time: number, token: string = newToken()): State {
@@ -148,12 +169,21 @@ export function parseAbandoned(name: string): Span | undefined {
   return line === undefined ? undefined : { line, from: parseState(from), to: parseState(to) };
 }
 
-/** The object by which a running restore keeps the writer from pruning. */
-export function leaseName(time: number): string {
-  return `restoring-${time}-${newToken()}`;
+export function misdatedName({ line, from, to }: Misdated): string {
+  return `${line}/${from}_${to}.misdated`;
 }
 
-/** When a lease was taken; undefined for any other object. */
+export function parseMisdated(name: string): Misdated | undefined {
+  const [, line, from, to] = MISDATED.exec(name) ?? [];
+  return line === undefined ? undefined : { line, from: Number(from), to: Number(to) };
+}
+
+/** The object by which a running restore keeps the writer from pruning. */
+export function leaseName(time: number, token: string = newToken()): string {
+  return `restoring-${time}-${token}`;
+}
+
+/** The date of a lease; undefined for any other object. */
 export function leaseTime(name: string): number | undefined {
   const [, time] = LEASE.exec(name) ?? [];
   return time === undefined ? undefined : Number(time);

@@ -17,6 +17,10 @@ export interface ShippingProgress {
   /** Until the timeline has a state: where the store comes from, and the names of the links to upload first. */
   readonly parent?: Parent | undefined;
   readonly links?: readonly string[] | undefined;
+  /** The store's highest version, if no upload is pending and all values are local. A backup file may then equal `state`. */
+  readonly settledVersion?: number | undefined;
+  /** For a restored replica: the time of its mark. Leaving the cluster writes this note with the time of the mark by then. */
+  readonly markedAt?: number | undefined;
   /** If the backup is encrypted, the id of its location, or an empty string. */
   readonly encryptedAt?: string | undefined;
 }
@@ -26,6 +30,10 @@ export interface Parent {
   readonly state: string;
   /** If the restore was given a time or a timeline: the tips that it listed. Only commits up to these are given up. */
   readonly listed?: readonly { readonly line: string; readonly state: string }[] | undefined;
+  /** A restore from a file gives up all that is listed when the store begins to ship. */
+  readonly isFromFile?: boolean | undefined;
+  /** A later state that the store also contains, and whose upload may still arrive. */
+  readonly pending?: string | undefined;
   /** At `sequence`, the store equalled `state` without the commits after the time `until`. */
   readonly base?: { readonly sequence: number; readonly until: number | undefined } | undefined;
 }

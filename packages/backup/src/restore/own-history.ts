@@ -74,11 +74,28 @@ export async function beginOwnHistory(
     Math.max(0, ...used.map(({ time }) => time)),
     now,
   );
-  const note: ShippingProgress = { family: parseLine(parent.line).family, parent, encryptedAt };
-  if (engine.system(REPLICA_KEYS.system).has(REPLICA_KEYS.mark)) {
-    const text = JSON.stringify({ sequence, version, note } satisfies RestoredReplica);
+  const note: ShippingProgress = {
+    family: parseLine(parent.line).family,
+    parent: { ...parent, base: { sequence, until } },
+    encryptedAt,
+  };
+  const markedAt = engine.system(REPLICA_KEYS.system).getEntry(REPLICA_KEYS.mark)?.timestamp;
+  if (markedAt !== undefined) {
+    const text = JSON.stringify({ sequence, version, note: { ...note, markedAt } } satisfies RestoredReplica);
     return writeFile(join(port.dataDir, RESTORED_REPLICA_FILE), text, { mode: 0o600, flush: true });
   }
-  port.save(0, { ...note, parent: { ...parent, base: { sequence, until } } } satisfies ShippingProgress);
+  port.save(sequence, note);
   await skipAhead(engine, sequence, version);
+}
+
+/** For a store that was just filled from a complete backup file: if all its writes had been shipped, records that state as its parent. */
+export function adoptShippedState(engine: SingleNodeEngine): void {
+  const port = new ShippingPort(engine);
+  const [record, sequence] = [port.record(), engine.latestSequence()];
+  if (record?.heldAfter !== sequence) return;
+  const { family, line, state, settledVersion, encryptedAt } = record.note as ShippingProgress;
+  if (line === undefined || state === undefined || settledVersion !== engine.latestVersion()) return;
+  // The record itself takes the next sequence.
+  const parent = { line, state, isFromFile: true, base: { sequence: sequence + 1, until: undefined } };
+  port.save(sequence, { family, parent, encryptedAt } satisfies ShippingProgress);
 }

@@ -1,7 +1,7 @@
 /** Runs a restore in a directory that stays, or in a temporary one. */
 import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { hostname, tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { SingleNodeEngine } from '@htkv/engine';
 import { remove } from '@htkv/engine/internal';
 
@@ -20,7 +20,9 @@ const MEMORY_BUDGET = 32 * 1024 * 1024;
 
 export function restoreDirectory(options: RestoreOptions): Promise<RestoreReport> {
   const { dataDir, maxLogSize } = options;
-  return fillTarget(dataDir, (directory) => build(options, directory, maxLogSize));
+  return fillTarget(dataDir, (directory) =>
+    build(options, directory, maxLogSize, `${hostname()}:${resolve(dataDir)}`),
+  );
 }
 
 /** Calls `use` with the restored store, read-only and at its own time, and removes that afterwards. */
@@ -31,7 +33,7 @@ export async function withRestored<Result>(
   const scratch = await mkdtemp(join(tmpdir(), 'htkv-restore-'));
   try {
     const dataDir = join(scratch, 'store');
-    const report = await build(point, dataDir, undefined);
+    const report = await build(point, dataDir);
     const engine = await SingleNodeEngine.open({
       dataDir,
       readOnly: true,
@@ -48,10 +50,15 @@ export async function withRestored<Result>(
   }
 }
 
-function build(point: RestorePoint, dataDir: string, maxLogSize: number | undefined): Promise<RestoreReport> {
+function build(
+  point: RestorePoint,
+  dataDir: string,
+  maxLogSize?: number,
+  id?: string,
+): Promise<RestoreReport> {
   const fresh = (): { dataDir: string; memoryBudget: number } => {
     remove(dataDir);
     return { dataDir, memoryBudget: MEMORY_BUDGET, ...(maxLogSize !== undefined && { maxLogSize }) };
   };
-  return runRestore(point, { fresh });
+  return runRestore(point, { fresh, id });
 }

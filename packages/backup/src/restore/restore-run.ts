@@ -8,12 +8,13 @@ import { checkBoolean, checkSignal } from '../base/check-options.ts';
 import { backupFailure, isLoss, objectDamaged, objectMissing, shownTime } from '../base/failure.ts';
 import { hasBackup, type Branch, type Catalog, type Snapshot, type StoredLink } from '../bucket/catalog.ts';
 import { BUCKET_OPTION_NAMES, openBucket, type Bucket } from '../bucket/open-bucket.ts';
-import { CLOCK_SKEW_MS_MAX, leaseName, type State } from '../format/names.ts';
+import { CLOCK_SKEW_MS_MAX, type State } from '../format/names.ts';
 import { blocksOf, piecesOf, requireKeys, type Piece } from '../format/piece.ts';
-import { givenUpBy } from '../timelines/conflicts.ts';
+import { givenUpBy, withoutRedundant } from '../timelines/conflicts.ts';
 import { baseOf, pathTo, type RestorePath } from '../timelines/restore-path.ts';
 import { missingStart, rangesOf } from '../timelines/time-ranges.ts';
 import { chooseBranch, startOf } from './choose-branch.ts';
+import { Lease } from './lease.ts';
 import type { BackupSource } from './list-backups.ts';
 import { beginOwnHistory, readUsed, type Origin, type Used } from './own-history.ts';
 import { Replay } from './replay.ts';
@@ -47,6 +48,8 @@ export interface RestoreReport {
 export interface Site {
   /** Returns the configuration of a new, empty store, after removing that of an earlier attempt. */
   readonly fresh: () => StoreConfig;
+  /** Equal for restores into the same directory. */
+  readonly id?: string | undefined;
   readonly environment?: Environment | undefined;
 }
 
@@ -79,20 +82,16 @@ export async function runRestore(point: RestorePoint, site: Site): Promise<Resto
   // Each object that is read ahead adds a listener.
   setMaxListeners(0, stopped);
   bucket.attempt = (request) => withRetries(request, stopped, environment);
-  const lease = leaseName(now);
-  let leasing: Promise<void> | undefined;
+  const lease = new Lease(bucket, environment, site.id);
   try {
-    // Credentials that may only read get no lease. Such a restore fails if its time is pruned meanwhile.
-    if (hasBackup(await bucket.catalog())) {
-      leasing = bucket.put(lease, Uint8Array.of(1)).catch(() => undefined);
-      await untilAborted(leasing, signal);
-    }
+    const catalog = await bucket.catalog();
+    if (hasBackup(catalog)) await untilAborted(lease.acquire(catalog), signal);
     return await new Restore(bucket, site, { at, line, allowUnencrypted, signal, now }).run();
   } catch (error) {
     ended.abort();
     throw error;
   } finally {
-    const removal = Promise.resolve(leasing?.then(() => bucket.remove(lease)).catch(() => undefined));
+    const removal = lease.release();
     await untilAborted(removal, stopped).catch(() => {
       const timeIsUp = Promise.withResolvers<void>();
       return Promise.race([removal, timeIsUp.promise]).finally(
@@ -128,7 +127,7 @@ class Restore {
   async run(): Promise<RestoreReport> {
     const { at, line } = this.#goal;
     for (;;) {
-      const catalog = await this.#bucket.catalog();
+      const catalog = withoutRedundant(await this.#bucket.catalog(), line);
       const branch = chooseBranch(catalog, at, line, this.#bucket.location);
       const path = this.#choosePath(catalog, branch);
       const report = await this.#attempt(
@@ -199,7 +198,7 @@ class Restore {
         await replay.run(engine, stretch);
       }
       if (at === Infinity) await this.#catchUp(engine, branch, replay);
-      else requireReliableTime(replay, catalog.branches[catalog.branches.indexOf(branch) + 1], this.#goal);
+      else requireReliableTime(replay, catalog, branch, this.#goal);
       await beginOwnHistory(engine, { ...this.#originOf(catalog, branch, replay), used }, now);
       await requireWhole(engine, signal);
       const report = this.#report(engine, catalog, branch, replay.time);
@@ -313,12 +312,24 @@ export function clockWarnings(time: number, now: number): string[] {
   ];
 }
 
-/** A commit that is dated in the future, in this timeline or the next, may really have been made before `at`. */
-function requireReliableTime(replay: Replay, next: Branch | undefined, { at, line, now }: Goal): void {
+/** The next commit, in this timeline or the following one, may really precede `at` if its date is or was in the future. */
+function requireReliableTime(
+  replay: Replay,
+  { branches, misdated }: Catalog,
+  branch: Branch,
+  { at, line, now }: Goal,
+): void {
   const { time } = replay;
-  const nextTime = replay.nextTime ?? (line === undefined && next !== undefined ? startOf(next) : 0);
-  if (at <= time || at > now || nextTime <= now + CLOCK_SKEW_MS_MAX) return;
-  const message = `the state at ${shownTime(at)} is unknown, because the store's clock jumped from ${shownTime(time)} to ${shownTime(nextTime)}; restore one of these times`;
+  const successor = line === undefined ? branches[branches.indexOf(branch) + 1] : undefined;
+  const next = replay.nextTime === undefined ? successor : branch;
+  if (next === undefined || at <= time) return;
+  const nextTime = replay.nextTime ?? startOf(next);
+  const isFuture = at <= now && nextTime > now + CLOCK_SKEW_MS_MAX;
+  const wasFuture = misdated.some(
+    (dates) => dates.line === next.line && dates.from < nextTime && nextTime <= dates.to,
+  );
+  if (!isFuture && !wasFuture) return;
+  const message = `the state at ${shownTime(at)} is unknown, because the store's clock jumped; the nearest commits are dated ${shownTime(time)} and ${shownTime(nextTime)}: restore one of these times`;
   throw backupFailure('BACKUP_OUT_OF_RANGE', message, { restorableAt: time });
 }
 

@@ -42,7 +42,7 @@ export interface BackupStats {
   /** When it last found all writes to be in the bucket. */
   readonly lastSuccessAt: number | undefined;
   readonly failures: number;
-  /** Why shipping, a snapshot or pruning fails at present; or a conflict of timelines. */
+  /** The current problem: a failure, a conflict of timelines, or `BACKUP_INCOMPLETE` while new writes cannot be restored yet. */
   readonly failure:
     | { readonly code: string | undefined; readonly message: string; readonly at: number }
     | undefined;
@@ -71,6 +71,15 @@ const RETRY_MS_MAX = 30_000;
 const WARNING_PAUSE_MS = 60_000;
 const CLOSE_TIMEOUT_MS = 10_000;
 const CLOSE_RETRY_MS = 250;
+/** Once all writes are shipped, `close` abandons a request after this time, or a fifth of its timeout if that is more. */
+const STALL_MS_MIN = 2000;
+/** A backup that has protected no new write for this long reports a failure. */
+export const UNPROTECTED_MS_MAX = 1000;
+const UNPROTECTED = {
+  code: 'BACKUP_INCOMPLETE',
+  message:
+    'new writes are not protected yet, because the backup is waiting for its bucket or for the upload of a snapshot; keep the store running and its directory intact',
+};
 
 const running = new WeakSet<SingleNodeEngine>();
 
@@ -167,9 +176,12 @@ class RunningBackup implements ContinuousBackup {
   }
 
   stats(): BackupStats {
-    const { line, counts } = this.#shipper;
-    const failure = this.#failing.get('changes') ?? this.#failing.values().next().value;
+    const { line, counts, isUnsafe, sampledAt } = this.#shipper;
     const lagMs = this.#isCaughtUp ? 0 : Math.round(this.#monotonic - this.#waitingSince);
+    const failure =
+      this.#failing.get('changes') ??
+      this.#failing.values().next().value ??
+      (isUnsafe && lagMs >= UNPROTECTED_MS_MAX ? { ...UNPROTECTED, at: sampledAt } : undefined);
     return {
       isShipping: !this.#isStopped,
       line,
@@ -291,7 +303,7 @@ class RunningBackup implements ContinuousBackup {
           await new Promise<void>((resolve) => void whenever(CLOSE_RETRY_MS, resolve));
         }
       }
-      await this.#shipper.finish();
+      await Promise.race([this.#shipper.finish(), this.#untilStalled(Math.max(STALL_MS_MIN, timeoutMs / 5))]);
     };
     // What fails after the flush loses nothing.
     await Promise.race([finish().catch(() => undefined), timeIsUp.promise]);
@@ -299,6 +311,16 @@ class RunningBackup implements ContinuousBackup {
     const isLeft = failure !== undefined && !this.#isCaughtUp;
     this.#stop();
     if (isLeft) throw incomplete(failure as Error);
+  }
+
+  /** Resolves once one request has been pending for `limitMs`, or the backup has stopped. */
+  async #untilStalled(limitMs: number): Promise<void> {
+    const { bucket, port } = this.#setup;
+    for (let waitedMs = 0; waitedMs < limitMs && !this.#isStopped;) {
+      const request = bucket.oldestPending;
+      await new Promise<void>((resolve) => void port.environment.whenever(CLOSE_RETRY_MS, resolve));
+      waitedMs = request !== undefined && request === bucket.oldestPending ? waitedMs + CLOSE_RETRY_MS : 0;
+    }
   }
 
   #stop(): void {

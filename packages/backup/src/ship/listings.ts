@@ -21,10 +21,17 @@ export class Listings {
   /** When this run forked from a parent, by the monotonic clock. */
   forkedAt: number = -Infinity;
   readonly #context: ShipperContext;
+  readonly #startedAt: number;
   #reported = '';
 
   constructor(context: ShipperContext) {
     this.#context = context;
+    this.#startedAt = context.port.environment.monotonicTime();
+  }
+
+  /** Whether this run is still as young as a deployment that may be rolled back. */
+  get isStarting(): boolean {
+    return this.#context.port.environment.monotonicTime() - this.#startedAt < WATCH_MS;
   }
 
   get isWatchingParent(): boolean {

@@ -2,9 +2,10 @@
 import { statSync } from 'node:fs';
 import type { SingleNodeEngine } from '@htkv/engine';
 import type { ShippingPort } from '@htkv/engine/internal';
+import { BACKUP_KEYS } from '@htkv/store/internal';
 
 import { newToken, type State } from '../format/names.ts';
-import type { Retention, ShippingProgress } from '../format/progress.ts';
+import type { Parent, Retention, ShippingProgress } from '../format/progress.ts';
 import { progressAt } from './reconcile.ts';
 import { retentionAfter } from './retention.ts';
 
@@ -29,8 +30,14 @@ export class ProgressRecord {
     const record = port.record();
     const stored = record?.note as ShippingProgress | undefined;
     this.hasRun = stored !== undefined;
-    if (stored === undefined) this.progress = { family: newToken() };
-    else this.progress = record?.isOwn === true && !port.isReplica ? stored : inherited(stored);
+    if (record === undefined || stored === undefined) this.progress = { family: newToken() };
+    else if (record.isOwn && !port.isReplica) this.progress = stored;
+    else
+      this.progress = {
+        family: stored.family,
+        encryptedAt: stored.encryptedAt,
+        parent: parentIn(record, engine),
+      };
     const directory = statSync(port.dataDir, { bigint: true, throwIfNoEntry: false });
     this.directory = directory?.ino.toString();
     // JSON has no infinity.
@@ -63,9 +70,17 @@ export class ProgressRecord {
     this.isStale = true;
   }
 
+  /** Stores the progress, and holds only the history that is not shipped. */
+  release(): Promise<void> {
+    this.skipOwnWrites();
+    return this.save(this.position, this.progress.pending);
+  }
+
   /** Stores the progress, and holds the history after `heldAfter`. */
   async save(heldAfter: number, pending: ShippingProgress['pending']): Promise<void> {
-    this.progress = { ...this.progress, pending, retention: this.retention };
+    const isSettled = pending === undefined && !this.#engine.stats().hasValuesOutside;
+    const settledVersion = isSettled ? this.#engine.latestVersion() : undefined;
+    this.progress = { ...this.progress, pending, settledVersion, retention: this.retention };
     if (this.#port.isReplica) this.#port.hold(heldAfter);
     else {
       const sequence = this.#port.save(heldAfter, this.progress);
@@ -76,11 +91,20 @@ export class ProgressRecord {
   }
 }
 
-/** What remains true of the progress of another store, whose sequences mean nothing here. */
-function inherited({ family, line, parent, encryptedAt }: ShippingProgress): ShippingProgress {
-  return {
-    family,
-    encryptedAt,
-    parent: line === undefined ? parent && { ...parent, base: undefined } : undefined,
-  };
+/** The parent of a store that cannot continue its record: it has founded or left a cluster, or was filled from a snapshot. */
+function parentIn(
+  { note, isOwn, sequence, heldAfter }: NonNullable<ReturnType<ShippingPort['record']>>,
+  engine: SingleNodeEngine,
+): Parent | undefined {
+  const { line, state, pending, parent, markedAt } = note as ShippingProgress;
+  if (line !== undefined)
+    return isOwn && state !== undefined && pending === undefined
+      ? { line, state, base: { sequence: heldAfter, until: undefined } }
+      : undefined;
+  if (isOwn || parent?.base === undefined) return parent;
+  // The record is the first write after a restored replica has left its cluster. A copy of it has a lower sequence, or is not in the history.
+  const isFirstWrite =
+    sequence > parent.base.sequence &&
+    engine.system(BACKUP_KEYS.system).getEntry(BACKUP_KEYS.record)?.timestamp === markedAt;
+  return { ...parent, base: isFirstWrite ? { ...parent.base, sequence: sequence - 1 } : undefined };
 }

@@ -10,9 +10,10 @@ import type { Catalog } from '../bucket/catalog.ts';
 import { BUCKET_OPTION_NAMES, openBucket } from '../bucket/open-bucket.ts';
 import { chooseBranch } from '../restore/choose-branch.ts';
 import type { BackupSource } from '../restore/list-backups.ts';
-import { conflictingLines } from '../timelines/conflicts.ts';
+import { conflictingLines, withoutRedundant } from '../timelines/conflicts.ts';
 import {
   canRestoreLatest,
+  CRASHED_AFTER_MS,
   deletionOrder,
   expiredLines,
   isLeaseLive,
@@ -21,6 +22,7 @@ import {
 } from '../timelines/expiry.ts';
 import { dependenciesOf } from '../timelines/restore-path.ts';
 import { SnapshotChecks } from './snapshot-checks.ts';
+import { allowForStep } from './steady-clock.ts';
 
 export interface PruneOptions extends BackupSource {
   /** How far back times stay restorable. Default: seven days. */
@@ -35,7 +37,7 @@ export interface PruneReport {
   readonly lines: readonly string[];
   readonly objects: number;
   readonly bytes: number;
-  /** What deleting `line` does to the latest state. */
+  /** What deleting `line` does to the latest state, or which timelines were kept because the clock may have jumped. */
   readonly warnings: readonly string[];
 }
 
@@ -53,33 +55,42 @@ export async function pruneBackups(options: PruneOptions): Promise<PruneReport> 
     throw new ArgumentRangeError('line cannot be combined with keepMs');
   const bucket = await openBucket(options.from, options);
   try {
-    const catalog = await bucket.catalog();
+    const catalog = withoutRedundant(await bucket.catalog());
     const now = Math.min(Date.now(), bucket.time ?? Infinity);
     if (line === undefined) requireLatest(catalog, bucket.location);
     else requireUnneeded(catalog, line);
-    const lines = line === undefined ? expiredLines(catalog, now - keepMs, now) : [line];
+    const times = catalog.objects.map(({ to }) => to.time);
+    const keptFrom = bucket.time === undefined ? allowForStep(now - keepMs, times, now) : now - keepMs;
+    const lines = line === undefined ? expiredLines(catalog, keptFrom, now) : [line];
     const objects = lines.flatMap((each) => deletionOrder(catalog, each));
-    const leases = [...catalog.leases].flatMap(([name, time]) => (isLeaseLive(time, now) ? name : []));
+    const leases = [...catalog.leases.values()].filter((time) => isLeaseLive(time, now));
     if (leases.length > 0 && lines.length > 0)
       throw backupFailure(
         'BACKUP_IN_USE',
-        `a restore is running; try again later, or delete ${leases.join(' and ')} if that restore has crashed`,
+        `a restore is running; try again when it has finished. If it was killed, its lease expires at ${shownTime(Math.max(...leases) + CRASHED_AFTER_MS)}`,
       );
-    await new SnapshotChecks(bucket).requireWithout(
-      catalog,
-      lines,
-      line === undefined ? now - keepMs : Infinity,
-    );
+    await new SnapshotChecks(bucket).requireWithout(catalog, lines, line === undefined ? keptFrom : Infinity);
     if (dryRun !== true) for (const { name } of objects) await bucket.remove(name);
     return {
       lines,
       objects: objects.length,
       bytes: objects.reduce((sum, { bytes }) => sum + bytes, 0),
-      warnings: line === undefined ? [] : warningsFor(catalog, line),
+      warnings:
+        line === undefined
+          ? sparedWarnings(expiredLines(catalog, now - keepMs, now), lines)
+          : warningsFor(catalog, line),
     };
   } finally {
     bucket.close();
   }
+}
+
+function sparedWarnings(expired: readonly string[], deleted: readonly string[]): string[] {
+  const spared = expired.filter((line) => !deleted.includes(line));
+  if (spared.length === 0) return [];
+  return [
+    `These timelines are kept, because a pause in the backup cannot be distinguished from a jump of the system clock: ${spared.join(', ')}. If the clock is correct, delete them by name, or choose a shorter retention period.`,
+  ];
 }
 
 function warningsFor(catalog: Catalog, line: string): string[] {

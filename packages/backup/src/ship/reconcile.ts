@@ -18,6 +18,7 @@ import {
   parseLine,
   parseLink,
   parseState,
+  unchangedToken,
   type Link,
   type State,
 } from '../format/names.ts';
@@ -27,6 +28,8 @@ import { pathToFork } from '../timelines/restore-path.ts';
 
 export interface Writer {
   readonly progress: ShippingProgress;
+  /** The sequence of the recorded state, unless a snapshot is pending. */
+  readonly position: number;
   /** The id of the log, for a node of a cluster: any node may continue its timeline. */
   readonly logId: string | undefined;
   readonly directory: string | undefined;
@@ -132,7 +135,7 @@ function fork(catalog: Catalog, family: string, writer: Writer): Placement {
     family,
     line,
     directory,
-    parent: parent && { ...parent, base: undefined },
+    parent,
     links: links.map((link) => linkName({ ...link, line })),
   };
   const root = links[0]?.base?.root;
@@ -142,15 +145,29 @@ function fork(catalog: Catalog, family: string, writer: Writer): Placement {
 }
 
 /** Undefined if it is unknown, as for a store that was restored from a file. */
-function parentOf({ branches }: Catalog, { progress, logId }: Writer): Parent | undefined {
+function parentOf(
+  { branches }: Catalog,
+  { progress, position, logId, isTipLost }: Writer,
+): Parent | undefined {
   if (logId !== undefined) {
     const own = branches.findLast(({ line }) => parseLine(line).writer === writerOf(logId));
     return own === undefined ? progress.parent : { line: own.line, state: own.tip.id };
   }
   const { line, state, pending } = progress;
   const last = pending?.state ?? state;
-  const hasShipped = state !== undefined || branches.some((branch) => branch.line === line);
-  return line !== undefined && last !== undefined && hasShipped ? { line, state: last } : progress.parent;
+  const own = branches.filter((branch) => branch.line === line);
+  if (line === undefined || last === undefined || (state === undefined && own.length === 0))
+    return progress.parent;
+  const plain = { line, state: last };
+  const [branch, second] = own;
+  if (branch === undefined || second !== undefined || isTipLost === true) return plain;
+  if (
+    pending !== undefined &&
+    [branch.root, ...branch.steps.map(({ to }) => to)].some(({ id }) => id === last)
+  )
+    return { ...plain, base: { sequence: pending.sequence, until: undefined } };
+  if (state === undefined || pending?.isSnapshot === true) return plain;
+  return { line, state, pending: pending?.state, base: { sequence: position, until: undefined } };
 }
 
 /** The fork comes first. */
@@ -158,7 +175,7 @@ function linksFor(
   line: string,
   parent: Parent | undefined,
   catalog: Catalog,
-  { now, token, historyAfter }: Writer,
+  { progress, directory, now, token, historyAfter }: Writer,
 ): Link[] {
   const { branches, links } = catalog;
   const supersede = ({ line: other, tip }: Pick<Branch, 'line' | 'tip'>): Link => ({
@@ -167,20 +184,31 @@ function linksFor(
     other,
     state: tip,
   });
-  if (parent === undefined)
-    return [...new Set([...conflictsWith(line, branches, links), ...branches.slice(-1)])].map(supersede);
+  const replaceAll = (): Link[] =>
+    [...new Set([...conflictsWith(line, branches, links), ...branches.slice(-1)])].map(supersede);
+  if (parent === undefined) return replaceAll();
 
+  const { base, pending, isFromFile = false } = parent;
   const plain: Link = { kind: 'fork', line, other: parent.line, state: parseState(parent.state) };
-  const based = { ...plain, base: { until: parent.base?.until, root: nextState(ORIGIN, now, token) } };
+  const rivals = conflictsWith(line, branches, [...links, plain]);
+  const givenUp = [
+    ...(parent.listed ?? []).filter((tip) => rivals.some((rival) => rival.line === tip.line)),
+    ...(pending === undefined ? [] : [{ line: parent.line, state: pending }]),
+  ].map((tip) => ({ line: tip.line, tip: parseState(tip.state) }));
+  const replaced = (isFromFile ? rivals : givenUp).map(supersede);
+  // Going back on purpose is a change, even without a write.
+  const isRollback = replaced.length > 0 || base?.until !== undefined;
+  // An original whose timeline a snapshot of its volume has taken must not give way to that copy.
+  const isOriginal = progress.line !== undefined && progress.directory === directory;
+  const root = nextState(ORIGIN, now, isRollback || isOriginal ? token : unchangedToken(token));
+  const based = { ...plain, base: { until: base?.until, root } };
   const canStream =
-    parent.base !== undefined &&
-    parent.base.sequence >= historyAfter &&
+    base !== undefined &&
+    base.sequence >= historyAfter &&
+    // Replaying the parent would undo a reset of the store's clock.
+    (base.until ?? plain.state.time) <= now + CLOCK_SKEW_MS_MAX &&
     pathToFork(catalog, based) !== undefined;
-  const rivals = new Set(conflictsWith(line, branches, [...links, plain]).map((branch) => branch.line));
-  const replaced = (parent.listed ?? [])
-    .filter((tip) => rivals.has(tip.line))
-    .map((tip) => supersede({ line: tip.line, tip: parseState(tip.state) }));
-  return [canStream ? based : plain, ...replaced];
+  return isFromFile && !canStream ? replaceAll() : [canStream ? based : plain, ...replaced];
 }
 
 function writerOf(logId: string): string {

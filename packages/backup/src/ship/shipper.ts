@@ -22,11 +22,22 @@ import { backupFailure, isLoss, objectMissing } from '../base/failure.ts';
 import { TimeSlices } from '../base/time-slices.ts';
 import type { Branch, Catalog } from '../bucket/catalog.ts';
 import { CommitWriter } from '../format/commits.ts';
-import { changesName, newToken, nextState, parseState, type Span, type State } from '../format/names.ts';
+import {
+  changesName,
+  isUnchanged,
+  newToken,
+  nextState,
+  parseState,
+  unchangedToken,
+  type Span,
+  type State,
+} from '../format/names.ts';
 import { hasWritingKey, PieceWriter, type PieceHeader } from '../format/piece.ts';
 import type { ShippingProgress } from '../format/progress.ts';
+import { withoutRedundant } from '../timelines/conflicts.ts';
 import { abandonUploads, leftoversOf, NO_LEFTOVERS } from './abandoned-uploads.ts';
 import { ChangePacker, type PackerContext } from './change-packer.ts';
+import { ClockWatch } from './clock-watch.ts';
 import { CommitTimes } from './commit-times.ts';
 import { checkDroppedKey, isBaseReadable, requireCurrentKey, requireKey } from './current-key.ts';
 import { Listings } from './listings.ts';
@@ -79,6 +90,7 @@ export class Shipper {
   readonly #record: ProgressRecord;
   readonly #listings: Listings;
   readonly #upkeep: Upkeep;
+  readonly #clock: ClockWatch;
   #state: Unlisted | NeedsSnapshot | Streaming = { kind: 'unlisted', wasStreaming: false };
   #isStopped = false;
   /** The snapshot of the moment of the start, until the first round. */
@@ -104,6 +116,7 @@ export class Shipper {
       onSystemWrite: (write) => this.#watchTier(write),
     };
     this.#record = new ProgressRecord(engine, port, keepMs);
+    this.#clock = new ClockWatch(context);
     this.#listings = new Listings(context);
     this.#upkeep = new Upkeep(context, this.#record, this.#settleMs);
   }
@@ -143,6 +156,7 @@ export class Shipper {
     const [before, sequence] = [port.now(), engine.latestSequence()];
     this.sampledAt = port.now();
     this.#times.note(before, sequence, this.sampledAt);
+    this.#clock.sample(this.sampledAt);
   }
 
   /** From now on nothing is written to the store, so another backup of it may begin. */
@@ -165,14 +179,21 @@ export class Shipper {
       const begunAt = port.now();
       const target = await port.sync();
       this.sampleClock();
+      if (this.#state.kind !== 'unlisted') this.#clock.noteTip(this.#state.line, this.#state.head.time);
       if (this.#state.kind === 'unlisted' || this.#listings.isIdleDue) await this.#list();
       else if (this.#listings.isWatchDue) await this.#list({ willShip: false });
       if (this.#state.kind === 'streaming' && this.#first !== undefined) await this.#beginSnapshot();
       const state = await this.#shipUpTo(target);
-      if (state.isOvertaken === true) await this.#shipChanges(state, this.#record.position, begunAt);
+      // A process that only opens an old directory must not cause a conflict.
+      const isQuiet = state.isOvertaken === true && this.#listings.isStarting && !this.isUnsafe;
+      if (state.isOvertaken === true && !isQuiet)
+        await this.#shipChanges(state, this.#record.position, begunAt);
       const isDue = this.#schedule.isDue(port.now()) || this.#record.progress.state === undefined;
       const mayBegin = isAwaited || port.environment.monotonicTime() >= (this.#snapshotRetryAt ?? 0);
-      if (isDue && mayBegin && this.#background === undefined) await this.#beginSnapshot();
+      if (isDue && mayBegin && !isQuiet && this.#background === undefined) await this.#beginSnapshot();
+      this.#clock.noteTip(state.line, state.head.time);
+      await this.#clock.upload();
+      await this.#shareFamily();
     } catch (error) {
       this.#state = { kind: 'unlisted', wasStreaming: this.#hasStreamed };
       this.#dropFirst();
@@ -237,7 +258,8 @@ export class Shipper {
     }
     if (this.#listings.isOlder(this.#settleMs / 2)) await this.#list();
     if (this.#state !== state) return true;
-    const to = repeated ?? nextState(from, hasMore ? latest : Math.max(latest, time ?? 0));
+    const token = isUnchanged(from) && this.#packing.pieces.bytes === 0 ? unchangedToken() : newToken();
+    const to = repeated ?? nextState(from, hasMore ? latest : Math.max(latest, time ?? 0), token);
     const name = changesName({ line, from, to });
     const [bytes] = await Promise.all([
       this.#packing.pieces.finish({
@@ -288,14 +310,20 @@ export class Shipper {
     const first = this.#first;
     this.#first = undefined;
     if (first !== undefined) return first;
-    const { family, encryptedAt } = this.#record.progress;
-    const note = { family, encryptedAt };
-    // By this a restore of the cluster is known as its descendant.
-    if (seat !== undefined && JSON.stringify(port.record()?.note) !== JSON.stringify(note))
-      await seat.store.system(BACKUP_KEYS.system).put(BACKUP_KEYS.record, JSON.stringify({ note }));
+    await this.#shareFamily();
     this.#requireRunning();
     if (this.#state.kind === 'needsSnapshot') port.hold(engine.latestSequence());
     return (seat ?? engine).takeSnapshot();
+  }
+
+  /** Stores the family in a cluster, so that a restored one recognises this backup. The parent stays until the timeline has a state. */
+  async #shareFamily(): Promise<void> {
+    const { port, seat } = this.#context;
+    const { family, encryptedAt, parent } = this.#record.progress;
+    if (seat === undefined || parent !== undefined) return;
+    const note = { family, encryptedAt };
+    if (JSON.stringify(port.record()?.note) !== JSON.stringify(note))
+      await seat.store.system(BACKUP_KEYS.system).put(BACKUP_KEYS.record, JSON.stringify({ note }));
   }
 
   #dropFirst(): void {
@@ -384,7 +412,7 @@ export class Shipper {
   async #releaseHistory(): Promise<void> {
     if (!this.#record.isStale || this.#state.kind !== 'streaming') return;
     this.#requireRunning();
-    await this.#record.save(this.#record.position, this.#record.progress.pending);
+    await this.#record.release();
   }
 
   #requireRunning(): void {
@@ -397,14 +425,17 @@ export class Shipper {
     const { port, bucket, onResult, onNotice } = this.#context;
     const begun = { at: port.now(), monotonic: port.environment.monotonicTime() };
     const [hasUpkeep, uploading] = [this.#upkeep.running !== undefined, this.#background?.state.id];
-    const catalog = await bucket.catalog();
+    const catalog = withoutRedundant(await bucket.catalog(), this.line, this.#record.progress.parent?.line);
     let placement = reconcile(catalog, this.#writer, bucket.location);
     const before = this.#state;
     if (before.kind === 'unlisted' || before.line !== placement.line || before.head.id !== placement.head.id)
       placement = await this.#moveTo(placement, catalog);
     const { line, branch } = placement;
     this.#listings.last = begun;
-    this.#leftovers = uploading === undefined ? leftoversOf(catalog, line, begun.at) : NO_LEFTOVERS;
+    this.#leftovers =
+      uploading === undefined
+        ? leftoversOf(catalog, line, Math.min(begun.at, this.#upkeep.trustedTime))
+        : NO_LEFTOVERS;
     const isOvertaken = this.#listings.reportConflicts(catalog, placement, willShip);
     if (this.#state.kind === 'streaming') this.#state.isOvertaken = isOvertaken;
     onResult('tier', this.#tierObjection());
@@ -424,9 +455,10 @@ export class Shipper {
 
   get #writer(): Writer {
     const { engine, port, seat } = this.#context;
-    const { progress, directory } = this.#record;
+    const { progress, position, directory } = this.#record;
     return {
       progress,
+      position,
       directory,
       logId: seat?.logId,
       now: port.now(),
@@ -458,6 +490,7 @@ export class Shipper {
       tip === undefined &&
       !(await isBaseReadable(bucket, catalog, linksOf(placement.progress)[0]));
     this.#enter(placement, tip);
+    this.#clock.noteListing(catalog, placement.line);
     if (hasUnreadableBase) this.#schedule.requireFirst(AT_ONCE);
     return placement;
   }

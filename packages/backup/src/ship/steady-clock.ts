@@ -1,7 +1,7 @@
 /** A clock for pruning, which follows a forward step of the system clock only after a delay. Pure. */
 
 /** Smaller steps are ordinary drift. */
-const STEP_MS_MIN = 1000;
+export const STEP_MS_MIN = 1000;
 
 export class SteadyClock {
   readonly #delayMs: number;

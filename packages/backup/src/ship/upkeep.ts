@@ -37,6 +37,12 @@ export class Upkeep {
       this.#clock.read(port.environment.systemTime() - behindMs, port.environment.monotonicTime());
   }
 
+  /** The provider's time, or else the system's without recent forward steps. */
+  get trustedTime(): number {
+    const { port, bucket } = this.#context;
+    return bucket.time ?? this.#clock.read(port.environment.systemTime(), port.environment.monotonicTime());
+  }
+
   /** `uploading` is the id of the state whose snapshot was being uploaded when the listing began, at `listedAt`. */
   startIfDue(
     catalog: Catalog,
@@ -46,7 +52,7 @@ export class Upkeep {
   ): void {
     const { port, bucket, keepMs, prune } = this.#context;
     const systemTime = port.environment.systemTime();
-    const trustedTime = bucket.time ?? this.#clock.read(systemTime, port.environment.monotonicTime());
+    const { trustedTime } = this;
     const now = Math.min(port.now(), trustedTime);
     const staleLeases = [...catalog.leases].flatMap(([name, time]) =>
       isLeaseLive(time, systemTime) || isLeaseLive(time, trustedTime) ? [] : name,

@@ -9,11 +9,13 @@ import {
   checkBackupOptions,
   closeTimeoutOf,
   incomplete,
+  reporterOf,
   type ContinuousBackup,
   type ContinuousBackupOptions,
 } from '../ship/continuous-backup.ts';
 import { flushWithin } from '../ship/flush-within.ts';
 import { startRelay } from '../ship/relayed-backup.ts';
+import { awaitFirstUpload } from './first-upload.ts';
 import { shipAtExit } from './ship-at-exit.ts';
 
 /** Other bundles and versions of this package use it too. If its shape changes, change the name of the symbol. */
@@ -43,7 +45,7 @@ export async function joinBackup(
   const target = [bucket.id ?? options.to, hash('sha256', bucket.keys[0] ?? '')];
   while (all.get(store)?.closing !== undefined) await all.get(store)?.closing?.catch(() => undefined);
   const start = (): Promise<ContinuousBackup> =>
-    startRelay(backupPortOf(store)!, options).catch((error: unknown) => {
+    startAndReport(store, options).catch((error: unknown) => {
       all.delete(store);
       throw error;
     });
@@ -70,4 +72,11 @@ export async function joinBackup(
     }
     if (failure !== undefined) throw incomplete(failure);
   };
+}
+
+async function startAndReport(store: KvStore, options: ContinuousBackupOptions): Promise<ContinuousBackup> {
+  const backup = await startRelay(backupPortOf(store)!, options);
+  const unprotected = await awaitFirstUpload(backup);
+  if (unprotected !== undefined) reporterOf(options.onFailure, nodeEnvironment())(unprotected);
+  return backup;
 }

@@ -1,6 +1,6 @@
 /** Which timelines have commits that a later one neither contains nor has replaced on purpose. Pure. */
 import type { Branch, Catalog } from '../bucket/catalog.ts';
-import { beginOf, parseLine, type Link } from '../format/names.ts';
+import { beginOf, isUnchanged, parseLine, type Link } from '../format/names.ts';
 
 export type BranchEnd = Pick<Branch, 'line' | 'tip' | 'isAbandoned'>;
 
@@ -38,11 +38,39 @@ export function conflictingLines(
   { branches, links }: Pick<Catalog, 'branches'> & { readonly links: readonly Link[] },
   own?: BranchEnd,
 ): string[] {
-  const ends = own === undefined ? branches : [...branches.filter(({ line }) => line !== own.line), own];
-  const last = ends.toSorted((one, other) => beginOf(one.line) - beginOf(other.line)).at(-1);
+  const known = own === undefined ? branches : [...branches.filter(({ line }) => line !== own.line), own];
+  const sorted = known.toSorted((one, other) => beginOf(one.line) - beginOf(other.line));
+  const ends = withoutRedundant({ branches: sorted, links }, own?.line).branches;
+  const last = ends.at(-1);
   if (last === undefined) return [];
   const all = [...conflictsWith(last.line, ends, links), ...ends.filter(({ line }) => line === last.line)];
   return all.length === 1 ? [] : [...new Set(all.map(({ line }) => line))].sort();
+}
+
+/**
+ * Leaves out the timelines, other than `kept`, that conflict although they have no commit of their own, such as that of a failed
+ * rollout. Their parents have all of their writes.
+ */
+export function withoutRedundant<
+  Listing extends { readonly branches: readonly BranchEnd[]; readonly links: readonly Link[] },
+>(listing: Listing, ...kept: (string | undefined)[]): Listing {
+  const { links } = listing;
+  const forks = new Map(links.filter(({ kind }) => kind === 'fork').map((link) => [link.line, link]));
+  const needed = new Set(kept);
+  let { branches } = listing;
+  for (const end of branches.toReversed()) {
+    const fork = forks.get(end.line);
+    const isRedundant =
+      isUnchanged(end.tip) &&
+      !needed.has(end.line) &&
+      fork?.base !== undefined &&
+      branches.every((other) => other === end || other.line !== end.line) &&
+      branches.some(({ line, tip }) => line === fork.other && tip.index >= fork.state.index) &&
+      conflictsWith(end.line, branches, links).length > 0;
+    if (isRedundant) branches = branches.filter((other) => other !== end);
+    else needed.add(fork?.other);
+  }
+  return { ...listing, branches };
 }
 
 /** Where the links end, because an ancestor was deleted or was written by 0.4.0, only its name is left to decide by. */

@@ -1,14 +1,14 @@
 /** Which whole timelines may be deleted, and in which order. Pure. */
 import type { Catalog } from '../bucket/catalog.ts';
-import { beginOf } from '../format/names.ts';
+import { beginOf, misdatedName } from '../format/names.ts';
 import { conflictingLines } from './conflicts.ts';
 import { dependenciesOf, intactPathTo } from './restore-path.ts';
 
 export const KEEP_MS: number = 7 * 86_400_000;
-/** A restore, or a first snapshot, that has not finished by then has crashed. */
+/** A lease of this age has expired, and so has an unfinished first snapshot. */
 export const CRASHED_AFTER_MS = 86_400_000;
 
-/** The timelines that no time since `keptFrom` needs, oldest first. None during a conflict, or if the latest state is damaged. */
+/** The timelines that no time since `keptFrom` needs, in the order of deletion. None during a conflict, or if the latest state is damaged. */
 export function expiredLines(catalog: Catalog, keptFrom: number, now: number): string[] {
   const { branches, objects, links } = catalog;
   if (conflictingLines(catalog).length > 0 || (branches.length > 0 && !canRestoreLatest(catalog))) return [];
@@ -26,9 +26,15 @@ export function expiredLines(catalog: Catalog, keptFrom: number, now: number): s
   const needed = new Set([
     ...[...kept, ...unfinished].map(({ line }) => line),
     ...dependenciesOf(catalog, kept, keptFrom).keys(),
-    ...unfinished.flatMap((each) => ('other' in each ? each.other : [])),
   ]);
-  return linesOf(catalog).filter((line) => !needed.has(line));
+  // A redundant timeline has no branch here. It would conflict again if it outlived its parent.
+  for (const { line, other } of links.toReversed())
+    if (needed.has(line) && !finished.has(line)) needed.add(other);
+  const expired = linesOf(catalog).filter((line) => !needed.has(line));
+  return [
+    ...expired.filter((line) => !finished.has(line)).toReversed(),
+    ...expired.filter((line) => finished.has(line)),
+  ];
 }
 
 /** Also those that have nothing to restore. Oldest first. */
@@ -47,17 +53,21 @@ export function canRestoreLatest(catalog: Catalog): boolean {
 
 /** The objects of a timeline. Its tip and its links come last, so that an interrupted deletion causes no conflict. */
 export function deletionOrder(
-  { objects, abandoned, links }: Catalog,
+  { objects, abandoned, misdated, links }: Catalog,
   line: string,
 ): { readonly name: string; readonly bytes: number }[] {
   const own = objects
     .filter((object) => object.line === line)
     .sort((one, other) => one.to.index - other.to.index || other.part - one.part);
-  const records = [...Array.from(abandoned, ([name, span]) => ({ ...span, name, bytes: 0 })), ...links];
+  const records = [
+    ...Array.from(abandoned, ([name, span]) => ({ ...span, name, bytes: 0 })),
+    ...misdated.map((dates) => ({ ...dates, name: misdatedName(dates), bytes: 0 })),
+    ...links,
+  ];
   return [...own, ...records.filter((record) => record.line === line)];
 }
 
-/** Whether the lease of a restore that began at `time` still counts. */
+/** Whether a lease with the date `time` still counts. */
 export function isLeaseLive(time: number, now: number): boolean {
   return Math.abs(now - time) < CRASHED_AFTER_MS;
 }

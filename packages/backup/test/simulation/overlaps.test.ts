@@ -10,10 +10,10 @@ test('a restore gets its time although that leaves keepMs meanwhile', async () =
   await using days = new Days();
   const { from } = days;
   const store = await days.start(HOUR_MS);
-  const at = days.now;
+  const [at, machine] = [days.now, new SimulatedMachine(days)];
   const writeForHours = async (): Promise<void> => {
     for (let hour = 0; hour < 10; hour += 1) {
-      await days.pass(HOUR_MS);
+      await machine.runFor(HOUR_MS);
       await days.write(store);
     }
   };
@@ -22,7 +22,7 @@ test('a restore gets its time although that leaves keepMs meanwhile', async () =
     await writeForHours();
     return read(...request);
   });
-  const { config, environment } = new SimulatedMachine(days);
+  const { config, environment } = machine;
   expect(await runRestore({ from, at }, { fresh: () => config, environment })).toMatchObject({ entries: 1 });
   await writeForHours();
   await expect(verifyBackup({ from, at })).rejects.toMatchObject({ code: 'BACKUP_OUT_OF_RANGE' });

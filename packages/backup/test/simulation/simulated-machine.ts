@@ -9,11 +9,12 @@ export interface Surroundings {
   readonly objects: Map<string, Uint8Array>;
   /** Uploads that have failed for their callers, and are still on their way. */
   readonly late: (readonly [name: string, bytes: Uint8Array])[];
-  readonly now: number;
+  now: number;
 }
 
 /** Few, so that merging and pruning happen between the pages of a listing. */
 const NAMES_PER_PAGE = 25;
+const STEP_MS = 120_000;
 const CONFIG: StoreConfig = {
   dataDir: '/store',
   memoryBudget: 2 ** 20,
@@ -83,6 +84,15 @@ export class SimulatedMachine implements ObjectStore {
   runTimers(): void {
     for (const timer of [...this.#timers].filter(({ due }) => due <= this.#world.now))
       if (!this.isDead && this.#timers.delete(timer)) timer.task();
+  }
+
+  /** Moves the time in steps, so that a restore on this machine renews its lease. */
+  async runFor(milliseconds: number): Promise<void> {
+    for (let left = milliseconds; left > 0; left -= STEP_MS) {
+      this.#world.now += Math.min(left, STEP_MS);
+      this.runTimers();
+      for (let turn = 0; turn < 2; turn += 1) await new Promise((resolve) => setImmediate(resolve));
+    }
   }
 
   /** What a snapshot of the volume has now. */

@@ -54,6 +54,8 @@ export class World implements Surroundings {
   #mayHaveForked = false;
   /** The conflicts that were reported, while an overlap is expected to cause one. */
   #conflicts: Error[] | undefined;
+  /** The machine of a restore during which time passes. */
+  #restoring: SimulatedMachine | undefined;
   readonly #prune: boolean;
 
   constructor(seed: string) {
@@ -81,6 +83,7 @@ export class World implements Surroundings {
       [2, 'lose the machine', (store) => this.#loseMachine(store)],
       [4, 'deploy', (store) => this.#deploy(store)],
       [2, 'overlap', (store) => this.#overlap(store)],
+      [2, 'failed rollout', (store) => this.#failRollout(store)],
       [1, 'clock step', (store) => this.#stepClock(store)],
       [3, 'listing', (store) => this.#misList(store)],
       [10, 'restore', () => this.#checkSomeTime()],
@@ -116,7 +119,8 @@ export class World implements Surroundings {
       const [name, bytes] = this.late.shift()!;
       if (!this.objects.has(name)) this.objects.set(name, bytes);
     }
-    this.now += milliseconds;
+    if (this.#restoring === undefined) this.now += milliseconds;
+    else await this.#restoring.runFor(milliseconds);
     for (const { machine } of this.#stores) machine.runTimers();
     for (let turn = this.random.below(6); turn > 0; turn -= 1)
       await new Promise((resolve) => setImmediate(resolve));
@@ -262,13 +266,9 @@ export class World implements Surroundings {
       assert.equal(this.#model.headOf(next.engine), store.promise!.commit);
       store = next;
       store.machine.refusesParts = this.random.chance(0.6);
-      const restoredAt = store.engine.latestSequence();
       await this.#write(store, this.random.below(3));
-      const hasShipped = await this.#flush(store);
-      // No history is held before the backup starts.
-      const isCompacted = !hasShipped && store.engine.commitLog.oldestSequence > restoredAt + 1;
-      if (skips('deploys without a snapshot', isCompacted)) await this.#flushSurely(store);
-      else assert.ok(hasShipped, 'a restored store needs no snapshot to ship');
+      if (this.random.chance(0.3)) await store.engine.runCompactionNow();
+      assert.ok(await this.#flush(store), 'a restored store needs no snapshot to ship');
       await this.#busy(store, this.random.below(4), this.random.pick([1000, this.#keepMs]));
     }
   }
@@ -288,6 +288,19 @@ export class World implements Surroundings {
     this.#conflicts = undefined;
     const { line, commit } = this.random.pick([old, next]).promise!;
     await this.#flushSurely(await this.#successor({ line }));
+    assert.equal(await this.#restore({}), commit);
+  }
+
+  /** A successor starts, writes nothing and is lost, while the old store continues. That needs no operator. */
+  async #failRollout(old: Store): Promise<void> {
+    if (skips('failed rollouts', this.#mayHaveForked)) return;
+    await this.#flushSurely(old);
+    const next = await this.#successor({});
+    next.machine.refusesParts = this.random.chance(0.5);
+    assert.ok(await this.#flush(next));
+    await this.#retire(next);
+    await this.#write(old, 1);
+    const { commit } = await this.#flushSurely(old);
     assert.equal(await this.#restore({}), commit);
   }
 
@@ -313,6 +326,10 @@ export class World implements Surroundings {
     store.promise = undefined;
     await this.#flushSurely(store);
     assert.equal(await this.#restore({}), commit);
+    const yearsLater = Object.assign(new SimulatedMachine(this), { clockStepMs: 1000 * 24 * HOUR_MS });
+    await assert.rejects(this.#restore({ line, at: this.now - 1 }, yearsLater), {
+      code: 'BACKUP_OUT_OF_RANGE',
+    });
     for (let check = 0; check < 3; check += 1) await this.#checkSomeTime();
   }
 
@@ -425,6 +442,7 @@ export class World implements Surroundings {
     const time = this.#someTime(promise);
     if (skips('restores during upkeep', time === undefined || this.#mayHaveForked)) return;
     const machine = new SimulatedMachine(this);
+    this.#restoring = machine;
     let reads = this.random.below(6);
     let writing: Promise<void> | undefined;
     machine.onRequest = async (name) => {
@@ -433,7 +451,7 @@ export class World implements Surroundings {
     };
     assert.equal((await this.#restore({ line: promise.line, at: time!.at }, machine)).id, time!.commit.id);
     // The restore does not wait for an object that it has read ahead and does not need.
-    machine.onRequest = undefined;
+    [machine.onRequest, this.#restoring] = [undefined, undefined];
     if (!skips('overlaps with upkeep', writing === undefined)) await writing;
   }
 

@@ -239,9 +239,13 @@ test('list shows a dependency, and prune deletes an expired timeline once nothin
   expect((await backups('list')).stderr).toContain(`${line}: current, forked from ${parent}`);
   expect((await backups(`prune --dry-run --line ${line}`)).stderr).toContain('is the current timeline');
   expect(await backups('prune -y', { BACKUP_KEEP: 'never' })).toMatchObject({ code: 0, stdout: '' });
-  for (const words of ['prune', 'prune -y --keep 7', `prune -y --keep 7d --line ${parent}`])
+  expect(await backups('prune -y')).toMatchObject({
+    stdout: '',
+    stderr: expect.stringContaining('jump of the system clock'),
+  });
+  for (const words of ['prune --keep 0s', 'prune -y --keep 7', `prune -y --keep 7d --line ${parent}`])
     expect((await backups(words)).code).not.toBe(0);
-  for (const words of ['prune --dry-run', 'prune -y'])
+  for (const words of ['prune --dry-run --keep 0s', 'prune -y --keep 0s'])
     expect(await backups(words)).toMatchObject({ code: 0, stdout: `${parent}\n` });
   expect((await backups('list')).stderr).toMatch(/^1 line, 0 gaps, [^\n]+\n$/);
 });

@@ -53,13 +53,16 @@ export async function startShipping(
 ): Promise<ContinuousBackup | undefined> {
   if (backup === undefined) return undefined;
   const { continuousBackup } = await import('@htkv/backup');
+  const { awaitFirstUpload } = await import('@htkv/backup/internal');
   const { url: to, s3, intervalMs, keepMs, prune } = backup;
   // The server's log has all other failures, from `stats()`.
   const onFailure = (error: Error): void => {
     const code = errorCode(error);
     if (NOTICES.has(code ?? '')) warn(`${error.message} (${code})`);
   };
-  return continuousBackup(store, { to, s3, intervalMs, keepMs, prune, masterKey, onFailure });
+  const running = await continuousBackup(store, { to, s3, intervalMs, keepMs, prune, masterKey, onFailure });
+  await awaitFirstUpload(running);
+  return running;
 }
 
 async function requireNoBackup(dataDir: string, { url: from, s3 }: BackupSettings): Promise<void> {

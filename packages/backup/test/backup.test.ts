@@ -186,7 +186,7 @@ test('an unrelated store, shards, views and a second backup are refused', async 
   const shard = trial.open();
   await using sharded = await ShardedStore.open([shard, trial.open()]);
   for (const store of [sharded, shard])
-    await expect(trial.start(store)).rejects.toThrow('does not cover shards');
+    await expect(trial.start(store)).rejects.toThrow('does not support shards');
   for (const store of [prefixed(engine, 'a/'), trial.open({ follower: true })])
     await expect(trial.start(store)).rejects.toMatchObject({ code: 'BACKUP_UNSUPPORTED' });
   const dataDir = freshDirectory();
@@ -194,7 +194,7 @@ test('an unrelated store, shards, views and a second backup are refused', async 
     'outside',
   );
   for (const to of ['', 'https://example.com/shop', 's3://me:secret@bucket/shop'])
-    await expect(trial.start(trial.open(), { to })).rejects.toThrow(/^expected s3:/);
+    await expect(trial.start(trial.open(), { to })).rejects.toThrow(/^the location must be s3:/);
 });
 
 test('a store and its copy that run side by side are both kept, and a restore asks which', async () => {

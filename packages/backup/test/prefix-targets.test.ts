@@ -137,7 +137,7 @@ test.each<[string, Target, Target]>([
   await tiered.tier.migrate(0);
   await shop.backUp();
   await target.clear();
-  await expect(shop.restoreInto(target)).rejects.toThrow('give its bucket');
+  await expect(shop.restoreInto(target)).rejects.toThrow('pass its bucket');
   expect(await shop.restoreInto(target, { tier })).toEqual(orders);
 });
 

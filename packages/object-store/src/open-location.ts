@@ -34,7 +34,7 @@ export async function openLocation(
 ): Promise<ObjectStore> {
   const text = location instanceof URL ? location.href : location;
   if (typeof text === 'string' && /^s3:\/\//i.test(text)) return openS3(s3OptionsOf(text, s3), timeouts);
-  if (s3 !== undefined) throw new ArgumentRangeError('expected the option s3 only with a URL s3://');
+  if (s3 !== undefined) throw new ArgumentRangeError('the option s3 requires an s3:// location');
   if (hasMembers<ObjectStore>(text, 'put', 'read', 'remove') && typeof text.list === 'function') return text;
   // One letter before a colon is a drive of Windows. Any other scheme may come with a password, so it is not shown.
   if (
@@ -43,13 +43,13 @@ export async function openLocation(
     text.includes('\0') ||
     /^(?!file:)[a-z][\w+.-]+:/i.test(text)
   )
-    throw new ArgumentTypeError('expected s3://bucket/prefix, a directory, or an ObjectStore with list');
+    throw new ArgumentTypeError(
+      'the location must be s3://bucket/prefix, a directory, or an ObjectStore with a list method',
+    );
   const directory = /^file:/i.test(text) ? fileURLToPath(text) : resolve(text);
   // Beside other files the store would no longer open.
   if (dataDir !== undefined && `${directory}${sep}`.startsWith(`${resolve(dataDir)}${sep}`))
-    throw new ArgumentRangeError(
-      `expected the directory of a backup to be outside of the store in ${dataDir}`,
-    );
+    throw new ArgumentRangeError(`the backup directory must be outside the data directory ${dataDir}`);
   try {
     if (dataDir !== undefined) makeDirectory(directory);
   } catch (cause) {
@@ -64,7 +64,7 @@ function s3OptionsOf(url: string, settings: BucketSettings = {}): S3Options {
   checkKnownOptions(settings, SETTING_NAMES, 's3');
   const [, bucket, path = ''] = /^s3:\/\/([\w.-]+)(?:\/+([^?#]*?)\/*)?$/i.exec(url) ?? [];
   if (bucket === undefined)
-    throw new ArgumentRangeError('expected s3://bucket/prefix, without credentials or a query');
+    throw new ArgumentRangeError('the location must be s3://bucket/prefix, without credentials or a query');
   const given = Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));
   const location = { ...given, bucket, prefix: path === '' ? '' : `${path}/` };
   if (settings.credentials !== undefined)
@@ -73,7 +73,7 @@ function s3OptionsOf(url: string, settings: BucketSettings = {}): S3Options {
     {
       env: { ...process.env, S3_BUCKET: bucket },
       wrong: (name, expected, text) =>
-        new ArgumentRangeError(`expected ${name} to be ${expected}, got ${shown(text)}`),
+        new ArgumentRangeError(`${name} must be ${expected}, received ${shown(text)}`),
     },
     ACCESS_VARIABLES,
   );

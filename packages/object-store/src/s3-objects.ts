@@ -131,7 +131,7 @@ class S3Objects implements PagedObjectStore {
           const { headers } = result.response as { headers: Record<string, string | undefined> };
           // The client would take the page of a proxy for an empty listing.
           if (headers['content-type']?.includes('html') === true || headers['content-length'] === '0')
-            throw new Error('the response is no listing');
+            throw new Error('the response is not a listing');
           time = Date.parse(headers['date'] ?? '') || undefined;
           return result;
         },

@@ -10,7 +10,7 @@ export interface S3Credentials {
 }
 
 export interface S3Options {
-  /** The URL of the object store. That of AWS in `region` unless given. */
+  /** The URL of the object store. Default: the AWS endpoint for `region`. */
   readonly endpoint?: string | undefined;
   readonly region: string;
   readonly bucket: string;
@@ -19,13 +19,15 @@ export interface S3Options {
    * a role. With any other value, nothing is searched.
    */
   readonly credentials: S3Credentials | (() => Promise<S3Credentials>) | 'default-chain';
-  /** What all names in the bucket begin with. No two stores may have the same. */
+  /** The prefix of all object names. Each store needs its own. */
   readonly prefix?: string | undefined;
   /** Whether the bucket is named in the path or in the host name. `'path'` if `endpoint` is given, else `'virtual-host'`. */
   readonly addressing?: 'path' | 'virtual-host' | undefined;
   /** False for servers that refuse `If-None-Match` in uploads. */
   readonly conditionalWrites?: boolean | undefined;
-  /** The server-side encryption that uploads request. The bucket's default unless given, or `'aws:kms'` with `kmsKeyId`. */
+  /**
+   * Server-side encryption for uploads. Default: `'aws:kms'` with `kmsKeyId`, otherwise the bucket's setting.
+   */
   readonly encryption?: 'AES256' | 'aws:kms' | 'aws:kms:dsse' | undefined;
   /** The id, alias or ARN of the KMS key that encrypts the objects. */
   readonly kmsKeyId?: string | undefined;
@@ -52,12 +54,12 @@ export function checkS3Options(options: S3Options): void {
     const value = options[name];
     if (value === undefined && (name === 'endpoint' || name === 'kmsKeyId')) continue;
     if (typeof value !== 'string' || value === '') {
-      throw new ArgumentTypeError(`expected ${name} to be a text that is not empty`);
+      throw new ArgumentTypeError(`${name} must be a non-empty string`);
     }
   }
   // The region becomes a part of the host name.
   if (endpoint === undefined && !/^[a-z]+(?:-[a-z]+)+-\d+$/.test(options.region)) {
-    throw new ArgumentRangeError('expected an endpoint, or a region of AWS such as eu-central-1');
+    throw new ArgumentRangeError('without an endpoint, region must be an AWS region such as eu-central-1');
   }
   // With null the SDK would search its default chain.
   const isObject = typeof credentials === 'object' && credentials !== null;
@@ -69,7 +71,7 @@ export function checkS3Options(options: S3Options): void {
   requireOneOf('addressing', options.addressing, ADDRESSINGS);
   requireOneOf('encryption', encryption, ENCRYPTIONS);
   if (kmsKeyId !== undefined && encryption === 'AES256') {
-    throw new ArgumentRangeError('expected no KMS key with the encryption AES256');
+    throw new ArgumentRangeError('a KMS key cannot be used with AES256 encryption');
   }
 }
 
@@ -89,5 +91,5 @@ export function locationOf(options: S3Options): string {
 
 function requireOneOf(name: string, value: string | undefined, choices: readonly string[]): void {
   if (value === undefined || choices.includes(value)) return;
-  throw new ArgumentRangeError(`expected ${name} to be one of ${choices.join(', ')}`);
+  throw new ArgumentRangeError(`${name} must be one of ${choices.join(', ')}`);
 }

@@ -71,7 +71,9 @@ function textOf(location: unknown): string {
   // Not `instanceof`, because a test environment may have its own URL class.
   const text = (location as Partial<URL> | undefined)?.href ?? location;
   if (typeof text === 'string') return text;
-  throw new ArgumentTypeError(`open requires ${LOCATIONS}, as in open('./data'); got ${kindOf(location)}`);
+  throw new ArgumentTypeError(
+    `open requires ${LOCATIONS}, as in open('./data'); received ${kindOf(location)}`,
+  );
 }
 
 function pathOf(text: string): string {

@@ -213,7 +213,7 @@ test('the variables of a continuous backup are read, refused by name, or said to
   for (const [name, text] of wrong)
     expect(() => settingsOf({ ...env, [name]: text })).toThrow(`${name} must be`);
   expect(() => settingsOf({ ...env, BACKUP_RESTORE: 'true', CLUSTER_SERVERS: 'nats://log' })).toThrow(
-    'without CLUSTER_SERVERS',
+    'cannot be used with CLUSTER_SERVERS',
   );
   expect(() => settingsOf({ ...env, BACKUP_URL: 's3://id:secret@bucket' })).toThrow(/^(?!.*secret)/);
 });

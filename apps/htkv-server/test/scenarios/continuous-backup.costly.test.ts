@@ -100,7 +100,7 @@ test('after a kill and the loss of the disk, users, namespaces, media types and 
 
   const [line] = (await htkvctl(['backups', 'list'], { env })).stdout.split('\n');
   const [, at] = line!.split('\t') as [string, string];
-  const undo = ['restore', '--from', BACKUP_URL, '--at', at, '--prefix', 'c', '-y', '--url', second.url];
+  const undo = ['restore', '--from', BACKUP_URL, '--at', at, '--key-prefix', 'c', '-y', '--url', second.url];
   const withToken = { ...env, HTKV_TOKEN: token };
   expect((await htkvctl(undo, { env: { ...withToken, S3_BUCKET: '' } })).stderr).toContain(
     '(STORAGE_VALUE_OUTSIDE)',
@@ -131,7 +131,7 @@ test('a stop ships the rest, and a range of the server or of a namespace comes b
   const bases = ['', '/ns/my%20shop'];
   for (const base of bases) await first.send(`PUT ${base}/values/order/1?ttl=9999`, `in ${base}`, 'text/csv');
   expect(await first.stop('SIGTERM')).toBe(0);
-  expect(first.log()).toContain('a new store begins');
+  expect(first.log()).toContain('an empty store is created');
   const at = String(systemTime());
 
   const second = await serve(env);
@@ -209,6 +209,7 @@ test('a server warns of a rival line, and a start that cannot choose one names t
   await original.shipped();
   await original.stop('SIGTERM');
   const trial = await serve({ ...env, ...RESTORE, DATA_DIR: freshDirectory() });
+  await trial.send('PUT /values/key', 'of the trial');
   await trial.stop('SIGTERM');
 
   const again = await serve(env);

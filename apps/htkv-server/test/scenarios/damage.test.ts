@@ -70,6 +70,6 @@ test('a server whose users are lost without a trace stays closed, also after a s
   const [damaged, saved] = [await damagedStore(true), freshDirectory()];
   const env = { HTKV_MASTER_KEY: MASTER_KEY.toString('hex') };
   expect(await statusesWith({ ...env, DATA_DIR: damaged, TOLERATE_DAMAGE: 'true' })).toEqual([401, 401]);
-  expect((await htkvctl(['salvage', damaged, saved])).stderr).toContain('asks for a token');
+  expect((await htkvctl(['salvage', damaged, saved])).stderr).toContain('requires a token');
   expect(await statusesWith({ ...env, DATA_DIR: saved })).toEqual([401, 401]);
 });

@@ -5,12 +5,12 @@ import { shown } from '@htkv/store/internal';
 /** Throws a `TypeError`, or the reason of an aborted signal. */
 export function checkSignal(signal: AbortSignal | undefined): void {
   if (signal !== undefined && !(signal instanceof AbortSignal))
-    throw new ArgumentTypeError(`expected signal to be an AbortSignal, got ${shown(signal)}`);
+    throw new ArgumentTypeError(`signal must be an AbortSignal, received ${shown(signal)}`);
   signal?.throwIfAborted();
 }
 
 /** Throws a `TypeError`. */
 export function checkBoolean(name: string, value: boolean | undefined): void {
   if (value !== undefined && typeof value !== 'boolean')
-    throw new ArgumentTypeError(`${name} must be a boolean, got ${shown(value)}`);
+    throw new ArgumentTypeError(`${name} must be a boolean, received ${shown(value)}`);
 }

@@ -11,10 +11,10 @@ export async function fillTarget<Result>(
   build: (directory: string) => Promise<Result>,
 ): Promise<Result> {
   if (typeof dataDir !== 'string' || dataDir === '' || dataDir.includes('\0'))
-    throw new ArgumentTypeError(`expected dataDir to be the path of a directory, got ${shown(dataDir)}`);
+    throw new ArgumentTypeError(`dataDir must be the path of a directory, received ${shown(dataDir)}`);
   const unusable = (cause: unknown): Error => {
     const code = errorCode(cause) === 'ENOSPC' ? 'STORAGE_NO_SPACE' : 'STORAGE_IO';
-    return new CodedError(code, `cannot fill ${dataDir}: ${errorCode(cause)}`, {
+    return new CodedError(code, `cannot restore into ${dataDir}: ${errorCode(cause)}`, {
       details: { path: dataDir },
       cause,
     });
@@ -22,7 +22,7 @@ export async function fillTarget<Result>(
   const taken = (): Error =>
     backupFailure(
       'BACKUP_TARGET_TAKEN',
-      `expected ${dataDir} to be an empty directory or a new name; nothing was done`,
+      `${dataDir} exists and is not an empty directory; restore into a new or empty one`,
       { path: dataDir },
     );
   const unreadable = (_: string, cause: unknown): Error =>

@@ -12,9 +12,9 @@ import { catalogOf, type Catalog } from './catalog.ts';
 export type BackupLocation = string | URL | ObjectStore;
 
 export interface BucketOptions {
-  /** Without `credentials`, the variables `S3_*` and `AWS_*` give them, and the settings that are left out here. */
+  /** S3 settings. Without `credentials`, omitted settings come from the variables `S3_*` and `AWS_*`. */
   readonly s3?: BucketSettings | undefined;
-  /** Encrypts new objects, and decrypts. */
+  /** The key that encrypts and decrypts the backup. */
   readonly masterKey?: BackupKeys | undefined;
 }
 

@@ -151,7 +151,7 @@ export function unreadable(path: string, cause: unknown): CodedError {
 }
 
 export function notWhole(path: string): CodedError {
-  return new CodedError('BACKUP_DAMAGED', `${path} is no backup, or not whole, or was changed`, {
+  return new CodedError('BACKUP_DAMAGED', `${path} is truncated, damaged or not a backup`, {
     details: { path },
   });
 }

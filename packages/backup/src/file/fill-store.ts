@@ -39,7 +39,7 @@ async function requireUndamaged(directory: string, signal: AbortSignal | undefin
 export function storeDamaged(damages: number): CodedError {
   return new CodedError(
     'STORAGE_CORRUPT',
-    'the new store does not have what was written to it; check the disk and the backup',
+    'the new store failed verification; check the disk and the backup',
     { details: { damages } },
   );
 }

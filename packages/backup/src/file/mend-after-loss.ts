@@ -4,9 +4,9 @@ import { REPLICA_KEYS } from '@htkv/store/internal';
 
 const HAD_USERS = {
   certainly:
-    'the secret of the API keys is lost: the server asks for a token until htkvctl apikey create has made one',
+    'the secret of the API keys is lost: the server still requires a token, and none is valid until you run htkvctl apikey create',
   perhaps:
-    'users may be lost without a trace: a server with a master key asks for a token, unless it gets --trust-local',
+    'users may have been lost: a server with a master key still requires a token, unless it is started with --trust-local',
 };
 
 /** Resolves with what the user has to know. */
@@ -20,7 +20,9 @@ export async function mendAccess(engine: SingleNodeEngine, losses: SkippedKeys):
   const { endDoubtfulAccess } = await import('@htkv/auth/internal');
   const { keyIds, userIds, hadUsers } = await endDoubtfulAccess(engine, losses);
   return [
-    ...keyIds.map((keyId) => `the tokens of ${keyId} have ended, since a lost write may have revoked them`),
+    ...keyIds.map(
+      (keyId) => `the tokens of ${keyId} are no longer valid, because a lost write may have revoked them`,
+    ),
     ...userIds.map((userId) => `${userId} may have an earlier password again, or may have been deleted`),
     ...(hadUsers === undefined ? [] : [HAD_USERS[hadUsers]]),
     ...(await fenceReplica(engine)),
@@ -33,6 +35,6 @@ async function fenceReplica(engine: SingleNodeEngine): Promise<string[]> {
   if (!records.has(REPLICA_KEYS.mark)) return [];
   await records.put(REPLICA_KEYS.lossy, '');
   return [
-    'this is the replica of a node, which cannot join its cluster again: start the node with an empty directory, or if no other has the data, use htkvctl cluster leave',
+    'this replica cannot rejoin its cluster; start the node with an empty directory or, if no other node has the data, run htkvctl cluster leave',
   ];
 }

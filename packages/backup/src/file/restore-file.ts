@@ -46,10 +46,10 @@ interface Run extends FileRestoreOptions {
 const LOG_BYTES_MAX = 2 ** 40;
 
 const SAVED_NAMESPACES =
-  'the file is one of saveAll or saveNamespace: this store has its raw records, and no namespaces; loadAll of a StorageManager restores those';
+  'the file was written by saveAll or saveNamespace, so this store has raw records instead of namespaces; restore it with StorageManager.loadAll';
 
 const NO_HIGHEST_VERSION =
-  'this backup is of an older release, and lacks the versions of deleted keys: those may be given again, also as fencing tokens';
+  'this backup is from an older release and lacks the versions of deleted keys, which may be issued again, also as fencing tokens';
 
 /**
  * Restores a backup file into `dataDir`, which opens only once it is complete and checked. Rejects with `BACKUP_DAMAGED`,
@@ -120,7 +120,7 @@ async function restoreStore(
     });
   } catch (cause) {
     if (errorCode(cause) !== 'STATE_MALFORMED_SNAPSHOT') throw cause;
-    const message = `${file} is not whole, or was changed: ${(cause as Error).message} (STATE_MALFORMED_SNAPSHOT)`;
+    const message = `${file} is truncated or damaged: ${(cause as Error).message} (STATE_MALFORMED_SNAPSHOT)`;
     throw new CodedError('BACKUP_DAMAGED', message, { details: { path: file }, cause });
   } finally {
     await snapshot.return();

@@ -17,7 +17,7 @@ import { freeBuffer } from '../base/free-buffer.ts';
 import { TimeSlices } from '../base/time-slices.ts';
 import { compress, decompress } from './brotli.ts';
 
-/** A key of 32 bytes; or for a rotation, the key for new objects and those that older ones need. */
+/** A 32-byte key or, during a key rotation, the new key and the old keys that earlier objects need. */
 export type BackupKeys =
   | Uint8Array
   | { readonly writing: Uint8Array; readonly reading?: readonly Uint8Array[] | undefined };
@@ -81,7 +81,9 @@ export function checkKeys(given: BackupKeys | undefined): Uint8Array[] {
   const isSet = typeof given === 'object' && given !== null && 'writing' in given;
   return (isSet ? [given.writing, ...(given.reading ?? [])] : [given]).map((key) => {
     if (key instanceof Uint8Array && key.length === KEY_BYTES) return Uint8Array.from(key);
-    throw new ArgumentTypeError(`expected masterKey to have ${KEY_BYTES} bytes, or to be a set of such keys`);
+    throw new ArgumentTypeError(
+      `masterKey must be a Uint8Array of ${KEY_BYTES} bytes, or { writing, reading } with such keys`,
+    );
   });
 }
 
@@ -196,7 +198,7 @@ export async function* piecesOf(object: string, bytes: Uint8Array): AsyncGenerat
     const start = at;
     const length = start + headBytes <= buffer.length ? buffer.readUInt32LE(start + lengthAt) : 0;
     const end = start + headBytes + length;
-    if (end + 4 > buffer.length) throw objectDamaged(object, 'it ends too early');
+    if (end + 4 > buffer.length) throw objectDamaged(object, 'it is truncated');
     if (buffer.readUInt32LE(end) !== (await checksumOf(buffer.subarray(start, end), slices)))
       throw objectDamaged(object, `the checksum at byte ${end} does not match`);
     at = end + 4;
@@ -206,10 +208,10 @@ export async function* piecesOf(object: string, bytes: Uint8Array): AsyncGenerat
     const start = at;
     const headerBytes = await take(HEADER_START, MAGIC.length + 1);
     if (!MAGIC.equals(buffer.subarray(start, start + MAGIC.length)))
-      throw objectDamaged(object, 'it is no backup');
+      throw objectDamaged(object, 'it is not a backup object');
     const form = buffer[start + MAGIC.length]!;
     if (form !== FORM) {
-      const message = `expected the object ${object} in form ${FORM}, found form ${form}, which a newer version has written`;
+      const message = `the object ${object} has format ${form}, but this version only reads format ${FORM}; upgrade to restore it`;
       throw new CodedError('STATE_RECORD_UNSUPPORTED', message, { details: { record: object, form } });
     }
     const header = JSON.parse(headerBytes.toString()) as StoredHeader;
@@ -228,8 +230,8 @@ export function keyOf({ header }: Piece, keys: readonly Uint8Array[]): Uint8Arra
   if (salt === undefined) return undefined;
   const found = keys.map((key) => deriveKey(key, salt)).find((secret) => secret.check === check);
   if (found !== undefined) return found.key;
-  const reason = keys.length === 0 ? 'and no master key was given' : 'with another master key';
-  throw backupFailure('BACKUP_WRONG_KEY', `the object ${name} is encrypted, ${reason}`, { object: name });
+  const reason = keys.length === 0 ? 'but no master key was given' : 'with another master key';
+  throw backupFailure('BACKUP_WRONG_KEY', `the object ${name} is encrypted ${reason}`, { object: name });
 }
 
 /** Throws `BACKUP_WRONG_KEY` unless a piece is encrypted with one of `keys`, or there are none and it is not encrypted. */

@@ -27,7 +27,7 @@ export function chooseBranch(
     }
     throw backupFailure(
       'BACKUP_NOT_FOUND',
-      `${location} has no backup${line === undefined ? '' : ` with the line ${line}`}`,
+      `${location} has no backup${line === undefined ? '' : ` with the timeline ${line}`}`,
     );
   }
   const begun = named.filter((branch) => startOf(branch) <= at);
@@ -39,7 +39,7 @@ export function chooseBranch(
   ];
   if (rivals.length === 0) return last;
   const shown = [...rivals, last].map(({ id, tip }) => `${id} (last change ${shownTime(tip.time)})`);
-  const message = `several stores have written to ${location} side by side; choose the line to restore: ${shown.join(', ')}`;
+  const message = `several stores have written to ${location} concurrently; choose the timeline to restore: ${shown.join(', ')}`;
   throw backupFailure('BACKUP_AMBIGUOUS', message, {
     lines: [...rivals, last].map(({ id }) => id).join(' '),
   });

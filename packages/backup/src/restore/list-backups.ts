@@ -18,7 +18,7 @@ export interface BackupSource extends BucketOptions {
   readonly from: BackupLocation;
 }
 
-/** The history of one store. A restored store, or a copy, has a line of its own. */
+/** A timeline: the history of one store. A restored or copied store begins a new one. */
 export interface BackupLine {
   /** For the option `line` of a restore. */
   readonly line: string;
@@ -32,16 +32,19 @@ export interface BackupLine {
    * replaced on purpose, by a restore of another state, or has no writes of its own and is outdated. Absent for other timelines.
    */
   readonly status?: 'current' | 'conflicting' | 'superseded';
-  /** Oldest first. Between two of them is a gap, or an object is missing. */
+  /** The restorable time ranges, oldest first. Gaps and missing objects separate them. */
   readonly ranges: readonly TimeRange[];
-  /** The names of objects that should be there. */
+  /** The names of missing objects. */
   readonly missing: readonly string[];
   readonly snapshots: number;
   readonly objects: number;
   readonly bytes: number;
 }
 
-/** The lines, oldest first; none if the location is empty. Rejects with a code of `TIERING_*` if it cannot be read. Reads no object. */
+/**
+ * Lists the timelines, oldest first, without downloading any object. Rejects with a `TIERING_*` code if the
+ * location cannot be read.
+ */
 export async function listBackups(source: BackupSource): Promise<BackupLine[]> {
   useBundledS3();
   checkKnownOptions(source, ['from', ...BUCKET_OPTION_NAMES], 'options');

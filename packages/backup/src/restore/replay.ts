@@ -160,5 +160,5 @@ export class Replay {
 }
 
 function mismatch({ name }: Step): Error {
-  return objectDamaged(name, 'it has other changes than its name says');
+  return objectDamaged(name, 'its contents do not match its name');
 }

@@ -16,7 +16,7 @@ import { openScope } from './scope.ts';
 
 export interface PrefixOptions extends RestorePoint {
   readonly prefix: BytesLike;
-  /** Also deletes the keys of the range that the restored state does not have. False unless given. */
+  /** Also deletes keys with the prefix that are not in the restored state. Default: false. */
   readonly deleteOthers?: boolean | undefined;
   /**
    * For a target that is a prefixed view or a namespace: `'own'` restores its own keys, and `'root'` copies the keys of the
@@ -33,9 +33,10 @@ export interface PrefixReport extends RestoreReport {
 }
 
 /**
- * Makes a store in `dataDir` as the original was after one commit: the last at or before `at`. The directory opens only once it
- * is whole and checked; a failure leaves it empty. Rejects with `BACKUP_NOT_FOUND`, `BACKUP_OUT_OF_RANGE`, `BACKUP_AMBIGUOUS`,
- * `BACKUP_DAMAGED`, `BACKUP_WRONG_KEY`, `BACKUP_TARGET_TAKEN`, and with a code of `TIERING_*` if the bucket cannot be read.
+ * Restores the state at the time `at` into `dataDir`. The directory cannot be opened until it is complete and
+ * verified; a failure leaves it empty. Rejects with `BACKUP_NOT_FOUND`, `BACKUP_OUT_OF_RANGE`,
+ * `BACKUP_AMBIGUOUS`, `BACKUP_DAMAGED`, `BACKUP_WRONG_KEY`, `BACKUP_TARGET_TAKEN`, or a `TIERING_*` code if
+ * the bucket cannot be read.
  */
 export async function restoreBackup(options: RestoreOptions): Promise<RestoreReport> {
   useBundledS3();
@@ -51,18 +52,19 @@ export async function verifyBackup(point: RestorePoint): Promise<RestoreReport> 
 }
 
 /**
- * Writes the entries under `prefix` to `store` as they were at `at`, with their expiry times, and with new versions; records of users and API keys are left alone. It takes
- * many commits, so after a failure call it again. The whole state is first restored into the temporary directory.
+ * Restores the entries under `prefix` into `store`, with their expiry times and new versions. Users and API
+ * keys are not changed. It is not atomic: if it fails, call it again. The temporary directory needs space for
+ * the whole store.
  */
 export async function restorePrefix(store: KvStore, options: PrefixOptions): Promise<PrefixReport> {
   if (!hasMembers<KvStore>(store, 'commit'))
-    throw new ArgumentTypeError(`expected a store, got ${shown(store)}`);
+    throw new ArgumentTypeError(`restorePrefix requires a store, received ${shown(store)}`);
   useBundledS3();
   checkKnownOptions(options, [...POINT_OPTION_NAMES, 'prefix', 'deleteOthers', 'source', 'tier'], 'options');
   const { tier, source, deleteOthers = false } = options;
   checkBoolean('deleteOthers', deleteOthers);
   if (source !== undefined && source !== 'own' && source !== 'root')
-    throw new ArgumentTypeError(`source must be 'own' or 'root', got ${shown(source)}`);
+    throw new ArgumentTypeError(`source must be 'own' or 'root', received ${shown(source)}`);
   const range = { ...options, prefix: keyBytes(options.prefix) };
   return withRestored(options, async (engine, report) => {
     const scope = await chooseSource(engine, store, range);
@@ -90,7 +92,7 @@ async function requireLocalValues(view: KvStore): Promise<void> {
     if (outside === true)
       throw new CodedError(
         'STORAGE_VALUE_OUTSIDE',
-        'values of the range are in a cold tier: give its bucket',
+        'some values with this prefix are in a cold tier; pass its bucket as the option tier',
       );
   }
 }

@@ -9,9 +9,9 @@ import { fillTarget } from '../base/restore-target.ts';
 import { runRestore, type RestorePoint, type RestoreReport } from './restore-run.ts';
 
 export interface RestoreOptions extends RestorePoint {
-  /** A directory that is empty, or not there yet. */
+  /** A new or empty directory. */
   readonly dataDir: string;
-  /** That of the original unless given. */
+  /** Default: that of the original store. */
   readonly maxLogSize?: number | undefined;
 }
 

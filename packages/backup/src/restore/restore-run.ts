@@ -21,26 +21,31 @@ import { Replay } from './replay.ts';
 import { withRetries } from './retries.ts';
 
 export interface RestorePoint extends BackupSource {
-  /** A date, milliseconds since the epoch, or ISO 8601 with a zone. Unless given, the last commit that was shipped. */
+  /**
+   * The point in time to restore: a date, milliseconds since the epoch, or ISO 8601 with a time zone.
+   * Default: the latest commit.
+   */
   readonly at?: Date | number | string | undefined;
-  /** The line of `listBackups` to follow. Needed only where several ran side by side. */
+  /** The timeline to restore, from `listBackups`. Required if timelines conflict. */
   readonly line?: string | undefined;
-  /** With a `masterKey`, also accepts objects that are not encrypted, as those from before the store had a key. False unless given. */
+  /**
+   * With a `masterKey`, also accepts unencrypted objects, such as those that predate the key. Default: false.
+   */
   readonly allowUnencrypted?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
 export interface RestoreReport {
-  /** The time of the last commit that the state has, or of the snapshot if none follows it. */
+  /** The time of the last restored commit, or of the snapshot if no commit follows it. */
   readonly at: Date;
   readonly line: string;
   /** The `size` of the store at that time. */
   readonly entries: number;
   /** Whether the store may have pointers to the objects of a cold tier. */
   readonly hasValuesOutside: boolean;
-  /** Missing or damaged objects that the restore has done without, by beginning with an older snapshot. */
+  /** Missing or damaged objects that the restore avoided by using an older snapshot. */
   readonly damaged: readonly string[];
-  /** What an operator has to know, in whole sentences. */
+  /** Warnings for the operator, as complete sentences. */
   readonly warnings: readonly string[];
 }
 
@@ -71,7 +76,7 @@ export async function runRestore(point: RestorePoint, site: Site): Promise<Resto
   const { line, allowUnencrypted = false, signal } = point;
   const at = timeOf(point.at);
   if (line !== undefined && typeof line !== 'string')
-    throw new ArgumentTypeError(`expected line to be a text, got ${shown(line)}`);
+    throw new ArgumentTypeError(`line must be a string, received ${shown(line)}`);
   checkBoolean('allowUnencrypted', allowUnencrypted);
   checkSignal(signal);
   const bucket = await openBucket(point.from, point);
@@ -154,7 +159,7 @@ class Restore {
       baseOf(catalog, branch) !== undefined;
     if (isFuture || at < root.time || hasExpired) {
       const ranges = rangesOf(catalog, branch).map(({ from, to }) => `${from.toJSON()} to ${to.toJSON()}`);
-      const message = `${shownTime(at)} is ${isFuture ? 'in the future' : 'too early'}: the line ${branch.id} has ${ranges.join(', ') || 'no time'}`;
+      const message = `${shownTime(at)} is ${isFuture ? 'in the future' : 'too early'}: the timeline ${branch.id} covers ${ranges.join(', ') || 'no time'}`;
       throw backupFailure('BACKUP_OUT_OF_RANGE', message);
     }
     if (path === undefined)
@@ -339,7 +344,7 @@ async function requireWhole(engine: SingleNodeEngine, signal: AbortSignal | unde
   const { findings } = await engine.verify({ signal });
   const path = findings[0]?.path;
   if (path === undefined) return;
-  throw new CodedError('STORAGE_CORRUPT', `${path} does not read back as it was written`, {
+  throw new CodedError('STORAGE_CORRUPT', `${path} failed verification after the restore; check the disk`, {
     details: { path },
   });
 }
@@ -347,8 +352,8 @@ async function requireWhole(engine: SingleNodeEngine, signal: AbortSignal | unde
 function withRestorable(loss: CodedError, time: number | undefined): CodedError {
   const rest =
     time === undefined
-      ? 'no earlier time of this line can be restored'
-      : `the latest time before it that can be restored is ${shownTime(time)}`;
+      ? 'no earlier time of this timeline can be restored'
+      : `the latest restorable time before the damage is ${shownTime(time)}`;
   const details = { ...loss.details, ...(time !== undefined && { restorableAt: time }) };
   return backupFailure('BACKUP_DAMAGED', `${loss.message}; ${rest}`, details);
 }
@@ -357,13 +362,13 @@ function withRestorable(loss: CodedError, time: number | undefined): CodedError 
 function timeOf(at: RestorePoint['at']): number {
   if (at === undefined) return Infinity;
   if (typeof at !== 'string' && typeof at !== 'number' && !(at instanceof Date))
-    throw new ArgumentTypeError(`expected at to be a Date, a number or a text, got ${shown(at)}`);
+    throw new ArgumentTypeError(`the option at must be a Date, number or string, received ${shown(at)}`);
   const time = new Date(at).getTime();
   const [, day, dayOfMonth] = typeof at === 'string' ? (ISO_TIME.exec(at) ?? []) : [];
   // `Date` takes the 30th of February for a day in March.
   const isSound = typeof at !== 'string' || new Date(day ?? '').getUTCDate() === Number(dayOfMonth);
   if (isSound && !Number.isNaN(time)) return time;
   throw new ArgumentRangeError(
-    `expected at to be a time with a zone, such as 2026-12-24T09:30:00Z, got ${shown(at)}`,
+    `the option at must be a valid time with a time zone, such as 2026-12-24T09:30:00Z, received ${shown(at)}`,
   );
 }

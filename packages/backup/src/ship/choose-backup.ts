@@ -14,10 +14,11 @@ import {
 import { startRelay } from './relayed-backup.ts';
 
 /**
- * Starts to ship the commits of an engine, a shared store, a node of a cluster, or a cold tier over one of them. Of the
- * processes of one store that call it, one ships at a time. Resolves once the bucket is checked; the first snapshot,
- * of that moment, is uploaded in the background. Rejects with `BACKUP_UNRELATED`, `BACKUP_WRONG_KEY`, `BACKUP_UNSUPPORTED`, `BACKUP_RUNNING`, and with
- * the errors of requests; but a node, or a store that was backed up before, starts also while its bucket is unavailable.
+ * Starts a continuous backup of an engine, a shared store, a cluster node, or a cold tier over one of them.
+ * If several processes call it for one store, one ships at a time. Resolves once the bucket is checked; the
+ * first snapshot is uploaded in the background. Rejects with `BACKUP_UNRELATED`, `BACKUP_WRONG_KEY`,
+ * `BACKUP_UNSUPPORTED`, `BACKUP_RUNNING` or a `TIERING_*` code. A cluster node, or a store that was backed up
+ * before, starts even if the bucket is unavailable.
  */
 export async function continuousBackup(
   store: KvStore,
@@ -25,9 +26,9 @@ export async function continuousBackup(
 ): Promise<ContinuousBackup> {
   if (hasMembers<EngineOwner>(store, 'engines'))
     throw unsupported(
-      'a StorageManager or its folder of stores: give it the one store that has the namespaces',
+      'a StorageManager or its folder of stores; keep the namespaces in one store, and back that up',
     );
-  if (!hasMembers<KvStore>(store, 'commit')) throw new ArgumentTypeError('expected a store');
+  if (!hasMembers<KvStore>(store, 'commit')) throw new ArgumentTypeError('continuousBackup requires a store');
   useBundledS3();
   if (isEngine(store)) return startBackup(store, options);
   const port = backupPortOf(store);
@@ -35,6 +36,6 @@ export async function continuousBackup(
   if (hasMembers<OffloadingStore>(store, 'below')) return continuousBackup(store.below, options);
   if (isShardSet(store)) throw unsupported('shards');
   throw unsupported(
-    'a view, a namespace, or the store of a server: give it the store below, or the server a BACKUP_URL',
+    'a view, a namespace or an HttpStore; back up the underlying store, or set BACKUP_URL on the server',
   );
 }

@@ -21,13 +21,16 @@ import { Shipper } from './shipper.ts';
 
 export interface ContinuousBackupOptions extends BucketOptions {
   readonly to: BackupLocation;
-  /** How often changes are shipped. A second unless given. */
+  /** How often changes are shipped. Default: one second. */
   readonly intervalMs?: number | undefined;
-  /** How far back times stay restorable. Seven days unless given. */
+  /** The retention period for point-in-time restores. Default: seven days. */
   readonly keepMs?: number | undefined;
   /** Also deletes the timelines of earlier stores once they are older than `keepMs`. Default: false. */
   readonly prune?: boolean | undefined;
-  /** Gets each failure, and each gap, lost object or conflict. Unless given, a process warning is emitted, at most one a minute for each code. */
+  /**
+   * Called for each failure, gap, lost object or conflict. Default: a process warning, at most once a minute
+   * for each error code.
+   */
   readonly onFailure?: ((error: Error) => void) | undefined;
 }
 
@@ -35,22 +38,22 @@ export interface ContinuousBackupOptions extends BucketOptions {
 export interface BackupStats {
   /** Whether this process ships. The other processes of a shared store or a cluster report the figures of the one that does. */
   readonly isShipping: boolean;
-  /** The line that it writes. */
+  /** The timeline of this store. */
   readonly line: string | undefined;
-  /** For how long the oldest write that cannot be restored yet has waited, to within an interval; 0 if there is none. */
+  /** The age of the oldest unprotected write, accurate to one interval; 0 if there is none. */
   readonly lagMs: number;
-  /** When it last found all writes to be in the bucket. */
+  /** When all writes were last known to be shipped. */
   readonly lastSuccessAt: number | undefined;
   readonly failures: number;
   /** The current problem: a failure, a conflict of timelines, or `BACKUP_INCOMPLETE` while new writes cannot be restored yet. */
   readonly failure:
     | { readonly code: string | undefined; readonly message: string; readonly at: number }
     | undefined;
-  /** The objects of changes that were uploaded, and their size. */
+  /** The number of change objects uploaded; `bytes` is their total size. */
   readonly objects: number;
   readonly bytes: number;
   readonly snapshots: number;
-  /** How many of the snapshots followed changes that the log no longer had. */
+  /** The number of snapshots taken because unshipped changes were no longer in the log. */
   readonly gaps: number;
 }
 
@@ -93,10 +96,10 @@ export async function startBackup(
   const { intervalMs = 1000, keepMs = KEEP_MS, prune = false, onFailure } = options;
   const port = new ShippingPort(engine);
   if (port.obstacle !== undefined) throw unsupported(port.obstacle);
-  if (port.isReplica !== (seat !== undefined)) throw unsupported('a replica by itself');
+  if (port.isReplica !== (seat !== undefined)) throw unsupported('a replica outside its cluster');
   if (engine.system(SHARD_KEYS.system).has(SHARD_KEYS.identity)) throw unsupported('shards');
   if (running.has(engine))
-    throw backupFailure('BACKUP_RUNNING', 'a continuous backup of this store is running already');
+    throw backupFailure('BACKUP_RUNNING', 'a continuous backup of this store is already running');
   running.add(engine);
   let bucket: Bucket | undefined;
   try {
@@ -291,7 +294,7 @@ class RunningBackup implements ContinuousBackup {
     const { later, whenever } = this.#setup.port.environment;
     const timeIsUp = Promise.withResolvers<void>();
     const stopTimer = later(timeoutMs, timeIsUp.resolve);
-    let failure: unknown = new Error(`the time of ${timeoutMs} ms is up`);
+    let failure: unknown = new Error(`timed out after ${timeoutMs} ms`);
     const finish = async (): Promise<void> => {
       while (failure !== undefined && !this.#isStopped) {
         try {
@@ -377,10 +380,10 @@ export function reporterOf(
 }
 
 export function unsupported(what: string): Error {
-  return backupFailure('BACKUP_UNSUPPORTED', `continuous backup does not cover ${what}`);
+  return backupFailure('BACKUP_UNSUPPORTED', `continuous backup does not support ${what}`);
 }
 
 export function incomplete(cause: Error): Error {
-  const message = `the backup has ended before all writes were shipped, which the next one does: ${cause.message}`;
+  const message = `the backup stopped before all writes were shipped: ${cause.message}; start it again on the same directory to ship the rest`;
   return backupFailure('BACKUP_INCOMPLETE', message, {}, cause);
 }

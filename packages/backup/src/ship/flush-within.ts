@@ -13,7 +13,7 @@ export async function flushWithin(
 ): Promise<Error | undefined> {
   const timeIsUp = Promise.withResolvers<void>();
   const stopTimer = later(timeoutMs, timeIsUp.resolve);
-  let failure: Error | undefined = new Error(`the time of ${timeoutMs} ms is up`);
+  let failure: Error | undefined = new Error(`timed out after ${timeoutMs} ms`);
   let hasEnded = false;
   const repeat = async (): Promise<void> => {
     for (;;) {

@@ -118,6 +118,6 @@ async function verified(bucket: Objects, step: Step): Promise<Uint8Array> {
     const span = parseName(header.name);
     reached = span?.from.id === reached ? span?.to.id : undefined;
   }
-  if (reached !== step.to.id) throw objectDamaged(step.name, 'it has other changes than its name says');
+  if (reached !== step.to.id) throw objectDamaged(step.name, 'its contents do not match its name');
   return bytes;
 }

@@ -25,7 +25,7 @@ import { SnapshotChecks } from './snapshot-checks.ts';
 import { allowForStep } from './steady-clock.ts';
 
 export interface PruneOptions extends BackupSource {
-  /** How far back times stay restorable. Default: seven days. */
+  /** The retention period for point-in-time restores. Default: seven days. */
   readonly keepMs?: number | undefined;
   /** Deletes this timeline instead of the expired ones, for example to resolve a conflict. */
   readonly line?: string | undefined;

@@ -59,7 +59,7 @@ export async function startRelay(
 ): Promise<ContinuousBackup> {
   checkBackupOptions(options);
   if (port.responder !== undefined)
-    throw backupFailure('BACKUP_RUNNING', 'a continuous backup of this store is running already');
+    throw backupFailure('BACKUP_RUNNING', 'a continuous backup of this store is already running');
   const relay = new RelayedBackup(port, options);
   await relay.start();
   return relay;
@@ -320,6 +320,6 @@ function closed(): Error {
 function noShipper(): Error {
   return backupFailure(
     'BACKUP_INCOMPLETE',
-    'the process whose turn it is to ship does not respond, or runs no continuous backup',
+    'the process that should ship does not respond or has no continuous backup; start the backup in every process',
   );
 }

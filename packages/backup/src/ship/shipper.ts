@@ -298,7 +298,7 @@ export class Shipper {
     } catch (error) {
       if (!LOST_HISTORY.has(errorCode(error) ?? '')) throw error;
       this.#state = { kind: 'needsSnapshot', line: state.line, head: state.head };
-      const message = `the log no longer has all changes after sequence ${position}, so a snapshot follows, and the times before it cannot be restored`;
+      const message = `the log no longer has all changes after sequence ${position}, so the backup has a gap until the next snapshot; raise historyBytes to bridge longer outages`;
       onNotice(backupFailure('BACKUP_GAP', message, {}, error));
       return undefined;
     }
@@ -501,7 +501,7 @@ export class Shipper {
     if (port.isReplica && tip !== undefined && tip.sequence > engine.commitLog.durableSequence)
       throw backupFailure(
         'BACKUP_INCOMPLETE',
-        'this node has not yet applied all that another one has shipped',
+        'this node has not yet applied all commits that the previous node shipped',
       );
     this.#requireRunning();
     const notice = tip === undefined ? checkDroppedKey(bucket, record.progress.encryptedAt) : undefined;

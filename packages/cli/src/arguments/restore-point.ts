@@ -25,11 +25,11 @@ export function pointOptions(): Option[] {
   return [
     new Option(
       '--at <time>',
-      'the last commit at or before TIME, as 2026-12-24T09:30:00Z; the last of all unless given',
+      'point in time to restore, such as 2026-12-24T09:30:00Z (default: the latest commit)',
     ).argParser(instant),
     new Option(
       '--line <line>',
-      'the line to follow, as backups list shows it, where several ran side by side',
+      'timeline to restore, as shown by backups list; required if timelines conflict',
     ),
     masterKeyOption(),
     oldMasterKeyOption(),
@@ -40,7 +40,8 @@ export function pointOptions(): Option[] {
 /** The backup of `--from`, else that of `BACKUP_URL`. Throws `CLI_USAGE`. */
 export function sourceOf(command: Command, { io: { env } }: CommandContext): BackupSource {
   const from = command.opts<PointOptions>().from ?? env['BACKUP_URL'] ?? '';
-  if (from === '') throw usage('expected --from with s3://bucket/prefix or a directory');
+  if (from === '')
+    throw usage('the backup location is missing; pass --from with s3://bucket/prefix or a directory');
   return /^s3:\/\//i.test(from) ? { from, s3: findAccess(env, command) } : { from: pathOf(from, env) };
 }
 
@@ -60,6 +61,6 @@ function instant(text: string): number {
   const milliseconds = instantOf(text);
   if (milliseconds !== undefined) return milliseconds;
   throw new InvalidArgumentError(
-    'Expected a date and time with its zone, as 2026-12-24T09:30:00Z or 2026-12-24T10:30+01:00, or milliseconds.',
+    'Use a date and time with a time zone, such as 2026-12-24T09:30:00Z or 2026-12-24T10:30+01:00, or milliseconds since the epoch.',
   );
 }

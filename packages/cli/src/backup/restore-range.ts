@@ -43,14 +43,17 @@ export async function restoreRange(context: CommandContext, restore: RangeRestor
     inNamespace(store, server === undefined ? namespace : undefined, copyTo),
   ).catch((error: unknown) => {
     if (errorCode(error) !== 'CLI_INTERRUPTED') throw error;
-    throw new CodedError('CLI_INTERRUPTED', 'interrupted; a part of the range may be written: run it again');
+    throw new CodedError(
+      'CLI_INTERRUPTED',
+      'interrupted; only some of the keys may have been restored, so run the command again',
+    );
   });
 }
 
 function serverOf({ url, token }: ServerLocation, namespace: string | undefined): ServerLocation {
   // The keys outside of namespaces would be copied into this one.
   if (/\/ns\/[^/]+\/*$/.test(new URL(url).pathname))
-    throw usage('expected the address of the server with --url, and the namespace as --namespace');
+    throw usage('--url must not include a namespace; pass its name with --namespace');
   const path = namespace === undefined ? '' : `/ns/${encodeURIComponent(namespace)}`;
   return { url: url.replace(/\/$/, '') + path, token };
 }
@@ -75,7 +78,7 @@ async function inNamespace<Result>(
   const storage = await StorageManager.open({ store });
   try {
     if (at !== undefined && !storage.listNamespaces().includes(name))
-      throw new CodedError('NAMESPACES_NOT_FOUND', `the store had no such namespace at ${at.toISOString()}`);
+      throw new CodedError('NAMESPACES_NOT_FOUND', `the namespace did not exist at ${at.toISOString()}`);
     return await use(storage.namespace(name).store);
   } finally {
     await storage.close();

@@ -22,7 +22,7 @@ export const REPORT_JSON = '"at":1798104600000,"line":"...","entries":7,"damaged
 
 /** What the library calls its options, in the errors that ask for one. */
 const HINTS: Readonly<Record<string, string>> = {
-  BACKUP_AMBIGUOUS: 'give one as --line',
+  BACKUP_AMBIGUOUS: 'pass one with --line',
   BACKUP_WRONG_KEY: 'see --master-key-file, --old-master-key-file and --allow-unencrypted',
 };
 
@@ -61,7 +61,10 @@ export async function restoreState(
   for (const warning of report.warnings) await say(context, warning);
   return readStore(dataDir, async (engine) => {
     if (isNodeDirectory(engine))
-      await say(context, 'this is the state of a cluster: htkvctl cluster leave makes a plain store of it');
+      await say(
+        context,
+        'this is a backup of a cluster; run htkvctl cluster leave to convert it to a plain store',
+      );
     return inspect(context, engine, report, tier);
   });
 }

@@ -19,7 +19,7 @@ export async function checkRestoredObjects(
   const notChecked = async (reason: string): Promise<undefined> => {
     await say(context, `${summary}, and were NOT checked: ${reason}; htkvctl tier verify checks them`);
   };
-  if (bucket === undefined) return notChecked('no bucket with credentials is named');
+  if (bucket === undefined) return notChecked('the bucket or its credentials are not set');
   const verify = (engine: SingleNodeEngine): Promise<readonly Damage[]> =>
     withBucket(engine, bucket, async ({ tier }) => (await tier.verify({ quick: true })).damages);
   const damages: Damage[] = [];

@@ -37,21 +37,21 @@ const FROM = '--from s3://backups/shop';
 export const addBackups: CommandDefinition = (program, context) => {
   const backups = addCommand(program, 'backups', `htkvctl backups list ${FROM}`)
     .summary('list, verify and prune a continuous backup')
-    .description('List, verify and prune a continuous backup. restore --from restores it.');
+    .description('List, verify and prune a continuous backup. To restore it, use restore --from.');
   const add = (name: string): Command =>
     addCommand(backups, name, `htkvctl backups ${name} ${FROM}`).addOption(
-      fromOption('; BACKUP_URL unless given'),
+      fromOption(' (default: BACKUP_URL)'),
     );
 
   addAccessOptions(add('list'))
     .summary('list the times that can be restored')
     .description(
-      'List the spans of time that can be restored, oldest first; between two spans of a line is a gap. The last one ends with the ' +
-        'last change. Reads only the names of the objects. Exit code 3 if there is no backup, 5 if objects are missing.',
+      'List the time ranges that can be restored, oldest first, with the timeline of each. The last range ends at ' +
+        'the latest change. Only object names are read. Exits with code 3 if there is no backup, or 5 if objects are missing.',
     )
     .addOption(
       jsonOption(
-        '{"line":"...","begunAt":0,"ranges":[{"from":0,"to":9}],"missing":[],"snapshots":1,"objects":9,"bytes":900} for each line, with "status", "parent" and "dependsOn" where they apply',
+        '{"line":"...","begunAt":0,"ranges":[{"from":0,"to":9}],"missing":[],"snapshots":1,"objects":9,"bytes":900} for each timeline, with "status", "parent" and "dependsOn" where they apply',
       ),
     )
     .action(async (options: JsonOption, command: Command) => {
@@ -71,11 +71,11 @@ export const addBackups: CommandDefinition = (program, context) => {
   const verify = add('verify');
   for (const option of pointOptions()) verify.addOption(option);
   addAccessOptions(verify)
-    .summary('restore without keeping the result')
+    .summary('test a restore without keeping the result')
     .description(
-      'Restore one state in the temporary directory, check it, and remove it. The objects of a cold tier are looked for if its ' +
-        'variables are set. Exit code 5 if an object is missing or damaged, even if the state can be restored without it, and if the ' +
-        'bucket of the tier cannot be read.',
+      'Restore into a temporary directory, check the result, and delete it. If the variables of a cold tier are ' +
+        'set, also check that offloaded values exist. Exits with code 5 if an object is missing or damaged, even if ' +
+        "the restore succeeds without it, or if the tier's bucket cannot be read.",
     )
     .addOption(jsonOption(`{${REPORT_JSON}}`))
     .action(async (options: JsonOption, command: Command) => {
@@ -98,13 +98,14 @@ export const addBackups: CommandDefinition = (program, context) => {
   addAccessOptions(add('prune'))
     .summary('delete timelines that have expired')
     .description(
-      'Delete the timelines of earlier stores that no time within --keep needs, after confirmation. The newest timeline, and ' +
-        'those that it depends on, are kept. Prints the deleted timelines.',
+      'Delete the timelines that ended before the retention period, after confirmation, and print their names. ' +
+        'A timeline is the history of one store; each restored store begins a new one. The current timeline and ' +
+        'those that it depends on are kept.',
     )
-    .option('--keep <time>', 'how far back times stay restorable, such as 30d (default: BACKUP_KEEP, or 7d)')
+    .option('--keep <time>', 'retention period, such as 30d (default: BACKUP_KEEP, or 7d)')
     .option('--line <line>', 'delete this timeline instead, for example to resolve a conflict')
     .option('--dry-run', 'only print what would be deleted')
-    .option('-y, --yes', 'do not ask')
+    .option('-y, --yes', 'do not ask for confirmation')
     .addOption(jsonOption('{"lines":["..."],"objects":9,"bytes":900,"warnings":[]}'))
     .action((_: unknown, command: Command) => prune(context, command));
 };

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Option, type Command } from 'commander';
 import { CodedError } from '@htkv/engine';
 
-import { addBucketOptions, findBucket, findTier } from '../arguments/bucket.ts';
+import { addBucketOptions, findBucket, findTier, type Bucket } from '../arguments/bucket.ts';
 import { keyArgument } from '../arguments/key-argument.ts';
 import { fromOption, pointOf, pointOptions, type PointOptions } from '../arguments/restore-point.ts';
 import { restoreFile } from '../backup/restore-file.ts';
@@ -40,6 +40,8 @@ import { TargetFile } from '../transfer/target-file.ts';
 
 interface RestoreOptions extends EncodingOptions, JsonOption, LogSizeOption, PointOptions {
   readonly prefix?: string;
+  readonly keyPrefix?: string;
+  readonly s3Prefix?: string;
   readonly namespace?: string;
   readonly deleteOthers?: boolean;
   readonly yes?: boolean;
@@ -47,54 +49,58 @@ interface RestoreOptions extends EncodingOptions, JsonOption, LogSizeOption, Poi
 
 const EXAMPLE = `htkvctl restore kv-2026-11-28.backup ./kv-restored
 htkvctl restore --from s3://backups/shop --at 2026-12-24T09:30:00Z ./kv-restored
-htkvctl restore --from s3://backups/shop --at 2026-12-24T09:30:00Z --prefix order/ --url http://127.0.0.1:8080`;
+htkvctl restore --from s3://backups/shop --at 2026-12-24T09:30:00Z --key-prefix order/ --url http://127.0.0.1:8080`;
 
 const OF_RANGE = ['--namespace', '--delete-others', '--yes', '--hex', '--base64', '--data-dir', '--token'];
 
 export const addRestore: CommandDefinition = (program, context) => {
   const restore = addCommand(program, 'restore', EXAMPLE)
-    .summary('make a store from a backup, or bring a range of keys back')
-    .usage('[options] <file> <dir> | --from <url> <dir> | --from <url> --prefix <prefix>')
+    .summary('restore a store, or a range of keys, from a backup')
+    .usage('[options] <file> <dir> | --from <url> <dir> | --from <url> --key-prefix <prefix>')
     .description(
-      'Make a new store, or folder of namespaces or shards, in DIR from a backup file, or with --from from a continuous backup. ' +
-        'The backup is verified, the new store is checked, and DIR opens only ' +
-        'when it is complete. A directory that is not empty is refused. If values are in a bucket, and that is named as for the ' +
-        'command tier, their objects are looked for: exit code 5 if any is missing, and DIR has everything else.\n\n' +
-        'With --from and --prefix, write the keys with that prefix, as they were, to the store of --data-dir or --url, when you have ' +
-        'confirmed it. That takes many commits; after a failure run it again. Records of users and API keys are left alone.',
+      'Restore a backup file, or with --from a continuous backup, into DIR. Use --at for a point-in-time restore. ' +
+        'The result is verified, and cannot be opened until it is complete. With --bucket, also check that ' +
+        'offloaded values exist; if any are missing, restore the rest and exit with code 5.\n\n' +
+        'With --from and --key-prefix, restore only the keys with that prefix into the existing store at --data-dir ' +
+        'or --url, after confirmation. Users and API keys are not changed. This is not atomic: if it fails, run it again.',
     )
-    .argument('[file]', "what backup or a server has written; '-' is standard input")
-    .argument('[dir]', 'directory that is empty or not there yet')
+    .argument('[file]', "backup file, or '-' for standard input")
+    .argument('[dir]', 'new or empty directory')
     .addOption(fromOption());
   for (const option of pointOptions()) restore.addOption(option);
   addBucketOptions(restore).options.find(({ long }) => long === '--prefix')!.description =
-    'with --from: only keys that begin with TEXT; else what the names of all objects of a cold tier begin with (S3_PREFIX)';
-  addEncodingOptions(addServerOptions(restore.addOption(dataDirOption())), 'the prefix of keys')
-    .option('--namespace <name>', 'with --prefix: the keys of this namespace, which has to exist')
-    .option('--delete-others', 'with --prefix: also delete the keys that the range did not have then')
-    .option('-y, --yes', 'with --prefix: do not ask')
-    .addOption(logSizeOption('that of the saved store, or twice the size of the backup file if that is more'))
+    'with --from, the same as --key-prefix; otherwise, the same as --s3-prefix';
+  restore.option('--s3-prefix <prefix>', "prefix of the cold tier's object names (S3_PREFIX)");
+  addEncodingOptions(addServerOptions(restore.addOption(dataDirOption())), 'the key prefix')
+    .option('--key-prefix <prefix>', 'with --from: restore only the keys that start with PREFIX')
+    .option('--namespace <name>', 'with --key-prefix: restore within this existing namespace')
+    .option(
+      '--delete-others',
+      'with --key-prefix: also delete matching keys that are not in the restored state',
+    )
+    .option('-y, --yes', 'with --key-prefix: do not ask for confirmation')
+    .addOption(logSizeOption("the original's limit, or twice the size of the backup file if that is larger"))
     .addOption(
       jsonOption(
-        `{"entries":7}; with --from {${REPORT_JSON}}; with a bucket that was checked also "objectsSound":true; ` +
-          'for a range {"at":1798104600000,"line":"...","written":7,"deleted":0}',
+        `{"entries":7}; with --from {${REPORT_JSON}}; if the cold tier was checked, also "objectsSound":true; ` +
+          'with --key-prefix {"at":1798104600000,"line":"...","written":7,"deleted":0}',
       ),
     )
     .action(async (first: string | undefined, second: string | undefined, options: RestoreOptions) => {
       if (options.from !== undefined && second !== undefined)
-        throw usage('expected FILE or --from, got both');
-      if (options.from !== undefined && options.prefix !== undefined)
+        throw usage('FILE cannot be combined with --from');
+      resolvePrefix(restore);
+      if (options.from !== undefined && restore.getOptionValue('prefix') !== undefined)
         return copyBack(context, restore, first);
       if (serverOption(restore, 'url') !== undefined)
-        throw usage('expected --url only with --from and --prefix: a new store needs a directory');
-      refuseGiven(restore, OF_RANGE, 'only with --from and --prefix');
+        throw usage(
+          '--url requires --from and --key-prefix; a whole store can only be restored into a directory',
+        );
+      refuseGiven(restore, OF_RANGE, 'requires --from and --key-prefix');
       if (options.from !== undefined) return fromContinuous(context, restore, required(first, 'dir'));
-      refuseGiven(
-        restore,
-        pointOptions().map(({ long }) => long!),
-        'only with --from',
-      );
-      if (/^s3:\/\//i.test(first ?? '')) throw usage('expected --from before the URL of a continuous backup');
+      refuseGiven(restore, ['--key-prefix', ...pointOptions().map(({ long }) => long!)], 'requires --from');
+      if (/^s3:\/\//i.test(first ?? ''))
+        throw usage('to restore a continuous backup, pass its URL with --from');
       return fromFile(context, restore, required(first, 'file'), required(second, 'dir'));
     });
 };
@@ -144,7 +150,7 @@ async function fromContinuous(context: CommandContext, command: Command, directo
   const options = command.opts<RestoreOptions>();
   const { env } = context.io;
   const target = { dataDir: pathOf(directory, env), maxLogSize: logSizeOf(options) };
-  const restored = await restoreState(context, pointOf(command, context), target, findTier(env, command));
+  const restored = await restoreState(context, pointOf(command, context), target, tierOf(context, command));
   const { entries, at, hasValuesOutside } = restored.report;
   const checked = !hasValuesOutside || restored.damages === 0 ? 'checked, ' : '';
   if (options.json === true) await context.stdout.writeJson(reportJson(restored));
@@ -163,17 +169,17 @@ async function copyBack(
 ): Promise<void> {
   const options = command.opts<RestoreOptions>();
   const { namespace, deleteOthers = false, yes = false } = options;
-  refuseGiven(command, ['--max-log-gb'], 'only for a new store');
+  refuseGiven(command, ['--max-log-gb'], 'cannot be combined with --key-prefix');
   const restore = {
     point: pointOf(command, context),
     location: storeLocationOf(command, context, directory),
     prefix: keyArgument(options.prefix!, encodingOf(options), 'PREFIX'),
-    tier: findTier(context.io.env, command),
+    tier: tierOf(context, command),
     namespace,
     deleteOthers,
   };
-  const others = deleteOthers ? ', and delete those that it did not have' : '';
-  await confirmOrRefuse(context, `Overwrite the keys of the range with those of the backup${others}?`, yes);
+  const others = deleteOthers ? ', and delete those that are not in the backup' : '';
+  await confirmOrRefuse(context, `Overwrite the matching keys with their backed-up values${others}?`, yes);
   const { at, line, written, deleted, damaged } = await restoreRange(context, restore);
   if (damaged.length > 0)
     await say(context, `objects are missing or damaged, and were not needed: ${damaged.join(', ')}`);
@@ -182,20 +188,34 @@ async function copyBack(
   await say(context, `${counted(written, 'entries')} written as of ${at.toISOString()}${removal}, on disk`);
 }
 
+/** `--prefix` means `--key-prefix` with `--from`, and `--s3-prefix` without it. */
+function resolvePrefix(command: Command): void {
+  const { from, keyPrefix, s3Prefix } = command.opts<RestoreOptions>();
+  const [alias, value] = from === undefined ? ['--s3-prefix', s3Prefix] : ['--key-prefix', keyPrefix];
+  if (value === undefined) return;
+  refuseGiven(command, ['--prefix'], `cannot be combined with ${alias}`);
+  command.setOptionValue('prefix', value);
+}
+
+function tierOf({ io: { env } }: CommandContext, command: Command): Bucket | undefined {
+  const { s3Prefix } = command.opts<RestoreOptions>();
+  return findTier(s3Prefix === undefined ? env : { ...env, S3_PREFIX: s3Prefix }, command);
+}
+
 function required(argument: string | undefined, name: string): string {
   if (argument === undefined) throw usage(`missing required argument '${name}'`);
   return argument;
 }
 
-function refuseGiven(command: Command, flags: readonly string[], when: string): void {
+function refuseGiven(command: Command, flags: readonly string[], problem: string): void {
   const given = flags.find((flag) => command.getOptionValue(new Option(flag).attributeName()) !== undefined);
-  if (given !== undefined) throw usage(`expected ${given} ${when}`);
+  if (given !== undefined) throw usage(`${given} ${problem}`);
 }
 
 function requireObjects(damages: number | undefined): void {
   if ((damages ?? 0) === 0) return;
   const message =
-    'objects of the backup are missing or damaged, or the bucket or prefix is wrong; the rest is restored';
+    'offloaded values are missing or damaged, and everything else was restored; check --bucket and --s3-prefix';
   throw new CodedError('CLI_DAMAGE_FOUND', message);
 }
 

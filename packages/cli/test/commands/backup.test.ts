@@ -67,7 +67,7 @@ test.runIf(has('unix tools'))('a pipe that has a name is restored like standard 
   expect(result).toMatchObject({ code: 0 });
   expect(await listed(restored)).toBe(await listed(dataDir));
   const cut = await runCommand(['restore', '-', freshDirectory()], { stdin: [bytes.subarray(0, -1)] });
-  expect(cut.stderr).toMatch(/^error: standard input is not whole/);
+  expect(cut.stderr).toMatch(/^error: standard input is truncated or damaged/);
 });
 
 test('an empty store has a backup, too', async () => {

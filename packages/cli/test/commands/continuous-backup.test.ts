@@ -115,7 +115,7 @@ test('each failure has its exit code, and leaves no directory', async () => {
   rmSync(lost!);
   expect(await failure('--from', from)).toBe('5 BACKUP_DAMAGED');
   expect((await runCommand(['backups', 'verify', '--from', from])).stderr).toContain(
-    `can be restored is ${FIRST}`,
+    `restorable time before the damage is ${FIRST}`,
   );
   expect(await runCommand(['backups', 'list', '--from', from])).toMatchObject({
     code: 5,
@@ -169,23 +169,26 @@ test('a range comes back into a store in use, with its media types and without A
   await using storage = await StorageManager.open({ store });
   expect(Buffer.from((await storage.namespace('shop').store.get('a/n'))!).toString()).toBe('in the shop');
   expect((await runCommand([...words, '--yes', '--namespace', 'shop', '--at', FIRST])).stderr).toContain(
-    `no such namespace at ${FIRST}`,
+    `namespace did not exist at ${FIRST}`,
   );
 });
 
 test.for([
-  [['file', '--at', FIRST, 'dir'], '--at only with --from'],
-  [['file', '--yes', 'dir'], '--yes only with --from and --prefix'],
-  [['--from', 'backup', '--delete-others', 'dir'], '--delete-others only with --from and --prefix'],
-  [['--from', 'backup', 'file', 'dir'], 'FILE or --from'],
+  [['file', '--at', FIRST, 'dir'], '--at requires --from'],
+  [['file', '--key-prefix', 'a', 'dir'], '--key-prefix requires --from'],
+  [['file', '--prefix', 'a', '--s3-prefix', 'b', 'dir'], '--prefix cannot be combined with --s3-prefix'],
+  [['file', '--s3-prefix', 'b', 'dir'], 'S3_BUCKET'],
+  [['file', '--yes', 'dir'], '--yes requires --from and --key-prefix'],
+  [['--from', 'backup', '--delete-others', 'dir'], '--delete-others requires --from and --key-prefix'],
+  [['--from', 'backup', 'file', 'dir'], 'FILE cannot be combined with --from'],
   [['--from', 'backup'], "missing required argument 'dir'"],
-  [['--from', '', 'dir'], 'expected --from with'],
-  [['--from', 'backup', '--url', 'http://127.0.0.1:8080'], '--url only with --from and --prefix'],
-  [['--from', 'backup', '--prefix', 'a', '-y', '--url', 'http://127.0.0.1:8080/ns/shop'], 'as --namespace'],
-  [['--from', 'backup', '--prefix', 'a', '--max-log-gb', '1', 'dir'], 'only for a new store'],
+  [['--from', '', 'dir'], 'the backup location is missing'],
+  [['--from', 'backup', '--url', 'http://127.0.0.1:8080'], '--url requires --from and --key-prefix'],
+  [['--from', 'backup', '--prefix', 'a', '-y', '--url', 'http://127.0.0.1:8080/ns/shop'], 'with --namespace'],
+  [['--from', 'backup', '--prefix', 'a', '--max-log-gb', '1', 'dir'], 'cannot be combined with --key-prefix'],
   [['--from', 's3://bucket/shop', 'dir'], 'set AWS_ACCESS_KEY_ID'],
-  [['--from', 'backup', '--at', '2025-06-01T10:00:00', 'dir'], 'with its zone'],
-  [['s3://bucket/shop', 'dir'], 'expected --from before'],
+  [['--from', 'backup', '--at', '2025-06-01T10:00:00', 'dir'], 'with a time zone'],
+  [['s3://bucket/shop', 'dir'], 'pass its URL with --from'],
 ] as const)('restore %j is a wrong command line', async ([words, message]) => {
   expect(await runCommand(['restore', ...words])).toMatchObject({
     code: 2,
@@ -193,7 +196,7 @@ test.for([
   });
 });
 
-test('a time is taken as logs and `date` write it, and only with its zone', () => {
+test('a time is taken as logs and `date` write it, and only with a time zone', () => {
   const same = [
     '2025-06-01T10:00Z',
     '2025-06-01 10:00:00 UTC',

@@ -91,7 +91,7 @@ test('tokens end if the log of a killed store ends in the middle of a commit, wh
   });
   truncateSync(segmentOf(killed), readFileSync(segmentOf(killed)).length - 100);
   expect((await runCommand(['salvage', killed, saved])).stderr).toMatch(
-    /an incomplete commit.*\n.*have ended/,
+    /an incomplete commit.*\n.*are no longer valid/,
   );
   expect((await runCommand(['keys', '--all', '--prefix', 'auth/apikey', '-d', saved])).stdout).toBe('');
 });
@@ -123,7 +123,7 @@ test('no node starts on a replica that has lost writes, but it can become a plai
     await node.put('later', 'write');
   }
   damage(dataDir, 'the new balance');
-  expect((await runCommand(['salvage', dataDir, saved])).stderr).toContain('cannot join its cluster');
+  expect((await runCommand(['salvage', dataDir, saved])).stderr).toContain('cannot rejoin its cluster');
   await expect(ClusterStore.open({ ...options, dataDir: saved })).rejects.toMatchObject({
     code: 'CLUSTER_REPLICA_CHANGED',
   });

@@ -23,19 +23,19 @@ export function backupOf(env: Environment): BackupSettings | undefined {
   const url = env['BACKUP_URL'];
   if (url === undefined) {
     // Else a server that is meant to restore would serve an empty store.
-    if (env['BACKUP_RESTORE'] === 'true') throw configFailure('expected BACKUP_URL with BACKUP_RESTORE');
+    if (env['BACKUP_RESTORE'] === 'true') throw configFailure('BACKUP_RESTORE requires BACKUP_URL');
     return undefined;
   }
   const isBucket = /^s3:\/\/[\w.-]+(?:\/[^?#]*)?$/i.test(url);
   // The message leaves the text out, which may have a password. One letter before a colon is a drive of Windows.
   if (!isBucket && /^\s|^["']|^(?!file:)[a-z][\w+.-]+:/i.test(url))
-    throw configFailure('expected BACKUP_URL to be s3://bucket/prefix, or a directory');
+    throw configFailure('BACKUP_URL must be s3://bucket/prefix or a directory');
   const s3 = isBucket ? accessFrom({ env, wrong }) : undefined;
-  if (isBucket && s3 === undefined) throw configFailure(`expected BACKUP_URL with ${NO_CREDENTIALS}`);
+  if (isBucket && s3 === undefined) throw configFailure(`BACKUP_URL requires ${NO_CREDENTIALS}`);
   const restores = choiceOf(env, 'BACKUP_RESTORE', ['true', 'false']) === 'true';
   if (restores && env['CLUSTER_SERVERS'] !== undefined)
     throw configFailure(
-      'expected BACKUP_RESTORE without CLUSTER_SERVERS: an empty node copies the others, and htkvctl restore makes a new cluster',
+      'BACKUP_RESTORE cannot be used with CLUSTER_SERVERS, because an empty node copies its data from the others; to restore a whole cluster, use htkvctl restore',
     );
   const intervalMs = timeOf(env, 'BACKUP_INTERVAL', TIMEOUT);
   if ((intervalMs ?? 0) > INTERVAL_MS_MAX)

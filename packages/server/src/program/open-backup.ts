@@ -74,12 +74,13 @@ async function requireNoBackup(dataDir: string, { url: from, s3 }: BackupSetting
   });
   if (lines.length === 0) return;
   const advice =
-    'mount its volume, or start with BACKUP_RESTORE=true, or give a new store another BACKUP_URL';
+    'mount the data volume, restore with BACKUP_RESTORE=true, or use another BACKUP_URL for a new store';
   throw new CodedError('BACKUP_UNRELATED', `${dataDir} has no store, and ${from} has a backup: ${advice}`);
 }
 
 function warningsOf(dataDir: string, from: string, report: RestoreReport | undefined): string[] {
-  if (report === undefined) return [`${dataDir} has no store, and ${from} no backup: a new store begins`];
+  if (report === undefined)
+    return [`${dataDir} has no store and ${from} has no backup, so an empty store is created`];
   const ofTier =
     'no values move to the cold tier until you run `htkvctl tier take-over`, once the original is gone';
   return [

@@ -36,7 +36,7 @@ export class UnreadableKeys {
     if (cause === undefined) return undefined;
     const { size } = this.#keys;
     const count = size === KEYS_MAX ? `at least ${size}` : size;
-    const message = `${count} values could not be read, and all others were; the first: ${cause.message}`;
+    const message = `${count} values could not be read and were skipped; first error: ${cause.message}`;
     return withKeys(new CodedError(errorCode(cause)!, message, { cause }), [...this.#keys.values()]);
   }
 }

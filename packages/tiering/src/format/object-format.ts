@@ -91,18 +91,18 @@ export function readObject(object: Uint8Array, objectId: string): IndexEntry[] {
   const end = object.length - TRAILER_BYTES;
   const damaged = (what: string): Error => tieringFailure('TIERING_CORRUPT', `object ${objectId}: ${what}`);
   if (end < HEADER_BYTES || !hasMagic(object, 0) || !hasMagic(object, end + 20))
-    throw damaged('no such object');
+    throw damaged('it is not a cold tier object');
   if (view.getUint32(28, true) !== crc32(object.subarray(0, 28))) throw damaged('its header is damaged');
   const version = view.getUint16(8, true);
   if (version !== FORMAT_VERSION || view.getUint32(12, true) !== 0)
     throw damaged(`format ${version} is not known`);
   if (view.getBigUint64(16, true) !== BigInt(`0x${objectId}`))
-    throw damaged('it has the name of another one');
+    throw damaged('its header does not match its name');
   const isWhole =
     view.getUint32(end + 28, true) === crc32(object.subarray(end, end + 28)) &&
     view.getUint32(end + 8, true) === object.length;
   const start = end - view.getUint32(end + 4, true);
-  if (!isWhole || start < HEADER_BYTES) throw damaged('its end is damaged');
+  if (!isWhole || start < HEADER_BYTES) throw damaged('its footer is damaged');
   if (view.getUint32(end + 12, true) !== crc32(object.subarray(start, end)))
     throw damaged('its index is damaged');
   const entries = readIndex(object, start, end);

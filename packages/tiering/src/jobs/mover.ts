@@ -161,7 +161,7 @@ class Mover {
     const from = bytes.length - TRAILER_BYTES;
     const end = await objects.read(objectId, from, TRAILER_BYTES + 1);
     if (!equalBytes(end, bytes.subarray(from))) {
-      throw tieringFailure('TIERING_CORRUPT', `object ${objectId}: it does not end as it was written`);
+      throw tieringFailure('TIERING_CORRUPT', `object ${objectId}: verification after the upload failed`);
     }
     packed.release();
     onStep('before the object counts');

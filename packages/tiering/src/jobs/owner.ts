@@ -121,6 +121,6 @@ function taken(reason: string): Error {
   const advice = 'if no other store needs these objects, run `htkvctl tier take-over`';
   return tieringFailure(
     'TIERING_PREFIX_TAKEN',
-    `this store moves and removes nothing under its prefix in the bucket, since ${reason}; ${advice}`,
+    `this store cannot write to its prefix in the bucket, because ${reason}; ${advice}`,
   );
 }

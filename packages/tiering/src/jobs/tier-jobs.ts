@@ -35,11 +35,11 @@ export interface TierStatus {
 
 /** The figures as of the last job. `values` and `valueBytes` lack the deletes, overwrites and returns since `countedAt`. */
 export interface TierStats extends TierStatus {
-  /** Of `objectBytes`, those of objects that no value is in any more. */
+  /** The part of `objectBytes` that is in unused objects. */
   readonly garbageBytes: number;
   /** When a scan has last counted the values, in milliseconds since the epoch. */
   readonly countedAt: number | undefined;
-  /** When a job that asks the object store has last succeeded. */
+  /** When a job that contacts the object store last succeeded. */
   readonly lastSuccessAt: number | undefined;
   /** Jobs that have failed, and losses that were found, since the tier was opened. */
   readonly failures: number;
@@ -80,27 +80,27 @@ export class TierJobs {
   }
 
   /**
-   * Moves the values that were neither written nor read for `ageMs`, by default those that are due, and then as many as it
-   * takes to have space. Rejects with a code of `TIERING_*`; what was moved by then stays there.
+   * Offloads the values that were unused for `ageMs` (default: `migrationAgeMs`), and more under disk
+   * pressure. Rejects with a `TIERING_*` code; values offloaded before the failure stay offloaded.
    */
   async migrate(ageMs?: number): Promise<MoveReport> {
     // Options in place of the age would compare as NaN.
     if (typeof ageMs === 'object' && Number.isNaN(Number(ageMs))) {
-      throw new ArgumentTypeError('expected ageMs to be a number, got an object');
+      throw new ArgumentTypeError('ageMs must be a number, received an object');
     }
     return this.#asOwner((lost) => this.#migrate(lost, ageMs ?? undefined));
   }
 
-  /** Asks the object store. Rejects with a code of `TIERING_*` that says why values cannot move there now. */
+  /** Tests the object store. Rejects with a `TIERING_*` code if values cannot be offloaded. */
   reach(): Promise<void> {
     if (this.#isUncertain) return this.#next(async () => void (await readMarker(this.#context)));
     return this.#next(() => this.#inTurn(() => claimPrefix(this.#context, false)));
   }
 
   /**
-   * Makes this store the owner of its prefix, for a restored backup or a copy whose original is gone: the former owner moves
-   * and removes nothing from then on. Objects there that this store does not know become garbage; resolves with their number.
-   * Rejects with the `keys` of values that this store cannot read, if there are any.
+   * Makes a restored or copied store the owner of its prefix; the former owner can then only read. Objects
+   * unknown to this store become garbage, and the result is their number. If values cannot be read, rejects
+   * with their `keys`.
    */
   takeOver(): Promise<number> {
     return this.#asMover(async () => {
@@ -115,9 +115,8 @@ export class TierJobs {
   }
 
   /**
-   * Takes every deleted, overwritten and expired value out of the object store now, whatever `keepGarbageMs` says, with all
-   * objects under the prefix that the store does not know. Earlier
-   * backups lose the values of all objects that this removes.
+   * Immediately erases all deleted, overwritten and expired values, and all unknown objects under the prefix,
+   * ignoring `keepGarbageMs`. Earlier backups lose the values in the removed objects.
    */
   erase(): Promise<GarbageReport> {
     return this.#asOwner(async (lost) => {
@@ -156,13 +155,13 @@ export class TierJobs {
   }
 
   /**
-   * Reads all objects whole, and looks for each value in them: O(bytes in the object store). With `quick`, it only asks
-   * whether each object in use is there with its length. Rejects if the object store cannot be read.
+   * Downloads all objects and verifies every value. With `quick`, only checks the existence and length of the
+   * objects in use. Rejects if the object store cannot be read.
    */
   async verify(options: { readonly quick?: boolean | undefined } = {}): Promise<TierCheck> {
     checkKnownOptions(options, ['quick'], 'options');
     const { quick = false } = options;
-    if (typeof quick !== 'boolean') throw new ArgumentTypeError('expected quick to be a boolean');
+    if (typeof quick !== 'boolean') throw new ArgumentTypeError('quick must be a boolean');
     return this.#next(async () => {
       const check = await verify(this.#context, quick);
       const loss = lossOf(check);
@@ -199,7 +198,7 @@ export class TierJobs {
     return { objects, objectBytes, values, valueBytes, moved, returned, requests, failure };
   }
 
-  /** The figures that the jobs have left. O(1). */
+  /** Statistics as of the last job. O(1). */
   stats(): TierStats {
     const failure = this.#failure ?? this.#loss;
     const { count, ...objects } = this.#figures;
@@ -217,7 +216,7 @@ export class TierJobs {
     };
   }
 
-  /** Resolves when the running job has ended, which it does at its next step. */
+  /** Stops the running job after its current step. */
   async close(): Promise<void> {
     this.#ended.abort();
     await this.#last;

@@ -91,7 +91,7 @@ export function lossOf({ damages }: TierCheck): Error | undefined {
   const [first] = damages;
   if (first === undefined) return undefined;
   const keys = damages.flatMap((damage) => (damage as { keys?: Uint8Array[] }).keys ?? []);
-  const message = `${keys.length} values cannot be read; the first damage: ${first.message}`;
+  const message = `${keys.length} values cannot be read; first error: ${first.message}`;
   return withKeys(new CodedError(errorCode(first) ?? 'TIERING_OBJECT_MISSING', message), keys);
 }
 
@@ -111,5 +111,5 @@ async function offsetsIn(
     return new Set(readObject(object, objectId).map(({ offset }) => offset));
   }
   if ((await objects.read(objectId, bytes - 1, 2)).length === 1) return ANY_OFFSET;
-  throw tieringFailure('TIERING_CORRUPT', `object ${objectId}: it does not have its ${bytes} bytes`);
+  throw tieringFailure('TIERING_CORRUPT', `object ${objectId}: its length is not ${bytes} bytes`);
 }

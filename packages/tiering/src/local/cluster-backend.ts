@@ -88,7 +88,7 @@ export class ClusterBackend implements Backend {
     const isOther = last !== undefined && lastNode !== node;
     // A node knows only its own reads. If nodes took turns, a value would have to be read at all of them to stay.
     if (isOther && this.#port.now() - last.timestamp < turnMs)
-      throw otherMover(`it is the turn of ${lastNode}`);
+      throw otherMover(`${lastNode} holds the lease`);
     const conditions = [
       { system: LEASE, key: MOVER, version: last?.version },
       // A lease of this node is that of its last process, or one whose release has failed.
@@ -96,7 +96,7 @@ export class ClusterBackend implements Backend {
     ];
     const mover = { type: 'set', system: LEASE, key: MOVER, value: node } as const;
     const { applied, versions } = await this.#port.commit([mover, this.#renewal()], { conditions });
-    if (!applied) throw otherMover(`${isOther ? lastNode : 'another node'} runs one; try again later`);
+    if (!applied) throw otherMover(`${isOther ? lastNode : 'another node'} is running one; try again later`);
     this.#fence = versions[0];
   }
 
@@ -127,6 +127,6 @@ export class ClusterBackend implements Backend {
 function otherMover(reason: string): Error {
   return tieringFailure(
     'TIERING_OTHER_MOVER',
-    `one node at a time runs a job of the cold tier, and ${reason}`,
+    `only one node at a time can run a cold tier job, and ${reason}`,
   );
 }

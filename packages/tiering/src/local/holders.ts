@@ -33,7 +33,7 @@ export function enginesOf(store: KvStore): SingleNodeEngine[] {
   if (isPrefixedView(store)) return enginesOf(store.whole.store);
   if (isShardSet(store)) return [...new Set(store.shards.flatMap(enginesOf))];
   throw new ArgumentTypeError(
-    'expected an open engine, a prefixed view of one, shards of these, or a cluster below a tier',
+    'a cold tier requires an open engine, a prefixed view of one, shards of these, or a cluster',
   );
 }
 

@@ -5,44 +5,42 @@ import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
 import { AUTH_KEYS } from '@htkv/store/internal';
 
 export interface TierSettings {
-  /** Values that were neither written nor read for so long move to the object store. A day unless given. */
+  /** Values are offloaded after this time without a read or write. Default: one day. */
   readonly migrationAgeMs?: number | undefined;
   /**
-   * Above this size on disk, the oldest values move, whatever their age, until a fifth of it is free. No limit unless
-   * given.
+   * Above this size on disk, the least recently used values are offloaded until the store is at 80 % of it.
+   * Default: no limit.
    */
   readonly diskBytesMax?: number | undefined;
-  /** How often the tier looks for values to move; 0 for never, then only `tier.migrate` moves any. */
+  /** How often the background job runs; 0 disables it. Default: ten minutes. */
   readonly intervalMs?: number | undefined;
-  /**
-   * Keys with these prefixes keep their values local. `auth/` unless given, whose readers are synchronous.
-   */
+  /** Key prefixes whose values stay local. Default: `auth/`, which is read synchronously. */
   readonly keep?: readonly string[] | undefined;
-  /** Shorter values stay: a pointer saves little. 256 unless given. */
+  /** Shorter values stay local, because a pointer would save little. Default: 256. */
   readonly valueBytesMin?: number | undefined;
-  /** Length of an object. 32 MiB unless given. */
+  /** The target size of an object. Default: 32 MiB. */
   readonly objectBytes?: number | undefined;
-  /**
-   * How long an object stays that no value is in any more. Backups of the store that are older than this miss values.
-   * 35 days unless given.
-   */
+  /** How long unused objects are kept. Older backups may lose their offloaded values. Default: 35 days. */
   readonly keepGarbageMs?: number | undefined;
   /**
-   * How long a deleted or overwritten value may stay in an object that is still in use. Then the object is rewritten, and
-   * removed `keepGarbageMs` later. 90 days unless given.
+   * How long a deleted or overwritten value may remain in an object that is in use. The object is then
+   * rewritten, and deleted after `keepGarbageMs`. Default: 90 days.
    */
   readonly eraseWithinMs?: number | undefined;
-  /** Whether values of namespaces move. Unless given, they do once a `StorageManager` has been opened over the tier. */
+  /**
+   * Whether to offload values of namespaces. Default: true once a `StorageManager` has been opened over the
+   * tier.
+   */
   readonly namespaces?: boolean | undefined;
-  /** A value comes back at this read since it moved, 0 for never. 2 unless given. */
+  /** The number of reads after which an offloaded value becomes local again; 0 for never. Default: 2. */
   readonly returnAtRead?: number | undefined;
-  /** Memory for parts of objects that were read recently, so that neighbours need no request; 0 for none. 64 MiB unless given. */
+  /** The size of the cache for recently read parts of objects; 0 disables it. Default: 64 MiB. */
   readonly cacheBytes?: number | undefined;
-  /** A read from the object store fails after this time without progress. 10 seconds unless given. */
+  /** A read fails after this time without progress. Default: 10 seconds. */
   readonly readTimeoutMs?: number | undefined;
-  /** An upload fails after this time without progress. A minute unless given. */
+  /** An upload fails after this time without progress. Default: one minute. */
   readonly writeTimeoutMs?: number | undefined;
-  /** Called with failures that no call reports, such as those of the job that runs every `intervalMs`. A warning of the process unless given. */
+  /** Called for background failures, such as those of the periodic job. Default: a process warning. */
   readonly onFailure?: ((error: Error) => void) | undefined;
   /** The time in milliseconds since the epoch, for tests. */
   readonly now?: (() => number) | undefined;
@@ -105,10 +103,10 @@ export function checkOptionNames(options: TieringOptions): void {
 /** Throws a `TypeError` or `RangeError` for a setting that is not as described. */
 export function checkSettings(options: TierSettings): CheckedSettings {
   if (options.onFailure !== undefined && typeof options.onFailure !== 'function') {
-    throw new ArgumentTypeError(`expected onFailure to be a function, got ${typeof options.onFailure}`);
+    throw new ArgumentTypeError(`onFailure must be a function, received ${typeof options.onFailure}`);
   }
   if (options.namespaces !== undefined && typeof options.namespaces !== 'boolean') {
-    throw new ArgumentTypeError(`expected namespaces to be a boolean, got ${typeof options.namespaces}`);
+    throw new ArgumentTypeError(`namespaces must be a boolean, received ${typeof options.namespaces}`);
   }
   const checked = { ...DEFAULTS };
   for (const name of Object.keys(DEFAULTS) as (keyof CheckedSettings)[]) {
@@ -116,12 +114,12 @@ export function checkSettings(options: TierSettings): CheckedSettings {
     if (given === undefined) continue;
     if (name === 'keep') {
       if (!Array.isArray(given) || !given.every((prefix) => typeof prefix === 'string')) {
-        throw new ArgumentTypeError('expected keep to be an array of texts');
+        throw new ArgumentTypeError('keep must be an array of strings');
       }
     } else if (typeof given !== 'number') {
-      throw new ArgumentTypeError(`expected ${name} to be a number, got ${typeof given}`);
+      throw new ArgumentTypeError(`${name} must be a number, received ${typeof given}`);
     } else if (Number.isNaN(given) || given < 0) {
-      throw new ArgumentRangeError(`expected ${name} to be at least 0, got ${given}`);
+      throw new ArgumentRangeError(`${name} must be at least 0, received ${given}`);
     }
     Object.assign(checked, { [name]: given });
   }

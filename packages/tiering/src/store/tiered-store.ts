@@ -33,7 +33,7 @@ export class TieredStore extends TieredView {
   readonly #context: TieredViewContext;
   readonly #store: KvStore;
   readonly #port: TierPort | undefined;
-  /** What moves values: by itself every `intervalMs`, and when it is called. */
+  /** The jobs of the tier, which run every `intervalMs` and on request. */
   readonly tier: TierJobs;
   #namespaces: KvStore | undefined;
   #isClosed = false;
@@ -60,9 +60,9 @@ export class TieredStore extends TieredView {
   }
 
   /**
-   * A tier for an open engine, a prefixed view of one, shards of these, or a node of a cluster, which stay the caller's. Makes
-   * no request: an object store that cannot be reached only fails what needs it. Rejects with a `TypeError` or `RangeError`,
-   * and with `TIERING_CLIENT_MISSING`.
+   * Opens a tier over an engine, a prefixed view of one, shards of these, or a cluster node; the caller still
+   * closes that store. Makes no request, so it succeeds while the bucket is unreachable. Rejects with a
+   * `TypeError`, a `RangeError` or `TIERING_CLIENT_MISSING`.
    */
   static async open(store: KvStore, options: TieringOptions): Promise<TieredStore> {
     const port = tierPortOf(store);
@@ -127,11 +127,11 @@ export class TieredStore extends TieredView {
     checkReleasedOptions(options, 'takeFullSnapshot', { known: ['skipDamaged'] });
     const skipDamaged = options?.skipDamaged;
     if (this.#port !== undefined && skipDamaged === true)
-      throw new ArgumentTypeError('expected skipDamaged only over an engine, not a cluster');
+      throw new ArgumentTypeError('skipDamaged is not supported on a cluster');
     if (this.#port !== undefined) return this.#port.takeFullSnapshot();
     const [engine] = enginesOf(this.#store);
     if (engine !== this.#store)
-      throw new ArgumentTypeError('expected a whole engine or a cluster below the tier');
+      throw new ArgumentTypeError('takeFullSnapshot requires a tier over a whole engine or a cluster');
     const snapshot: PortableSnapshot = await engine.takeSnapshot({
       // An engine of 0.3.0 refuses this option.
       ...(skipDamaged === true && { skipDamaged }),
@@ -152,7 +152,7 @@ export class TieredStore extends TieredView {
     return snapshot;
   }
 
-  /** Ends the tier after the step that it is at. The store below stays open. Every call resolves when that is done. */
+  /** Closes the tier once the running job has finished its current step. The underlying store stays open. */
   override close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;

@@ -40,13 +40,15 @@ export async function connect(location: Location, given: OpenOptions): Promise<C
   if (SERVER_URL.test(text)) return connectToServer(text.split(/\s*,\s*(?=https?:)/i), options);
   const path = text === ':memory:' ? undefined : pathOf(text);
   requireOptions(options, LOCAL_OPTIONS, "a server's URL");
+  // Collections need ranges, which an engine with this budget has only on request.
+  const local = options.indexMemoryBudget === undefined ? options : { ordered: true, ...options };
   if (path !== undefined && backup !== undefined) {
     const { connectWithBackup } = await import('./backed-up.ts');
-    return connectWithBackup(path, options, backup);
+    return connectWithBackup(path, local, backup);
   }
-  if (path !== undefined) return connectToDirectory(path, options);
+  if (path !== undefined) return connectToDirectory(path, local);
   // No call waits for another process.
-  const { timeoutMs: _, callTimeoutMs: __, ...config } = options;
+  const { timeoutMs: _, callTimeoutMs: __, ...config } = local;
   const store = openInMemory(config);
   return { store, identity: store, release: () => store.close() };
 }

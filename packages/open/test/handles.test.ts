@@ -177,3 +177,11 @@ test('a ttl follows each fake clock, even one that begins in the past', async ()
     }
   }
 });
+
+test('ranges work with indexMemoryBudget', async () => {
+  for (const location of [freshDirectory(), ':memory:']) {
+    await using db = await open(location, { indexMemoryBudget: 2 ** 24, ballastBytes: 0 });
+    await db.store.put('key', '');
+    expect(await db.store.count({ prefix: 'k' })).toBe(1);
+  }
+});

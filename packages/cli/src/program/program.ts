@@ -80,7 +80,7 @@ function createProgram(
     .helpCommand('help [command]', 'print help for a command')
     .enablePositionalOptions()
     .exitOverride()
-    .configureHelp({ styleTitle: style.heading })
+    .configureHelp({ styleTitle: style.heading, minWidthToWrap: 30 })
     .configureOutput({
       writeOut: (text) => help.push(text),
       // The caller prints the error in one line.

@@ -113,7 +113,7 @@ async function expectNobodyLetIn(engine: SingleNodeEngine, { revoked }: History)
 }
 
 function expectReported(engine: SingleNodeEngine, { model }: History, report: string): void {
-  const hasUnnamedLosses = /keys cannot be read|writes of unknown keys/.test(report);
+  const hasUnnamedLosses = /keys cannot be read|writes to unknown keys/.test(report);
   noteCoverage('key comparisons skipped for unnamed losses', Number(hasUnnamedLosses), 1);
   if (hasUnnamedLosses) return;
   for (const [key, value] of model) if (engine.getString(key) !== value) expect(report).toContain(key);

@@ -34,7 +34,7 @@ test.for<[string, object]>([
   ['signal', { signal: {} }],
   ['onWait', { onWait: 1 }],
   ['token', { nats: { token: 'secret' } }],
-  ['user and pass', { nats: { pass: 'secret' } }],
+  ['user with pass', { nats: { pass: 'secret' } }],
   ['nats.tls.ca', { nats: { tls: { ca: 1 } } }],
   ['memoryBudget', { engine: { memoryBudget: 63 * MEBIBYTE } }],
   ['tombstoneGraceMs', { engine: { tombstoneGraceMs: 1 } }],

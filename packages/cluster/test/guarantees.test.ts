@@ -230,7 +230,7 @@ test('the disks of two nodes may be lost; after all three, no node pretends to h
     const abort = new AbortController();
     const onWait = (reason: string): void => abort.abort(new Error(reason));
     await expect(cluster.open('a', { signal: abort.signal, onWait })).rejects.toThrow(
-      'no running node has the state',
+      'no running node has the data',
     );
   }, SMALL_LOG));
 

@@ -186,7 +186,7 @@ describe('damage', () => {
     simulate(async (cluster) => {
       const [, , c] = await withDamage(cluster);
       expect((await c.replica.verify()).findings).not.toEqual([]);
-      await cluster.time.until(() => cluster.warnings.some((each) => each.includes('mended')));
+      await cluster.time.until(() => cluster.warnings.some((each) => each.includes('repaired this replica')));
       expect([c.replica.getString('k'), (await c.replica.verify()).findings]).toEqual([VALUE, []]);
     }));
 
@@ -289,7 +289,7 @@ describe('damage', () => {
   test('a replica that does not open refills', () =>
     simulate(async (cluster) => {
       await expectSame(...(await withDamage(cluster, { hasCheckpoint: false })));
-      expect(cluster.warnings).toEqual([expect.stringContaining('is damaged, and refills')]);
+      expect(cluster.warnings).toEqual([expect.stringContaining('is damaged and will be copied')]);
     }));
 
   test('replicas that are all damaged start, and mend each other', () =>

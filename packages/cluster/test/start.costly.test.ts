@@ -103,7 +103,7 @@ test('a node ends if the log has lost records that it has applied', () =>
     await expect(cluster.open('a')).rejects.toMatchObject({ code: 'CLUSTER_DIVERGED' });
     // Later starts do not ask the log, whose servers may disagree, and so add nothing to it.
     const { last } = (await connection.state())!;
-    await expect(cluster.open('a')).rejects.toThrow('an earlier start has recorded');
+    await expect(cluster.open('a')).rejects.toThrow('a previous run recorded');
     expect((await connection.state())!.last).toBe(last);
     await leaveCluster(DATA_DIR, {}, cluster.host('a').environment);
     await (await cluster.open('a', { name: 'next' })).close();
@@ -170,7 +170,7 @@ test('a transfer survives lost pieces, the death of its source, and that of its 
       cluster.log.faults = { loss: 0.1, delayMs: 20 };
       let source = '';
       const onWait = (reason: string): string =>
-        (source = /^filling this node from (.)/.exec(reason)?.[1] ?? source);
+        (source = /^copying the data from (.)/.exec(reason)?.[1] ?? source);
       const isHalfWay = (): Promise<void> =>
         cluster.time.until(() => cluster.host('c').disk.usedBytes > 1_500_000);
       cluster.open('c').catch(() => {});

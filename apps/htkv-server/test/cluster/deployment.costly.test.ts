@@ -41,7 +41,7 @@ test('a node on a network does not start without a master key', async () => {
   const env = new Nodes(['nats://log.invalid']).env('a', { HTTP_HOST: LIKE_A_NETWORK, HTKV_MASTER_KEY: '' });
   expect(await run([], env)).toMatchObject({
     code: 2,
-    stderr: expect.stringContaining('init requires a master key'),
+    stderr: expect.stringContaining('requires a master key to check API keys'),
   });
 });
 

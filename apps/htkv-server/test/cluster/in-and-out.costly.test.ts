@@ -95,8 +95,8 @@ test.runIf(NATS_SERVER !== undefined)(
 );
 
 test.for([
-  [['status'], 'expected --url'],
-  [['remove', '--url', 'http://node.invalid', '..'], 'expected the name of a node'],
+  [['status'], 'requires --url'],
+  [['remove', '--url', 'http://node.invalid', '..'], 'a node name may contain only'],
   [['leave', 'a'], 'pass --yes'],
   [['leave', '--url', 'http://node.invalid', 'a'], 'directory'],
 ] as const)('htkvctl cluster %j is a wrong command line', async ([words, message]) => {

@@ -47,14 +47,14 @@ const URL_OF_NODE = '--url http://127.0.0.1:8081';
 
 export const addCluster: CommandDefinition = (program, context) => {
   const cluster = addCommand(program, 'cluster', `htkvctl cluster status ${URL_OF_NODE}`)
-    .summary('show and remove the nodes of a cluster, or leave it')
-    .description('Show and remove the nodes of a cluster, or make a plain store of the directory of a node.');
+    .summary('manage the nodes of a cluster')
+    .description('List or remove cluster nodes, or convert a node directory to a plain store.');
 
   addServerOptions(addCommand(cluster, 'status', `htkvctl cluster status ${URL_OF_NODE}`))
     .summary('list the nodes')
     .description(
-      'List the nodes, with their positions and the values that only others keep. A node is running, fetching the values of its shards, ' +
-        'removed or absent.',
+      'List each node with its state, its position and the number of values stored only on other nodes. ' +
+        'The state is running, fetching (copying its shards), removed or absent.',
     )
     .addOption(
       jsonOption(
@@ -68,27 +68,27 @@ export const addCluster: CommandDefinition = (program, context) => {
     });
 
   addServerOptions(addCommand(cluster, 'remove', `htkvctl cluster remove ${URL_OF_NODE} node-5`))
-    .summary('remove a node from the members')
+    .summary('remove a node from the cluster')
     .description(
-      'Remove a node from the members, so that the others take over its values now. It adds itself again when it is started.',
+      'Remove a node from the cluster. The other nodes take over its values immediately. It rejoins if restarted.',
     )
-    .argument('<node>', 'its name')
+    .argument('<node>', 'node name')
     .action(async (node: string, _words: object, command: Command) => {
-      if (!/^[\w-]+$/.test(node)) throw usage('expected the name of a node: letters, digits, _ and -');
+      if (!/^[\w-]+$/.test(node)) throw usage('a node name may contain only letters, digits, _ and -');
       await askCluster(nodeOf(command, context), 'DELETE', `/nodes/${node}`);
       await say(context, `${node} is no longer a member`);
     });
 
   addCommand(cluster, 'leave', 'htkvctl cluster leave ./node-1')
-    .summary('make a plain store of the directory of a node')
+    .summary('convert a node directory to a plain store')
     .description(
-      'Make a plain store of the directory of a stopped node, or of a restored backup of a cluster. Values that the node lacks are ' +
-        'taken from the directories of other nodes; if one is missing even so, it stays a replica. This cannot be undone, so it asks first, unless --yes is given.',
+      'Convert the directory of a stopped node, or a restored cluster backup, to a plain store. Missing values are ' +
+        'copied from the other directories; if any is still missing, the command fails and the directory remains a replica. The conversion cannot be undone.',
     )
     .argument('<dir>', 'directory of the node with the highest position')
-    .argument('[others...]', 'directories of other stopped nodes, which are only read')
-    .option('--delete-missing', 'delete the keys whose values no directory has, and print them')
-    .option('-y, --yes', 'do not ask')
+    .argument('[others...]', 'directories of other stopped nodes (not modified)')
+    .option('--delete-missing', 'delete and print keys whose values are in none of the directories')
+    .option('-y, --yes', 'do not ask for confirmation')
     .addOption(jsonOption('{"position":7,"valuesRestored":0,"deletedKeys":[]}'))
     .action(
       async (
@@ -100,7 +100,7 @@ export const addCluster: CommandDefinition = (program, context) => {
         const dataDir = dataDirOf(command, context, directory);
         const { deleteMissing = false, yes = false } = options;
         const loss = deleteMissing ? ', and delete the keys whose values are missing' : '';
-        await confirmOrRefuse(context, `Take this directory out of its cluster for good${loss}?`, yes);
+        await confirmOrRefuse(context, `Permanently remove this directory from its cluster${loss}?`, yes);
         const { leaveCluster } = await import('@htkv/cluster');
         const { position, valuesRestored, deletedKeys } = await leaveCluster(dataDir, {
           deleteMissing,
@@ -120,7 +120,8 @@ export const addCluster: CommandDefinition = (program, context) => {
 };
 
 function nodeOf(command: Command, context: CommandContext): ServerLocation {
-  if (serverOption(command, 'url') === undefined) throw usage('expected --url with the address of a node');
+  if (serverOption(command, 'url') === undefined)
+    throw usage('this command requires --url with the address of a node');
   return storeOrFolderOf(command, context) as ServerLocation;
 }
 

@@ -14,7 +14,7 @@ export function unreachable(url: string, cause: unknown): CodedError {
 export function commitUnknown(url: string, cause: unknown): CodedError {
   return new CodedError(
     'CLIENT_COMMIT_UNKNOWN',
-    `no response from ${url} to a write: it may have been made, or not`,
+    `no response from ${url} to a write; it may have been applied, so check before repeating it`,
     { cause },
   );
 }
@@ -25,7 +25,11 @@ export function refused(status: number, body: unknown): CodedError {
   const isOurs = typeof error === 'string' && typeof code === 'string';
   return isOurs
     ? new CodedError(code, error, { details: { status } })
-    : new CodedError('CLIENT_NO_STORE', `expected the response of a store, got HTTP status ${status}`, {
-        details: { status },
-      });
+    : new CodedError(
+        'CLIENT_NO_STORE',
+        `the response (HTTP status ${status}) is not from an htkv server; check the URL and any proxy`,
+        {
+          details: { status },
+        },
+      );
 }

@@ -70,7 +70,8 @@ export class Connection {
   constructor(urls: string | URL | readonly (string | URL)[], options: ConnectionOptions) {
     this.#addresses = new Addresses(urls);
     // Checked here, because the error of `Headers` would quote the token.
-    if (!/^[\x21-\x7e]+$/.test(options.token ?? '-')) throw new TypeError('expected token to be an API key');
+    if (!/^[\x21-\x7e]+$/.test(options.token ?? '-'))
+      throw new TypeError('token must be a non-empty ASCII string without spaces or line breaks');
     this.#options = options;
   }
 
@@ -262,7 +263,7 @@ class Addresses {
   /** Throws a `TypeError` for an invalid server URL, and for an empty list. */
   constructor(given: string | URL | readonly (string | URL)[]) {
     this.#urls = [given].flat().map(baseOf);
-    if (this.#urls.length === 0) throw new TypeError('expected the URL of at least one server, got none');
+    if (this.#urls.length === 0) throw new TypeError('the URL of at least one server is required');
   }
 
   get count(): number {
@@ -299,7 +300,7 @@ class Addresses {
 function baseOf(url: string | URL): string {
   const { href, protocol } = new URL(url);
   if (!/^https?:$/.test(protocol))
-    throw new TypeError(`expected a URL with http: or https:, got ${protocol}`);
+    throw new TypeError(`the URL must start with http: or https:, received ${protocol}`);
   return href.endsWith('/') ? href : `${href}/`;
 }
 

@@ -55,19 +55,18 @@ import { PagedRange } from './paged-range.ts';
 export interface HttpStoreOptions {
   /** An API key of the server. */
   readonly token?: string | undefined;
-  /** How long a call may take, tries after a failure included; 30 seconds unless given. */
+  /** The timeout of a call, including retries. Default: 30,000. */
   readonly timeoutMs?: number | undefined;
-  /** Sends the requests; the `fetch` of the runtime unless given. */
+  /** The function that sends requests. Default: the global `fetch`. */
   readonly fetch?: typeof fetch | undefined;
   /**
-   * The consistency of reads in a cluster; `linearizable` unless given. With `local` a node responds from its
-   * replica at once: that has all that this store has written or read, and may lack the latest writes of
-   * others.
+   * Read consistency in a cluster. `local` reads see everything that this client has read or written, but
+   * may miss recent writes by others. Default: `linearizable`.
    */
   readonly consistency?: 'linearizable' | 'local' | undefined;
 }
 
-/** The figures of the store on a server. */
+/** Statistics of the server's store. */
 export interface ServerStats {
   /** Number of keys, those of users and API keys included. */
   readonly size: number;
@@ -75,7 +74,7 @@ export interface ServerStats {
   readonly logBytes: number;
   /** Memory for the newest part of the log. */
   readonly residentBytes: number;
-  /** Share of the reads that needed no file. */
+  /** The fraction of reads served from memory. */
   readonly hitRate: number;
 }
 
@@ -118,15 +117,15 @@ export class HttpStore extends BaseStore {
   readonly #beginning = new Set<Promise<void>>();
 
   /**
-   * `url` is that of the server, or a list with those of nodes of one cluster, which are tried in their order. Nothing is sent before
-   * the first call. Throws a `TypeError` for a wrong URL, token or consistency.
+   * `url` is a server's URL, or a list of one cluster's nodes to try in order. Nothing is sent until the
+   * first call. Throws a `TypeError` for an invalid URL, token or consistency.
    */
   constructor(url: string | URL | readonly (string | URL)[], options: HttpStoreOptions = {}) {
     super();
     checkReleasedOptions(options, 'HttpStore', OPTION_RULES);
     const { token, timeoutMs = TIMEOUT_MS, fetch: send = fetch, consistency = 'linearizable' } = options;
     if (consistency !== 'linearizable' && consistency !== 'local')
-      throw new TypeError(`expected consistency to be linearizable or local, got ${String(consistency)}`);
+      throw new TypeError(`consistency must be 'linearizable' or 'local', received ${String(consistency)}`);
     const readsLocally = consistency === 'local';
     const onCertainty = (upTo: number | undefined): void => this.#noteCertainty(upTo);
     this.#connection = new Connection(url, { token, timeoutMs, fetch: send, readsLocally, onCertainty });
@@ -237,7 +236,7 @@ export class HttpStore extends BaseStore {
     return { ...reply, versions: reply.versions.map((version) => version ?? undefined) };
   }
 
-  /** Reconnects by itself, and continues where it was. */
+  /** Reconnects automatically without missing changes, and follows this client when it fails over. */
   override watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
   override watch(options?: WatchOptions<Position>): StoreWatch;
   override watch(options: Partial<ExpiryWatchOptions<Position>> = {}): ExpiryWatch<Position> {
@@ -252,7 +251,7 @@ export class HttpStore extends BaseStore {
     return watch;
   }
 
-  /** The figures of `/stats`. */
+  /** Fetches the statistics from `/stats`. */
   async stats(): Promise<ServerStats> {
     const figures = (await this.#connection.ask('stats')) as Record<string, number>;
     return {
@@ -263,7 +262,10 @@ export class HttpStore extends BaseStore {
     };
   }
 
-  /** Ends running calls with `CLIENT_CLOSED`, writes that were sent with `CLIENT_COMMIT_UNKNOWN`, and watches without an error. The store on the server stays open. */
+  /**
+   * Rejects pending calls with `CLIENT_CLOSED`, or `CLIENT_COMMIT_UNKNOWN` for writes already sent, and ends
+   * watches normally. The server's store stays open.
+   */
   override async close(): Promise<void> {
     this.#connection.close();
   }

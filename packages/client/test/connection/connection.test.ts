@@ -105,10 +105,10 @@ test('the token is sent, and closing ends what is running', async () => {
 test('an invalid URL is refused, and so is an invalid token, which the error does not show', () => {
   expect(() => new HttpStore('localhost')).toThrow(TypeError);
   expect(() => new HttpStore('localhost:8080')).toThrow(
-    'expected a URL with http: or https:, got localhost:',
+    'the URL must start with http: or https:, received localhost:',
   );
   expect(() => new HttpStore('http://localhost:8080', { token: 'secret\n' })).toThrow(
-    new TypeError('expected token to be an API key'),
+    new TypeError('token must be a non-empty ASCII string without spaces or line breaks'),
   );
 });
 

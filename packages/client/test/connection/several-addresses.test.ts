@@ -189,6 +189,6 @@ test('an empty list, a wrong address in a list and an unknown consistency are re
   expect(() => new HttpStore([])).toThrow(/at least one server/);
   expect(() => new HttpStore(['http://one.invalid', 'nats://two.invalid'])).toThrow(/http: or https:/);
   expect(() => new HttpStore('http://one.invalid', { consistency: 'eventual' as never })).toThrow(
-    /got eventual/,
+    /received eventual/,
   );
 });

@@ -4,19 +4,19 @@ import { CodedError } from '@htkv/state';
 const MESSAGES = {
   CLUSTER_UNAVAILABLE: 'the log is not available; nothing was written',
   CLUSTER_OUTCOME_UNKNOWN: 'the log has not confirmed the write, which may still be applied',
-  CLUSTER_VALUE_UNAVAILABLE: 'no node that holds the value responds',
-  CLUSTER_COMMIT_TOO_LARGE: 'the commit is too large for one entry of the log',
+  CLUSTER_VALUE_UNAVAILABLE: 'no node that holds the value is reachable',
+  CLUSTER_COMMIT_TOO_LARGE: 'the commit is too large for one log entry',
   CLUSTER_NO_SPACE: 'the cluster is short of space, and accepts only deletes',
   CLUSTER_CLOSED: 'the node is closed',
-  CLUSTER_CONFIG: 'the log servers or the log are not set up as this node needs',
+  CLUSTER_CONFIG: 'the log servers or the log are misconfigured',
   CLUSTER_WRONG_LOG: 'the directory does not belong to this log',
   CLUSTER_UNSUPPORTED_STORE: 'this store cannot become a cluster',
   CLUSTER_NOT_A_REPLICA: 'the directory is not a replica of a cluster',
   CLUSTER_REPLICA_CHANGED: 'the directory was written to outside of the cluster',
-  CLUSTER_NAME_TAKEN: 'another process runs under the name of this node',
+  CLUSTER_NAME_TAKEN: 'another process is using this node name',
   CLUSTER_BEHIND: 'this replica is too far behind',
   CLUSTER_DIVERGED: 'this replica differs from the log or from the other nodes',
-  CLUSTER_LOG_UNREADABLE: 'an entry of the log is damaged, or of a newer format',
+  CLUSTER_LOG_UNREADABLE: 'a log entry is damaged or has a newer format',
 } as const;
 
 /** The remedy for a replica that cannot be used. It may hold the only copy of some data, so it is never to be deleted. */
@@ -41,7 +41,7 @@ export class LogWentBack extends CodedError {
 /** The replica cannot be repaired in place. The next start copies that of another node. */
 export class NeedsRefill extends CodedError {
   constructor(code: 'CLUSTER_DIVERGED' | 'STORAGE_CORRUPT', found: string) {
-    super(code, `${found}; start the node again, and it refills from another`);
+    super(code, `${found}; restart the node to copy the data from another node`);
   }
 }
 

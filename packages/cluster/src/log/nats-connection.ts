@@ -89,7 +89,7 @@ function credentialsOf({ user, pass, authenticator: own, creds }: NatsOptions): 
     authenticator('nonce');
   } catch {
     // The cause may quote the secret.
-    throw clusterFailure('CLUSTER_CONFIG', 'expected creds to be the content of a .creds file');
+    throw clusterFailure('CLUSTER_CONFIG', 'the credentials must be the contents of a NATS .creds file');
   }
   return { authenticator };
 }

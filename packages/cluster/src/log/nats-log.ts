@@ -218,7 +218,7 @@ class NatsLog implements Log {
       return seq;
     }
     const failure = error.description.includes('maximum bytes')
-      ? new NotAppended('the log is full, until enough nodes run to trim it')
+      ? new NotAppended('the log is full; start the stopped nodes so that it can be trimmed')
       : new Error(error.description);
     this.#contact.report(`the log refuses records: ${failure.message}`);
     throw failure;

@@ -7,11 +7,11 @@ export interface NatsOptions {
   readonly creds?: string | Uint8Array | undefined;
   /** An `Authenticator` of the NATS client. */
   readonly authenticator?: ((nonce?: string) => unknown) | undefined;
-  /** Demands TLS, as a URL with `tls://` does. An empty object trusts the system's authorities. */
+  /** Requires TLS, like a `tls://` URL. An empty object trusts the default certificate authorities. */
   readonly tls?: NatsTlsOptions | undefined;
 }
 
-/** The authority, certificate and key, each as PEM text or as the path of a file. */
+/** The CA certificate, client certificate and key, each as a PEM string or a file path. */
 export interface NatsTlsOptions {
   readonly ca?: string | undefined;
   readonly caFile?: string | undefined;

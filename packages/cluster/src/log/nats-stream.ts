@@ -66,7 +66,7 @@ export function stateOfStream(cluster: string, { config, state }: StreamInfo): L
     const advice = 'restore these settings, or choose another name for the cluster';
     throw clusterFailure(
       'CLUSTER_CONFIG',
-      `expected the stream ${config.name} to have ${missing.join(', ')}; ${advice}`,
+      `the stream ${config.name} must have ${missing.join(', ')}; ${advice}`,
     );
   }
   const first = Math.max(state.first_seq, config.first_seq ?? 1, 1);
@@ -79,8 +79,8 @@ export function stateOfStream(cluster: string, { config, state }: StreamInfo): L
 export function checkServer(info: Pick<ServerInfo, 'version' | 'jetstream' | 'max_payload'>): void {
   const [major = 0, minor = 0] = info.version.split('.').map(Number);
   if (major < VERSION_MIN[0] || (major === VERSION_MIN[0] && minor < VERSION_MIN[1])) {
-    const expected = `expected nats-server ${VERSION_MIN.join('.')} or later`;
-    throw clusterFailure('CLUSTER_CONFIG', `${expected}, got ${info.version}`);
+    const expected = `nats-server ${VERSION_MIN.join('.')} or later is required`;
+    throw clusterFailure('CLUSTER_CONFIG', `${expected}, found ${info.version}`);
   }
   if (info.jetstream !== true) {
     throw clusterFailure('CLUSTER_CONFIG', 'JetStream is off; set `jetstream { sync_interval: always }`');

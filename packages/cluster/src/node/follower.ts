@@ -111,7 +111,7 @@ export class Follower {
       if (await this.reach(index, deadline + Math.max(0, tasks.now() - dueAt))) return index;
       throw new Error(`this node is ${index - this.#replica.index} records behind`);
     }
-    if (failure === undefined) throw new NotAppended('the time was up before it was sent');
+    if (failure === undefined) throw new NotAppended('the request timed out before it was sent');
     throw failure as Error;
   }
 
@@ -165,7 +165,8 @@ export class Follower {
     // Either the next record is trimmed, or the server that responded lags.
     const state = this.lastIndex > replica.index ? await this.#log.state() : undefined;
     if (state?.id !== replica.mark.id || state.first <= replica.index + 1 || this.#isHeldBack) return;
-    const advice = 'the log no longer has its next record; start it again, and it refills from another node';
+    const advice =
+      'the log was trimmed past its position; restart the node to copy the data from another node';
     this.#tasks.stop(clusterFailure('CLUSTER_BEHIND', advice));
   }
 
@@ -246,5 +247,7 @@ export class Follower {
 }
 
 function logWentBack(index: number, applied: number): Error {
-  return new LogWentBack(`its record ${index} is new, and this node has applied ${applied} records`);
+  return new LogWentBack(
+    `it has just appended record ${index}, but this node has already applied ${applied} records`,
+  );
 }

@@ -66,7 +66,9 @@ export class LogWriter {
    */
   submit({ batch, requestId }: EncodedCommit): Promise<Commit<number>> {
     if (this.#queuedBytes + WAITING_BYTES + batch.length > QUEUE_BYTES_MAX) {
-      return Promise.reject(clusterFailure('CLUSTER_UNAVAILABLE', 'too many writes wait at this node'));
+      return Promise.reject(
+        clusterFailure('CLUSTER_UNAVAILABLE', 'too many writes are queued at this node; retry later'),
+      );
     }
     const result = Promise.withResolvers<Commit<number>>();
     this.#queue.push({ batch, requestId, result, deadline: this.#tasks.now() + this.#timeoutMs });

@@ -19,7 +19,7 @@ export function watchClock({ replica, tasks }: ClusterNode): void {
     if (isAhead && !hasWarned) {
       const seconds = Math.round(replica.aheadMs / 1_000);
       tasks.warn(
-        `the cluster's time is ${seconds} s ahead of the clock of the log, and stands still; \`htkvctl reset-clock --url\` sets it back`,
+        `the cluster's time is ${seconds} s ahead of the log's clock, so nothing expires; run \`htkvctl reset-clock --url\``,
       );
     }
     hasWarned = isAhead;

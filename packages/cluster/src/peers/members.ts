@@ -56,7 +56,8 @@ export class Members {
   remove(name: string, why: 'absent' | 'retired'): Promise<boolean> {
     return this.#change(({ nodes, retired }) => {
       if (!nodes.includes(name)) return undefined;
-      if (nodes.length === 1) throw new ArgumentRangeError(`expected another member besides ${name}`);
+      if (nodes.length === 1)
+        throw new ArgumentRangeError(`cannot remove ${name}, the last member; add another node first`);
       return {
         nodes: nodes.filter((each) => each !== name),
         retired: why === 'retired' ? [...retired, name].slice(-RETIRED_MAX) : retired,

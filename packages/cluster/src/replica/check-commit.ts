@@ -36,16 +36,16 @@ export function encodeCommit(batch: BatchCommand, allowsMoves = false): Uint8Arr
   let payloadBytes = 0;
   for (const command of commands) {
     if ((command.version ?? 0) > VERSION_MAX) {
-      throw new ArgumentRangeError(`expected a version of at most 2^52 in a cluster, got ${command.version}`);
+      throw new ArgumentRangeError(`version must be at most 2^52 in a cluster, received ${command.version}`);
     }
     if (command.system === true && RESERVED.some((prefix) => startsWith(command.key, prefix))) {
       throw new ArgumentRangeError(
-        `expected other system keys than those of ${CLUSTER} and ${FOLLOWER_ONLY.system}`,
+        `the system keys of ${CLUSTER} and ${FOLLOWER_ONLY.system} are reserved; use another name`,
       );
     }
     if (command.type === 'delete') continue;
     if (command.move !== undefined && !allowsMoves)
-      throw new ArgumentTypeError('expected no move: a cluster moves values itself');
+      throw new ArgumentTypeError('move cannot be used in a cluster, which places values itself');
     payloadBytes += command.value.length;
   }
   // Checked before encoding too, which would allocate all of it.
@@ -58,14 +58,17 @@ export function encodeCommit(batch: BatchCommand, allowsMoves = false): Uint8Arr
 /** Throws a `TypeError` or `RangeError` for an invalid request id. */
 export function checkRequestId(requestId: unknown): asserts requestId is string {
   if (typeof requestId !== 'string' || !requestId.isWellFormed()) {
-    throw new ArgumentTypeError('expected requestId to be well-formed text');
+    throw new ArgumentTypeError('requestId must be a well-formed string');
   }
   if (requestId.length > 0 && requestId.length <= REQUEST_ID_LENGTH_MAX) return;
   throw new ArgumentRangeError(
-    `expected a requestId of 1 to ${REQUEST_ID_LENGTH_MAX} characters, got ${requestId.length}`,
+    `requestId must have 1 to ${REQUEST_ID_LENGTH_MAX} characters, received ${requestId.length}`,
   );
 }
 
 function tooLarge(limit: string, found: number): Error {
-  return clusterFailure('CLUSTER_COMMIT_TOO_LARGE', `expected at most ${limit}, got ${found}`);
+  return clusterFailure(
+    'CLUSTER_COMMIT_TOO_LARGE',
+    `the limit is ${limit}, received ${found}; split it into smaller commits`,
+  );
 }

@@ -192,7 +192,7 @@ export class Replica {
     if (this.engine.stats().openSnapshots > 0)
       throw clusterFailure(
         'CLUSTER_BEHIND',
-        'it cannot reset its clock while a snapshot is open; start it again',
+        'it cannot reset its clock while a snapshot is open; restart the node',
       );
     rewindTime(this.engine, this.time, GRACE_MS);
   }
@@ -201,7 +201,9 @@ export class Replica {
     const bytes = this.records.get(writerKey(node));
     // A node writes nothing before the log has its first entry, which is empty.
     if (bytes === undefined && commits.some(({ batch }) => !equalBytes(batch, EMPTY_BATCH)))
-      throw new LogWentBack(`its record ${index} is a write of ${node}, whose start is not in it`);
+      throw new LogWentBack(
+        `record ${index} is a write by ${node}, but that node's startup record is missing`,
+      );
     if (bytes === undefined) return true;
     const [lastEpoch, lastSerial] = decodeRecord(bytes) as [number, number];
     return epoch > lastEpoch || (epoch === lastEpoch && serial > lastSerial);
@@ -276,6 +278,6 @@ function setsUserKey({ commands }: BatchCommand): boolean {
 export function writesLost(): Error {
   return clusterFailure(
     'CLUSTER_DIVERGED',
-    'its full device has lost writes; free space, and start it again',
+    'writes were lost because the disk is full; free space and restart the node',
   );
 }

@@ -32,7 +32,7 @@ import { isStub } from './value-stub.ts';
 /** Keys that are checked between two turns of the event loop. */
 export const KEYS_PER_CHECK = 256;
 export const BLOCKED =
-  'the next write touches a damaged key, and no running node has that intact; start the other nodes';
+  'the next write touches a damaged key, and no running node has an intact copy; start the other nodes';
 /** Attempts to mend in place, before a refill. The pause between them begins at ten seconds, and doubles. */
 const ATTEMPTS = 3;
 const PAUSE_MS = 10_000;
@@ -119,7 +119,9 @@ export class Mender {
     // An open snapshot keeps a damaged file that is no longer needed.
     const isHopeless = this.#attempts >= ATTEMPTS && replica.engine.stats().openSnapshots === 0;
     if (isHopeless && canRefill)
-      return tasks.stop(new NeedsRefill('STORAGE_CORRUPT', 'this replica has damage that cannot be mended'));
+      return tasks.stop(
+        new NeedsRefill('STORAGE_CORRUPT', 'this replica has damage that cannot be repaired in place'),
+      );
     try {
       await this.#mendAll(undefined);
       await this.#mendAll(true);
@@ -131,7 +133,7 @@ export class Mender {
       this.#nextAttemptAt = tasks.now() + backOff(PAUSE_MS, PAUSE_MS_MAX, this.#attempts);
       this.#attempts += 1;
     }
-    if (!this.#look()) tasks.warn('mended the damage of this replica from the other nodes');
+    if (!this.#look()) tasks.warn('repaired this replica from the other nodes');
   }
 
   /**

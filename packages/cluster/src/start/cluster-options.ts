@@ -33,9 +33,9 @@ const FIXED_CONFIG = [
 type FixedOption = (typeof FIXED_CONFIG)[number];
 
 export interface CreateOptions {
-  /** Log servers that keep the log: 1, 3 or 5. 3 unless given. */
+  /** The number of log servers that store the log: 1, 3 or 5. Default: 3. */
   readonly logReplicas?: number | undefined;
-  /** The size of the log, from 32 MiB. 1 GiB unless given. */
+  /** The maximum size of the log, at least 32 MiB. Default: 1 GiB. */
   readonly logBytes?: number | undefined;
   /**
    * Creates the log only if `dataDir` holds a plain store, such as a restored backup. Empty nodes wait for that
@@ -52,23 +52,23 @@ export interface ClusterOptions {
   readonly nats?: NatsOptions | undefined;
   /** A `MemoryLog` instead of `servers`, for tests. */
   readonly log?: LogServers | undefined;
-  /** The name of the cluster: up to 64 letters, digits, `_` and `-`. `htkv` unless given. */
+  /** The cluster name: up to 64 letters, digits, `_` or `-`. Default: `htkv`. */
   readonly name?: string | undefined;
-  /** The name of this node, in the same form. The host name unless given. */
+  /** The node name, in the same format. Default: the host name. */
   readonly node?: string | undefined;
   /** Lets this node create the log if there is none. A plain store in `dataDir` becomes the cluster's state. */
   readonly create?: CreateOptions | undefined;
-  /** Nodes that keep each long value, 1 to 9. Fixed by the node that creates the log, 3 unless given. */
+  /** The number of nodes that store each large value, 1 to 9. Fixed when the log is created. Default: 3. */
   readonly copies?: number | undefined;
-  /** How long a call waits for the log. 15,000 unless given, since an election takes up to nine seconds. */
+  /** How long a call waits for the log. Default: 15,000, because an election takes up to nine seconds. */
   readonly timeoutMs?: number | undefined;
-  /** How long a member may be absent before others take over its shards. 600,000 unless given. */
+  /** How long a member may be absent before others take over its shards. Default: 600,000. */
   readonly replaceAfterMs?: number | undefined;
-  /** False for a temporary replica: it owns no shards, and no other node relies on it. True unless given. */
+  /** Whether this node owns shards. Use false for a temporary replica. Default: true. */
   readonly member?: boolean | undefined;
   /**
-   * Serves linearizable reads under a lease, without a round trip. That relies on clocks, makes all writes wait for this node,
-   * and keeps nodes of 0.3.0 out of the cluster for good. False unless given.
+   * Serves linearizable reads under a lease, without a round trip. Leases rely on clocks, make all writes
+   * wait for this node, and permanently exclude 0.3.0 nodes. Default: false.
    */
   readonly readLeases?: boolean | undefined;
   /**
@@ -76,13 +76,13 @@ export interface ClusterOptions {
    * every write on disk.
    */
   readonly engine?: Omit<StoreConfig, FixedOption> | undefined;
-  /** Ends the waiting of `open`, which then rejects with the signal's reason. */
+  /** Aborts `open`, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
-  /** Called with each new reason for which `open` waits. */
+  /** Called whenever the reason that `open` is waiting changes. */
   readonly onWait?: ((reason: string) => void) | undefined;
   /** Called with the replica once it has caught up, and before the node becomes a member. If it rejects, so does `open`. */
   readonly beforeJoin?: ((replica: SingleNodeEngine) => Promise<void>) | undefined;
-  /** Called for what an operator should know of. `process.emitWarning` unless given. */
+  /** Receives operational warnings. Default: `process.emitWarning`. */
   readonly onWarning?: ((message: string) => void) | undefined;
 }
 
@@ -142,7 +142,7 @@ export function checkOptions(options: ClusterOptions, randomId: () => string): C
   checkInteger('timeoutMs', timeoutMs, 100, 3_600_000);
   checkInteger('replaceAfterMs', replaceAfterMs, 1_000, Number.MAX_SAFE_INTEGER);
   if (options.signal !== undefined && !(options.signal instanceof AbortSignal)) {
-    throw new ArgumentTypeError('expected signal to be an AbortSignal');
+    throw new ArgumentTypeError('signal must be an AbortSignal');
   }
   checkType('onWait', options.onWait, 'function');
   checkType('beforeJoin', options.beforeJoin, 'function');
@@ -165,31 +165,31 @@ export function checkOptions(options: ClusterOptions, randomId: () => string): C
 
 export function checkName(option: string, name: unknown): void {
   if (typeof name !== 'string')
-    throw new ArgumentTypeError(`expected ${option} to be a string, got ${typeof name}`);
+    throw new ArgumentTypeError(`${option} must be a string, received ${typeof name}`);
   if (NAME.test(name)) return;
   throw new ArgumentRangeError(
-    `expected ${option} to be 1 to 64 letters, digits, _ and -, got ${JSON.stringify(name)}`,
+    `${option} must be 1 to 64 letters, digits, _ or -, received ${JSON.stringify(name)}`,
   );
 }
 
 export function checkPath(option: string, path: unknown): void {
   if (typeof path === 'string' && path !== '' && !path.includes('\0')) return;
-  throw new ArgumentTypeError(`expected ${option} to be the path of a directory`);
+  throw new ArgumentTypeError(`${option} must be a directory path`);
 }
 
 function checkServers({ servers, nats, log }: ClusterOptions): void {
   if (log !== undefined) {
     if (typeof log?.connect === 'function' && servers === undefined && nats === undefined) return;
-    throw new ArgumentTypeError('expected log to be a MemoryLog, without servers and nats');
+    throw new ArgumentTypeError('log must be a MemoryLog, and cannot be combined with servers or nats');
   }
   if (!Array.isArray(servers) || servers.length === 0) {
-    throw new ArgumentTypeError('expected servers to be an array with the URLs of the log servers');
+    throw new ArgumentTypeError('servers must be a non-empty array of log server URLs');
   }
   // The message leaves the URL out, which may have a password.
   const wrong = servers.findIndex((server) => typeof server !== 'string' || !SERVER_URL.test(server));
   if (wrong >= 0) {
     throw new ArgumentTypeError(
-      `expected servers[${wrong}] to be like nats://host:4222, without credentials`,
+      `servers[${wrong}] must be a URL such as nats://host:4222, without credentials`,
     );
   }
   if (nats !== undefined) checkNats(nats);
@@ -204,7 +204,7 @@ function checkNats(nats: NatsOptions): void {
   checkType('nats.authenticator', authenticator, 'function');
   const ways = [user, creds, authenticator].filter((each) => each !== undefined);
   if (ways.length > 1 || (user === undefined) !== (pass === undefined)) {
-    throw new ArgumentTypeError('expected nats to have user and pass, or creds, or an authenticator');
+    throw new ArgumentTypeError('nats accepts only one of: user with pass, creds, or authenticator');
   }
   if (tls === undefined) return;
   checkKnownOptions(tls, ['ca', 'caFile', 'cert', 'certFile', 'key', 'keyFile'], 'nats.tls');
@@ -217,7 +217,7 @@ function checkCreate(create: CreateOptions): CheckedClusterOptions['create'] {
   checkType('create.fromData', fromData, 'boolean');
   checkInteger('create.logReplicas', logReplicas, 1, 5);
   if (logReplicas % 2 === 0)
-    throw new ArgumentRangeError(`expected create.logReplicas to be 1, 3 or 5, got ${logReplicas}`);
+    throw new ArgumentRangeError(`create.logReplicas must be 1, 3 or 5, received ${logReplicas}`);
   checkInteger('create.logBytes', logBytes, 32 * MEBIBYTE, Number.MAX_SAFE_INTEGER);
   return { logReplicas, logBytes, fromData };
 }
@@ -227,9 +227,9 @@ function checkEngine(config: StoreConfig = {}): StoreConfig {
   checkKnownOptions(config, Object.keys(DEFAULT_CONFIG), 'engine');
   const fixed = FIXED_CONFIG.find((option) => config[option] !== undefined);
   if (fixed !== undefined)
-    throw new ArgumentTypeError(`expected no engine.${fixed}: a cluster sets it itself`);
+    throw new ArgumentTypeError(`engine.${fixed} cannot be set in a cluster; remove it`);
   if (![undefined, 'memory', 'os', 'disk'].includes(config.durability)) {
-    throw new ArgumentTypeError("expected engine.durability to be 'memory', 'os' or 'disk'");
+    throw new ArgumentTypeError("engine.durability must be 'memory', 'os' or 'disk'");
   }
   const { memoryBudget = Math.max(MEMORY_BUDGET_MIN, DEFAULT_CONFIG.memoryBudget) } = config;
   checkInteger('engine.memoryBudget', memoryBudget, MEMORY_BUDGET_MIN, Number.MAX_SAFE_INTEGER);
@@ -239,5 +239,5 @@ function checkEngine(config: StoreConfig = {}): StoreConfig {
 /** Throws a `TypeError` unless `value` is of the type, or undefined. */
 function checkType(option: string, value: unknown, type: 'boolean' | 'function' | 'string'): void {
   if (value === undefined || typeof value === type) return;
-  throw new ArgumentTypeError(`expected ${option} to be a ${type}, got ${typeof value}`);
+  throw new ArgumentTypeError(`${option} must be a ${type}, received ${typeof value}`);
 }

@@ -43,7 +43,7 @@ export async function fill(startup: Startup, log: Log, { copies }: LogState, has
   const attempt = async (): Promise<void> => {
     const sources = await findSources(startup, log);
     if (sources.length === 0) {
-      const reason = 'no running node has the state before the first record of the log';
+      const reason = "no running node has the data that precedes the log's first record";
       const isDamaged = hasOld && (directory.needsRefill || old?.stats().recovery.findings !== undefined);
       throw new Error(
         isDamaged
@@ -66,7 +66,7 @@ export async function fill(startup: Startup, log: Log, { copies }: LogState, has
       );
     }
     const { node } = sources[environment.randomBytes(1)[0]! % sources.length]!;
-    startup.report(`filling this node from ${node}`);
+    startup.report(`copying the data from ${node}`);
     try {
       await startup.buildReplica((replica) => install(startup, log, node, replica, old));
     } catch (error) {

@@ -106,7 +106,7 @@ async function checkPlainStore({ options, tasks }: Startup, engine: SingleNodeEn
     const advice = `${KEEP}. To create a cluster from it, set CLUSTER_CREATE=from-data or the \`create\` option`;
     throw clusterFailure('CLUSTER_WRONG_LOG', `it holds a plain store; ${advice}`);
   }
-  if (!options.member) refuse('a temporary replica would be its only copy');
+  if (!options.member) refuse('a non-member would hold its only copy; open it with `member: true`');
   if (hasRecords(SHARD_KEYS.system))
     refuse('it is a shard; export the sharded store, and import it into the cluster');
   if (engine.latestVersion() > ADOPTED_VERSION_MAX)
@@ -118,7 +118,7 @@ async function checkPlainStore({ options, tasks }: Startup, engine: SingleNodeEn
     return false;
   };
   if (!hasRecords(TIER_KEYS.system, TIER_KEYS.objects) && (await hasPointers(engine)))
-    refuse('it has pointers that are not those of a cold tier of its own; bring their values back first');
+    refuse('it has pointers to values outside its own cold tier; fetch those values first');
   // A node reads system keys from its replica alone.
   if (await hasPointers(systemKeysOf(engine)))
     refuse(

@@ -27,8 +27,7 @@ export async function joinLog(startup: Startup, hasSkippedDamage = false): Promi
   try {
     directory.discardStaging();
     if (replica?.hasMark === false) [directory.logWentBack, directory.logId] = [false, undefined];
-    if (directory.logWentBack)
-      throw new LogWentBack(`an earlier start has recorded that in ${LOG_WENT_BACK}`);
+    if (directory.logWentBack) throw new LogWentBack(`a previous run recorded this in ${LOG_WENT_BACK}`);
     const hasGap = replica !== undefined && (await hasLostWrites(replica));
     log = await connect(startup);
     const state = await findLog(startup, log, replica);
@@ -75,7 +74,9 @@ function openUnlessDamaged(startup: Startup): Replica | undefined {
   } catch (error) {
     if (!startup.callsForRefill(error)) throw error;
     // The advice after the first clause is for a store without other copies.
-    tasks.warn(`this replica is damaged, and refills from another node: ${messageOf(error).split(';')[0]}`);
+    tasks.warn(
+      `this replica is damaged and will be copied from another node: ${messageOf(error).split(';')[0]}`,
+    );
     return undefined;
   }
 }
@@ -93,7 +94,7 @@ async function skipDamage(startup: Startup): Promise<void> {
     );
     try {
       if (engine.supports.uncertainUpToVersion !== undefined) return;
-      tasks.warn('no node runs from which to refill, so this one starts with its undamaged keys');
+      tasks.warn('no other node is running to copy from; starting with the undamaged keys');
       await engine.checkpoint();
     } finally {
       await engine.close();

@@ -152,8 +152,10 @@ export class RunningNode {
     this.trimmer.checkCopies();
     watchClock(node);
     if (readLeases === true) useLeasesWhenAllowed(node, members, member);
-    node.tasks.every(MEND_MS, 'mending damage', () => this.mender.run());
-    node.tasks.every(MONITOR_MS, 'the roll call', () => (member ? monitor.run() : monitor.compare()));
+    node.tasks.every(MEND_MS, 'repairing damage', () => this.mender.run());
+    node.tasks.every(MONITOR_MS, 'polling the other nodes', () =>
+      member ? monitor.run() : monitor.compare(),
+    );
     if (member) node.tasks.every(BALANCE_MS, 'moving values', () => this.balancer.run());
   }
 

@@ -29,7 +29,7 @@ export class Startup {
     this.tasks.stopped
       .then((reason) => this.#record(reason))
       .catch((error: unknown) =>
-        options.onWarning(`cannot record why the node has ended: ${messageOf(error)}`),
+        options.onWarning(`cannot record why the node stopped: ${messageOf(error)}`),
       );
   }
 

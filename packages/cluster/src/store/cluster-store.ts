@@ -27,11 +27,11 @@ export interface NodeStatus {
   readonly state: 'running' | 'fetching' | 'removed';
   /** The position up to which the node has the cluster's writes on disk. */
   readonly position: number;
-  /** Long values that only other nodes hold. Overwritten ones may still count for a while. */
+  /** The number of large values stored only on other nodes. May include recently overwritten ones. */
   readonly valuesElsewhere: number;
 }
 
-/** The figures of one node, read without asking the others. */
+/** Statistics of one node, collected without contacting the others. */
 export interface ClusterStats {
   readonly position: number;
   readonly silenceMs: number;
@@ -43,7 +43,7 @@ export interface ClusterStats {
   /** Commits of this node that have no result yet. */
   readonly waitingCommits: number;
   readonly valuesElsewhere: number;
-  /** Values that this node has taken over, and given up, since it started. */
+  /** The number of values fetched and dropped by rebalancing since startup. */
   readonly valuesFetched: number;
   readonly valuesDropped: number;
   /** Whether sets are refused with `CLUSTER_NO_SPACE`. */
@@ -55,9 +55,9 @@ export interface ClusterStats {
   readonly membersAbsent: number;
   /** Members whose contents differed from this node's, when they were last compared. */
   readonly membersDiffering: number;
-  /** Damaged keys that this node has replaced by the copies of others, since it started. */
+  /** The number of keys repaired from other nodes since startup. */
   readonly keysMended: number;
-  /** By how much the cluster's time is ahead of the clock of the log. Nothing expires for so long. */
+  /** How far cluster time is ahead of the log's clock. Nothing expires until that clock catches up. */
   readonly clockAheadMs: number;
   /** Linearizable reads that this node has served under a lease, without a barrier, since it started. */
   readonly leaseReads: number;
@@ -66,9 +66,12 @@ export interface ClusterStats {
 }
 
 export class ClusterStore extends ClusterView implements CommandSubmitter, ReplicationHandle {
-  /** The same store, read without asking the log: it has this node's own writes, and may lag behind those of others. */
+  /** A view that reads from the local replica. It sees this node's writes, but may lag behind others. */
   readonly local: ClusterKvStore;
-  /** Resolves with the reason when the node has ended and released its directory; `CLUSTER_CLOSED` after {@link close}. */
+  /**
+   * Resolves with the reason once the node has stopped and released its directory: `CLUSTER_CLOSED` after
+   * {@link close}.
+   */
   readonly ended: Promise<Error>;
   readonly #running: RunningNode;
 
@@ -103,7 +106,10 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
     return this.#running.node.name;
   }
 
-  /** This node's engine, for synchronous reads, figures and maintenance. It takes no writes, and lacks the values that are elsewhere. */
+  /**
+   * This node's read-only engine, for synchronous reads, statistics and maintenance. It lacks values stored
+   * only on other nodes.
+   */
   get replica(): SingleNodeEngine {
     return this.#running.node.replica.engine;
   }
@@ -113,14 +119,15 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
     return this.#running.node.replica.mark.position;
   }
 
-  /** Milliseconds since the last record of the log came. A node that reaches the log gets one every second. */
+  /** Milliseconds since the last log record arrived. A connected node receives one every second. */
   get silenceMs(): number {
     return this.#running.node.silenceMs;
   }
 
   /**
-   * Whether the next node may be stopped or replaced: false from the start until this node holds all values of its shards. It
-   * waits half a minute for those that no running node has. A node that is not ready serves all the same.
+   * Whether another node can safely be stopped or replaced. False after startup until this node has all
+   * values of its shards, waiting up to 30 seconds for those that no running node has. An unready node still
+   * serves requests.
    */
   get isReady(): boolean {
     return this.#running.isReady;
@@ -143,11 +150,14 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
     if (position > this.position) await node.beforeRead();
     if (position <= this.position) return;
     throw new ArgumentRangeError(
-      `expected a position of this cluster, at most ${this.position}, got ${position}`,
+      `position must not exceed the cluster's position ${this.position}, received ${position}`,
     );
   }
 
-  /** The result of the commit with this request id, for ten minutes. A local read. */
+  /**
+   * Returns the result of the commit with this request id from the local replica. Results are kept for ten
+   * minutes.
+   */
   resultOf(requestId: string): Commit<number> | undefined {
     checkRequestId(requestId);
     this.#running.node.requireOpen();
@@ -155,8 +165,8 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
   }
 
   /**
-   * The nodes that respond within a second, sorted by name. A node that was removed is among them while it
-   * runs. Rejects with `CLUSTER_UNAVAILABLE` at a member that is cut off, which cannot know who is absent.
+   * Lists the nodes that respond within a second, including removed ones, sorted by name. Rejects with
+   * `CLUSTER_UNAVAILABLE` if this member cannot reach the log servers.
    */
   async nodes(): Promise<NodeStatus[]> {
     const { log, replica } = this.#running.node;
@@ -164,7 +174,10 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
     const { nodes, retired, version } = this.#running.members.list;
     const reports = await rollCall(log, replica.mark.index, [...nodes, ...retired]);
     if (reports.length === 0 && nodes.includes(this.node))
-      throw clusterFailure('CLUSTER_UNAVAILABLE', 'this node reaches no log server, and so no other node');
+      throw clusterFailure(
+        'CLUSTER_UNAVAILABLE',
+        'this node cannot reach a log server, so it cannot list the nodes',
+      );
     return reports
       .map(({ node, whole, position, valuesElsewhere }): NodeStatus => {
         const asMember = whole === version ? 'running' : 'fetching';
@@ -174,9 +187,9 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
   }
 
   /**
-   * Takes a node off the member list, so that the others take over its shards; false if it was not a member.
-   * If it runs, it keeps serving, and hands its values over. It is a member again after its next start.
-   * Rejects with a `RangeError` for the last member.
+   * Removes a member, so that the others take over its shards. A running node keeps serving and hands over
+   * its values; it rejoins if restarted. Resolves with false for a non-member, and rejects with a
+   * `RangeError` for the last member.
    */
   async removeNode(node: string): Promise<boolean> {
     checkName('node', node);
@@ -185,9 +198,9 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
   }
 
   /**
-   * Sets the cluster's time back to the clock of the log, after that was ahead, and resolves with the milliseconds that it
-   * went back. What has expired stays expired. Rejects with `CLUSTER_CONFIG` while a member is absent or runs 0.3.0, which
-   * cannot join afterwards.
+   * Resets cluster time to the log's clock, and resolves with the difference in milliseconds. Expired
+   * entries stay expired. Rejects with `CLUSTER_CONFIG` while a member is absent or runs 0.3.0, which cannot
+   * join afterwards.
    */
   resetClock(): Promise<number> {
     return resetClock(this.#running.node, this.#running.members);
@@ -229,7 +242,7 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
     return this.replica.latestVersion();
   }
 
-  /** Waits for the writes under way, and releases the directory. The node stays a member. Idempotent. */
+  /** Waits for pending writes and releases the directory. The node remains a member. Idempotent. */
   override async close(): Promise<void> {
     await this.#running.node.close();
     // A node that has ended by itself has reported why through `ended`.

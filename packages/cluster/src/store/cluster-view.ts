@@ -35,7 +35,10 @@ import { KEYS_PER_CHECK } from '../shards/mender.ts';
 import type { RunningNode } from '../start/running-node.ts';
 
 export interface ClusterCommitOptions extends Omit<CommitOptions, 'receipt'> {
-  /** Of the commits with one id, at any node and within ten minutes, the first is decided, and all get its result. */
+  /**
+   * Makes the commit idempotent: for ten minutes, a commit with the same id at any node returns the first
+   * result.
+   */
   readonly requestId?: string | undefined;
 }
 
@@ -47,9 +50,11 @@ export interface GetEntriesOptions {
 /** What {@link ClusterStore} and its `local` have in common. */
 export interface ClusterKvStore extends KvStore {
   commit(commands: readonly SingleInput[], options?: ClusterCommitOptions): Promise<Commit<number>>;
-  /** The entries of `keys`, in their order, as they were at one moment. So are the values of `getMany`. */
+  /** Reads the entries of `keys` atomically, like `getMany`, and returns them in the same order. */
   getEntries(keys: Iterable<BytesLike>, options?: GetEntriesOptions): Promise<(Entry | undefined)[]>;
-  /** A backup: a portable snapshot with all values, also those that this node has dropped. Dispose it when it is read. */
+  /**
+   * Takes a portable snapshot that includes the values stored on other nodes. Dispose of it after reading.
+   */
   takeSnapshot(): Promise<PortableSnapshot>;
 }
 
@@ -102,7 +107,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     checkKnownOptions(options, ['onBytes'], 'options');
     const { onBytes } = options;
     if (onBytes !== undefined && typeof onBytes !== 'function')
-      throw new ArgumentTypeError('expected onBytes to be a function');
+      throw new ArgumentTypeError('onBytes must be a function');
     const { systemKeys, running } = this.#context;
     const all = withOwnBytes(allKeyBytes(keys));
     return this.#read(
@@ -173,7 +178,9 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     checkKnownOptions(options, ['durability'], 'options');
     commitCommand([], options);
     if (command.timestamp !== undefined) {
-      throw new ArgumentTypeError("expected a batch without a timestamp: conditions hold at the log's time");
+      throw new ArgumentTypeError(
+        "a batch cannot have a timestamp in a cluster, because conditions use the log's time",
+      );
     }
     return (await this.#submit(commandFrom(command) as BatchCommand, undefined, false)).outcomes;
   }

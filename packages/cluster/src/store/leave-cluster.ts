@@ -15,9 +15,9 @@ import { droppedKeys } from '../shards/header-pages.ts';
 import { checkPath } from '../start/cluster-options.ts';
 
 export interface LeaveOptions {
-  /** Directories of other nodes, from which values are taken that this one has dropped. They are only read. */
+  /** Directories of other nodes, which supply the values that this one lacks. They are not modified. */
   readonly others?: readonly string[] | undefined;
-  /** Deletes the keys whose values none of the directories has, instead of rejecting. For values that are lost for good. */
+  /** Deletes keys whose values are in none of the directories, instead of rejecting. Default: false. */
   readonly deleteMissing?: boolean | undefined;
 }
 
@@ -46,9 +46,8 @@ export async function leaveCluster(
   checkPath('dataDir', dataDir);
   checkKnownOptions(options, ['others', 'deleteMissing'], 'options');
   const { others = [], deleteMissing = false } = options;
-  if (typeof deleteMissing !== 'boolean')
-    throw new ArgumentTypeError('expected deleteMissing to be a boolean');
-  if (!Array.isArray(others)) throw new ArgumentTypeError('expected others to be an array of directories');
+  if (typeof deleteMissing !== 'boolean') throw new ArgumentTypeError('deleteMissing must be a boolean');
+  if (!Array.isArray(others)) throw new ArgumentTypeError('others must be an array of directories');
   for (const other of others) checkPath('each of others', other);
 
   const opened: Replica[] = [];
@@ -69,12 +68,12 @@ export async function leaveCluster(
       if (mark.id !== id)
         throw clusterFailure('CLUSTER_WRONG_LOG', `${path} is a replica of another cluster`);
       if (mark.position <= position) return engine;
-      throw clusterFailure('CLUSTER_BEHIND', `${path} has later writes; name that directory first`);
+      throw clusterFailure('CLUSTER_BEHIND', `${path} has later writes; list that directory first`);
     });
     const pause = (): Promise<void> => new Promise(environment.soon);
     const { copied, missing } = await copyValues(replica, sources, pause);
     if (missing > 0 && !deleteMissing) {
-      const advice = 'name the directories of the other nodes too, or use --delete-missing if they are lost';
+      const advice = 'also list the directories of the other nodes, or use --delete-missing if they are lost';
       throw clusterFailure('CLUSTER_VALUE_UNAVAILABLE', `${missing} values are on other nodes; ${advice}`);
     }
     const deletedKeys = missing > 0 ? await deleteDropped(replica, pause) : [];

@@ -39,7 +39,7 @@ export class NodeTierPort implements TierPort {
   attach(reader: OffloadedReader | undefined): void {
     const { offloaded } = this.#running;
     if (reader !== undefined && offloaded.reader !== undefined)
-      throw new ArgumentTypeError('expected a node without a tier: close the one that it has first');
+      throw new ArgumentTypeError('this node already has a tier; close it first');
     offloaded.reader = reader;
   }
 

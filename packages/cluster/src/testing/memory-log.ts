@@ -11,7 +11,7 @@ export interface MemoryLogOptions {
   readonly seed?: string | undefined;
   /** The size of each log instead of `create.logBytes`, so that a few writes make nodes trim it. */
   readonly logBytes?: number | undefined;
-  /** The clock and timers of a simulation. The real ones unless given. */
+  /** A simulated clock and timers. Default: real time. */
   readonly timers?: NetworkTimers | undefined;
 }
 
@@ -32,7 +32,7 @@ export class MemoryLog implements LogServers {
     };
   }
 
-  /** What happens to messages. Nothing at first. */
+  /** The network faults to inject. Default: none. */
   get faults(): NetworkFaults {
     return this.#servers.network.faults;
   }
@@ -60,7 +60,7 @@ export class MemoryLog implements LogServers {
     this.#servers.clockAheadMs = aheadMs;
   }
 
-  /** Loses all messages to and from a node, until {@link rejoin}. */
+  /** Drops all messages to and from a node until {@link rejoin}. */
   isolate(node: string): void {
     this.#servers.network.isolated.add(node);
   }
@@ -69,7 +69,7 @@ export class MemoryLog implements LogServers {
     this.#servers.network.isolated.delete(node);
   }
 
-  /** Loses the log of a cluster for good. */
+  /** Permanently deletes a cluster's log. */
   destroy(cluster = 'htkv'): void {
     this.#servers.streams.delete(cluster);
   }

@@ -20,7 +20,9 @@ function refusal(message: string): object {
 test('a server that is too old, or without JetStream, is refused', () => {
   const server = { version: '2.15.0', jetstream: true, max_payload: 8 * 1024 * 1024 };
   for (const version of ['2.15.0', '2.100.1-beta', '3.0.0']) checkServer({ ...server, version });
-  expect(() => checkServer({ ...server, version: '2.9.10' })).toThrow('expected nats-server 2.15 or later');
+  expect(() => checkServer({ ...server, version: '2.9.10' })).toThrow(
+    'nats-server 2.15 or later is required',
+  );
   expect(() => checkServer({ ...server, jetstream: false })).toThrow('JetStream is off');
 });
 

@@ -36,7 +36,7 @@ describe.runIf(NATS_SERVER !== undefined)('three log servers', () => {
     }
     const waits: string[] = [];
     stores.push(await cluster.open('c', { name: 'trim', onWait: (reason) => waits.push(reason) }));
-    expect(waits).toContainEqual(expect.stringContaining('filling'));
+    expect(waits).toContainEqual(expect.stringContaining('copying the data'));
     await until(() => stores.flatMap((store) => heldKeys(store)).length === 2 * keys.length);
     await expectSame(...stores);
     await Promise.all(stores.map((store) => store.close()));

@@ -47,7 +47,7 @@ export function clusterOf(env: Environment, isInit: boolean): ClusterSettings | 
   // The message leaves the text out, which may have a password.
   if (!servers.every(isLogServer))
     throw configFailure(
-      'expected CLUSTER_SERVERS to be URLs such as nats://log-0:4222, with commas, without user or password',
+      'CLUSTER_SERVERS must be comma-separated URLs such as nats://log-0:4222, without user or password',
     );
   numberOf(env, 'MEMORY_MAX_SIZE_MB', MEMORY_MB_MIN, 1024 * 1024);
   const replicas = choiceOf(env, 'CLUSTER_LOG_REPLICAS', ['1', '3', '5']);
@@ -75,16 +75,13 @@ export function unusedClusterVariables(
   cluster: ClusterSettings | undefined,
 ): (readonly [string, string])[] {
   if (cluster === undefined)
-    return [...OF_NODE, ...OF_NEW_LOG].map((name) => [
-      name,
-      'without CLUSTER_SERVERS this server is no node',
-    ]);
-  const reason = 'it is for a new log, which only init or CLUSTER_CREATE=true makes';
+    return [...OF_NODE, ...OF_NEW_LOG].map((name) => [name, 'it requires CLUSTER_SERVERS']);
+  const reason = 'it applies only when init or CLUSTER_CREATE creates the log';
   const known = new Set(['CLUSTER_SERVERS', ...OF_NODE, ...OF_NEW_LOG]);
   const unknown = Object.keys(env).filter((name) => name.startsWith('CLUSTER_') && !known.has(name));
   return [
     ...(cluster.create === undefined ? OF_NEW_LOG.map((name) => [name, reason] as const) : []),
-    ...unknown.map((name) => [name, 'a node has no such setting'] as const),
+    ...unknown.map((name) => [name, 'there is no such cluster setting'] as const),
   ];
 }
 
@@ -102,7 +99,7 @@ function credentialsOf(env: Environment): ClusterOptions['nats'] {
   const [user, pass] = pairOf(env, 'CLUSTER_USER', 'CLUSTER_PASSWORD');
   const file = env['CLUSTER_CREDS_FILE'];
   if (file === undefined) return { user, pass };
-  if (user !== undefined) throw configFailure('expected CLUSTER_USER or CLUSTER_CREDS_FILE, got both');
+  if (user !== undefined) throw configFailure('CLUSTER_USER cannot be used with CLUSTER_CREDS_FILE');
   return { creds: contentOf(file, 'CLUSTER_CREDS_FILE') };
 }
 
@@ -122,5 +119,5 @@ function tlsOf(env: Environment): NonNullable<ClusterOptions['nats']>['tls'] {
 
 function pairOf(env: Environment, first: string, second: string): readonly (string | undefined)[] {
   if ((env[first] === undefined) === (env[second] === undefined)) return [env[first], env[second]];
-  throw configFailure(`expected ${first} and ${second}, got one of them`);
+  throw configFailure(`${first} and ${second} must be set together`);
 }

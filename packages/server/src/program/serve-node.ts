@@ -35,14 +35,16 @@ export async function serveNode(
   const { host = DEFAULT_HOST, isOpen } = server;
   const needsKey = isOpen !== true && !isLoopback(host);
   if (needsKey && masterKey === undefined)
-    throw configFailure(`expected a master key, or --open: a node on ${host} has to check API keys`);
+    throw configFailure(
+      `a node on ${host} requires a master key to check API keys; set HTKV_MASTER_KEY or --master-key-file, or disable authentication with --open`,
+    );
   // A node that could not serve must not become an owner of shards.
   const beforeJoin = async (replica: SingleNodeEngine): Promise<void> => {
     if (needsKey && !hasKey(replica, ANY_API_KEY)) {
       surroundings.stderr.write(
         hasKey(replica, { gte: AUTH_KEYS.secret, lte: AUTH_KEYS.secret })
-          ? 'waiting: the cluster has no API key; htkv-server init --another-key makes one\n'
-          : 'waiting: the cluster has no API key; htkv-server init makes the first\n',
+          ? 'waiting: the cluster has no API key; run htkv-server init --another-key to create one\n'
+          : 'waiting: the cluster has no API key; run htkv-server init to create one\n',
       );
       await awaitKey(replica, ANY_API_KEY);
     }

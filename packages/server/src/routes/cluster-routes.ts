@@ -13,15 +13,15 @@ const NodeStatus = Type.Object(
     state: Type.Enum(['running', 'fetching', 'removed'], {
       description: 'A member is `fetching` until it holds all values of its shards.',
     }),
-    position: Type.Integer({ description: 'How far it has applied the commit order.' }),
-    valuesElsewhere: Type.Integer({ description: 'Long values that only other nodes keep.' }),
+    position: Type.Integer({ description: 'The position of the last commit that it has applied.' }),
+    valuesElsewhere: Type.Integer({ description: 'The number of large values stored only on other nodes.' }),
   },
   { title: 'ClusterNode' },
 );
 const ClusterResponse = Type.Object(
   {
-    nodes: Type.Array(NodeStatus, { description: 'Those that respond.' }),
-    absent: Type.Array(Type.String(), { description: 'The other members.' }),
+    nodes: Type.Array(NodeStatus, { description: 'The nodes that responded.' }),
+    absent: Type.Array(Type.String(), { description: 'The members that did not respond.' }),
   },
   { title: 'Cluster' },
 );
@@ -34,7 +34,7 @@ export function addClusterRoutes(server: HttpServer, cluster: ClusterStore): voi
     schema: {
       operationId: 'getCluster',
       tags,
-      summary: 'The nodes of the cluster',
+      summary: 'List the nodes of the cluster',
       response: { 200: ClusterResponse },
     },
     handler: async ({ exchange }) => {
@@ -51,8 +51,8 @@ export function addClusterRoutes(server: HttpServer, cluster: ClusterStore): voi
     schema: {
       operationId: 'resetClusterClock',
       tags,
-      summary: "Set the cluster's time back to the clock of its log",
-      description: 'For after the clock of a log server was ahead. All members have to run.',
+      summary: "Reset cluster time to the log's clock",
+      description: 'Use after correcting a log server clock that was ahead. All members must be running.',
       needs: 'admin',
       response: {
         200: Type.Object({ setBackMs: Type.Integer() }, { title: 'ClockReset' }),
@@ -75,8 +75,8 @@ export function addClusterRoutes(server: HttpServer, cluster: ClusterStore): voi
     schema: {
       operationId: 'removeNode',
       tags,
-      summary: 'Remove a node from the members',
-      description: 'The others take over its values. It adds itself again when it is started.',
+      summary: 'Remove a node from the cluster',
+      description: 'The others take over its values. It rejoins if restarted.',
       needs: 'admin',
       response: { 204: NoBody, '4xx': FailureSchema },
     },

@@ -24,7 +24,7 @@ export class Kubernetes {
 
   /** Resolves with the output of `exec`. Unlike the real commands, these return when their pods have been replaced. */
   async run(line: string): Promise<string> {
-    console.log(line);
+    process.stdout.write(`${line}\n`);
     const commands: [RegExp, (...parts: string[]) => Promise<unknown>][] = [
       [/^kubectl apply -k (\S+)$/, (folder) => this.#apply(folder)],
       [/^kubectl scale statefulset (\S+) --replicas=(\d+)$/, (set, count) => this.#scale(set, Number(count))],

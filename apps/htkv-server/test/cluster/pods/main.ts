@@ -169,7 +169,7 @@ async function checkContents(): Promise<void> {
       acknowledged.toSorted().map((key) => [key, valueOf(key)]),
     );
   }
-  console.log(`every node has all ${acknowledged.length} keys`);
+  process.stdout.write(`every node has all ${acknowledged.length} keys\n`);
 }
 
 /** A client that looks up the current address of a pod for each request. */

@@ -31,7 +31,7 @@ jobs:
       - run: npx -y pnpm@12 test:long 170
 
   release-gates:
-    name: Every runtime, bundlers, a real server of S3
+    name: Every runtime, bundlers, a real S3 server
     runs-on: ubuntu-latest
     timeout-minutes: 90
     permissions:
@@ -40,10 +40,13 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          # The upgrade test builds an earlier release.
+          fetch-depth: 0
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 24
           package-manager-cache: false
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: npx -y pnpm@12 test:release
 
   benchmarks:

@@ -46,10 +46,11 @@ test.for([
     });
   }).listen(0, '127.0.0.1');
   await once(registry, 'listening');
+  const { address, port } = registry.address() as AddressInfo;
   const env = {
     PATH: process.env['PATH'],
     HOME: folder.path,
-    npm_config_registry: `http://127.0.0.1:${(registry.address() as AddressInfo).port}`,
+    npm_config_registry: `http://${address}:${port}`,
     npm_config_update_notifier: 'false',
   };
   const audit = execFile(process.execPath, [join(ROOT, '.ci/audit.ts'), file], { env });

@@ -10,7 +10,6 @@ import { assert } from '@htkv/base';
 import { UNIT_LOG2 } from '../../format/geometry.ts';
 import type { AddressSpace } from '../../format/address.ts';
 import type { Segment } from '../../segment/segment.ts';
-import type { ColdKeys } from '../cold/cold-keys.ts';
 import type { HashIndex } from '../hash/hash-index.ts';
 
 /** Maximum number of cells scanned per step: less than a millisecond. */
@@ -21,6 +20,15 @@ const GROWTH_PER_STEP = 1024;
 const FEW_CELLS = 1 << 14;
 /** Looking up a record takes as long as scanning this number of cells. */
 const CELLS_PER_RECORD = 16;
+
+/** @internal What a walk needs to know about keys that the hash table has evicted; see `cold/evicted-records.ts`. */
+export interface EvictedKeys extends Pick<HashIndex, 'holdAll'> {
+  readonly cold: {
+    readonly version: number;
+    visitOffsets(segment: Segment, first: number, visit: (offset: number) => void): number | undefined;
+  };
+  isNewest(hash: number, address: number): boolean | undefined;
+}
 
 export class LiveMarks {
   readonly #scan: MarkScan;
@@ -66,7 +74,7 @@ export class LiveMarks {
    * @internal Continues to mark the records that may be the newest of evicted keys, after the scan is complete. Returns
    * true once all are marked.
    */
-  addEvicted(cold: ColdKeys, segment: Segment): boolean {
+  addEvicted(cold: EvictedKeys['cold'], segment: Segment): boolean {
     if (this.#footerBlock === undefined) return true;
     this.#footerBlock = cold.visitOffsets(segment, this.#footerBlock, (offset) => {
       const unit = offset >>> UNIT_LOG2;

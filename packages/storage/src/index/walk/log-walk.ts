@@ -19,11 +19,10 @@ import type { SegmentContext } from '../../segment/segment-context.ts';
 import type { Segment } from '../../segment/segment.ts';
 import type { ControlBlock } from '../../threads/control-block.ts';
 import { Field } from '../../threads/store-fields.ts';
-import type { EvictedRecords } from '../cold/evicted-records.ts';
 import type { HashIndex } from '../hash/hash-index.ts';
 import { LookupKey } from '../hash/lookup-key.ts';
 import { endBlindWrites } from '../cache/page-digests.ts';
-import { LiveMarks } from './live-marks.ts';
+import { LiveMarks, type EvictedKeys } from './live-marks.ts';
 import { RecordGroup } from './record-group.ts';
 
 /** A position in the log: a segment, and an offset in it in bytes. */
@@ -49,7 +48,7 @@ export type VisitDamaged = (key: LookupKey) => void;
 export interface WalkContext extends SegmentContext {
   readonly table: HashIndex;
   /** @internal Takes the place of the table if that evicts keys. */
-  readonly evicted?: EvictedRecords | undefined;
+  readonly evicted?: EvictedKeys | undefined;
 }
 
 export class LogWalk {

@@ -356,7 +356,10 @@ test('stores that write nothing cause no conflict, until one of them writes', as
   const idle = await restore(trial);
   await (await trial.start(idle)).close();
   await run(trial, old);
-  await run(trial, await restore(trial));
+  const next = await restore(trial);
+  await (await trial.start(next)).close();
+  expect((await listBackups({ from: trial.objects })).at(-1)?.status).toBe('current');
+  await run(trial, next);
   expect(trial.failures).toEqual([]);
   await (await trial.start(old)).close();
   expect((await restore(trial)).size).toBe(6);

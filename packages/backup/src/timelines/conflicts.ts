@@ -56,19 +56,24 @@ export function withoutRedundant<
 >(listing: Listing, ...kept: (string | undefined)[]): Listing {
   const { links } = listing;
   const forks = new Map(links.filter(({ kind }) => kind === 'fork').map((link) => [link.line, link]));
-  const needed = new Set(kept);
   let { branches } = listing;
-  for (const end of branches.toReversed()) {
-    const fork = forks.get(end.line);
-    const isRedundant =
-      isUnchanged(end.tip) &&
-      !needed.has(end.line) &&
-      fork?.base !== undefined &&
-      branches.every((other) => other === end || other.line !== end.line) &&
-      branches.some(({ line, tip }) => line === fork.other && tip.index >= fork.state.index) &&
-      conflictsWith(end.line, branches, links).length > 0;
-    if (isRedundant) branches = branches.filter((other) => other !== end);
-    else needed.add(fork?.other);
+  // The first pass spares those that only conflict with older timelines without commits, so the newest one remains.
+  for (const isFirstPass of [true, false]) {
+    const needed = new Set(kept);
+    for (const end of branches.toReversed()) {
+      const fork = forks.get(end.line);
+      const isRedundant =
+        isUnchanged(end.tip) &&
+        !needed.has(end.line) &&
+        fork?.base !== undefined &&
+        branches.every((other) => other === end || other.line !== end.line) &&
+        branches.some(({ line, tip }) => line === fork.other && tip.index >= fork.state.index) &&
+        conflictsWith(end.line, branches, links).some(
+          ({ line, tip }) => !isFirstPass || !isUnchanged(tip) || beginOf(line) > beginOf(end.line),
+        );
+      if (isRedundant) branches = branches.filter((other) => other !== end);
+      else needed.add(fork?.other);
+    }
   }
   return { ...listing, branches };
 }

@@ -40,7 +40,7 @@ test.runIf(NATS_SERVER !== undefined)(
 
     // A log that `init` made would be empty.
     const init = start(['init'], nodes.env('a', CREATE));
-    await printed(init.stderr, /has data[^]*waiting: /);
+    await printed(init.stderr, /already contains data[^]*waiting: /);
     init.kill('SIGINT');
     expect(await once(init, 'exit')).toEqual([1, null]);
 

@@ -37,6 +37,8 @@ const CELLS_PER_INSERTION = 16;
  * factor, and has to hold the insertions made meanwhile as well.
  */
 const CELLS_PER_INSERTION_IN_PLACE = 32;
+/** Gives a standard error of about 3 %. */
+const SAMPLED_KEYS = 256;
 
 export class TableRebuild {
   readonly #memory: IndexMemory;
@@ -139,7 +141,24 @@ export class TableRebuild {
     const capacityLog2 = capacityLog2Of(this.#words[CURRENT]!);
     // Only recovery adds keys beyond the limit; see `IndexLoader`.
     const largestLog2 = this.#space.largestLog2 + (keys > this.#keysMax ? 1 : 0);
-    this.#space.prepare(nextCapacityLog2(capacityLog2, keys, this.#loadFactor, largestLog2, this.#keeper));
+    this.#space.prepare(
+      nextCapacityLog2(capacityLog2, keys, this.#loadFactor, largestLog2, this.#keeper, this.#leavingKeys()),
+    );
+  }
+
+  /** Estimates how many keys lookups have put back, which the rebuild evicts again. The first cells are a random sample. */
+  #leavingKeys(): number {
+    if (this.#keeper === undefined) return 0;
+    const current = this.#words[CURRENT]!;
+    const cells = cellsOf(this.#memory, current);
+    let [sampled, leaving] = [0, 0];
+    for (let cell = 0; cell < 1 << capacityLog2Of(current) && sampled < SAMPLED_KEYS; cell += 1) {
+      const address = cells[cell * 2 + 1]!;
+      if (address === PENDING) continue;
+      sampled += 1;
+      if (this.#keeper.isLeaving(address >>> 0)) leaving += 1;
+    }
+    return Math.floor((this.#countKeys() * leaving) / Math.max(1, sampled));
   }
 
   #continue(): void {

@@ -39,7 +39,7 @@ const { current, next, prepared, cleared, taken, touched, usedNext, migrated } =
 
 /**
  * Log2 of the cells of the table that one with `keys` keys is rebuilt into. `keeper` evicts keys before the
- * table exceeds its goal.
+ * table exceeds its goal; `leaving` of the keys are evicted in any case.
  */
 export function nextCapacityLog2(
   capacityLog2: number,
@@ -47,10 +47,11 @@ export function nextCapacityLog2(
   loadFactor: number,
   largestLog2: number,
   keeper?: CellKeeper,
+  leaving = 0,
 ): number {
   const planned = capacityLog2For(capacityLog2, keys, loadFactor, largestLog2);
   if (keeper === undefined || planned <= keeper.capacityLog2Goal) return planned;
-  const left = keeper.makeRoom(keys, 2 ** (keeper.capacityLog2Goal - 1) * loadFactor);
+  const left = keeper.makeRoom(keys - leaving, 2 ** (keeper.capacityLog2Goal - 1) * loadFactor);
   // The number of keys left is an estimate; a table of the same size is certain to hold them.
   return Math.max(capacityLog2, capacityLog2For(capacityLog2, left, loadFactor, largestLog2));
 }

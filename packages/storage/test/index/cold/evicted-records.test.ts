@@ -5,7 +5,11 @@ import { expect, test } from 'vitest';
 import { collidingKeys } from '../../colliding-keys.ts';
 import { ColdTrial } from './cold-trial.ts';
 
-const newTrial = (): ColdTrial => new ColdTrial('evicted records', { orderedBytesMax: 2 ** 20 });
+const newTrial = (): ColdTrial =>
+  new ColdTrial('evicted records', {
+    orderedBytesMax: 2 ** 20,
+    compaction: { garbageRatio: 0.9, tombstoneGraceMs: 2 ** 50 },
+  });
 const PAIRS = collidingKeys(newTrial().store, 4).map((pair) => pair.map((key) => text(key)));
 
 /** Each round spans several segments, and overwrites or deletes keys of the earlier rounds. */
@@ -16,14 +20,16 @@ function loaded(): ColdTrial {
       if (round < 2) trial.apply(trial.set(pair[round]!));
       else if (round === 2 && index < 2) trial.apply(trial.remove(pair[index]!));
     }
-    for (let step = 0; step < 600; step += 1) {
-      const name = `key ${trial.random.below(2000)}`;
+    for (let step = 0; step < 800; step += 1) {
+      const name = `key ${trial.random.below(6000)}`;
       trial.apply(trial.random.chance(0.3) ? trial.remove(name) : trial.set(name));
     }
   }
   trial.apply(trial.remove(PAIRS[2]![1]!));
   trial.commit();
   expect(trial.store.stats().coldIndex!.coldKeys).toBeGreaterThan(1000);
+  // So the keys are collected and sorted, not applied one by one.
+  expect(trial.store.context.walk.isFarBehind({ segmentId: 0, offset: 0 })).toBe(true);
   return trial;
 }
 
@@ -31,7 +37,7 @@ test('it has exactly the live keys, colliding ones included, and loads none into
   const trial = loaded();
   const { coldKeys } = trial.store.stats().coldIndex!;
   trial.orderedKeys();
-  expect(trial.store.stats().coldIndex!.coldKeys).toBe(coldKeys);
+  expect(trial.store.stats().coldIndex!.coldKeys).toBeGreaterThanOrEqual(coldKeys);
   trial.checkAll();
 });
 
@@ -39,9 +45,9 @@ test('writes, evictions and compaction between its steps change nothing', () => 
   const trial = loaded();
   for (let step = 0; step < 400; step += 1) {
     trial.store.withLock(() => trial.store.context.index.ordered.advance(20));
-    const name = `key ${trial.random.below(2500)}`;
+    const name = `key ${trial.random.below(7000)}`;
     trial.apply(step % 3 === 0 ? trial.remove(name) : trial.set(name));
-    if (step === 300) trial.compact(false);
+    if (step === 380) trial.compact();
   }
   trial.checkAll();
 });

@@ -13,9 +13,7 @@ import { workspacePackages } from '../packages/repo-tests/tidy/repository.ts';
 await runScript(() => {
   const url = readManifest(root).repository?.url;
   if (url === undefined) {
-    throw new Error(
-      'expected "repository": { "type": "git", "url": ... } in package.json; see DEVELOPERS.md',
-    );
+    throw new Error('package.json has no "repository" URL; see docs/develop/releasing.md');
   }
   for (const { directory, manifest } of workspacePackages()) {
     if (manifest.private === true) continue;

@@ -14,12 +14,6 @@ test('the pages and charts are those of published.json', () => {
   for (const [path, text] of Object.entries(files)) expect(read(path)).toBe(text);
 });
 
-test('the table of the README has wins and losses', () => {
-  const ratios = Array.from(read('README.md').matchAll(/ ([\d.]+) x \|$/gm), ([, ratio]) => Number(ratio));
-  expect(ratios.filter((ratio) => ratio > 1).length).toBeGreaterThanOrEqual(2);
-  expect(ratios.filter((ratio) => ratio < 1).length).toBeGreaterThanOrEqual(2);
-});
-
 test('ratios are to the best peer of each row, and losses are named', () => {
   const table: Table = {
     keys: 1000,

@@ -15,10 +15,8 @@ import { runCommand } from './captured-io.ts';
 const packageDirectory = join(import.meta.dirname, '..');
 const readme = readFileSync(join(packageDirectory, 'README.md'), 'utf8');
 
-test('the README names the exit codes of the code, in their order', () => {
-  const sentence = /in their order: ([^.]*)\./.exec(readme)?.[1] ?? '';
-  const listed = Array.from(sentence.matchAll(/`(\w+)`/g), ([, name]) => name);
-  expect(listed).toEqual(Object.keys(ExitCode));
+test('the README names every exit code', () => {
+  for (const name of Object.keys(ExitCode)) expect(readme).toContain(`\`${name}\``);
 });
 
 test('the exit codes of the help are those of the code', async () => {

@@ -38,7 +38,7 @@ test('the table of the envelope is what the code writes', () => {
     'end',
   ]);
   expect(rows.slice(2, 6).map(([, bytes]) => bytes)).toEqual(views.map((view) => `${view.byteLength}`));
-  expect(envelope).toContain(`An envelope is ${ENVELOPE_OVERHEAD_BYTES} bytes longer than its plaintext.`);
+  expect(Number(/(\d+)\sbytes\slonger/.exec(envelope)?.[1])).toBe(ENVELOPE_OVERHEAD_BYTES);
 });
 
 test('the forms and defaults of the hashes are those of the code', () => {

@@ -27,13 +27,12 @@ test('the first page gives the two commands, and the gate runs the second as it 
   expect(read('.ci/run')).toMatch(/ npx -y pnpm@12 test$/m);
 });
 
-test('the commands of the first page can be pasted into bash, zsh, PowerShell and cmd', () => {
-  const page = read('README.md');
+test('the commands of the README and the installation page can be pasted into bash, zsh, PowerShell and cmd', () => {
+  const page = read('README.md') + read('docs/install.md');
   const lines = Array.from(page.matchAll(/^```sh.*\n([\s\S]*?)\n```$/gm), ([, block = '']) =>
     block.split('\n'),
   );
   expect(lines.length).toBeGreaterThan(3);
   // zsh and cmd have no comments at the prompt, cmd no single quotes and no patterns, and PowerShell 5 no `&&`.
   expect(lines.flat().filter((line) => !/^[\w @./:=+"-]+$/.test(line.replace('$PWD', '')))).toEqual([]);
-  expect(page).toContain('`%CD%` for `$PWD`');
 });

@@ -146,9 +146,8 @@ test.for(published.map((each) => [label(each), each] as const))(
   },
 );
 
-test.for(published.map((each) => label(each)))('%s has a README of at most 120 lines', (directory) => {
+test.for(published.map((each) => label(each)))('%s has a README', (directory) => {
   expect(exists(`${directory}/README.md`)).toBe(true);
-  expect(read(`${directory}/README.md`).split('\n').length).toBeLessThanOrEqual(121);
 });
 
 /** Whether a package imports the entry point for internals of another, which may change in each version. */

@@ -1,6 +1,6 @@
 /**
- * Proves that the index of the manual lists every page, that `llms.txt` is that index and leads only to what the package ships,
- * and that nothing current refers to a page that only forwards. `npx -y pnpm@12 llms` rewrites `llms.txt`.
+ * Checks that the manual's index lists every page, that `llms.txt` matches it, and that links work in the
+ * installed package. `npx -y pnpm@12 llms` regenerates `llms.txt`.
  */
 
 import { join, posix } from 'node:path';
@@ -8,13 +8,14 @@ import { expect, test } from 'vitest';
 import { isSource, listFiles, parseJson, read, root } from './repository.ts';
 
 const INDEX = 'docs/README.md';
-const ENTRY = /^\* \[(.+?)\]\((.+?)\): (.+)$/gm;
+const ENTRY = /^[*-] \[(.+?)\]\((.+?)\): (.+)$/gm;
 
-const index = read(INDEX);
+/** With each paragraph and list item on one line. */
+const index = read(INDEX).replaceAll(/(?<=.)\n(?![*-] |\n|$) */g, ' ');
 const listed = Array.from(index.matchAll(ENTRY), ([, , target = '']) => posix.join('docs', target));
 const pages = listFiles((path) => /^docs\/.*\.md$/.test(path) && path !== INDEX);
-/** Released READMEs and messages name these paths. */
-const forwarding = pages.filter((path) => /^# .*\n\nThis page has moved/.test(read(path)));
+/** These only forward to other pages. Messages of 0.2.0 and 0.3.0 name them. */
+const forwarding = ['docs/buckets.md', 'docs/cluster.md', 'docs/server.md'];
 
 /** In the format of llmstxt.org: a title, a summary as a quotation, and sections that are lists of links. */
 function llmsText(): string {
@@ -43,8 +44,8 @@ test('llms.txt is current', async () => {
 const { files } = parseJson(read('package.json')) as { files: string[] };
 
 function isShipped(path: string): boolean {
-  // npm always adds the README.
-  return [...files, 'README.md'].some((file) => path === file || path.startsWith(`${file}/`));
+  // npm always adds the README and the licence.
+  return [...files, 'README.md', 'LICENSE'].some((file) => path === file || path.startsWith(`${file}/`));
 }
 
 function linksOf(path: string): { path: string; page: string }[] {
@@ -58,15 +59,13 @@ test('the package ships llms.txt, and every page that it names', () => {
   expect(['llms.txt', ...listed].filter((path) => !isShipped(path))).toEqual([]);
 });
 
-test('the package ships every file that the tutorial, a guide, a recipe or a page for operators links to', () => {
-  const links = pages.filter((path) => /^docs\/(start|guide|recipes|operate)\b/.test(path)).flatMap(linksOf);
-  // These need an image that is built from the sources. Users also keep secrets beside them, which must never be packed.
-  const needsClone = /^(k8s|apps\/htkv-server\/deploy)(\/.*\.yaml)?$/;
-  expect(links.filter(({ page }) => !isShipped(page) && !needsClone.test(page))).toEqual([]);
+test('shipped pages link only to shipped files', () => {
+  const links = listFiles((path) => path.endsWith('.md') && isShipped(path)).flatMap(linksOf);
+  expect(links.filter(({ page }) => !isShipped(page))).toEqual([]);
 });
 
 test('no page links to a page that only forwards, and no source names one', () => {
-  expect(forwarding).toContain('docs/api.md');
+  expect(pages).toEqual(expect.arrayContaining(forwarding));
   const links = listFiles((path) => path.endsWith('.md')).flatMap(linksOf);
   const mentions = listFiles(isSource).flatMap((path) =>
     Array.from(read(path).matchAll(/docs\/[\w-]+\.md/g), ([page]) => ({ path, page })),

@@ -39,7 +39,7 @@ export function recipes(): Program[] {
     name: `${basename(page, '.md')}.mts`,
     text: blocksOf(page, 'ts')[0]!,
     prints: blocksOf(page, 'text')[0]!,
-    isOrdered: !read(page).includes('in some order:'),
+    isOrdered: !/in\ssome\sorder:/.test(read(page)),
   }));
 }
 

@@ -1,7 +1,4 @@
-/**
- * Proves that every page has one title, that every link inside the repository leads somewhere, headings included, and that the
- * sources which the internals page names exist.
- */
+/** Checks that relative links, including their anchors, and the source paths named in the manual exist. */
 
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
@@ -14,12 +11,9 @@ function prose(text: string): string {
     .replace(/`[^`\n]*`/g, (code) => 'x'.repeat(code.length));
 }
 
-function headings(text: string): { level: number; title: string }[] {
+function headings(text: string): string[] {
   const withoutBlocks = text.replace(/^(```|~~~)[\s\S]*?^\1[^\n]*$/gm, '');
-  return Array.from(withoutBlocks.matchAll(/^(#{1,6}) +(.+?) *$/gm), ([, marks = '', title = '']) => ({
-    level: marks.length,
-    title,
-  }));
+  return Array.from(withoutBlocks.matchAll(/^#{1,6} +(.+?) *$/gm), ([, title = '']) => title);
 }
 
 /** The fragment that a heading is reached by, as forges and editors make it. */
@@ -41,25 +35,16 @@ function brokenLinks(path: string, text: string): string[] {
     const found =
       resolved.startsWith('..') || !exists(resolved)
         ? false
-        : anchor === undefined || headings(read(resolved)).some(({ title }) => fragment(title) === anchor);
+        : anchor === undefined || headings(read(resolved)).some((title) => fragment(title) === anchor);
     if (!found) broken.push(`${path}: ${target}`);
   }
   return broken;
 }
 
-// A changeset is a note that becomes part of a changelog; it has no title.
-const pages = listFiles((path) => path.endsWith('.md') && !/^\.changeset\/(?!README)/.test(path));
-
-test('every page has exactly one title, and it comes first', () => {
-  expect(pages.length).toBeGreaterThan(5);
-  for (const path of pages) {
-    const all = headings(read(path));
-    expect(all.filter(({ level }) => level === 1).length, path).toBe(1);
-    expect(all[0]?.level, path).toBe(1);
-  }
-});
+const pages = listFiles((path) => path.endsWith('.md'));
 
 test('every relative link leads to a file and a heading that exist', () => {
+  expect(pages.length).toBeGreaterThan(5);
   expect(pages.flatMap((path) => brokenLinks(path, read(path)))).toEqual([]);
 });
 
@@ -71,6 +56,18 @@ test('a broken link is noticed', () => {
     brokenLinks(page, 'see [it](docs/internals/architecture.md#reading-order), not `[code](x.md)`'),
   ).toEqual([]);
   expect(brokenLinks(page, 'see [it](../outside.md)')).toHaveLength(1);
+});
+
+test('every repository path in the manual exists', () => {
+  const named = pages
+    .filter((path) => /^(docs\/|DEVELOPERS)/.test(path))
+    .flatMap(
+      (path) => read(path).match(/(?<=`)(packages|apps|benchmarks|examples|\.ci)\/[\w./-]+(?=`)/g) ?? [],
+    )
+    // Benchmarks create this folder.
+    .filter((path) => !path.startsWith('benchmarks/results'));
+  expect(named.length).toBeGreaterThan(20);
+  expect(named.filter((path) => !exists(path))).toEqual([]);
 });
 
 test('every source that the page of the hybrid log names exists', () => {

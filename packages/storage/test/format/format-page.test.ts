@@ -48,7 +48,7 @@ test('every declared structure has its table, every table its structure, and the
     .filter(({ columns }) => columns.join() === 'offset,bytes,field,meaning')
     .map(({ heading, text, rows }) => ({
       heading,
-      totalBytes: Number(/(\d+) bytes/.exec(text)?.[1]),
+      totalBytes: Number(/(\d+)\sbytes/.exec(text)?.[1]),
       rows: rows.map(([offset, bytes, field]) => `${offset} | ${bytes} | ${field}`),
     }));
   const byHeading = (left: { heading: string }, right: { heading: string }): number =>

@@ -126,7 +126,7 @@ async function compareRuntimes(project: string): Promise<void> {
   // The demos `start` and `cluster` run in a clone, and have tests of their own.
   const ofClone = readdirSync(join(root, 'examples'))
     .filter((name) => /^(?!start|cluster).*\.ts$/.test(name))
-    .map((name) => ({ name, text: read(`examples/${name}`).replaceAll(`'@htkv/`, `'hightower-kv/`) }));
+    .map((name) => ({ name, text: read(`examples/${name}`) }));
   const examples: readonly { name: string; text: string; isOrdered?: boolean }[] = [
     ...ofClone,
     tutorialSteps().at(-1)!,

@@ -1,5 +1,5 @@
 /**
- * Users, passwords, API keys: a service beside the engine, which goes on being of use for everything else.
+ * Users, passwords and API keys, stored alongside other data.
  *
  *     node examples/auth-flow.ts [directory]
  */
@@ -8,13 +8,13 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { createArgon2AesGcmAuth } from '@htkv/auth';
-import { SingleNodeEngine } from '@htkv/engine';
+import { createArgon2AesGcmAuth } from 'hightower-kv/auth';
+import { SingleNodeEngine } from 'hightower-kv';
 
 const dataDir = process.argv[2] ?? mkdtempSync(join(tmpdir(), 'htkv-auth-'));
 const engine = await SingleNodeEngine.open({ dataDir });
 
-// 32 bytes that are kept apart from the store. These are for show; a real key comes out of a vault.
+// A demonstration key. Keep a real one in a vault, separate from the store.
 const masterKey = new Uint8Array(32);
 const auth = createArgon2AesGcmAuth(engine, masterKey);
 

@@ -1,5 +1,5 @@
 /**
- * Create, read, update, delete: the first things to do with a store.
+ * Create, read, update and delete.
  *
  *     node examples/basic-kv.ts [directory]
  */
@@ -7,15 +7,15 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { SingleNodeEngine } from '@htkv/engine';
+import { SingleNodeEngine } from 'hightower-kv';
 
 const dataDir = process.argv[2] ?? mkdtempSync(join(tmpdir(), 'htkv-basic-'));
 const engine = await SingleNodeEngine.open({ dataDir });
 
-// Create. A put resolves when it is on disk; puts that wait at the same time share one trip there.
+// Create. A put resolves when it is on disk; concurrent puts share one sync.
 await Promise.all([engine.put('alpha', 'bravo'), engine.put('charlie', 'delta')]);
 
-// Read. Reads are synchronous; a key that is not there is undefined.
+// Read. Reads are synchronous; a missing key is undefined.
 console.log(`alpha => ${text(engine.get('alpha'))}`);
 
 // Update.
@@ -26,7 +26,7 @@ console.log(`alpha => ${text(engine.get('alpha'))}, after an update`);
 await engine.delete('charlie');
 console.log(`charlie => ${text(engine.get('charlie'))}, after a delete`);
 
-// Several changes as one: after a crash all of them are there, or none.
+// A batch is atomic, even after a crash.
 await engine.submitBatch([
   { type: 'set', key: 'account:ada', value: '70' },
   { type: 'set', key: 'account:grace', value: '30' },
@@ -38,7 +38,7 @@ console.log(
 await engine.close();
 console.log(`The store is in ${dataDir}`);
 
-/** Keys and values are bytes; strings go in as their UTF-8 bytes and come out with a decoder. */
+/** Keys and values are bytes; strings are stored as UTF-8. */
 function text(bytes: Uint8Array | undefined): string {
   return bytes === undefined ? 'nothing' : new TextDecoder().decode(bytes);
 }

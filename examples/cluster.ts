@@ -7,7 +7,7 @@ import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { HttpStore } from '@htkv/client';
+import { HttpStore } from 'hightower-kv/client';
 import { NATS_SERVER, startNatsServers } from '@htkv/development/nats-servers';
 import { startNode, type NodeProcess } from '@htkv/development/node-process';
 

@@ -7,7 +7,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { StorageManager } from '@htkv/namespaces';
+import { StorageManager } from 'hightower-kv/namespaces';
 
 const directory = process.argv[2] ?? mkdtempSync(join(tmpdir(), 'htkv-namespaces-'));
 const text = (value: Uint8Array | undefined): string =>

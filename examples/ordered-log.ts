@@ -1,9 +1,8 @@
 /**
- * A replicated log in miniature: one list of commands, each in its place once and for all. It imports the commands and
- * the interface between a log and its replicas, and nothing of an engine; a log that agrees with other machines on
- * the order would import no more.
+ * A minimal replicated log: an append-only list of commands. Like a real consensus log, it needs only the
+ * command types and the replication interface, not the engine.
  */
-import type { CommandSubmitter } from '@htkv/replication';
+import type { CommandSubmitter } from 'hightower-kv/replication';
 import {
   checkCommand,
   decodeCommand,
@@ -12,7 +11,7 @@ import {
   stampCommand,
   VersionCounter,
   type Command,
-} from '@htkv/state';
+} from 'hightower-kv/state';
 
 export class OrderedLog {
   /** Bytes, as they would be kept on disk or sent to another machine. */
@@ -20,15 +19,12 @@ export class OrderedLog {
   readonly #state = new KvState();
   readonly #counter = new VersionCounter();
 
-  /** How many commands have their place. */
+  /** The number of commands in the log. */
   get length(): number {
     return this.#entries.length;
   }
 
-  /**
-   * Gives a command its place. This is the last moment at which anything is chosen: what the caller left out, version
-   * and timestamp, is filled in here, so that every replica that applies the command decides the same.
-   */
+  /** Appends a command, fixing its version and timestamp so that all replicas reach the same outcome. */
   append(command: Command, timestamp: number): void {
     checkCommand(command);
     const complete = stampCommand(command, { counter: this.#counter, heads: this.#state, timestamp });
@@ -36,7 +32,7 @@ export class OrderedLog {
     this.#entries.push(encodeCommand(complete));
   }
 
-  /** Has a store apply the commands from a place on, in their order; resolves with the place that it has reached. */
+  /** Applies the commands from the given position to a store, and returns the new position. */
   async bringUpToDate(store: CommandSubmitter, from: number): Promise<number> {
     const until = this.length;
     for (const entry of this.#entries.slice(from, until)) await store.submit(decodeCommand(entry));

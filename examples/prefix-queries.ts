@@ -1,5 +1,5 @@
 /**
- * Keys are kept in the order of their bytes, so those that begin alike lie together: prefixes, ranges, the last few.
+ * Prefix and range queries over keys in byte order.
  *
  *     node examples/prefix-queries.ts [directory]
  */
@@ -7,7 +7,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { SingleNodeEngine } from '@htkv/engine';
+import { SingleNodeEngine } from 'hightower-kv';
 
 const dataDir = process.argv[2] ?? mkdtempSync(join(tmpdir(), 'htkv-prefix-'));
 const engine = await SingleNodeEngine.open({ dataDir });
@@ -22,12 +22,12 @@ await engine.submitBatch([
   { type: 'set', key: 'visit:2026-02-14', value: 'alice' },
 ]);
 
-// Everything below a prefix, at once.
+// Read all entries with a prefix.
 const users = engine.getPrefix('user:');
 console.log(`Found ${users.length} users`);
 for (const [key, value] of users) console.log(`  ${decoder.decode(key)} => ${decoder.decode(value)}`);
 
-// A range, entry by entry: nothing is read before the loop asks for it.
+// Iterate lazily over a range.
 console.log('Visits in January');
 for (const [key, value] of engine.entries({ gte: 'visit:2026-01', lt: 'visit:2026-02' })) {
   console.log(`  ${decoder.decode(key)} => ${decoder.decode(value)}`);

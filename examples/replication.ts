@@ -1,7 +1,6 @@
 /**
- * One ordered list of commands and three stores. Two follow the list from its beginning; the third starts from a
- * snapshot of the first and follows from there. The same commands in the same order are the same state, so in the end
- * all three have the same digest.
+ * Three replicas of one log. Two apply it from the start, and the third starts from a snapshot. All end with
+ * the same digest.
  *
  *     node examples/replication.ts [directory]
  */
@@ -9,9 +8,9 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { SingleNodeEngine } from '@htkv/engine';
-import { LocalReplication, type ReplicationHandle } from '@htkv/replication';
-import { digestState, utf8 } from '@htkv/state';
+import { SingleNodeEngine } from 'hightower-kv';
+import { LocalReplication, type ReplicationHandle } from 'hightower-kv/replication';
+import { digestState, utf8 } from 'hightower-kv/state';
 
 import { OrderedLog } from './ordered-log.ts';
 
@@ -24,8 +23,7 @@ const [first, second] = [await open('first'), await open('second')];
 const replicas: ReplicationHandle[] = [new LocalReplication(first), new LocalReplication(second)];
 const log = new OrderedLog();
 
-// A version that is left out always wins, one that is given wins or loses, and a condition holds or does not. What
-// becomes of a command is decided by the list alone.
+// The order of the log alone decides which versions win and which conditions hold.
 const opened = Date.now();
 log.append({ type: 'set', key: utf8('stock:apples'), value: utf8('12') }, opened);
 log.append({ type: 'set', key: utf8('stock:pears'), value: utf8('7') }, opened + 1);
@@ -38,8 +36,7 @@ for (const replica of replicas) place = await log.bringUpToDate(replica, 0);
 console.log(`After ${place} commands`);
 showDigests(replicas);
 
-// A third store is not told the whole history: it is filled with the state at this place of the list. The snapshot is
-// a stream of bytes, so it could as well go through a file or over a network.
+// Seed a third store from a snapshot, a byte stream that could also be sent over a network.
 const third = await open('third');
 const snapshot = await first.takeSnapshot();
 const { entries, tombstones } = await third.installSnapshot(snapshot);
@@ -47,8 +44,8 @@ snapshot[Symbol.dispose]();
 console.log(`The third starts from a snapshot: ${entries} entries, and ${tombstones} delete to remember`);
 replicas.push(new LocalReplication(third));
 
-// The list goes on. An order takes apples and notes itself, or does neither. A set of pears that is older than their
-// delete comes late, and the third ignores it like the others, although it never saw the pears.
+// An atomic batch records an order. A stale write of pears follows, which the third store also ignores,
+// because the snapshot included their tombstone.
 log.append(
   {
     type: 'batch',
@@ -69,7 +66,7 @@ showDigests(replicas);
 for (const engine of [first, second, third]) await engine.close();
 console.log(`The stores are in ${dataDir}`);
 
-/** The digest is over every entry and every delete that is remembered, with versions, timestamps and expiry times. */
+/** The digest covers all entries and tombstones, with versions, timestamps and expiry times. */
 function showDigests(handles: readonly ReplicationHandle[]): void {
   const digests = handles.map((handle) => digestState(handle.latestSnapshot(), { tombstones: true }));
   const names = ['first', 'second', 'third'];

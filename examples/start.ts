@@ -1,14 +1,11 @@
-/**
- * The first look: runs the examples on a fresh directory, each in a process of its own, then opens what they left
- * there and says what to try next.
- */
+/** The demo: runs two examples in separate processes, reopens their store, and suggests what to try next. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { styleText } from 'node:util';
 
-import { SingleNodeEngine } from '@htkv/engine';
+import { SingleNodeEngine } from 'hightower-kv';
 
 const dataDir = mkdtempSync(join(tmpdir(), 'htkv-start-'));
 
@@ -48,7 +45,7 @@ for (const words of [
 }
 console.log('\n  The tutorial is docs/start.md, and the index of the manual docs/README.md');
 
-/** Runs an example as a person would, and prints what it says. */
+/** Runs an example in a child process and prints its output. */
 function runExample(file: string): void {
   const { status, stdout, error } = spawnSync(process.execPath, [join(import.meta.dirname, file), dataDir], {
     encoding: 'utf8',

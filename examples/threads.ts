@@ -1,6 +1,5 @@
 /**
- * Worker threads that have the store of the main thread open: the same memory, no messages. All of them add to the
- * same counter, each time on the condition that no other thread did in between.
+ * Worker threads share the main thread's store, and increment one counter with conditional writes.
  *
  *     node examples/threads.ts [directory]
  */
@@ -10,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isMainThread, threadId, Worker, workerData } from 'node:worker_threads';
 
-import { SingleNodeEngine } from '@htkv/engine';
+import { SingleNodeEngine } from 'hightower-kv';
 
 const ADDITIONS = 10_000;
 const decoder = new TextDecoder();
@@ -23,10 +22,10 @@ async function beMainThread(): Promise<void> {
   const engine = await SingleNodeEngine.open({ dataDir });
   await engine.put('counter', '0');
 
-  // What share() gives is plain data over shared memory: workerData takes it, and so does a message.
+  // The handle from share() can be passed in workerData or in a message.
   const handle = engine.share();
   const workers = [1, 2].map(() => new Worker(new URL(import.meta.url), { workerData: handle }));
-  // The event loop of this thread runs while they join.
+  // Workers need this thread's event loop to attach.
   await Promise.all(workers.map((worker) => once(worker, 'exit')));
 
   for (const [key, value] of engine.getPrefix('worker:')) {
@@ -50,7 +49,7 @@ async function beWorker(): Promise<void> {
     else conflicts += 1;
   }
 
-  // On disk, with everything before it in the order of the writes of all threads.
+  // Awaiting this also makes all earlier writes of every thread durable.
   await engine.put(`worker:${threadId}`, `${ADDITIONS} additions, ${conflicts} tried again`);
-  await engine.close(); // leaves; the others go on
+  await engine.close(); // detaches only this thread
 }

@@ -1,5 +1,5 @@
 /**
- * Snapshots and transactions: a shop with a stock, orders, and customers who all want the last one.
+ * Snapshots and transactions: customers compete for limited stock.
  *
  *     node examples/transactions.ts [directory]
  */
@@ -7,7 +7,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { errorCode, SingleNodeEngine } from '@htkv/engine';
+import { errorCode, SingleNodeEngine } from 'hightower-kv';
 
 const dataDir = process.argv[2] ?? mkdtempSync(join(tmpdir(), 'htkv-transactions-'));
 const engine = await SingleNodeEngine.open({ dataDir });
@@ -19,12 +19,12 @@ await engine.putMany([
   ['stock:chair', '10'],
 ]);
 
-/** Takes one from the stock and notes the order, both or neither. */
+/** Atomically reduces the stock and records the order. */
 async function order(customer: string, article: string): Promise<number> {
   return engine.transaction(async (tx) => {
     const stock = Number(tx.getString(`stock:${article}`) ?? 0);
     if (stock === 0) throw new Error(`no ${article} left for ${customer}`);
-    // Something slow: a customer who is faster meanwhile makes this function run again.
+    // If another customer commits during this delay, the function runs again.
     await new Promise((resolve) => setTimeout(resolve, 1));
     const number = tx.getPrefix('order:').length + 1;
     tx.put(`order:${String(number).padStart(4, '0')}`, `${article} for ${customer}`);
@@ -33,7 +33,7 @@ async function order(customer: string, article: string): Promise<number> {
   });
 }
 
-// A snapshot for the accountant: it stays as it is while the shop goes on.
+// A snapshot is unaffected by later writes.
 const before = engine.snapshot();
 
 const customers = ['Ada', 'Grace', 'Edsger', 'Barbara', 'Donald'];
@@ -47,7 +47,7 @@ for (const [key, value] of engine.entries({ prefix: 'order:' })) {
 console.log(`Lamps: ${engine.getString('stock:lamp')}, before: ${before.getString('stock:lamp')}`);
 before[Symbol.dispose]();
 
-// What concerns one key has calls of its own.
+// Single-key operations need no transaction.
 console.log(`Visitors: ${await engine.increment('visitors', customers.length)}`);
 const job = await engine.consume('order:0001');
 console.log(`Packed: ${decoder.decode(job?.value)}`);

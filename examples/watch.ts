@@ -1,6 +1,6 @@
 /**
- * Following a store: a copy that begins with a snapshot, is kept up to date by a watch, goes on after a restart, and
- * begins again where compaction has removed what it missed.
+ * Maintains a copy of a store: loads a snapshot, applies changes from a watch, resumes after a restart, and
+ * reloads if compaction has removed the changes that it missed.
  *
  *     node examples/watch.ts [directory]
  */
@@ -8,13 +8,13 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { errorCode, SingleNodeEngine, type Change } from '@htkv/engine';
+import { errorCode, SingleNodeEngine, type Change } from 'hightower-kv';
 
 const dataDir = process.argv[2] ?? mkdtempSync(join(tmpdir(), 'htkv-watch-'));
 const config = { dataDir, maxSegmentSize: 64 * 1024 };
 const decoder = new TextDecoder();
 
-/** A copy that another program could keep: the entries, and the position in the log that they are of. */
+/** The copied entries, and their position in the log. */
 const copy = new Map<string, string>();
 let place = 0;
 
@@ -24,7 +24,7 @@ function apply(change: Change): void {
   else copy.delete(key);
 }
 
-/** Begins from the present state. */
+/** Loads the current state. */
 function begin(engine: SingleNodeEngine): void {
   copy.clear();
   place = engine.readWith((view) => {
@@ -35,7 +35,7 @@ function begin(engine: SingleNodeEngine): void {
   console.log(`Entries at the beginning: ${copy.size}`);
 }
 
-/** Goes on behind `place`, up to what is durable now. */
+/** Applies the durable changes after `place`. */
 async function catchUp(engine: SingleNodeEngine): Promise<void> {
   const changes = engine.commitLog.read({ prefix: 'price:', from: place + 1 });
   let count = 0;
@@ -58,7 +58,7 @@ await engine.clear();
 await engine.put('price:lamp', '30');
 begin(engine);
 
-// Live: a loop of its own, which ends when the engine is closed.
+// Follow changes in the background until the engine is closed.
 const watch = engine.watch({ prefix: 'price:', since: place });
 const following = (async () => {
   for await (const change of watch) apply(change);
@@ -74,12 +74,12 @@ await engine.close();
 await following;
 place = watch.position;
 
-// The store goes on while no watch is open.
+// Write while no watch is open.
 engine = await SingleNodeEngine.open(config);
 await engine.delete('price:chair');
 await catchUp(engine);
 
-// So much that compaction removes some of it.
+// Write enough for compaction to discard some history.
 for (let round = 0; round < 200; round += 1) engine.putSync('report', 'x'.repeat(4000));
 await engine.put('price:lamp', '20');
 await engine.runCompactionNow();

@@ -10,6 +10,7 @@ import { join } from 'node:path';
 
 import { expect, test } from 'vitest';
 import { parseDrawing } from './layer-graph.ts';
+import { forWorkspace } from './manual-programs.ts';
 import { read, root } from './repository.ts';
 
 const drivers = ['examples/ordered-log.ts', 'packages/engine/test/replicated-log.ts'];
@@ -27,7 +28,7 @@ function importsOf(text: string): string[] {
 
 test('a log that drives engines imports the commands and the seam, and nothing else', () => {
   for (const driver of drivers) {
-    const imports = importsOf(read(driver));
+    const imports = importsOf(forWorkspace(read(driver)));
     expect(new Set(imports), driver).toEqual(allowed);
   }
 });

@@ -26,7 +26,6 @@ publicHoistPattern:
   - turbo
   - typescript
   - vitest
-  - yaml
 
 # One version of each shared development dependency, exact, for the whole workspace.
 catalog:

@@ -98,7 +98,7 @@ test.for([
   [['status'], 'requires --url'],
   [['remove', '--url', 'http://node.invalid', '..'], 'a node name may contain only'],
   [['leave', 'a'], 'pass --yes'],
-  [['leave', '--url', 'http://node.invalid', 'a'], 'directory'],
+  [['leave', '--url', 'http://node.invalid', 'a'], 'cannot be used with --url'],
 ] as const)('htkvctl cluster %j is a wrong command line', async ([words, message]) => {
   expect(await htkvctl(['cluster', ...words])).toMatchObject({
     code: 2,

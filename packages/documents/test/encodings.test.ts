@@ -86,11 +86,11 @@ test.for<[string, unknown]>([
   ['an instance of URL', new Map([[1, new URL('file:///a')]])],
   ['an instance of Promise', { a: Promise.resolve() }],
   ['an instance of Float32Array', new Float32Array(1)],
-  ['an invalid Date', new Set([new Date(Number.NaN)])],
-  ['too far', new Date(4_457_033_022_846_771)],
-  ['half of a surrogate pair', { a: '\ud800' }],
+  ['an invalid or out-of-range Date', new Set([new Date(Number.NaN)])],
+  ['out-of-range', new Date(4_457_033_022_846_771)],
+  ['an unpaired surrogate', { a: '\ud800' }],
   ['a property', JSON.parse('{"__proto__":1}')],
-  ['contains itself', cycle],
+  ['a circular reference', cycle],
 ])('%s is refused, and nothing is written', async ([what, value]) => {
   const engine = trialEngine();
   await expect(encoded(engine, { value: compressed(structured()) }).put('k', value)).rejects.toThrow(what);
@@ -107,7 +107,7 @@ test('long values shrink, short ones grow by a byte, and plain ones are not misr
   await engine.put('plain', 'ab');
   expect([engine.get('long')!.length < 100, engine.get('short')!.length]).toEqual([true, 3]);
   expect(texts.getMany(['long', 'short'])).toEqual(['ab'.repeat(5_000), 'ab']);
-  expect(() => texts.get('plain')).toThrow('a compressed value');
+  expect(() => texts.get('plain')).toThrow('cannot be decompressed');
 });
 
 test('a rotation leaves no value that needs the old key, and keeps expiry times', async () => {

@@ -115,7 +115,7 @@ test('a transaction spans stores, sees its own writes in the indexes, and writes
     'DOCUMENTS_NOT_UNIQUE',
     1,
   ]);
-  await expect(trialEngine().transaction((tx) => people.in(tx))).rejects.toThrow('the same store');
+  await expect(trialEngine().transaction((tx) => people.in(tx))).rejects.toThrow('a different store');
 });
 
 test('a later index is built beside writes, continues in the next program, and its queries wait', async () => {

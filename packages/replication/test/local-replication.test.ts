@@ -59,7 +59,7 @@ describe('LocalReplication', () => {
     const malformed = handle.submit({ type: 'set', key, value: 'text' as unknown as Uint8Array });
     await expect(malformed).rejects.toMatchObject({
       code: 'VALIDATION_TYPE',
-      message: 'expected value to be a Uint8Array, got a string',
+      message: 'value must be a Uint8Array, received a string',
     });
   });
 });

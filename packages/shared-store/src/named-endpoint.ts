@@ -21,7 +21,7 @@ export class NamedEndpoint {
 
   /** A new endpoint, unless `bytes` are given. Throws if they are incomplete, as while they are written. */
   constructor(bytes: Buffer = randomBytes(3 * PART_BYTES)) {
-    if (bytes.length !== 3 * PART_BYTES) throw new Error('the owner has not named its endpoint yet');
+    if (bytes.length !== 3 * PART_BYTES) throw new Error('the owner has not published its endpoint yet');
     this.bytes = bytes;
   }
 
@@ -56,7 +56,7 @@ function expectSecret(socket: Socket, secret: Buffer): Promise<void> {
     const cancelTimer = realTime.whenever(GREETING_MS, () => socket.destroy());
     const onClose = (): void => {
       cancelTimer();
-      reject(new Error('the peer has not sent the secret of the directory'));
+      reject(new Error("the peer did not authenticate with the directory's secret"));
     };
     const onReadable = (): void => {
       const sent = socket.read(secret.length) as Buffer | null;

@@ -50,14 +50,14 @@ export async function openShared(options: SharedOptions): Promise<SharedStore> {
   );
   const { dataDir, timeoutMs = TIMEOUT_MS, callTimeoutMs, ...config } = options;
   if (typeof dataDir !== 'string' || dataDir === '') {
-    throw Object.assign(new TypeError('expected dataDir to be a path'), { code: 'VALIDATION_TYPE' });
+    throw Object.assign(new TypeError('dataDir must be a non-empty string'), { code: 'VALIDATION_TYPE' });
   }
   if (typeof timeoutMs !== 'number' || !(timeoutMs >= 0)) {
-    throw Object.assign(new RangeError('expected timeoutMs to be 0 or more'), { code: 'VALIDATION_RANGE' });
+    throw Object.assign(new RangeError('timeoutMs must be at least 0'), { code: 'VALIDATION_RANGE' });
   }
   const isTimer = typeof callTimeoutMs === 'number' && callTimeoutMs >= 1 && callTimeoutMs <= TIMER_MS_MAX;
   if (callTimeoutMs !== undefined && !isTimer) {
-    const message = `expected callTimeoutMs to be from 1 to ${TIMER_MS_MAX}`;
+    const message = `callTimeoutMs must be between 1 and ${TIMER_MS_MAX}`;
     throw Object.assign(new RangeError(message), { code: 'VALIDATION_RANGE' });
   }
   let { createIfMissing } = config;

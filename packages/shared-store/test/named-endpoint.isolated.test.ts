@@ -51,5 +51,5 @@ test('a program that has taken the name of an ended owner is not taken for it', 
   const endpoint = new NamedEndpoint();
   await using server = createServer((socket) => socket.pipe(socket).on('error', () => undefined));
   await once(server.listen(endpoint.path), 'listening');
-  await expect(endpoint.connect()).rejects.toThrow('has not sent the secret');
+  await expect(endpoint.connect()).rejects.toThrow('did not authenticate');
 });

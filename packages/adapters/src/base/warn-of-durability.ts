@@ -7,6 +7,6 @@ export function warnOfDurability(durability: unknown, adapter: string): void {
   if (DURABILITIES.has(durability)) return;
   const code = 'HTKV_WRONG_DURABILITY';
   const given = typeof durability === 'string' ? JSON.stringify(durability) : `a ${typeof durability}`;
-  const message = `the writes of ${adapter} will fail: expected durability to be memory, os or disk, got ${given}`;
+  const message = `writes through ${adapter} will fail: durability must be 'memory', 'os' or 'disk', received ${given}`;
   warn(code, message);
 }

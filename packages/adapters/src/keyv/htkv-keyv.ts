@@ -53,11 +53,11 @@ export class HtkvKeyv {
 
   /** `store` stays open when Keyv disconnects. */
   constructor(store: KvStore, options: HtkvKeyvOptions = {}) {
-    if (typeof store?.commit !== 'function') throw argumentTypeError('expected a store');
+    if (typeof store?.commit !== 'function') throw argumentTypeError('the first argument must be an open store');
     checkReleasedOptions(options, 'HtkvKeyv', OPTION_RULES);
     const { durability, namespace = '' } = options ?? {};
     if (typeof namespace !== 'string')
-      throw argumentTypeError(`expected namespace to be text, got ${typeof namespace}`);
+      throw argumentTypeError(`namespace must be a string, received ${typeof namespace}`);
     this.#store = namespace === '' ? store : prefixed(store, prefixOf(namespace));
     this.#durability = { durability };
     warnOfDurability(durability, 'HtkvKeyv');
@@ -192,7 +192,7 @@ function byKey<Result>(candidates: readonly BytesLike[][], results: readonly Res
 
 function serialized(value: unknown): string {
   if (typeof value === 'string') return value;
-  throw argumentTypeError(`expected a value that Keyv has serialized to text, got a ${typeof value}`);
+  throw argumentTypeError(`the value must be serialized to a string by Keyv, received a ${typeof value}`);
 }
 
 /** Undefined for a value that never expires. */

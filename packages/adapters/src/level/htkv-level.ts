@@ -50,7 +50,7 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
   constructor(source: KvStore | string, options: LevelOptions<Key, Value> = {}) {
     const isPath = typeof source === 'string';
     if (!isPath && typeof source?.commit !== 'function') {
-      throw argumentTypeError('expected a store, or the path of a directory');
+      throw argumentTypeError('the first argument must be an open store or a directory path');
     }
     checkDatabaseOptions(options, isPath);
     const { durability, ...others } = options;
@@ -149,7 +149,7 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
 
   _snapshot(options: SnapshotOptions): LevelSnapshot {
     if (hasSnapshots(this.#store)) return new LevelSnapshot(this.#store, options);
-    throw new CodedError('LEVEL_NOT_SUPPORTED', 'expected an engine: this store has no snapshots');
+    throw new CodedError('LEVEL_NOT_SUPPORTED', 'this store does not support snapshots; use an engine');
   }
 
   #get(key: BytesLike, options: ReadOptions): Awaitable<BytesLike | undefined> {

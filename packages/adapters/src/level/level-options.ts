@@ -66,7 +66,7 @@ export function checkDatabaseOptions(options: object, isPath: boolean): void {
     prefix: USE_A_PREFIXED_VIEW,
     base: USE_A_PREFIXED_VIEW,
     namespace: USE_A_PREFIXED_VIEW,
-    errorIfExists: 'pass a path: a store that is passed already exists',
+    errorIfExists: 'pass a path instead of an open store',
     ...(readOnly === true && { readOnly: 'pass an engine that was opened with readOnly' }),
   };
   checkReleasedOptions(options, 'HtkvLevel', { known, refused });

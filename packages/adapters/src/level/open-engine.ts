@@ -11,7 +11,7 @@ export interface OpenOptions {
 /** The messages that programs for Level look for. */
 const MESSAGES: Readonly<Record<string, string>> = {
   STORAGE_NOT_FOUND: 'the database does not exist',
-  STORAGE_EXISTS: 'the database exists already',
+  STORAGE_EXISTS: 'the database already exists',
 };
 
 export async function openEngine(dataDir: string, options: OpenOptions): Promise<SingleNodeEngine> {

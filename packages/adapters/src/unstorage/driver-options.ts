@@ -44,12 +44,12 @@ export function checkDriverOptions(options: DriverOptions | DirectoryDriverOptio
   const off = Object.keys(GUARDS).filter((name) => Reflect.get(options, name) === false);
   checkReleasedOptions(options, 'htkvDriver', { known: [...DRIVER_NAMES, ...off], refused: REFUSED });
   if (store !== undefined && dataDir !== undefined)
-    throw argumentTypeError('expected store or dataDir, got both');
+    throw argumentTypeError('store cannot be used with dataDir');
   if (typeof store?.commit !== 'function' && (typeof dataDir !== 'string' || dataDir === '')) {
-    throw argumentTypeError('expected the option store to be a store, or dataDir to be a path');
+    throw argumentTypeError('either store (an open store) or dataDir (a path) is required');
   }
   if (base !== undefined && typeof base !== 'string') {
-    throw argumentTypeError(`expected base to be text, got ${typeof base}`);
+    throw argumentTypeError(`base must be a string, received ${typeof base}`);
   }
   // Normalises the base as unstorage normalises its keys.
   const parts = (base ?? '').split(/[/:\\]/).filter((part) => part !== '');

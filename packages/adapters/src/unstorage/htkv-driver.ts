@@ -216,5 +216,5 @@ function rawBytes(value: unknown): string | Uint8Array {
   if (typeof value === 'string' || value instanceof Uint8Array) return value;
   if (value instanceof ArrayBuffer) return new Uint8Array(value);
   if (ArrayBuffer.isView(value)) return new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
-  throw argumentTypeError(`expected a raw value to be bytes or text, got ${typeof value}`);
+  throw argumentTypeError(`a raw value must be bytes or a string, received ${typeof value}`);
 }

@@ -3,6 +3,6 @@ import { argumentTypeError } from '../base/argument-type-error.ts';
 
 export async function openDirectory(dataDir: string): Promise<never> {
   throw argumentTypeError(
-    `expected the option store in a bundle that is not for Node, got dataDir ${dataDir}`,
+    `cannot open dataDir ${dataDir} in a bundle that does not target Node; pass the store option instead`,
   );
 }

@@ -86,7 +86,7 @@ test('a read that fails is an error event', async () => {
 });
 
 test('an argument that is not a store, and values that Keyv has not serialized, are refused', async () => {
-  expect(() => new HtkvKeyv(new Map() as never)).toThrow('expected a store');
+  expect(() => new HtkvKeyv(new Map() as never)).toThrow('must be an open store');
   const cache = new HtkvKeyv(engine);
   await expect(cache.set('key', { value: 1 } as never)).rejects.toMatchObject({ code: 'VALIDATION_TYPE' });
   await expect(cache.setMany([{ key: 'a', value: 'a' }, { key: 'b' } as never])).rejects.toThrow('undefined');

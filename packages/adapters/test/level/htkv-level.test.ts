@@ -140,7 +140,7 @@ test('a key that is changed by the caller does not affect the iterator', async (
 
 test('wrong arguments and directories are reported', async () => {
   for (const source of [undefined, null, new Map(), 7]) {
-    expect(() => new HtkvLevel(source as never)).toThrow('expected a store, or the path of a directory');
+    expect(() => new HtkvLevel(source as never)).toThrow('must be an open store or a directory path');
   }
   const database = new HtkvLevel(engine);
   await expect(database.put('k'.repeat(65_536), '')).rejects.toMatchObject({ code: 'VALIDATION_RANGE' });

@@ -81,6 +81,6 @@ test('conditions and selections that the database cannot honour are refused, and
     () => db.clear({ start: 'x', end: 'y' } as object),
     () => db.sublevel('sub').clear({ end: 'y' } as object),
   ];
-  for (const call of calls) await expect(call(), String(call)).rejects.toThrow('cannot honour');
+  for (const call of calls) await expect(call(), String(call)).rejects.toThrow('does not support the option');
   expect(await db.iterator().all()).toEqual([['a', '1']]);
 });

@@ -151,7 +151,7 @@ test('a watch reports the changes of every writer', async () => {
 test('disposing leaves the store open, and an argument that is not a store is refused', async () => {
   await createStorage({ driver: htkvDriver({ store: engine }) }).dispose();
   expect(engine.size).toBe(0);
-  expect(() => htkvDriver({ store: new Map() as never })).toThrow('expected the option store to be a store');
+  expect(() => htkvDriver({ store: new Map() as never })).toThrow('either store (an open store) or dataDir');
 });
 
 test.for(['app:cache', 'app/cache/'])('with the base %j, no call reaches another key', async (base) => {

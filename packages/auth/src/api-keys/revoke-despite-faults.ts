@@ -36,10 +36,10 @@ export async function revokeDespiteFaults<Result>(
     const hasEnded = await endTokens(store, revoked);
     if (hasEnded) emit('apiKeyRevoked', revoked);
     const outcome = hasEnded
-      ? 'The tokens have ended, but nothing else was done'
+      ? 'The tokens were invalidated, but nothing else was changed'
       : 'The tokens may still be valid';
     const { code, message, details } = error as CodedError;
-    throw new CodedError(code, `${message}. ${outcome}: ${remedy}, and repeat the call`, {
+    throw new CodedError(code, `${message}. ${outcome}; ${remedy}, then retry`, {
       details: { ...details, haveTokensEnded: hasEnded },
       cause: error,
     });

@@ -51,7 +51,7 @@ export function authStoreOf(store: AuthStore | ReplicatedAuthStore): AuthStore {
   }
   const { supports } = store as { readonly supports?: { readonly synchronous?: boolean } };
   if (supports?.synchronous !== false) return store;
-  throw wrongType('expected an engine or a ClusterStore, got a store whose reads are asynchronous');
+  throw wrongType('the store must support synchronous reads; pass an engine or a ClusterStore');
 }
 
 function isReplicated(store: AuthStore | ReplicatedAuthStore): store is ReplicatedAuthStore {

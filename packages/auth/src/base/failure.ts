@@ -5,24 +5,24 @@ import { CodedError } from '@htkv/engine';
 export function wrongMasterKey(cause: unknown): CodedError {
   return new CodedError(
     'AUTH_MASTER_KEY_WRONG',
-    'expected the master key that the users of this store were written with, got another one',
+    'wrong master key: the users in this store were written with a different key',
     { cause },
   );
 }
 
 /** Another user has the name. Nothing was written. */
 export function usernameTaken(): CodedError {
-  return new CodedError('AUTH_USERNAME_TAKEN', 'expected a username that is free, got one that is taken');
+  return new CodedError('AUTH_USERNAME_TAKEN', 'the username is already taken');
 }
 
 /** There is no user with that id. Nothing was written. */
 export function userNotFound(): CodedError {
-  return new CodedError('AUTH_USER_NOT_FOUND', 'expected the id of a user, got one that no user has');
+  return new CodedError('AUTH_USER_NOT_FOUND', 'no user has this id');
 }
 
 /** There is no API key with that id. Nothing was written. */
 export function apiKeyNotFound(): CodedError {
-  return new CodedError('AUTH_API_KEY_NOT_FOUND', 'expected the id of an API key, got one that no key has');
+  return new CodedError('AUTH_API_KEY_NOT_FOUND', 'no API key has this id');
 }
 
 /** Warns that a token was issued for an expired API key, and so will be refused. */
@@ -34,7 +34,7 @@ export function warnOfExpiredKey(): void {
 
 /** The policy or the check for known-bad passwords refused the password. Nothing was written. */
 export function passwordRefused(expected: string): CodedError {
-  return new CodedError('AUTH_PASSWORD_REFUSED', `expected another password: ${expected}`, {
+  return new CodedError('AUTH_PASSWORD_REFUSED', `the password is not allowed: ${expected}`, {
     details: { expected },
   });
 }
@@ -48,7 +48,7 @@ export function throttled(retryAfterMs: number): CodedError {
 
 /** Too many logins wait for others under the same names. Nothing was done. */
 export function busy(waitingMax: number): CodedError {
-  return new CodedError('AUTH_BUSY', `expected at most ${waitingMax} logins to wait, got one more`, {
+  return new CodedError('AUTH_BUSY', `too many logins are waiting (limit: ${waitingMax}); retry later`, {
     details: { waitingMax },
   });
 }
@@ -58,7 +58,7 @@ export function busy(waitingMax: number): CodedError {
  * key.
  */
 export function recordCorrupt(record: string, found: string, cause?: unknown): CodedError {
-  return new CodedError('AUTH_RECORD_CORRUPT', `expected the record of ${record} to be valid, got ${found}`, {
+  return new CodedError('AUTH_RECORD_CORRUPT', `the record of ${record} is corrupt: ${found}`, {
     details: { record },
     cause,
   });
@@ -68,7 +68,7 @@ export function recordCorrupt(record: string, found: string, cause?: unknown): C
 export function recordUnsupported(record: string, version: number): CodedError {
   return new CodedError(
     'AUTH_RECORD_UNSUPPORTED',
-    `expected the record of ${record} to have version 1, got ${version}`,
+    `the record of ${record} has unsupported format version ${version}; upgrade to read it`,
     { details: { record, version } },
   );
 }
@@ -77,7 +77,7 @@ export function recordUnsupported(record: string, version: number): CodedError {
 export function contended(attempts: number): CodedError {
   return new CodedError(
     'AUTH_CONTENDED',
-    `expected a change to succeed, got ${attempts} conflicts in a row`,
+    `the change failed after ${attempts} consecutive conflicts; ` + 'check that the store implements conditional writes correctly',
     {
       details: { attempts },
     },

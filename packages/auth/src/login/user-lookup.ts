@@ -24,7 +24,7 @@ export function userIdOf(store: AuthStore, indexName: string): string | undefine
 export function userByName(store: AuthStore, indexName: string): StoredUser | undefined {
   const userId = userIdOf(store, indexName);
   if (userId === undefined) return undefined;
-  if (!isUserId(userId)) throw recordCorrupt('a username', 'no id of a user');
+  if (!isUserId(userId)) throw recordCorrupt('a username', 'invalid user id');
   // Between the two reads another thread may have deleted the user.
   return userById(store, userId);
 }

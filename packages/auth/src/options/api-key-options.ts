@@ -85,7 +85,7 @@ export function checkLabel(label: unknown): string | undefined {
 
 /** Throws a `TypeError` unless `id` is text. */
 export function checkId(id: unknown, name: string): void {
-  if (typeof id !== 'string') throw wrongType(`expected ${name} to be a string, got ${kindOf(id)}`);
+  if (typeof id !== 'string') throw wrongType(`${name} must be a string, received ${kindOf(id)}`);
 }
 
 function checkExpiry(expiresAt: unknown, now: number): void {
@@ -93,20 +93,20 @@ function checkExpiry(expiresAt: unknown, now: number): void {
   if (expiry > now) return;
   const hint = expiry * 1_000 > now ? ', which looks like seconds' : '';
   throw outOfRange(
-    `expected expiresAt to be in the future, in milliseconds since the epoch, got ${expiry}${hint}`,
+    `expiresAt must be in the future, in milliseconds since the epoch, received ${expiry}${hint}`,
   );
 }
 
 function checkScopes(scopes: unknown): readonly string[] {
-  if (!Array.isArray(scopes)) throw wrongType(`expected scopes to be an array, got ${kindOf(scopes)}`);
+  if (!Array.isArray(scopes)) throw wrongType(`scopes must be an array, received ${kindOf(scopes)}`);
   if (scopes.length > SCOPES_MAX)
-    throw outOfRange(`expected at most ${SCOPES_MAX} scopes, got ${scopes.length}`);
+    throw outOfRange(`an API key can have at most ${SCOPES_MAX} scopes, received ${scopes.length}`);
   return [...new Set(scopes.map((scope) => checkText(scope, 'a scope', 1, SCOPE_BYTES_MAX)))];
 }
 
 function checkText(text: unknown, name: string, least: number, most: number): string {
-  if (typeof text !== 'string') throw wrongType(`expected ${name} to be a string, got ${kindOf(text)}`);
+  if (typeof text !== 'string') throw wrongType(`${name} must be a string, received ${kindOf(text)}`);
   const isFit = text.length <= most && text.isWellFormed() && encoder.encode(text).length <= most;
   if (isFit && text.length >= least) return text;
-  throw outOfRange(`expected ${name} to be well-formed text of ${least} to ${most} bytes`);
+  throw outOfRange(`${name} must be a well-formed string of ${least} to ${most} bytes`);
 }

@@ -116,11 +116,11 @@ export function checkOptions(options: AuthOptions): CheckedOptions {
   checkKnownOptions(options, OPTIONS, 'options');
   const { passwordPolicy = 'any' } = options;
   if (passwordPolicy !== 'any' && passwordPolicy !== 'nist') {
-    throw wrongType("expected passwordPolicy to be 'any' or 'nist', got something else");
+    throw wrongType("passwordPolicy must be 'any' or 'nist'");
   }
   const { passwordForm = passwordPolicy === 'nist' ? 'nfkc' : 'exact' } = options;
   if (passwordForm !== 'exact' && passwordForm !== 'nfkc') {
-    throw wrongType("expected passwordForm to be 'exact' or 'nfkc', got something else");
+    throw wrongType("passwordForm must be 'exact' or 'nfkc'");
   }
   return {
     now: wholeMilliseconds(checkFunction(options.now, 'now') ?? (() => Date.now())),
@@ -147,7 +147,7 @@ function exactly(source: RandomBytes): RandomBytes {
   return (count) => {
     const bytes: unknown = source(count);
     if (bytes instanceof Uint8Array && bytes.length === count) return bytes;
-    throw wrongType(`expected randomBytes to give ${count} bytes, got something else`);
+    throw wrongType(`randomBytes must return ${count} bytes`);
   };
 }
 
@@ -164,5 +164,5 @@ function checkThrottle(options: ThrottleOptions): CheckedThrottle {
 
 function checkFunction<Value>(value: Value | undefined, name: string): Value | undefined {
   if (value === undefined || typeof value === 'function') return value;
-  throw wrongType(`expected ${name} to be a function, got ${kindOf(value)}`);
+  throw wrongType(`${name} must be a function, received ${kindOf(value)}`);
 }

@@ -12,11 +12,11 @@ const encoder = new TextEncoder();
 export function metadataBytes(metadata: unknown): Uint8Array | undefined {
   if (metadata === undefined) return undefined;
   if (typeof metadata !== 'string' && !(metadata instanceof Uint8Array)) {
-    throw wrongType(`expected metadata to be a string or a Uint8Array, got ${kindOf(metadata)}`);
+    throw wrongType(`metadata must be a string or a Uint8Array, received ${kindOf(metadata)}`);
   }
   const bytes = typeof metadata === 'string' ? encoder.encode(metadata) : metadata;
   if (bytes.length > METADATA_BYTES_MAX) {
-    throw outOfRange(`expected metadata of at most ${METADATA_BYTES_MAX} bytes, got ${bytes.length}`);
+    throw outOfRange(`metadata must be at most ${METADATA_BYTES_MAX} bytes long, received ${bytes.length}`);
   }
   return bytes.length === 0 ? undefined : bytes;
 }
@@ -43,5 +43,5 @@ export function openMetadata(
 ): Uint8Array | undefined {
   if (envelope === undefined) return undefined;
   if (envelope instanceof Uint8Array) return encryptor.decrypt(envelope, metadataContext(record));
-  throw wrongType(`expected encrypted metadata to be a Uint8Array, got ${kindOf(envelope)}`);
+  throw wrongType(`encrypted metadata must be a Uint8Array, received ${kindOf(envelope)}`);
 }

@@ -41,16 +41,16 @@ export function decodeRecord<Decoded>(
   kind: string,
   read: (fields: RecordFields) => Decoded,
 ): Decoded {
-  if (!hasRecordOutline(bytes)) throw recordCorrupt(kind, 'bytes that are not a record');
+  if (!hasRecordOutline(bytes)) throw recordCorrupt(kind, 'invalid encoding');
   const map = decodeMap(bytes, kind);
   const { version } = map;
   if (typeof version !== 'number' || !Number.isSafeInteger(version) || version < RECORD_VERSION)
-    throw recordCorrupt(kind, 'no version');
+    throw recordCorrupt(kind, 'missing or invalid version');
   if (version !== RECORD_VERSION) throw recordUnsupported(kind, version);
   const fields = new RecordFields(map, kind, 1);
   const decoded = read(fields);
   fields.requireNoMore();
-  if (!isSame(codec.encode(map), bytes)) throw recordCorrupt(kind, 'a non-canonical encoding');
+  if (!isSame(codec.encode(map), bytes)) throw recordCorrupt(kind, 'non-canonical encoding');
   return decoded;
 }
 
@@ -59,7 +59,7 @@ function decodeMap(bytes: Uint8Array, kind: string): Readonly<Record<string, unk
   try {
     decoded = codec.decode(bytes);
   } catch (cause) {
-    throw recordCorrupt(kind, 'bytes that are not a record', cause);
+    throw recordCorrupt(kind, 'invalid encoding', cause);
   }
   if (
     typeof decoded === 'object' &&
@@ -68,7 +68,7 @@ function decodeMap(bytes: Uint8Array, kind: string): Readonly<Record<string, unk
   ) {
     return decoded as Readonly<Record<string, unknown>>;
   }
-  throw recordCorrupt(kind, 'bytes that are not a record');
+  throw recordCorrupt(kind, 'invalid encoding');
 }
 
 function isSame(left: Uint8Array, right: Uint8Array): boolean {

@@ -68,7 +68,7 @@ export class RecordFields {
   }
 
   requireNoMore(): void {
-    if (this.#left !== 0) throw recordCorrupt(this.#kind, 'fields that it does not have');
+    if (this.#left !== 0) throw recordCorrupt(this.#kind, 'unknown fields');
   }
 
   #has(name: string): boolean {
@@ -82,7 +82,7 @@ export class RecordFields {
   }
 
   #refuse(name: string): never {
-    throw recordCorrupt(this.#kind, `a missing or invalid field ${name}`);
+    throw recordCorrupt(this.#kind, `missing or invalid field ${name}`);
   }
 }
 

@@ -31,7 +31,7 @@ export class StoredSecret {
   async keys(): Promise<HashingKeys> {
     if (this.existingKeys() === undefined) await this.#create();
     const keys = this.existingKeys();
-    if (keys === undefined) throw recordCorrupt('the secret', 'none after it was written');
+    if (keys === undefined) throw recordCorrupt('the secret', 'missing after it was written');
     return keys;
   }
 
@@ -83,7 +83,7 @@ export class StoredSecret {
     const bytes = this.#store.get(secretKey());
     if (bytes === undefined) return undefined;
     const secret = this.#encryptor.decrypt(decodeSecret(bytes), SECRET_CONTEXT);
-    if (secret.length !== SECRET_BYTES) throw recordCorrupt('the secret', 'another length');
+    if (secret.length !== SECRET_BYTES) throw recordCorrupt('the secret', 'wrong length');
     this.#keys = new HashingKeys(secret);
     secret.fill(0);
     return this.#keys;

@@ -54,9 +54,9 @@ export async function requireGoodPassword(
     const text = typeof password === 'string' ? password : new TextDecoder().decode(password);
     if (lengthOf(text.normalize('NFKC')) < LENGTH_MIN)
       throw passwordRefused(`it needs at least ${LENGTH_MIN} characters`);
-    if (isGuessable(text, username)) throw passwordRefused('this one is among the first that are guessed');
+    if (isGuessable(text, username)) throw passwordRefused('it is too easy to guess');
   }
-  if (await isKnownBadPassword(password, username)) throw passwordRefused('this one is known to be bad');
+  if (await isKnownBadPassword(password, username)) throw passwordRefused('it is a known bad password');
 }
 
 interface PolicyOptions {

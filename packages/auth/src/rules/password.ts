@@ -47,11 +47,11 @@ export function checkPasswordOptions(
   checkKnownOptions(options, known, 'options');
   const { source, revokeApiKeys = false } = options;
   if (typeof revokeApiKeys !== 'boolean')
-    throw wrongType(`expected revokeApiKeys to be a boolean, got ${kindOf(revokeApiKeys)}`);
+    throw wrongType(`revokeApiKeys must be a boolean, received ${kindOf(revokeApiKeys)}`);
   if (source !== undefined && typeof source !== 'string')
-    throw wrongType(`expected source to be a string, got ${kindOf(source)}`);
+    throw wrongType(`source must be a string, received ${kindOf(source)}`);
   if (source !== undefined && source.length > SOURCE_LENGTH_MAX)
-    throw outOfRange(`expected source to have at most ${SOURCE_LENGTH_MAX} characters, got ${source.length}`);
+    throw outOfRange(`source must be at most ${SOURCE_LENGTH_MAX} characters long, received ${source.length}`);
   return { source, revokeApiKeys };
 }
 
@@ -59,7 +59,7 @@ export function checkPasswordOptions(
 export function newPasswordBytes(password: unknown, form: PasswordForm): Uint8Array {
   const bytes = passwordBytes(password, form);
   if (bytes !== undefined) return bytes;
-  throw outOfRange(`expected password to be well-formed and of 1 to ${PASSWORD_BYTES_MAX} bytes`);
+  throw outOfRange(`password must be well-formed and 1 to ${PASSWORD_BYTES_MAX} bytes long`);
 }
 
 /**
@@ -69,7 +69,7 @@ export function newPasswordBytes(password: unknown, form: PasswordForm): Uint8Ar
 export function passwordBytes(password: unknown, form: PasswordForm): Uint8Array | undefined {
   if (password instanceof Uint8Array) return withinLimits(password);
   if (typeof password !== 'string') {
-    throw wrongType(`expected password to be a string or a Uint8Array, got ${kindOf(password)}`);
+    throw wrongType(`password must be a string or a Uint8Array, received ${kindOf(password)}`);
   }
   if (password.length > PASSWORD_BYTES_MAX || !password.isWellFormed()) return undefined;
   return withinLimits(encoder.encode(form === 'nfkc' ? password.normalize('NFKC') : password));

@@ -17,7 +17,7 @@ const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/u;
 /** Further characters without a shape. Only new names are refused for them, so that existing users can still log in. */
 const BLANK = /\u2800|\u{1d159}|\u{16fe4}/u;
 
-const NO_INVISIBLE = 'expected username to have no invisible characters';
+const NO_INVISIBLE = 'username cannot contain invisible characters';
 
 export interface Username {
   /** The name as it was given, trimmed; for a new user, in NFC. */
@@ -47,10 +47,10 @@ function examine(
   username: unknown,
 ): { name: Username; objection?: undefined } | { name?: undefined; objection: string } {
   if (typeof username !== 'string')
-    throw wrongType(`expected username to be a string, got ${kindOf(username)}`);
+    throw wrongType(`username must be a string, received ${kindOf(username)}`);
   // Checked before any work that grows with the length.
   if (username.length > USERNAME_BYTES_MAX) return tooLong();
-  if (!username.isWellFormed()) return { objection: 'expected username to be well-formed text' };
+  if (!username.isWellFormed()) return { objection: 'username must be well-formed Unicode' };
   const shown = username.trim();
   if (shown === '') return { objection: 'username cannot be empty' };
   if (INVISIBLE.test(shown)) return { objection: NO_INVISIBLE };
@@ -61,7 +61,7 @@ function examine(
 }
 
 function tooLong(): { objection: string } {
-  return { objection: `expected username to have at most ${USERNAME_BYTES_MAX} bytes of UTF-8, got more` };
+  return { objection: `username must be at most ${USERNAME_BYTES_MAX} bytes long in UTF-8` };
 }
 
 function bytes(text: string): number {

@@ -274,7 +274,7 @@ export class AuthService {
    */
   async decryptUserMetadata(user: Pick<UserRecord, 'userId' | 'metadata'>): Promise<Uint8Array | undefined> {
     if (typeof user?.userId !== 'string' || !isUserId(user.userId))
-      throw wrongType('expected the record of a user');
+      throw wrongType('the argument must be a user record');
     return openMetadata(this.#context.encryptor, userRecordName(user.userId), user.metadata);
   }
 
@@ -286,7 +286,7 @@ export class AuthService {
     key: Pick<ApiKeyRecord, 'keyId' | 'metadata'>,
   ): Promise<Uint8Array | undefined> {
     if (typeof key?.keyId !== 'string' || !isKeyId(key.keyId))
-      throw wrongType('expected the record of an API key');
+      throw wrongType('the argument must be an API key record');
     return openMetadata(this.#context.encryptor, apiKeyRecordName(key.keyId), key.metadata);
   }
 
@@ -320,5 +320,5 @@ export class AuthService {
 function requireMethod(part: unknown, method: string, name: string): void {
   const found: unknown = typeof part === 'object' && part !== null ? Reflect.get(part, method) : undefined;
   if (typeof found !== 'function')
-    throw wrongType(`expected ${name} to have ${method}(), got ${kindOf(part)}`);
+    throw wrongType(`${name} must have a method ${method}(), received ${kindOf(part)}`);
 }

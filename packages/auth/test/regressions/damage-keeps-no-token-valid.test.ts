@@ -140,7 +140,7 @@ test.for(Object.entries(REVOCATIONS))(
         () => 'done',
         (error: CodedError) => `${error.code} ${error.message}`,
       );
-      expect(outcome).toMatch(new RegExp(`^done$|^${code} full. The tokens have ended`));
+      expect(outcome).toMatch(new RegExp(`^done$|^${code} full. The tokens were invalidated`));
       for (const [, token] of issued) expect(await auth.authenticateApiKey(token)).toBeUndefined();
       await revoke(auth, userId, keyIds);
       expect(engine.getPrefix('auth/apikey')).toEqual([]);
@@ -183,7 +183,7 @@ test('tokens end although all ranges fail, and stay ended while newer keys are v
   const tokens = [token];
   for (let round = 0; round < 2; round += 1) {
     expect(await auth.authenticateApiKey(tokens.at(-1)!)).toBeDefined();
-    await expect(auth.revokeApiKeys(userId)).rejects.toThrow('The tokens have ended');
+    await expect(auth.revokeApiKeys(userId)).rejects.toThrow('The tokens were invalidated');
     for (const ended of tokens) expect(await auth.authenticateApiKey(ended)).toBeUndefined();
     tokens.push((await auth.createApiKey(userId))[1]);
   }

@@ -30,6 +30,6 @@ test('a store with a replica keeps users and API keys', async () => {
 test('an asynchronous store without a replica is refused', () => {
   const store = asynchronousOver(new TenLineEngine());
   expect(() => createArgon2AesGcmAuth(store as never, masterKey(7))).toThrow(
-    expect.objectContaining({ code: 'VALIDATION_TYPE', message: expect.stringContaining('asynchronous') }),
+    expect.objectContaining({ code: 'VALIDATION_TYPE', message: expect.stringContaining('must support synchronous reads') }),
   );
 });

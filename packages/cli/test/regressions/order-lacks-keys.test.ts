@@ -60,7 +60,7 @@ describe.for(['user', 'system'])('among %s keys', (space) => {
       writer = setImmediate(write);
     });
     const reading = restoreSnapshot(snapshot, { put }).finally(() => clearImmediate(writer));
-    await expect(reading).rejects.toThrow(/2100 of its 4200 .*keys were not found; skipDamaged/);
+    await expect(reading).rejects.toThrow(/2100 of its 4200 .*keys were not found; use skipDamaged/);
     records = 0;
     await restoreSnapshot(snapshot, { put, putSystem: put });
     expect(records).toBe(4200);

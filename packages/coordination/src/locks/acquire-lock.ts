@@ -44,7 +44,7 @@ export async function acquireLock(store: KvStore, name: string, options: LockOpt
     claiming.then((late) => late?.release()).catch(() => undefined);
     throw error;
   });
-  if (lock === undefined) throw new CodedError('COORDINATION_LOCK_TAKEN', 'another holder has the lock');
+  if (lock === undefined) throw new CodedError('COORDINATION_LOCK_TAKEN', 'the lock is already held');
   return lock;
 }
 
@@ -60,7 +60,7 @@ export async function lockHolder(store: KvStore, name: string): Promise<LockHold
 function keyOf(store: KvStore, name: string): string {
   checkStore(store);
   if (typeof name === 'string' && name !== '' && name.isWellFormed()) return `locks/${name}`;
-  throw new ArgumentTypeError('expected the name of a lock to be well-formed text that is not empty');
+  throw new ArgumentTypeError('the lock name must be a non-empty, well-formed string');
 }
 
 function checkOptions(options: LockOptions): {
@@ -73,8 +73,8 @@ function checkOptions(options: LockOptions): {
   const { ttl = TTL_MS, signal, wait = true, value = '' } = options;
   checkRange({ signal });
   checkInteger('ttl', ttl, TTL_MS_MIN, TIMER_MS_MAX);
-  if (typeof wait !== 'boolean') throw new ArgumentTypeError('expected wait to be a boolean');
+  if (typeof wait !== 'boolean') throw new ArgumentTypeError('wait must be a boolean');
   if (typeof value !== 'string' || !value.isWellFormed())
-    throw new ArgumentTypeError('expected value to be well-formed text');
+    throw new ArgumentTypeError('value must be a well-formed string');
   return { ttl, signal, wait, value };
 }

@@ -77,7 +77,7 @@ export async function runAttempt(
   try {
     const data = await jobs.store.get(DATA + job.id);
     if (data === undefined) throw dataDeleted();
-    if (lease.leftMs <= 0) lease.end(leaseLost('it ran out before the handler began'));
+    if (lease.leftMs <= 0) lease.end(leaseLost('it expired before the handler started'));
     if (interruption.reason !== undefined) lease.end(interruption.reason);
     if (lease.reason === undefined)
       await withinTime(task, lease, interruption, () => task.handle(data, context, job.stamp));
@@ -102,7 +102,7 @@ export async function runAttempt(
         task.onReplaced(failure.error);
       // After a failure of the store, the earlier try may have been applied.
       if (ending === 'lost' && failure === undefined && retryMs === RETRY_MS_FIRST)
-        task.onError(leaseLost('it had run out when the handler returned'), context);
+        task.onError(leaseLost('it expired before the handler returned'), context);
       return;
     } catch (error) {
       if (isClosed(error) || lease.leftMs < retryMs) return task.onError(error);
@@ -124,7 +124,7 @@ async function withinTime(
     lease.end(reason);
   };
   const timeOut = (): void =>
-    stop(new CodedError('COORDINATION_JOB_TIMEOUT', `the handler has not returned within ${timeoutMs} ms`));
+    stop(new CodedError('COORDINATION_JOB_TIMEOUT', `the job handler timed out after ${timeoutMs} ms`));
   const cancelTimer = timeoutMs === undefined ? undefined : startTimer(timeoutMs, timeOut);
   listeners.add(stop);
   try {

@@ -14,7 +14,7 @@ const ERRORS_MAX = 8;
 const OPAQUE = '[object Object]';
 const WITHOUT_SPACE: DeadLetter = {
   attempts: 0,
-  error: 'the namespace had no space for the reason',
+  error: 'the error message was not stored because the namespace is full',
   code: 'NAMESPACES_FULL',
 };
 

@@ -44,7 +44,7 @@ export function jobEncoding(encoding: Encoding<unknown>, queue: string): Encodin
           if (!isAmbiguous(bytes)) return data;
           warnOnce(
             'HTKV_JOB_ENCODING',
-            `queue ${JSON.stringify(queue)}: a job of version 0.4.0 is read as a negative number, but is also a positive number in JSON. If it was added as JSON, its data is wrong: drain the queue with JSON workers before you use structured()`,
+            `queue ${JSON.stringify(queue)}: a job added by version 0.4.0 is ambiguous: ` + 'it is decoded as a negative number, but is also valid JSON for a positive number. ' + 'If it was added as JSON, the decoded data is wrong; ' + 'drain the queue with JSON workers before switching to structured()',
           );
         }
       } catch {
@@ -64,9 +64,9 @@ function isAmbiguous(bytes: Uint8Array): boolean {
 function requirePlain(value: unknown, path: string): void {
   if (typeof value !== 'object' || value === null) return;
   if (typeof (value as { readonly toJSON?: unknown }).toJSON === 'function') {
-    const advice = 'convert it, or open the queue with structured(), in the workers first';
+    const advice = 'convert it, or open the queue with structured() (switch the workers first)';
     throw new ArgumentTypeError(
-      `expected plain JSON, got a Date or another object with toJSON at ${path}: ${advice}`,
+      `job data must be plain JSON, received a Date or another object with toJSON at ${path}; ${advice}`,
     );
   }
   for (const [name, member] of Object.entries(value))

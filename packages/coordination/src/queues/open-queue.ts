@@ -75,7 +75,7 @@ export function openQueue<Data = unknown>(
   options: QueueOptions<Data> = {},
 ): Queue<Data> {
   checkStore(store);
-  checkText(name, 'the name of a queue', NAME_LENGTH_MAX);
+  checkText(name, 'the queue name', NAME_LENGTH_MAX);
   checkKnownOptions(options, ['attempts', 'backoffMs', 'leaseMs', 'encoding'], 'options');
   const { attempts = 3, backoffMs = 1_000, leaseMs = 30_000, encoding = PLAIN_JSON } = options;
   checkInteger('attempts', attempts, 1, TIMER_MS_MAX);
@@ -110,8 +110,8 @@ class StoredQueue<Data> implements Queue<Data> {
   readonly #workerWarnings: FailureWarnings;
 
   constructor(name: string, parts: QueueParts, encoding: Encoding<Data>) {
-    this.#jobWarnings = new FailureWarnings(name, 'the last attempt of a job has failed');
-    this.#workerWarnings = new FailureWarnings(name, 'a worker has met an error');
+    this.#jobWarnings = new FailureWarnings(name, 'a job failed on its last attempt');
+    this.#workerWarnings = new FailureWarnings(name, 'worker error');
     this.#parts = parts;
     this.#encoding = encoding;
   }
@@ -257,7 +257,7 @@ class StoredQueue<Data> implements Queue<Data> {
 function workerOf(remove: (timeoutMs?: number) => Promise<void>): QueueWorker {
   return {
     async close(options?: { readonly timeoutMs?: number | undefined }) {
-      checkReleasedOptions(options, 'close of a worker', { known: ['timeoutMs'] });
+      checkReleasedOptions(options, 'worker.close', { known: ['timeoutMs'] });
       const timeoutMs = options?.timeoutMs;
       if (timeoutMs !== undefined) checkNumber('timeoutMs', timeoutMs, 0, Infinity);
       return remove(timeoutMs);
@@ -267,14 +267,14 @@ function workerOf(remove: (timeoutMs?: number) => Promise<void>): QueueWorker {
 }
 
 function checkId(id: unknown): void {
-  checkText(id, 'the id of a job', ID_LENGTH_MAX);
+  checkText(id, 'the job id', ID_LENGTH_MAX);
 }
 
 function checkText(text: unknown, what: string, lengthMax: number): void {
   if (typeof text !== 'string' || text === '' || !text.isWellFormed())
-    throw new ArgumentTypeError(`expected ${what} to be well-formed text that is not empty`);
+    throw new ArgumentTypeError(`${what} must be a non-empty, well-formed string`);
   if (text.length > lengthMax)
     throw new ArgumentRangeError(
-      `expected ${what} to have at most ${lengthMax} characters, got ${text.length}`,
+      `${what} must be at most ${lengthMax} characters long, received ${text.length}`,
     );
 }

@@ -55,7 +55,7 @@ export class Recovery {
   }
 
   async #recover(key: string, version: number, job: JobState): Promise<void> {
-    const error = leaseLost('its worker has ended, or has stalled');
+    const error = leaseLost('its worker exited or stalled');
     if ((await this.#jobs.recover(key, version, job, error)) === 'lost') this.expectLease();
     else this.#onLost(job, error);
   }

@@ -13,7 +13,7 @@ const nameBytesMax = 65_535;
  */
 export function associatedDataOf(version: number, algorithm: number, context: EncryptionContext): Uint8Array {
   if (typeof context !== 'object' || context === null) {
-    throw new ArgumentTypeError(`expected a context with record and field, got ${kindOf(context)}`);
+    throw new ArgumentTypeError(`context must be an object with record and field, received ${kindOf(context)}`);
   }
   const record = nameBytes('record', context.record);
   const field = nameBytes('field', context.field);
@@ -30,16 +30,16 @@ export function associatedDataOf(version: number, algorithm: number, context: En
 
 function nameBytes(what: string, name: unknown): Uint8Array {
   if (typeof name !== 'string') {
-    throw new ArgumentTypeError(`expected the ${what} of a context as a string, got ${kindOf(name)}`);
+    throw new ArgumentTypeError(`context.${what} must be a string, received ${kindOf(name)}`);
   }
   // All unpaired surrogates have the same UTF-8, so two names would become one.
   if (!name.isWellFormed()) {
-    throw new ArgumentRangeError(`expected the ${what} of a context as well-formed Unicode`);
+    throw new ArgumentRangeError(`context.${what} must be well-formed Unicode`);
   }
   const bytes = utf8(name);
   if (bytes.byteLength > nameBytesMax) {
     throw new ArgumentRangeError(
-      `expected the ${what} of a context in at most ${nameBytesMax} bytes, got ${bytes.byteLength}`,
+      `context.${what} must be at most ${nameBytesMax} bytes long, received ${bytes.byteLength}`,
     );
   }
   return bytes;

@@ -146,6 +146,6 @@ export class EnvelopeCipher implements EnvelopeEncryptor {
 function decryptFailed(): CodedError {
   return new CodedError(
     'CRYPTO_DECRYPT_FAILED',
-    'expected an envelope of this record and field, unchanged since it was encrypted',
+    'decryption failed: the envelope was modified, or belongs to a different record or field',
   );
 }

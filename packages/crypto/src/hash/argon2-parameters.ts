@@ -61,7 +61,7 @@ export function checkArgon2Costs(options: Partial<Argon2Costs>, memoryKiBMax: nu
   const lanes = checkInteger('lanes', options.lanes ?? ARGON2_DEFAULT.lanes, 1, lanesMax);
   const work = memoryKiB * passes;
   if (work > workMax) {
-    throw new ArgumentRangeError(`expected memoryKiB times passes of at most ${workMax}, got ${work}`);
+    throw new ArgumentRangeError(`memoryKiB times passes must be at most ${workMax}, received ${work}`);
   }
   return { memoryKiB, passes, lanes };
 }

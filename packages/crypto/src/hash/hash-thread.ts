@@ -76,5 +76,5 @@ export class HashThread {
 }
 
 function failed(cause: unknown): CodedError {
-  return new CodedError('CRYPTO_HASHER_FAILED', 'expected a hash, got the end of the thread', { cause });
+  return new CodedError('CRYPTO_HASHER_FAILED', 'the hashing thread exited before it returned a result; retry', { cause });
 }

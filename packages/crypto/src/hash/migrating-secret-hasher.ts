@@ -19,7 +19,7 @@ export class MigratingSecretHasher implements RecognizingSecretHasher {
 
   /** `current` makes new hashes; it and `earlier` verify them. Throws a `RangeError` without an earlier one. */
   constructor(current: RecognizingSecretHasher, ...earlier: readonly RecognizingSecretHasher[]) {
-    if (earlier.length === 0) throw new ArgumentRangeError('expected at least one earlier hasher, got none');
+    if (earlier.length === 0) throw new ArgumentRangeError('at least one earlier hasher is required');
     this.#current = current;
     this.#all = [current, ...earlier];
   }
@@ -32,7 +32,7 @@ export class MigratingSecretHasher implements RecognizingSecretHasher {
   async verify(secret: string | Uint8Array, hash: string): Promise<boolean> {
     checkHashText(hash);
     const hasher = this.#all.find((each) => each.recognizes(hash));
-    if (hasher === undefined) throw malformedHash('the form of one of the hashers');
+    if (hasher === undefined) throw malformedHash('a format that one of the hashers recognizes');
     return await hasher.verify(secret, hash);
   }
 

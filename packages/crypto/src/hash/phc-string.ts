@@ -59,7 +59,7 @@ export function decodePhc(text: string): PhcString {
 /** Throws a `TypeError` unless a hash is a string. */
 export function checkHashText(text: unknown): asserts text is string {
   if (typeof text !== 'string')
-    throw new ArgumentTypeError(`expected a hash as a string, got ${kindOf(text)}`);
+    throw new ArgumentTypeError(`the hash must be a string, received ${kindOf(text)}`);
 }
 
 /** Decodes an integer parameter. Throws `CRYPTO_HASH_MALFORMED` unless it is a canonical decimal. */
@@ -81,14 +81,14 @@ export function decodeBase64(text: string): Uint8Array {
 }
 
 export function malformedHash(expected: string): CodedError {
-  return new CodedError('CRYPTO_HASH_MALFORMED', `expected a hash with ${expected}`, {
+  return new CodedError('CRYPTO_HASH_MALFORMED', `malformed hash: expected ${expected}`, {
     details: { expected },
   });
 }
 
 /** The error for a well-formed hash whose parameters are unsafe. */
 export function refusedHash(what: string, expected: string, actual: number | string): CodedError {
-  return new CodedError('CRYPTO_HASH_REFUSED', `expected a hash with ${what} ${expected}, got ${actual}`, {
+  return new CodedError('CRYPTO_HASH_REFUSED', `unsupported hash parameters: ${what} must be ${expected}, found ${actual}`, {
     details: { what, expected, actual },
   });
 }

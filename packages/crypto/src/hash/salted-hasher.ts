@@ -111,7 +111,7 @@ export function derived(
   return new Promise((resolve, reject) => {
     start((cause, tag) => {
       if (cause === null) resolve(new Uint8Array(tag));
-      else reject(new CodedError('CRYPTO_HASHER_FAILED', 'expected a hash, got an error', { cause }));
+      else reject(new CodedError('CRYPTO_HASHER_FAILED', "hashing failed; see the error's cause", { cause }));
     });
   });
 }

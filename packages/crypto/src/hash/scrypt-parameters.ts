@@ -50,7 +50,7 @@ export function checkScryptCosts(options: Partial<ScryptCosts>): ScryptCosts {
   const memory = 2 ** costLog2 * blockSize;
   if (memory > memoryMax || memory * parallelization > workMax) {
     throw new ArgumentRangeError(
-      `expected costs of at most 1 GiB and sixteen times the default, got ${128 * memory} bytes`,
+      'the scrypt costs must not exceed 1 GiB of memory or 16 times the default work; ' + `these need ${128 * memory} bytes`,
     );
   }
   return { costLog2, blockSize, parallelization };

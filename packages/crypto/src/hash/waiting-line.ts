@@ -57,7 +57,7 @@ export class WaitingLine {
 
   #wait(): Promise<void> {
     if (this.#waiting.length >= this.#waitingMax) {
-      const message = `expected at most ${this.#waitingMax} hashes to wait, got one more`;
+      const message = `too many hashes are waiting (waitingMax: ${this.#waitingMax}); retry later`;
       throw new CodedError('CRYPTO_BUSY', message, { details: { waitingMax: this.#waitingMax } });
     }
     return new Promise((resolve) => {

@@ -8,11 +8,11 @@ import { ArgumentRangeError, ArgumentTypeError } from '@htkv/base';
 /** Throws a `TypeError` unless `options` is an object with no other properties than `known`. */
 export function checkOptions(options: unknown, known: readonly string[]): void {
   if (typeof options !== 'object' || options === null) {
-    throw new ArgumentTypeError(`expected options as an object, got ${kindOf(options)}`);
+    throw new ArgumentTypeError(`options must be an object, received ${kindOf(options)}`);
   }
   for (const name of Object.keys(options)) {
     if (!known.includes(name)) {
-      throw new ArgumentTypeError(`expected one of the options ${known.join(', ')}, got ${name}`);
+      throw new ArgumentTypeError(`unknown option ${name}; valid options: ${known.join(', ')}`);
     }
   }
 }
@@ -20,10 +20,10 @@ export function checkOptions(options: unknown, known: readonly string[]): void {
 /** Returns `value`, or throws a `TypeError` or `RangeError` unless it is an integer from `min` to `max`. */
 export function checkInteger(name: string, value: unknown, min: number, max: number): number {
   if (typeof value !== 'number') {
-    throw new ArgumentTypeError(`expected ${name} as a number, got ${kindOf(value)}`);
+    throw new ArgumentTypeError(`${name} must be a number, received ${kindOf(value)}`);
   }
   if (!Number.isInteger(value) || value < min || value > max) {
-    throw new ArgumentRangeError(`expected ${name} as an integer from ${min} to ${max}, got ${value}`);
+    throw new ArgumentRangeError(`${name} must be an integer between ${min} and ${max}, received ${value}`);
   }
   return value;
 }
@@ -31,7 +31,7 @@ export function checkInteger(name: string, value: unknown, min: number, max: num
 /** Throws a `TypeError` unless `value` is a `Uint8Array`. */
 export function checkBytes(name: string, value: unknown): asserts value is Uint8Array {
   if (!(value instanceof Uint8Array)) {
-    throw new ArgumentTypeError(`expected ${name} as a Uint8Array, got ${kindOf(value)}`);
+    throw new ArgumentTypeError(`${name} must be a Uint8Array, received ${kindOf(value)}`);
   }
 }
 

@@ -57,7 +57,7 @@ export class KeyRing {
 
 /** The error for an id that no key has. An id is not secret. */
 export function unknownKey(id: string): CodedError {
-  return new CodedError('CRYPTO_KEY_UNKNOWN', `expected a known key, got the key id ${id}`, {
+  return new CodedError('CRYPTO_KEY_UNKNOWN', `unknown key id ${id}; add the key with this id to \`reading\``, {
     details: { keyId: id },
   });
 }
@@ -84,7 +84,7 @@ export function idOf(key: KeyObject, role: KeyRole): string {
 function checkKeySet(keys: KeySet): KeySet {
   checkOptions(keys, ['writing', 'reading']);
   if (keys.reading !== undefined && !Array.isArray(keys.reading)) {
-    throw new ArgumentTypeError(`expected reading as an array, got ${kindOf(keys.reading)}`);
+    throw new ArgumentTypeError(`\`reading\` must be an array, received ${kindOf(keys.reading)}`);
   }
   return keys;
 }

@@ -17,7 +17,7 @@ export function secretBytes(secret: string | Uint8Array, bytesMax: number = SECR
     if (secret.length > bytesMax) throw refused(`at most ${bytesMax} bytes`);
     if (!secret.isWellFormed()) throw refused('well-formed Unicode');
   } else if (!(secret instanceof Uint8Array)) {
-    throw new ArgumentTypeError(`expected a secret as a string or a Uint8Array, got ${kindOf(secret)}`);
+    throw new ArgumentTypeError(`the secret must be a string or a Uint8Array, received ${kindOf(secret)}`);
   }
   if (secret.length > bytesMax) throw refused(`at most ${bytesMax} bytes`);
   const bytes = typeof secret === 'string' ? utf8(secret) : Uint8Array.from(secret);
@@ -28,7 +28,7 @@ export function secretBytes(secret: string | Uint8Array, bytesMax: number = SECR
 
 /** The error for a secret that cannot be hashed as it is. It reveals nothing about the secret, not even its length. */
 export function refused(expected: string): CodedError {
-  return new CodedError('CRYPTO_SECRET_REFUSED', `expected a secret of ${expected}`, {
+  return new CodedError('CRYPTO_SECRET_REFUSED', `the secret cannot be hashed: it must contain ${expected}`, {
     details: { expected },
   });
 }

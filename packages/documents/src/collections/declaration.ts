@@ -87,7 +87,7 @@ export function checkDeclaration(
   options: CollectionOptions<unknown, CollectionKey, unknown, unknown>,
 ): Declaration {
   if (typeof name !== 'string')
-    throw new ArgumentTypeError(`expected the name of a collection, got ${kindOf(name)}`);
+    throw new ArgumentTypeError(`the collection name must be a string, received ${kindOf(name)}`);
   checkKnownOptions(options, NAMES, 'options');
   const { key, indexes = {}, ttl, version = 0, migrate, compression = false, encryption } = options;
   if (key !== undefined) checkFunction(key, 'key');
@@ -95,17 +95,17 @@ export function checkDeclaration(
   checkInteger('version', version, migrate === undefined ? 0 : 1, VERSION_MAX);
   if (version > 0 && migrate === undefined)
     throw new ArgumentTypeError(
-      'expected migrate with a version above 0; (old) => old keeps earlier documents as they are',
+      'a version above 0 requires migrate; pass (old) => old to keep older documents unchanged',
     );
   if (ttl !== undefined) checkInteger('ttl', ttl, 1, Number.MAX_SAFE_INTEGER);
   if (typeof compression !== 'boolean')
-    throw new ArgumentTypeError(`expected compression to be a boolean, got ${shown(compression)}`);
+    throw new ArgumentTypeError(`compression must be a boolean, received ${shown(compression)}`);
   if (encryption !== undefined) checkKnownOptions(encryption, ['masterKey', 'required'], 'encryption');
   const { required = false } = encryption ?? {};
   if (typeof required !== 'boolean')
-    throw new ArgumentTypeError(`expected required of encryption to be a boolean, got ${shown(required)}`);
+    throw new ArgumentTypeError(`encryption.required must be a boolean, received ${shown(required)}`);
   if (!isPlainObject(indexes))
-    throw new ArgumentTypeError(`expected the indexes to be an object, got ${kindOf(indexes)}`);
+    throw new ArgumentTypeError(`the indexes must be an object, received ${kindOf(indexes)}`);
   const prefix = `collections/${escaped(name)}/d/`;
   const validate = validatorOf(options.schema);
   const definitions = Object.entries(indexes).map(([each, index]) => [
@@ -142,15 +142,15 @@ function definitionOf(name: string, index: IndexOption<unknown>, documentVersion
   const given = typeof index === 'function' ? { of: index } : index;
   checkKnownOptions(given, ['of', 'each', 'unique', 'version', 'standby'], what);
   const { of, each, version = 0 } = given;
-  checkFunction(of ?? each, `of or each of ${what}`);
-  checkInteger(`version of ${what}`, version, 0, INDEX_VERSIONS - 1);
+  checkFunction(of ?? each, `\`of\` or \`each\` in ${what}`);
+  checkInteger(`the version of ${what}`, version, 0, INDEX_VERSIONS - 1);
   const allOf = (document: unknown): Terms[] => {
     const terms = each!(document) ?? [];
     // A text is iterable too.
     if (typeof terms === 'object' && Symbol.iterator in terms)
       return Array.from(terms, termsOf).filter((parts) => parts !== undefined);
     throw new ArgumentTypeError(
-      `expected ${what} to return an array, got ${isPromise(terms) ? 'a promise' : kindOf(terms)}`,
+      `${what} must return an array, received ${isPromise(terms) ? 'a promise' : kindOf(terms)}`,
     );
   };
   return {

@@ -59,14 +59,14 @@ export function documentFormat(options: FormatOptions): DocumentFormat {
     if (bytes[0] === PLAIN && options.requiresEncryption)
       throw new CodedError(
         'CRYPTO_DECRYPT_FAILED',
-        'the document is not encrypted, and the collection requires that',
+        'the document is not encrypted, but the collection requires encryption',
       );
     if (bytes[0] === PLAIN) return decodeBody(bytes, 1);
     if (bytes[0] !== ENCRYPTED) throw notDecodable();
     if (cipher !== undefined) return decodeBody(cipher.decode(bytes.subarray(1)), 0);
     throw new CodedError(
       'CRYPTO_KEY_UNKNOWN',
-      'the document is encrypted, and the collection was opened without encryption',
+      'the document is encrypted, but the collection was opened without encryption',
     );
   };
   return {
@@ -115,7 +115,7 @@ function decodeBody(bytes: Uint8Array, start: number): StoredVersion {
 function current({ document, version }: StoredVersion, options: FormatOptions, canWait: boolean): unknown {
   if (version === options.version) return document;
   if (version > options.version) {
-    const message = `the document has version ${version}, and this program knows ${options.version}`;
+    const message = `the document has version ${version}, ` + `but this program supports only versions up to ${options.version}; upgrade the program`;
     throw new CodedError('DOCUMENTS_VERSION_UNKNOWN', message, { details: { version } });
   }
   try {
@@ -128,7 +128,7 @@ function current({ document, version }: StoredVersion, options: FormatOptions, c
 
 /** Rethrows the application's own error, unless the document's key cannot be added to it. */
 export function failMigration(thrown: unknown): never {
-  const message = "the migration has thrown; see the error's cause";
+  const message = "migrate threw an error; see the error's cause";
   const error = Object.isExtensible(thrown) ? (thrown as Error) : invalid([{ message }], message, thrown);
   migrationFailures.add(error);
   throw error;
@@ -158,5 +158,5 @@ function isStorable(value: unknown): boolean {
 }
 
 function notDecodable(): Error {
-  return new CodedError('ENGINE_NOT_DECODABLE', 'expected a document of a collection');
+  return new CodedError('ENGINE_NOT_DECODABLE', 'the stored value is not a collection document');
 }

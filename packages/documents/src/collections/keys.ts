@@ -67,7 +67,7 @@ const KEYS: Encoding<unknown> = {
       return encodeTuple([key as KeyPart]);
     if (Array.isArray(key) && key.length > 1) return encodeTuple(key as KeyPart[]);
     throw new ArgumentTypeError(
-      `expected a key to be a string, number, bigint, Date, or an array of two or more parts, got ${kindOf(key)}`,
+      `a key must be a string, number, bigint, Date, or an array of two or more parts, received ${kindOf(key)}`,
     );
   },
   decode(bytes) {
@@ -145,7 +145,7 @@ export const TERM_RANGES: RangeSyntax = {
 
 /** As a missing bound it would select every document. */
 export function undefinedBound(name: string): Error {
-  return new ArgumentTypeError(`expected ${name} to have a value, got undefined; leave it out to select all`);
+  return new ArgumentTypeError(`${name} must not be undefined; omit it to select everything`);
 }
 
 export function partsOf(given: unknown): KeyPart[] {
@@ -192,7 +192,7 @@ function byteBounds(range: TermRange): RangeOptions {
     else if (name === 'gt' || name === 'lte') bounds[name] = joinBytes(encodeTuple(parts), AFTER_ALL);
     else if (name !== 'eq' && name !== 'prefix' && name !== 'startsWith') bounds[name] = parts;
     else if ('prefix' in bounds)
-      throw new ArgumentTypeError('expected one of eq, prefix and startsWith, got several');
+      throw new ArgumentTypeError('only one of eq, prefix and startsWith can be used');
     else if (name === 'eq') bounds['prefix'] = joinBytes(encodeTuple(parts), END_OF_TERMS);
     else bounds['prefix'] = name === 'prefix' ? encodeTuple(parts) : tuples.start(parts);
   }

@@ -150,7 +150,7 @@ export class OpenCollection {
   async #putMany(documents: Iterable<unknown>, options: ExpiryOptions = {}): Promise<unknown[]> {
     checkKnownOptions(options, WRITE_NAMES, 'options');
     if (typeof documents !== 'object' || typeof documents?.[Symbol.iterator] !== 'function')
-      throw new ArgumentTypeError(`expected the documents to be iterable, got ${kindOf(documents)}`);
+      throw new ArgumentTypeError(`the documents must be iterable, received ${kindOf(documents)}`);
     const own = { ...this.#expiryOf(options), durability: options.durability };
     const { codec, indexing } = this.#documents;
     const given = Array.from(documents, (document, position) => {
@@ -243,7 +243,7 @@ export class OpenCollection {
     body: (transaction: object) => Awaitable<Result>,
     options?: TransactionOptions,
   ): Promise<Result> {
-    checkFunction(body, 'the transaction');
+    checkFunction(body, 'the transaction callback');
     return this.#documents.transaction((transaction) => body(this.in(transaction)), options);
   }
 
@@ -302,7 +302,7 @@ export class OpenCollection {
     checkReleasedOptions(options, 'reencode', { known: ['applySchema'] });
     const { applySchema = false } = options ?? {};
     if (typeof applySchema !== 'boolean')
-      throw new ArgumentTypeError(`applySchema must be a boolean, got ${kindOf(applySchema)}`);
+      throw new ArgumentTypeError(`applySchema must be a boolean, received ${kindOf(applySchema)}`);
     return this.#maintenance.reencode(applySchema);
   }
 
@@ -365,7 +365,7 @@ export class OpenCollection {
     const { keyOf } = this.#declaration;
     if (keyOf === undefined) return given === undefined ? sortableId() : given;
     if (given === undefined) return keyOf(document);
-    throw new ArgumentTypeError('expected no option key, since the collection takes keys from its documents');
+    throw new ArgumentTypeError('the key option cannot be used, because this collection derives keys from its documents');
   }
 
   /** Its bytes, and a copy. */
@@ -402,7 +402,7 @@ export class OpenCollection {
     change: Updater,
     options: Expiry | undefined,
   ): unknown {
-    checkFunction(change, 'the change');
+    checkFunction(change, 'the update callback');
     const documents = this.#documents;
     const { keyOf } = this.#declaration;
     const [[bytes], expiry] = [this.#ownKey(key), checkExpiry(options)];
@@ -411,7 +411,7 @@ export class OpenCollection {
       const document = await this.#changed(entry.value, bytes, change);
       if (keyOf !== undefined && !equalBytes(this.#ownKey(keyOf(document))[0], bytes))
         throw new ArgumentTypeError(
-          'expected the change to keep the key; to move a document, delete and put it in a transaction',
+          "update cannot change a document's key; to move the document, delete and put it in a transaction",
         );
       await write(
         bytes,
@@ -446,5 +446,5 @@ export function isPermanent({ ttl, expiresAt }: Expiry): boolean {
 }
 
 function exists(key: unknown): Error {
-  return withKey(new CodedError('DOCUMENTS_EXISTS', 'a document with this key exists'), key);
+  return withKey(new CodedError('DOCUMENTS_EXISTS', 'a document with this key already exists'), key);
 }

@@ -152,7 +152,7 @@ export class PlainValues {
     body: (transaction: never) => Result | Promise<Result>,
     options?: TransactionOptions,
   ): Promise<Result> {
-    checkFunction(body, 'the transaction');
+    checkFunction(body, 'the transaction callback');
     return this.#documents.transaction((transaction) => body(this.#in(transaction) as never), options);
   }
 
@@ -203,7 +203,7 @@ export class PlainValues {
   }
 
   #updateIn(transaction: AnyTransaction, key: unknown, change: Updater, expiry: Expiry): unknown {
-    checkFunction(change, 'the change');
+    checkFunction(change, 'the update callback');
     const inner = this.#direct.in(transaction);
     return this.#documents.inTurn(transaction, async () => {
       const entry = await inner.getEntry(key);
@@ -211,7 +211,7 @@ export class PlainValues {
       if (value === undefined || isPromise(value)) {
         Promise.resolve(value).catch(() => undefined);
         throw new ArgumentTypeError(
-          'the function of update must return the new value synchronously; use a transaction to await or delete',
+          'the update callback must return the new value synchronously; use a transaction to await or delete',
         );
       }
       if (this.#hasLoops) this.#noteWrite(this.#direct.codec.key(key), entry !== undefined);

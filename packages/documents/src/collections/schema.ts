@@ -34,7 +34,7 @@ export function validatorOf(schema: Schema<unknown, unknown> | undefined): Valid
   const standard = (schema as Partial<typeof schema> | null)?.['~standard'];
   if (standard?.version !== 1 || typeof standard.validate !== 'function')
     throw new ArgumentTypeError(
-      'expected schema to be a Standard Schema of version 1, such as one of zod or valibot',
+      'schema must implement Standard Schema version 1, as zod and valibot schemas do',
     );
   let isAsynchronous = false;
   return (document) => {
@@ -69,7 +69,7 @@ function present(document: unknown): unknown {
   if (document !== undefined && !isPromise(document)) return document;
   // Avoid an unhandled rejection: the caller gets this error instead.
   if (document instanceof Promise) document.catch(() => undefined);
-  const message = `expected a document, got ${document === undefined ? 'undefined' : 'a promise'}`;
+  const message = `a document is required, received ${document === undefined ? 'undefined' : 'a promise'}`;
   throw invalid([{ message }], message);
 }
 

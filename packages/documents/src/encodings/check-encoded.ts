@@ -8,7 +8,7 @@ export function checkEncoded(documents: unknown): void {
   const isOfOtherCopy = (documents as { codec?: unknown } | undefined)?.codec !== undefined;
   throw new ArgumentTypeError(
     isOfOtherCopy
-      ? 'expected an encoded store, got one of another copy of @htkv/store; update the @htkv packages together'
-      : 'expected an encoded store',
+      ? 'the encoded store comes from a different copy of @htkv/store; update the @htkv packages together'
+      : 'an encoded store is required; wrap the store with encoded()',
   );
 }

@@ -27,8 +27,8 @@ export function encrypted<const Inner extends EncodingOption>(
   checkKnownOptions(options, ['masterKey', 'context'], 'options');
   const { masterKey, context: record = '' } = options;
   if (typeof masterKey !== 'object' || masterKey === null)
-    throw new ArgumentTypeError('expected masterKey to be 32 bytes, or { writing, reading }');
-  if (typeof record !== 'string') throw new ArgumentTypeError('expected context to be text');
+    throw new ArgumentTypeError('masterKey must be a 32-byte Uint8Array or { writing, reading }');
+  if (typeof record !== 'string') throw new ArgumentTypeError('context must be a string');
   const encryptor = new AesGcmEncryptor(masterKey);
   const context = { record, field: 'document' };
   return {

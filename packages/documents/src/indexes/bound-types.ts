@@ -87,10 +87,10 @@ export class BoundTypes {
     if (this.#hasWarned) return;
     this.#hasWarned = true;
     const effect = isDateText
-      ? 'it is compared as text, which is how JSON stores a Date'
+      ? 'it is compared as a string, which is how JSON stores a Date'
       : 'it selects everything or nothing';
     process.emitWarning(
-      `a bound has a ${typeOf(part)} where the index ${JSON.stringify(name)} has a ${typeOf(sample)}: ${effect}`,
+      `a query bound is a ${typeOf(part)}, ` + `but the index ${JSON.stringify(name)} contains a ${typeOf(sample)} at that position: ${effect}`,
       { code: 'HTKV_BOUND_TYPE' },
     );
   }

@@ -41,12 +41,12 @@ const decoder = new TextDecoder();
 /** Throws `ENGINE_NOT_DECODABLE` if another program has written to its key. */
 export function catalogOf(value: Uint8Array | undefined): IndexCatalog {
   if (value === undefined) return NO_CATALOG;
-  const text = decoder.decode(firstForm(value, 'the catalog of indexes'));
+  const text = decoder.decode(firstForm(value, 'the index catalog'));
   try {
     const catalog = JSON.parse(text) as IndexCatalog;
     return { ...catalog, indexes: [...catalog.indexes], obsolete: [...catalog.obsolete] };
   } catch {
-    throw new CodedError('ENGINE_NOT_DECODABLE', 'expected the catalog of indexes, found another value');
+    throw new CodedError('ENGINE_NOT_DECODABLE', 'the stored index catalog cannot be decoded');
   }
 }
 

@@ -37,7 +37,7 @@ export function splitPage<Options extends CursorOptions>(
   // The names are checked with the bounds.
   if (options !== undefined) checkRangeNames(options, Object.keys(options ?? {}));
   const { cursor, limit = LIMIT, ...range } = options ?? {};
-  if (limit === 0) throw new ArgumentRangeError('expected the limit of a page to be at least 1, got 0');
+  if (limit === 0) throw new ArgumentRangeError('the page limit must be at least 1, received 0');
   return { range: { ...(range as Options), limit }, position: positionOf(cursor) };
 }
 
@@ -87,9 +87,9 @@ function cursorOf({ entryKey, prefixBytes }: FoundDocument): string {
 function positionOf(cursor: unknown): Uint8Array | undefined {
   if (cursor === undefined || cursor === null || cursor === '') return undefined;
   if (typeof cursor !== 'string')
-    throw new ArgumentTypeError(`expected the cursor to be text, got ${shown(cursor)}`);
+    throw new ArgumentTypeError(`the cursor must be a string, received ${shown(cursor)}`);
   const bytes = Buffer.from(cursor, 'base64url');
   if (bytes[0] !== FORM || bytes.length > KEY_BYTES_MAX || bytes.toString('base64url') !== cursor)
-    throw new ArgumentRangeError('expected the cursor of a page, got other text');
+    throw new ArgumentRangeError('the cursor is invalid; pass the cursor of the previous page unchanged');
   return new Uint8Array(bytes.subarray(1));
 }

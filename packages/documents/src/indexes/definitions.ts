@@ -43,7 +43,7 @@ export interface CheckedDefinition {
 /** By name. Throws a `TypeError`. */
 export function checkDefinitions(definitions: unknown): Map<string, CheckedDefinition> {
   if (!isPlainObject(definitions))
-    throw new ArgumentTypeError(`expected the indexes to be an object, got ${kindOf(definitions)}`);
+    throw new ArgumentTypeError(`the indexes must be an object, received ${kindOf(definitions)}`);
   const all = Object.entries(definitions as Record<string, IndexDefinition<unknown>>);
   return new Map(all.map(([name, definition]) => [name, checkDefinition(name, definition)]));
 }
@@ -53,17 +53,17 @@ function checkDefinition(name: string, definition: IndexDefinition<unknown>): Ch
   checkKnownOptions(definition, ['of', 'each', 'unique', 'version', 'standby'], what);
   const { of, each, unique = false, version = 0, standby = false } = definition;
   if (of !== undefined && each !== undefined)
-    throw new ArgumentTypeError(`expected ${what} to have of or each, got both`);
-  checkFunction(of ?? each, `of or each of ${what}`);
-  if (typeof unique !== 'boolean') throw new ArgumentTypeError(`expected unique of ${what} to be a boolean`);
+    throw new ArgumentTypeError(`${what} cannot have both \`of\` and \`each\``);
+  checkFunction(of ?? each, `\`of\` or \`each\` in ${what}`);
+  if (typeof unique !== 'boolean') throw new ArgumentTypeError(`\`unique\` in ${what} must be a boolean`);
   if (typeof standby !== 'boolean')
-    throw new ArgumentTypeError(`expected standby of ${what} to be a boolean`);
+    throw new ArgumentTypeError(`\`standby\` in ${what} must be a boolean`);
   if (!Number.isSafeInteger(version))
-    throw new ArgumentTypeError(`expected version of ${what} to be an integer`);
+    throw new ArgumentTypeError(`the version of ${what} must be an integer`);
   const listOf = <Item>(list: readonly Item[]): readonly Item[] => {
     if (Array.isArray(list)) return list as Item[];
     throw new ArgumentTypeError(
-      `expected ${what} to return an array, got ${isPromise(list) ? 'a promise' : kindOf(list)}`,
+      `${what} must return an array, received ${isPromise(list) ? 'a promise' : kindOf(list)}`,
     );
   };
   const encode = (terms: Terms): Uint8Array => {

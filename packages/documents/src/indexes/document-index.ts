@@ -122,7 +122,7 @@ export function pagedIndex(
   const decodeKey = (key: Uint8Array): unknown => layout.codec.decodeKey(key);
   const queryOf = ({ distinct = false, offset, ...range }: TermRange): Query => {
     if (typeof distinct !== 'boolean')
-      throw new ArgumentTypeError(`expected distinct to be a boolean, got ${shown(distinct)}`);
+      throw new ArgumentTypeError(`distinct must be a boolean, received ${shown(distinct)}`);
     return {
       ...checkRange(syntax.bounds(range)),
       distinct,

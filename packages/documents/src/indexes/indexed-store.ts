@@ -131,7 +131,7 @@ export async function indexed<Store extends KvStore, Key, KeyRead, Value, ValueR
 ): Promise<IndexedDocuments<Key, Value, Name, Store, KeyRead, ValueRead>> {
   checkEncoded(documents);
   if (documents instanceof Documents)
-    throw new ArgumentTypeError('expected an encoded store without indexes');
+    throw new ArgumentTypeError('the store already has indexes; pass the underlying encoded store');
   const layout = new IndexLayout(documents.store, documents.codec, checkDefinitions(indexes), false);
   return (await Documents.open(layout, TUPLE_RANGES)) as never;
 }
@@ -184,7 +184,7 @@ export class Documents
   }
 
   async dropIndex(name: string): Promise<boolean> {
-    if (typeof name !== 'string') throw new ArgumentTypeError('expected the name of an index');
+    if (typeof name !== 'string') throw new ArgumentTypeError('the index name must be a string');
     return this.#registry.drop(name);
   }
 
@@ -208,7 +208,7 @@ export class Documents
     body: (transaction: UntypedTransaction) => Result | Promise<Result>,
     options?: TransactionOptions,
   ): Promise<Result> {
-    checkFunction(body, 'the transaction');
+    checkFunction(body, 'the transaction callback');
     const own = withOwnBytes(options);
     for (;;) {
       try {
@@ -266,7 +266,7 @@ export class Documents
       put: (key, value, options) => write(codec.keyToWrite(key), codec.valueToWrite(value), options),
       delete: (key) => write(codec.key(key)),
       update: (key, change, options) => {
-        checkFunction(change, 'the change');
+        checkFunction(change, 'the update callback');
         const own = documentWrite(codec.key(key), undefined, options);
         return inTurn(whole, async () => {
           const entry = requirePresent(await inner.getEntry(own.key));
@@ -307,7 +307,7 @@ export class Documents
 
 /** Throws `ENGINE_KEY_ABSENT`. */
 export function requirePresent<Entry>(entry: Entry | undefined): Entry {
-  if (entry === undefined) throw new CodedError('ENGINE_KEY_ABSENT', 'expected the document to exist');
+  if (entry === undefined) throw new CodedError('ENGINE_KEY_ABSENT', 'cannot update a document that does not exist');
   return entry;
 }
 

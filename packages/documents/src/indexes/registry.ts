@@ -58,7 +58,7 @@ export class IndexRegistry {
         catalog = await this.#withDefined(catalog, occasion, transaction);
         return catalog === stored ? undefined : catalog;
       },
-      (damage) => warn('the catalog of indexes is replaced, and they are built again', damage),
+      (damage) => warn('replacing the index catalog and rebuilding all indexes', damage),
     );
     const known = layout.read(await root.get(catalogKey));
     if (occasion === 'start') await this.#checkAtStart(known);
@@ -93,13 +93,13 @@ export class IndexRegistry {
     for (const { name, unique, standby } of this.layout.definitions.values()) {
       if (!unique || standby || indexes.some((each) => each.name === name)) continue;
       if (this.layout.isStrict || this.#revived.has(name)) {
-        const message = `the unique index ${JSON.stringify(name)} was dropped: open the documents again, with or without it`;
+        const message = `the unique index ${JSON.stringify(name)} was dropped; reopen the documents, with or without the index`;
         throw new CodedError('DOCUMENTS_INDEX_UNKNOWN', message);
       }
       if (this.#warned.has(name)) continue;
       this.#warned.add(name);
       const cause = new CodedError('DOCUMENTS_INDEX_UNKNOWN', 'it was dropped');
-      warn(`the unique index ${JSON.stringify(name)} lets duplicates in`, cause);
+      warn(`the unique index ${JSON.stringify(name)} no longer prevents duplicates`, cause);
     }
     this.#accepted = known;
     return indexes;
@@ -148,7 +148,7 @@ export class IndexRegistry {
   async #retrySkipped({ indexes }: KnownCatalog): Promise<void> {
     for (const index of indexes)
       await retrySkipped(this.layout, index).catch((error: unknown) =>
-        warn(`the index ${JSON.stringify(index.name)} may lack documents that once failed to migrate`, error),
+        warn(`the index ${JSON.stringify(index.name)} may be missing documents that previously failed to migrate`, error),
       );
   }
 
@@ -157,7 +157,7 @@ export class IndexRegistry {
     for (const index of indexes) {
       if (index.standby || !isRetired(catalog, index)) continue;
       this.#revived.add(index.name);
-      const remedy = 'a writer that lacks it drops it again. To bring it back for good, raise its version';
+      const remedy = 'any writer that does not define it will drop it again. To restore it permanently, raise its version';
       warn(
         `the index ${JSON.stringify(index.name)} was dropped`,
         new CodedError('DOCUMENTS_INDEX_UNKNOWN', remedy),

@@ -32,7 +32,7 @@ export class Clock {
     const time = this.#source();
     // Time never goes back, so one wrong reading would stay.
     if (time <= Number.MAX_SAFE_INTEGER) return time;
-    throw new ArgumentRangeError(`expected clock to return milliseconds since the epoch, got ${shown(time)}`);
+    throw new ArgumentRangeError(`clock must return milliseconds since the epoch, received ${shown(time)}`);
   }
 
   /** By how many milliseconds {@link now} is ahead of {@link read}. It stands still for so long. */

@@ -18,7 +18,7 @@ export function snapshotDisposed(): CodedError {
 export function engineFollower(): CodedError {
   return new CodedError(
     'ENGINE_FOLLOWER',
-    'the engine was opened as a follower: only entries of its log change it',
+    'the engine was opened as a follower, so it accepts writes only from its replication log',
   );
 }
 
@@ -26,7 +26,7 @@ export function engineFollower(): CodedError {
 export function replicaDirectory(path: string): CodedError {
   return new CodedError(
     'ENGINE_FOLLOWER',
-    `the store in ${path} is a replica: open it with readOnly, or make it a plain store with \`htkvctl cluster leave\``,
+    `the store in ${path} is a cluster replica; ` + 'open it with readOnly, or convert it to a standalone store with `htkvctl cluster leave`',
     { details: { path } },
   );
 }
@@ -35,7 +35,7 @@ export function replicaDirectory(path: string): CodedError {
 export function enginePoisoned(cause: unknown): CodedError {
   return new CodedError(
     'ENGINE_POISONED',
-    'not committed: after a failed write or sync the engine takes no writes until it is opened again',
+    'not committed: writes are disabled after a failed write or sync; fix the cause and reopen the engine',
     { cause },
   );
 }

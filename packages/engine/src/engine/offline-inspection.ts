@@ -83,7 +83,7 @@ function orderFinding(engine: SingleNodeEngine, path: string): CheckFinding | un
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   if (step.value === undefined) return undefined;
-  const actual = `${step.value.actual}; htkvctl checkpoint builds the ordered index again`;
+  const actual = `${step.value.actual}; run htkvctl checkpoint to rebuild the ordered index`;
   return { severity: 'damage', path, offset: 0, expected: step.value.expected, actual };
 }
 

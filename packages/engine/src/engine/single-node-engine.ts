@@ -235,7 +235,7 @@ export class SingleNodeEngine
     this.#store.refresh();
     const { lastSequence } = this.#store.progress;
     if (sequence > lastSequence) {
-      throw new ArgumentRangeError(`expected sequence to be at most ${lastSequence}, got ${sequence}`);
+      throw new ArgumentRangeError(`sequence must be at most ${lastSequence} (the store's last sequence), received ${sequence}`);
     }
     await this.#committer.whenDurable(sequence);
   }

@@ -19,10 +19,10 @@ function checkVerifyOptions(options: VerifyOptions): void {
   checkKnownOptions(options, ['signal', 'onProgress'], 'the options');
   const { signal, onProgress } = options;
   if (signal !== undefined && !(signal instanceof AbortSignal)) {
-    throw new ArgumentTypeError(`expected signal to be an AbortSignal, got ${shown(signal)}`);
+    throw new ArgumentTypeError(`signal must be an AbortSignal, received ${shown(signal)}`);
   }
   if (onProgress !== undefined && typeof onProgress !== 'function') {
-    throw new ArgumentTypeError(`expected onProgress to be a function, got ${shown(onProgress)}`);
+    throw new ArgumentTypeError(`onProgress must be a function, received ${shown(onProgress)}`);
   }
 }
 

@@ -48,12 +48,12 @@ export async function runBackup(
   take: (options: Required<Pick<BackupOptions, 'skipDamaged'>>) => Promise<SnapshotStream>,
 ): Promise<BackupReport> {
   if (typeof path !== 'string' || path === '' || path.includes('\0')) {
-    throw new ArgumentTypeError(`expected the path of a new file, got ${shown(path)}`);
+    throw new ArgumentTypeError(`path must be a valid file path, received ${shown(path)}`);
   }
   checkKnownOptions(options, ['skipDamaged', 'signal'], 'options');
   const { skipDamaged, signal } = options;
   if (signal !== undefined && !(signal instanceof AbortSignal)) {
-    throw new ArgumentTypeError(`expected signal to be an AbortSignal, got ${shown(signal)}`);
+    throw new ArgumentTypeError(`signal must be an AbortSignal, received ${shown(signal)}`);
   }
   async function* abortable(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
     for await (const chunk of chunks) {

@@ -234,7 +234,7 @@ function writeOf(key: Uint8Array, record: Entry | Tombstone, system: true | unde
 function lacksKeys(): CodedError {
   return new CodedError(
     'STORAGE_INCOMPLETE',
-    'the snapshot has skipped damaged keys: htkvctl restore mends what depended on them; skipDamaged installs it as it is',
+    'the snapshot is incomplete because damaged keys were skipped; ' + 'use htkvctl restore to repair the data that depended on them, ' + 'or pass skipDamaged to install it unchanged',
   );
 }
 
@@ -245,7 +245,7 @@ function requireIterable(chunks: unknown): void {
     (Symbol.asyncIterator in chunks || Symbol.iterator in chunks);
   if (isIterable && !(chunks instanceof Uint8Array)) return;
   throw new ArgumentTypeError(
-    `expected a snapshot to be an iterable of Uint8Array, got ${chunks instanceof Uint8Array ? 'one of them' : typeof chunks}`,
+    `a snapshot must be an iterable of Uint8Array chunks, received ${chunks instanceof Uint8Array ? 'a single Uint8Array' : typeof chunks}`,
   );
 }
 

@@ -54,7 +54,7 @@ export function checkTakeSnapshotOptions(options: TakeSnapshotOptions | SkipDama
 }
 
 export function checkFlag(flag: boolean | undefined, name: string): void {
-  if (typeof (flag ?? false) !== 'boolean') throw new ArgumentTypeError(`expected ${name} to be a boolean`);
+  if (typeof (flag ?? false) !== 'boolean') throw new ArgumentTypeError(`${name} must be a boolean`);
 }
 
 export function replacesValues(

@@ -26,7 +26,7 @@ const LIST_MARK = 0xff;
 const LIST_KEY_BYTES = 6;
 const Item = { userKey: 0, systemKey: 1, unnamed: 2, uncertainUpToVersion: 3 } as const;
 
-const SKIP_HINT = 'skipDamaged, or --skip-damaged, saves all other keys';
+const SKIP_HINT = 'use skipDamaged (--skip-damaged) to save all other keys';
 
 /** Adds the way on to the damage that ends a backup, once. */
 export function withSkipHint(error: CodedError): CodedError {

@@ -52,7 +52,7 @@ export function checkRead(options: CommitLogOptions, bounds: () => FeedBounds): 
   const { from, limit, signal, system, ...filter } = options;
   const keys = checkFilter(filter);
   if (system !== undefined && typeof system !== 'boolean') {
-    throw new ArgumentTypeError(`expected system to be a boolean, got ${shown(system)}`);
+    throw new ArgumentTypeError(`system must be a boolean, received ${shown(system)}`);
   }
   const checked = checkRange({ limit, signal });
   if (from !== undefined) checkSequence(from, 'from', () => bounds().last + 1);
@@ -85,5 +85,5 @@ function checkSequence(sequence: number, name: string, most: () => number): void
   checkTimestamp(sequence, name);
   const last = most();
   if (sequence <= last) return;
-  throw new ArgumentRangeError(`expected ${name} to be at most ${last}, got ${sequence}`);
+  throw new ArgumentRangeError(`${name} must be at most ${last} (the store's last sequence), received ${sequence}`);
 }

@@ -130,8 +130,7 @@ export function feedFailure(error: unknown): unknown {
   const { since, oldest } = error;
   return new CodedError(
     'ENGINE_SEQUENCE_COMPACTED',
-    `changes after sequence ${since} were asked for, and the log no longer has all of those up to ${oldest}: ` +
-      `read the present state from a snapshot, and continue after its sequence`,
+    `cannot read the changes after sequence ${since}, ` + `because the log has been compacted up to sequence ${oldest}; ` + 'read the current state from a snapshot, and resume from its sequence',
     { details: { since, oldest }, cause: error },
   );
 }

@@ -88,12 +88,12 @@ export function entryOfCommands(
 
 /** The commands of an entry, checked. Throws a `TypeError` or `RangeError`. */
 function entryCommands(commands: readonly CommandInput[]): StampedCommand[] {
-  if (!Array.isArray(commands)) throw new ArgumentTypeError('expected commands to be an array');
+  if (!Array.isArray(commands)) throw new ArgumentTypeError('commands must be an array');
   return commands.map((input: CommandInput) => {
     const command = commandFrom(input);
     if (isStamped(command)) return command;
     // Replicas that filled them in would differ.
-    throw new ArgumentTypeError('expected a command of a log entry to have a version and a timestamp');
+    throw new ArgumentTypeError('each command in a log entry must have a version and a timestamp');
   });
 }
 
@@ -115,10 +115,10 @@ export function entryOfCommits(
   inputs: readonly BatchInput[],
   options: ApplyCommitsOptions,
 ): LogEntry<Commit<number>[]> {
-  if (!Array.isArray(inputs)) throw new ArgumentTypeError('expected batches to be an array');
+  if (!Array.isArray(inputs)) throw new ArgumentTypeError('batches must be an array');
   checkKnownOptions(options, ['now', 'extraWrites', 'freesRoom'], 'options');
   const { now, extraWrites, freesRoom = false } = options;
-  if (typeof freesRoom !== 'boolean') throw new ArgumentTypeError('expected freesRoom to be a boolean');
+  if (typeof freesRoom !== 'boolean') throw new ArgumentTypeError('freesRoom must be a boolean');
   checkTimestamp(now, 'now');
   if (extraWrites !== undefined) checkFunction(extraWrites, 'extraWrites');
   const batches = inputs.map(batchFrom);
@@ -139,7 +139,7 @@ export function entryOfCommits(
 function batchFrom(input: BatchInput): BatchCommand {
   const batch = commandFrom(input);
   if (batch.type !== 'batch' || batch.timestamp !== undefined) {
-    throw new ArgumentTypeError('expected a commit of a log entry to be a batch without a timestamp');
+    throw new ArgumentTypeError('each commit in a log entry must be a batch without a timestamp');
   }
   return batch;
 }

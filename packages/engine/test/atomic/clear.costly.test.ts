@@ -92,5 +92,5 @@ test('an aborted signal, and a store that takes no writes, leave the range as it
   engine.closeSync();
   const reader = machine.open({ readOnly: true });
   await expect(reader.clear()).rejects.toMatchObject({ code: 'STORAGE_READ_ONLY' });
-  expect(() => reader.clearSync()).toThrow('reading only');
+  expect(() => reader.clearSync()).toThrow('read-only');
 });

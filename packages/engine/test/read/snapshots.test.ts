@@ -134,7 +134,7 @@ test('readWith takes a function that returns no promise', async () => {
   expect([late.name, errorCode(late)]).toEqual(['TypeError', 'VALIDATION_TYPE']);
   await Promise.resolve();
   const wrong = errorOf(() => engine.readWith('read' as never));
-  expect(wrong.message).toBe('expected read to be a function, got a string');
+  expect(wrong.message).toBe('read must be a function, received a string');
   expect(engine.stats().openSnapshots).toBe(0);
 });
 

@@ -17,7 +17,7 @@ function expectRefusal(error: unknown, expectation: RegExp): void {
   expect(isType || error instanceof RangeError, String(error)).toBe(true);
   expect(error).toMatchObject({ code: isType ? 'VALIDATION_TYPE' : 'VALIDATION_RANGE' });
   const { message } = error as Error;
-  expect(message).toMatch(/^expected .+, got .+/);
+  expect(message).toMatch(/.+, received .+|^unknown property .+; valid properties: |.+ cannot be used with .+/);
   expect(message).toMatch(expectation);
   expect(message).not.toContain('secret');
 }
@@ -31,67 +31,67 @@ async function rejectionOf(promise: Promise<unknown>): Promise<unknown> {
 
 describe('configuration', () => {
   const wrong: readonly [string, unknown, RegExp][] = [
-    ['null', null, /configuration to be an object, got null/],
-    ['an array', [], /configuration to be an object, got an array/],
+    ['null', null, /configuration must be an object, received null/],
+    ['an array', [], /configuration must be an object, received an array/],
     ['text', './kv-data', /configuration to be an object, got a string/],
-    ['an unknown option', { dataDirectory: 'x' }, /dataDir, .*, got "dataDirectory"/],
-    ['an option of a prototype', { constructor: 1 }, /got "constructor"/],
+    ['an unknown option', { dataDirectory: 'x' }, /unknown property "dataDirectory" .*dataDir, /],
+    ['an option of a prototype', { constructor: 1 }, /unknown property "constructor"/],
     ['dataDir of another type', { dataDir: 5 }, /dataDir .* got 5/],
     ['an empty dataDir', { dataDir: '' }, /dataDir .* got ""/],
     ['a dataDir that no system can open', { dataDir: 'a\0b' }, /dataDir/],
     [
       'a segment that is too small',
       { maxSegmentSize: 4095 },
-      /maxSegmentSize .* between 4096 and 67108864, got 4095/,
+      /maxSegmentSize .* between 4096 and 67108864, received 4095/,
     ],
-    ['a log above 1 TiB', { maxLogSize: 2 ** 40 + 1 }, /maxLogSize .* between 1 and 1099511627776, got/],
+    ['a log above 1 TiB', { maxLogSize: 2 ** 40 + 1 }, /maxLogSize .* between 1 and 1099511627776, received/],
     [
       'a segment that is too large',
       { maxSegmentSize: 64 * 1024 * 1024 + 1 },
-      /maxSegmentSize .*, got 67108865/,
+      /maxSegmentSize .*, received 67108865/,
     ],
-    ['half a byte', { maxSegmentSize: 5000.5 }, /maxSegmentSize .* whole number, got 5000.5/],
-    ['a number as text', { maxSegmentSize: '8192' }, /maxSegmentSize .* number, got "8192"/],
-    ['too little memory', { memoryBudget: 1024 }, /memoryBudget .*, got 1024/],
-    ['memory without end', { memoryBudget: Infinity }, /memoryBudget .*, got Infinity/],
-    ['another durability', { durability: 'always' }, /'memory', 'os' or 'disk', got "always"/],
-    ['durability null', { durability: null }, /durability .*, got null/],
-    ['a negative interval', { fsyncIntervalMs: -1 }, /fsyncIntervalMs .* between 0 and 60000, got -1/],
-    ['an interval that is no number', { fsyncIntervalMs: Number.NaN }, /fsyncIntervalMs .*, got NaN/],
+    ['half a byte', { maxSegmentSize: 5000.5 }, /maxSegmentSize .* integer, received 5000.5/],
+    ['a number as text', { maxSegmentSize: '8192' }, /maxSegmentSize .* number, received "8192"/],
+    ['too little memory', { memoryBudget: 1024 }, /memoryBudget .*, received 1024/],
+    ['memory without end', { memoryBudget: Infinity }, /memoryBudget .*, received Infinity/],
+    ['another durability', { durability: 'always' }, /'memory', 'os' or 'disk', received "always"/],
+    ['durability null', { durability: null }, /durability .*, received null/],
+    ['a negative interval', { fsyncIntervalMs: -1 }, /fsyncIntervalMs .* between 0 and 60000, received -1/],
+    ['an interval that is no number', { fsyncIntervalMs: Number.NaN }, /fsyncIntervalMs .*, received NaN/],
     ['a negative number of threads', { workerThreads: -1 }, /workerThreads .* 0.* -1/],
     [
       'a sparse index of everything',
       { sparseIndexEvery: 4097 },
-      /sparseIndexEvery .* between 8 and 4096, got 4097/,
+      /sparseIndexEvery .* between 8 and 4096, received 4097/,
     ],
-    ['half an entry', { sparseIndexEvery: 8.5 }, /sparseIndexEvery .* whole number, got 8.5/],
+    ['half an entry', { sparseIndexEvery: 8.5 }, /sparseIndexEvery .* integer, received 8.5/],
     [
       'a Bloom filter that is never wrong',
       { bloomFalsePositiveRate: 0 },
-      /bloomFalsePositiveRate .* between 0.001 and 0.5, got 0/,
+      /bloomFalsePositiveRate .* between 0.001 and 0.5, received 0/,
     ],
-    ['a scrub before now', { scrubIntervalMs: -1 }, /scrubIntervalMs .* between 0 and 2147483647, got -1/],
+    ['a scrub before now', { scrubIntervalMs: -1 }, /scrubIntervalMs .* between 0 and 2147483647, received -1/],
     [
       'a scrub that never gets anywhere',
       { scrubBytesPerSecond: 1 },
-      /scrubBytesPerSecond .* between 65536 and 1073741824, got 1/,
+      /scrubBytesPerSecond .* between 65536 and 1073741824, received 1/,
     ],
-    ['half a sweep', { expirySweepIntervalMs: 0.5 }, /expirySweepIntervalMs to be a whole number, got 0.5/],
+    ['half a sweep', { expirySweepIntervalMs: 0.5 }, /expirySweepIntervalMs must be an integer, received 0.5/],
     [
       'a sweep that never gets anywhere',
       { expirySweepKeysPerSecond: 99 },
-      /expirySweepKeysPerSecond .* between 100 and 1000000, got 99/,
+      /expirySweepKeysPerSecond .* between 100 and 1000000, received 99/,
     ],
     [
       'a grace by the moon',
       { tombstoneGraceBy: 'moon' },
       /tombstoneGraceBy to be 'clock' or 'commands', got "moon"/,
     ],
-    ['a load factor of everything', { indexLoadFactor: 1 }, /indexLoadFactor .* between 0.1 and 0.9, got 1/],
+    ['a load factor of everything', { indexLoadFactor: 1 }, /indexLoadFactor .* between 0.1 and 0.9, received 1/],
     [
       'a ballast of less than nothing',
       { ballastBytes: -1 },
-      /ballastBytes .* between 0 and 1073741824, got -1/,
+      /ballastBytes .* between 0 and 1073741824, received -1/,
     ],
     ['readOnly as a number', { readOnly: 1 }, /readOnly to be a boolean, got 1/],
     ['createIfMissing as text', { createIfMissing: 'yes' }, /createIfMissing to be a boolean, got "yes"/],
@@ -99,7 +99,7 @@ describe('configuration', () => {
     [
       'an index of nothing',
       { indexMemoryBudget: 65_536 },
-      /indexMemoryBudget .* between 1048576 and 1073741824, got 65536/,
+      /indexMemoryBudget .* between 1048576 and 1073741824, received 65536/,
     ],
     [
       'an order of keys that leave the index',
@@ -152,15 +152,15 @@ describe('arguments', () => {
   }
 
   const wrongKeys: readonly [string, unknown, RegExp][] = [
-    ['undefined', undefined, /Uint8Array, got undefined/],
-    ['null', null, /Uint8Array, got null/],
-    ['a number', 5, /Uint8Array, got a number/],
-    ['an array of numbers', [1, 2], /Uint8Array, got an array/],
-    ['another view', new Uint16Array(2), /Uint8Array, got an object/],
-    ['memory without a view', new ArrayBuffer(2), /Uint8Array, got an object/],
-    ['a text object', Object('secret'), /Uint8Array, got an object/],
-    ['a key that is too long', new Uint8Array(KEY_BYTES_MAX + 1), /at most 65535 bytes, got 65536/],
-    ['a text that is too long in UTF-8', '\u00e9'.repeat(32_768), /at most 65535 bytes, got 65536/],
+    ['undefined', undefined, /Uint8Array, received undefined/],
+    ['null', null, /Uint8Array, received null/],
+    ['a number', 5, /Uint8Array, received a number/],
+    ['an array of numbers', [1, 2], /Uint8Array, received an array/],
+    ['another view', new Uint16Array(2), /Uint8Array, received an object/],
+    ['memory without a view', new ArrayBuffer(2), /Uint8Array, received an object/],
+    ['a text object', Object('secret'), /Uint8Array, received an object/],
+    ['a key that is too long', new Uint8Array(KEY_BYTES_MAX + 1), /at most 65535 bytes long, received 65536/],
+    ['a text that is too long in UTF-8', '\u00e9'.repeat(32_768), /at most 65535 bytes long, received 65536/],
   ];
 
   test.for(wrongKeys)('as a key: %s', async ([, given, expectation]) => {
@@ -212,15 +212,15 @@ describe('arguments', () => {
   });
 
   const wrongValues: readonly [string, unknown, RegExp][] = [
-    ['undefined', undefined, /Uint8Array, got undefined/],
-    ['null', null, /Uint8Array, got null/],
-    ['an object', { secret: 1 }, /Uint8Array, got an object/],
-    ['a number', 7, /Uint8Array, got a number/],
-    ['a promise', Promise.resolve(), /Uint8Array, got an object/],
+    ['undefined', undefined, /Uint8Array, received undefined/],
+    ['null', null, /Uint8Array, received null/],
+    ['an object', { secret: 1 }, /Uint8Array, received an object/],
+    ['a number', 7, /Uint8Array, received a number/],
+    ['a promise', Promise.resolve(), /Uint8Array, received an object/],
     [
       'a value that is too long',
       new Uint8Array(VALUE_BYTES_MAX + 1),
-      /at most 268435456 bytes, got 268435457/,
+      /at most 268435456 bytes long, received 268435457/,
     ],
   ];
 
@@ -245,13 +245,13 @@ describe('arguments', () => {
   });
 
   const wrongOptions: readonly [string, unknown, RegExp][] = [
-    ['null', null, /options to be an object, got null/],
-    ['text', 'disk', /options to be an object, got a string/],
-    ['an array', [], /options to be an object, got an array/],
-    ['an unknown option', { durabillity: 'disk' }, /durability.*, got "durabillity"/],
-    ['another level', { durability: 'fsync' }, /'memory', 'os' or 'disk', got "fsync"/],
+    ['null', null, /options must be an object, received null/],
+    ['text', 'disk', /options must be an object, received a string/],
+    ['an array', [], /options must be an object, received an array/],
+    ['an unknown option', { durabillity: 'disk' }, /unknown property "durabillity" .*durability/],
+    ['another level', { durability: 'fsync' }, /'memory', 'os' or 'disk', received "fsync"/],
     ['level null', { durability: null }, /durability/],
-    ['true as a level', { durability: true }, /durability .*, got true/],
+    ['true as a level', { durability: true }, /durability .*, received true/],
   ];
 
   test.for(wrongOptions)('as options of any write: %s', async ([, given, expectation]) => {
@@ -275,21 +275,21 @@ describe('arguments', () => {
   });
 
   const wrongPutOptions: readonly [object, RegExp][] = [
-    [{ ifAbsent: 1 }, /ifAbsent to be a boolean, got a number/],
-    [{ ifPresent: 'yes' }, /ifPresent to be a boolean, got a string/],
-    [{ ifVersion: 0 }, /ifVersion to be a safe integer from 1, got 0/],
-    [{ ifVersion: 1.5 }, /ifVersion .*, got 1.5/],
-    [{ ifVersion: '1' }, /ifVersion to be a number, got a string/],
-    [{ ifAbsent: true, ifPresent: true }, /ifAbsent without ifPresent, got both/],
-    [{ ifAbsent: true, ifVersion: 1 }, /ifAbsent without ifVersion, got both/],
-    [{ expiresAt: -1 }, /expiresAt .* from 0, got -1/],
-    [{ expiresAt: new Date(0) }, /expiresAt to be a number, got an object/],
-    [{ ttl: -1 }, /ttl .* from 0, got -1/],
-    [{ ttl: 0.5 }, /ttl .*, got 0.5/],
-    [{ ttl: Infinity }, /ttl .*, got Infinity/],
-    [{ ttl: Number.MAX_SAFE_INTEGER }, /ttl to end at a safe integer, got 9007199254740991/],
-    [{ ttl: 1, expiresAt: 1 }, /ttl or expiresAt, got both/],
-    [{ atomic: 'perItem' }, /got "atomic"/],
+    [{ ifAbsent: 1 }, /ifAbsent must be a boolean, received a number/],
+    [{ ifPresent: 'yes' }, /ifPresent must be a boolean, received a string/],
+    [{ ifVersion: 0 }, /ifVersion must be a safe integer of at least 1, received 0/],
+    [{ ifVersion: 1.5 }, /ifVersion .*, received 1.5/],
+    [{ ifVersion: '1' }, /ifVersion must be a number, received a string/],
+    [{ ifAbsent: true, ifPresent: true }, /ifAbsent cannot be used with ifPresent/],
+    [{ ifAbsent: true, ifVersion: 1 }, /ifAbsent cannot be used with ifVersion/],
+    [{ expiresAt: -1 }, /expiresAt .* of at least 0, received -1/],
+    [{ expiresAt: new Date(0) }, /expiresAt must be a number, received an object/],
+    [{ ttl: -1 }, /ttl .* of at least 0, received -1/],
+    [{ ttl: 0.5 }, /ttl .*, received 0.5/],
+    [{ ttl: Infinity }, /ttl .*, received Infinity/],
+    [{ ttl: Number.MAX_SAFE_INTEGER }, /ttl is too large .* safe integer, received 9007199254740991/],
+    [{ ttl: 1, expiresAt: 1 }, /ttl cannot be used with expiresAt/],
+    [{ atomic: 'perItem' }, /unknown property "atomic"/],
   ];
 
   test.for(wrongPutOptions)('as options of put: %j', async ([given, expectation]) => {
@@ -302,9 +302,9 @@ describe('arguments', () => {
   });
 
   const wrongDeleteOptions: readonly [object, RegExp][] = [
-    [{ ifAbsent: true }, /got "ifAbsent"/],
-    [{ expiresAt: 1 }, /got "expiresAt"/],
-    [{ ttl: 1 }, /got "ttl"/],
+    [{ ifAbsent: true }, /unknown property "ifAbsent"/],
+    [{ expiresAt: 1 }, /unknown property "expiresAt"/],
+    [{ ttl: 1 }, /unknown property "ttl"/],
     [{ ifVersion: -1 }, /ifVersion/],
   ];
 
@@ -318,9 +318,9 @@ describe('arguments', () => {
   });
 
   test.for([
-    [{ atomic: 'all' }, /'perItem' or 'allOrNothing', got 'all'/],
+    [{ atomic: 'all' }, /'perItem' or 'allOrNothing', received 'all'/],
     [{ atomic: true }, /atomic/],
-    [{ ifAbsent: true }, /got "ifAbsent"/],
+    [{ ifAbsent: true }, /unknown property "ifAbsent"/],
   ] as const)('as options of a batch: %j', async ([given, expectation]) => {
     const options = untyped(given);
     expectRefusal(
@@ -332,21 +332,21 @@ describe('arguments', () => {
   });
 
   const wrongCommands: readonly [string, unknown, RegExp][] = [
-    ['undefined', undefined, /command to be an object, got undefined/],
-    ['null', null, /command to be an object, got null/],
-    ['an array', [], /command to be an object, got an array/],
-    ['no type', {}, /type .* got undefined/],
-    ['an unknown type', { type: 'put', key: 'a', value: 'b' }, /'set', 'delete' or 'batch', got 'put'/],
-    ['an unknown property', { type: 'set', key: 'a', value: 'b', ttl: 5 }, /got 'ttl'/],
-    ['a delete with a value', { type: 'delete', key: 'a', value: 'b' }, /got 'value'/],
-    ['version 0', { type: 'set', key: 'a', value: 'b', version: 0 }, /version .* from 1, got 0/],
+    ['undefined', undefined, /command must be an object, received undefined/],
+    ['null', null, /command must be an object, received null/],
+    ['an array', [], /command must be an object, received an array/],
+    ['no type', {}, /type .* received undefined/],
+    ['an unknown type', { type: 'put', key: 'a', value: 'b' }, /'set', 'delete' or 'batch', received 'put'/],
+    ['an unknown property', { type: 'set', key: 'a', value: 'b', ttl: 5 }, /unknown property 'ttl'/],
+    ['a delete with a value', { type: 'delete', key: 'a', value: 'b' }, /unknown property 'value'/],
+    ['version 0', { type: 'set', key: 'a', value: 'b', version: 0 }, /version .* of at least 1, received 0/],
     [
       'a version beyond the safe integers',
       { type: 'set', key: 'a', value: 'b', version: 2 ** 53 },
       /version/,
     ],
-    ['a negative timestamp', { type: 'delete', key: 'a', timestamp: -1 }, /timestamp .* from 0, got -1/],
-    ['a batch without commands', { type: 'batch' }, /commands to be an array, got undefined/],
+    ['a negative timestamp', { type: 'delete', key: 'a', timestamp: -1 }, /timestamp .* of at least 0, received -1/],
+    ['a batch without commands', { type: 'batch' }, /commands must be an array, received undefined/],
     [
       'a batch in a batch',
       { type: 'batch', commands: [{ type: 'batch', commands: [] }] },
@@ -355,7 +355,7 @@ describe('arguments', () => {
     [
       'a hole in a batch',
       { type: 'batch', commands: [undefined] },
-      /commands\[0\] to be an object, got undefined/,
+      /commands\[0\] must be an object, received undefined/,
     ],
     ['a batch of another kind', { type: 'batch', commands: [], atomic: 'some' }, /atomic/],
   ];
@@ -374,9 +374,9 @@ describe('arguments', () => {
     const commands = untyped(given);
     expectRefusal(
       errorOf(() => engine.submitBatchSync(commands)),
-      /commands to be an array/,
+      /commands must be an array/,
     );
-    expectRefusal(await rejectionOf(engine.submitBatch(commands)), /commands to be an array/);
+    expectRefusal(await rejectionOf(engine.submitBatch(commands)), /commands must be an array/);
     expectUnchanged();
   });
 
@@ -385,18 +385,18 @@ describe('arguments', () => {
     const view = engine.snapshot();
     expectRefusal(
       errorOf(() => engine.getMany(many)),
-      /keys to be iterable/,
+      /keys must be iterable/,
     );
     expectRefusal(
       errorOf(() => view.getMany(many)),
-      /keys to be iterable/,
+      /keys must be iterable/,
     );
     view[Symbol.dispose]();
     expectRefusal(
       errorOf(() => engine.putManySync(many)),
-      /entries to be iterable/,
+      /entries must be iterable/,
     );
-    expectRefusal(await rejectionOf(engine.putMany(many)), /entries to be iterable/);
+    expectRefusal(await rejectionOf(engine.putMany(many)), /entries must be iterable/);
     expectUnchanged();
   });
 
@@ -405,7 +405,7 @@ describe('arguments', () => {
     (given) => {
       expectRefusal(
         errorOf(() => engine.putManySync(untyped([['a', '1'], given]))),
-        /entry to be an array of key and value/,
+        /entry must be a \[key, value\] pair/,
       );
       expectUnchanged();
     },
@@ -414,20 +414,20 @@ describe('arguments', () => {
   test.for([null, 5, []])('as the options of a transaction over a log: %s', async (given) => {
     const writes = new SubmittedWrites(engine, engine);
     const refused = writes.transaction((tx) => tx.put('a', '1'), untyped(given));
-    expectRefusal(await rejectionOf(refused), /options to be an object/);
+    expectRefusal(await rejectionOf(refused), /options must be an object/);
     expectUnchanged();
   });
 
   const wrongRanges: readonly [string, unknown, RegExp][] = [
-    ['null', null, /range to be an object, got null/],
-    ['text', 'user:', /range to be an object, got a string/],
-    ['an array', ['a', 'b'], /range to be an object, got an array/],
-    ['an unknown option', { start: 'a' }, /gt, gte, lt, lte, prefix, reverse, limit, signal, got "start"/],
-    ['reverse as a number', { reverse: 1 }, /reverse to be a boolean, got 1/],
-    ['a negative limit', { limit: -1 }, /limit .*, got -1/],
-    ['a limit that is no number', { limit: Number.NaN }, /limit .*, got NaN/],
-    ['a signal that is none', { signal: {} }, /signal to be an AbortSignal, got an object/],
-    ['a limit as text', { limit: '5' }, /limit to be a number, got a string/],
+    ['null', null, /range must be an object, received null/],
+    ['text', 'user:', /range must be an object, received a string/],
+    ['an array', ['a', 'b'], /range must be an object, received an array/],
+    ['an unknown option', { start: 'a' }, /unknown property "start" .*gt, gte, lt, lte, prefix, reverse, limit, signal$/],
+    ['reverse as a number', { reverse: 1 }, /reverse must be a boolean, received 1/],
+    ['a negative limit', { limit: -1 }, /limit .*, received -1/],
+    ['a limit that is no number', { limit: Number.NaN }, /limit .*, received NaN/],
+    ['a signal that is none', { signal: {} }, /signal must be an AbortSignal, received an object/],
+    ['a limit as text', { limit: '5' }, /limit must be a number, received a string/],
   ];
 
   test.for(wrongRanges)('as a range: %s, when the range is made', ([, given, expectation]) => {
@@ -457,7 +457,7 @@ describe('arguments', () => {
 test('an object as a value is refused with the ways to store one', () => {
   const own = new SimulatedMachine().open();
   expect(() => own.putSync('key', untyped({ name: 'Ada' }))).toThrow(
-    'expected value to be a string or a Uint8Array, got an object: pass JSON.stringify(value), or use encoded(',
+    'value must be a string or a Uint8Array, received an object; pass JSON.stringify(value), or use encoded(',
   );
   own.closeSync();
 });

@@ -145,7 +145,7 @@ test.for([Number.NaN, undefined, Infinity, 1.7e18])(
     });
     readings.push(wrong);
     expect(() => engine.putSync('key', 'value', { ttl: 1000 })).toThrow(
-      'expected clock to return milliseconds',
+      'clock must return milliseconds',
     );
     engine.putSync('key', 'value', { ttl: 1000 });
     machine.now += 1000;

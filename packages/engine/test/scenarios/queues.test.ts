@@ -144,7 +144,7 @@ test('a limit of 0 takes nothing, and a wrong range or option is refused', () =>
   engine.putSync('job', '');
   expect(engine.consumeFirstSync({ limit: 0 })).toBeUndefined();
   for (const range of [null, 'job', { limit: 2.5 }, { limit: '2' }, { start: 'j' }]) {
-    expect(() => engine.consumeFirstSync(range as never)).toThrow(/expected/);
+    expect(() => engine.consumeFirstSync(range as never)).toThrow(/must be|unknown property/);
   }
   expect(() => engine.consumeFirstSync({}, { ifVersion: 1 } as never)).toThrow(TypeError);
   expect(engine.size).toBe(1);

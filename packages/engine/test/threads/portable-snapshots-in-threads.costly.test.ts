@@ -92,7 +92,7 @@ test('a thread that dies during a snapshot install leaves an engine that says so
   await Atomics.waitAsync(begun, 0, 0, 10_000).value;
   await one!.terminate();
   expect(await death).toBe('the thread has ended');
-  expect(() => shared!.engine.get('key 1')).toThrow('holds only a part');
+  expect(() => shared!.engine.get('key 1')).toThrow('partly installed');
   shared.engine.closeSync();
-  expect(() => shared!.reopen()).toThrow('holds only a part');
+  expect(() => shared!.reopen()).toThrow('partly installed');
 });

@@ -361,7 +361,7 @@ test('it is not used while its writes become durable: they are decided', async (
 
 test('transactionSync refuses a promise, and nothing is written', async () => {
   const late = errorOf(() => engine.transactionSync(async (tx) => tx.put(await Promise.resolve('k'), 'v')));
-  expect(late.message).toContain('expected a function that returns no promise');
+  expect(late.message).toContain('the callback must not return a promise');
   await Promise.resolve();
   expect(engine.has('k')).toBe(false);
 });

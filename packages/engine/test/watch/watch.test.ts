@@ -486,18 +486,18 @@ describe('the commit log', () => {
 
 describe('wrong calls', () => {
   const cases = [
-    [{ key: 'a', prefix: 'b' }, 'VALIDATION_TYPE', 'expected key or prefix, got both'],
-    [{ key: 'a', gt: 'b', lte: 'c' }, 'VALIDATION_TYPE', 'expected key or gt and lte, got both'],
-    [{ keys: 'a' }, 'VALIDATION_TYPE', 'expected the watch to have no properties but'],
-    [{ reverse: true }, 'VALIDATION_TYPE', 'expected the watch to have no properties but'],
+    [{ key: 'a', prefix: 'b' }, 'VALIDATION_TYPE', 'key cannot be used with prefix'],
+    [{ key: 'a', gt: 'b', lte: 'c' }, 'VALIDATION_TYPE', 'key cannot be used with gt and lte'],
+    [{ keys: 'a' }, 'VALIDATION_TYPE', 'in the watch options; valid properties:'],
+    [{ reverse: true }, 'VALIDATION_TYPE', 'in the watch options; valid properties:'],
     [{ key: 7 }, 'VALIDATION_TYPE', 'key'],
     [{ since: '1' }, 'VALIDATION_TYPE', 'since'],
     [{ since: -1 }, 'VALIDATION_RANGE', 'since'],
     [{ since: 0.5 }, 'VALIDATION_RANGE', 'since'],
     [{ since: Number.NaN }, 'VALIDATION_RANGE', 'since'],
-    [{ since: 2 }, 'VALIDATION_RANGE', 'expected since to be at most 1, got 2'],
+    [{ since: 2 }, 'VALIDATION_RANGE', "since must be at most 1 (the store's last sequence), received 2"],
     [{ signal: {} }, 'VALIDATION_TYPE', 'signal'],
-    [{ persistent: 1 }, 'VALIDATION_TYPE', 'expected persistent to be a boolean, got 1'],
+    [{ persistent: 1 }, 'VALIDATION_TYPE', 'persistent must be a boolean, received 1'],
   ] as const;
 
   test.for(cases)('watch %j', async ([options, code, message]) => {

@@ -5,7 +5,7 @@ import { CodedError } from '@htkv/state';
 export function batchUnfinished(cause: unknown): CodedError {
   return new CodedError(
     'SHARDING_BATCH_UNFINISHED',
-    'a shard did not take its part of a batch: it gets it before the next batch, or when the store is opened again',
+    'a shard failed to write its part of a batch; do not retry, ' + 'because the batch will be completed before the next one or when the store is reopened',
     { cause },
   );
 }
@@ -13,19 +13,19 @@ export function batchUnfinished(cause: unknown): CodedError {
 export function shardMissing(expected: number, found: number): CodedError {
   return new CodedError(
     'SHARDING_SHARD_MISSING',
-    `expected ${expected} shards, got ${found}; pass all of them, or \`open\``,
+    `the store has ${expected} shards, received ${found}; pass all of them, or the \`open\` option`,
     { details: { expected, found } },
   );
 }
 
 export function wrongShard(index: number, found: string): CodedError {
-  return new CodedError('SHARDING_WRONG_SHARD', `expected shard ${index} of the store, got ${found}`, {
+  return new CodedError('SHARDING_WRONG_SHARD', `wrong store passed as shard ${index}: it is ${found}`, {
     details: { index, found },
   });
 }
 
 export function recordCorrupt(what: string, cause?: unknown): CodedError {
-  return new CodedError('SHARDING_RECORD_CORRUPT', `expected ${what}, found other bytes`, { cause });
+  return new CodedError('SHARDING_RECORD_CORRUPT', `the shard metadata is corrupt: cannot decode ${what}; restore all shards from a backup`, { cause });
 }
 
 /** `expected` says what would work. Nothing was done. */
@@ -41,6 +41,6 @@ export function storeClosed(): CodedError {
 export function shardUncertain(): CodedError {
   return new CodedError(
     'STORAGE_READ_ONLY',
-    'a shard has lost writes of unknown keys, so all are open for reading only',
+    'all shards are read-only, because one has lost writes and the affected keys are unknown',
   );
 }

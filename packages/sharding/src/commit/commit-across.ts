@@ -67,7 +67,7 @@ export function* commitAcross(
   batch: ShardedBatch,
 ): Steps<CrossShardResult> {
   if (batch.commands.some((command) => command.type === 'set' && command.move !== undefined)) {
-    throw notSupported('expected sets without move: a value is moved in the shard that has it');
+    throw notSupported('move is not supported in a cross-shard batch; move the value in its own shard');
   }
   const shares = sharesOf(batch, home);
   const draft: Draft = { outcomes: [], existed: [], versions: batch.commands.map(() => undefined) };

@@ -32,7 +32,7 @@ export class Shards {
     const shard = isKeySpace(base) ? new EngineShard(index, location, base) : new StoreShard(index, location);
     if (index === 0) this.areEngines = shard.isImmediate;
     if (shard.isImmediate !== this.areEngines) {
-      throw new ArgumentTypeError('expected the shards to be engines, or other stores, got both');
+      throw new ArgumentTypeError('the shards cannot be a mix of engines and other stores');
     }
     this.#shards.push(shard);
   }
@@ -90,11 +90,11 @@ export function isStore(given: unknown): given is KvStore {
 
 /** Throws a `TypeError` for anything but a store, and `ENGINE_UNSUPPORTED` for one that cannot be a shard. */
 export function checkShardStore(store: KvStore): void {
-  if (!isStore(store)) throw new ArgumentTypeError('expected each shard to be an open store');
-  if (!store.supports.systemKeys) throw notSupported('expected shards that have system keys');
+  if (!isStore(store)) throw new ArgumentTypeError('each shard must be an open store');
+  if (!store.supports.systemKeys) throw notSupported('each shard must support system keys');
   // Batches over several shards are kept apart by gates in this process.
   if (store.supports.replicated === true)
-    throw notSupported('expected shards that are no nodes of a cluster');
+    throw notSupported('a cluster node cannot be used as a shard');
 }
 
 /** Calls `call` while this thread holds the writer locks of the engines from `next` on. */

@@ -61,7 +61,7 @@ export class ShardedHandles {
 /** Throws a `TypeError` unless `handle` came from `share`. */
 export function checkHandle(handle: unknown): asserts handle is ShardedHandle {
   if (typeof handle === 'object' && handle !== null && 'kind' in handle && handle.kind === KIND) return;
-  throw new ArgumentTypeError('expected handle to be what share() returned, got something else');
+  throw new ArgumentTypeError('handle must be the value that share() returned');
 }
 
 /** Attaches to shards until there are `count`, and waits for their handles if there are more than at the last time. */
@@ -93,7 +93,7 @@ function askFor(channelName: string, count: number): readonly EngineHandle[] {
   }
   throw new CodedError(
     'SHARDING_NOT_REACHED',
-    `expected the thread that opened the store to reply within ${PATIENCE_MS} ms; it has closed it, or is busy`,
+    `the thread that opened the store did not respond within ${PATIENCE_MS} ms; ` + 'it is busy or has closed the store',
   );
 }
 

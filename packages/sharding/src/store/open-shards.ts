@@ -36,7 +36,7 @@ const bytes = new TextEncoder();
 
 export async function openShards(shards: Shards, open: OpenShard | undefined): Promise<LayoutBoard> {
   const first = shards.all[0];
-  if (first === undefined) throw new ArgumentTypeError('expected at least one shard, got none');
+  if (first === undefined) throw new ArgumentTypeError('at least one shard is required');
   let saved = await layoutIn(first.store);
   await addShards(shards, saved?.width ?? 0, open);
   const isDoubtful = await isLayoutDoubtful(storesOf(shards));
@@ -171,11 +171,11 @@ async function checkClaimable(
   const identity = await identityIn(store);
   if (identity === undefined) {
     if (!(await hasKeys(store))) return undefined;
-    throw wrongShard(index, 'a store that has keys of its own');
+    throw wrongShard(index, 'a store that already contains keys');
   }
   const isOurs = identity.store === (await identityIn(first.store))?.store;
   if (isOurs && identity.index === index) return identity;
-  throw wrongShard(index, `shard ${identity.index} of ${isOurs ? 'it' : 'another'}`);
+  throw wrongShard(index, `shard ${identity.index} of ${isOurs ? 'this' : 'another'} store`);
 }
 
 /** Throws `SHARDING_WRONG_SHARD` unless the stores are the shards of `layout`; without one, all up to the last that has keys. */
@@ -188,9 +188,9 @@ async function checkIdentities(shards: Shards, layout: Layout | undefined): Prom
     first ??= identity;
     if (identity === undefined) {
       if (await hasLostIdentity(store, index, layout ?? Layout.of(count, count))) continue;
-      throw wrongShard(index, (await hasKeys(store)) ? 'a store that never was one' : 'an empty store');
+      throw wrongShard(index, (await hasKeys(store)) ? 'a store that has never been a shard' : 'an empty store');
     }
-    if (identity.store !== first?.store) throw wrongShard(index, 'one of another store');
+    if (identity.store !== first?.store) throw wrongShard(index, 'a shard of another store');
     if (identity.index !== index) throw wrongShard(index, `shard ${identity.index}`);
   }
 }

@@ -208,7 +208,7 @@ export class ShardGroup implements WatchedShards {
     const leave = (): void => this.board.leave(writer);
     if (writer.layout.width > 1) {
       leave();
-      throw notSupported('expected one shard for a commit with a receipt');
+      throw notSupported('a commit with a receipt requires a store with a single shard');
     }
     const shard = this.shards.at(0);
     const before = this.positions;

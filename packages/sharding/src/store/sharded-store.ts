@@ -100,12 +100,12 @@ export class ShardedStore extends ShardedReads {
    */
   static async open(stores: readonly KvStore[], options: ShardedOptions = {}): Promise<ShardedStore> {
     checkKnownOptions(options, ['open'], 'options');
-    if (!Array.isArray(stores)) throw new ArgumentTypeError('expected an array of stores');
+    if (!Array.isArray(stores)) throw new ArgumentTypeError('stores must be an array');
     if (stores.length > SHARDS_MAX) {
-      throw new ArgumentRangeError(`expected at most ${SHARDS_MAX} shards, got ${stores.length}`);
+      throw new ArgumentRangeError(`a store can have at most ${SHARDS_MAX} shards, received ${stores.length}`);
     }
     if (options.open !== undefined && typeof options.open !== 'function') {
-      throw new ArgumentTypeError(`expected open to be a function, got ${typeof options.open}`);
+      throw new ArgumentTypeError(`the \`open\` option must be a function, received ${typeof options.open}`);
     }
     const shards = new Shards();
     for (const store of stores) shards.add(store);
@@ -145,7 +145,7 @@ export class ShardedStore extends ShardedReads {
     this.requireOpen();
     const { shards, board } = this.#group;
     if (!shards.areWholeEngines || !this.#isOpener) {
-      throw notSupported('expected engines as shards, opened in this thread');
+      throw notSupported('share() requires shards that are engines opened in this thread');
     }
     shards.isShared = true;
     this.#handles ??= new ShardedHandles(shards, board.memory);
@@ -190,7 +190,7 @@ export class ShardedStore extends ShardedReads {
     this.requireOpen();
     const group = this.#group;
     if (!group.shards.areEngines)
-      throw notSupported('expected engines as shards: other stores have no snapshots');
+      throw notSupported('snapshots require shards that are engines');
     const take = (layout: Layout): ShardedSnapshot => {
       const views = group.shards.all.map((shard) => (shard as EngineShard).snapshot());
       return new ShardedSnapshot(views, layout);
@@ -237,9 +237,9 @@ export class ShardedStore extends ShardedReads {
    */
   async resize(count: number): Promise<void> {
     this.requireOpen();
-    if (!this.#isOpener) throw notSupported('expected the thread that opened the store');
+    if (!this.#isOpener) throw notSupported('only the thread that opened the store can call resize()');
     if (!Number.isInteger(count) || count < 1 || count > SHARDS_MAX) {
-      throw new ArgumentRangeError(`expected a number of shards from 1 to ${SHARDS_MAX}, got ${count}`);
+      throw new ArgumentRangeError(`the number of shards must be an integer between 1 and ${SHARDS_MAX}, received ${count}`);
     }
     this.#group.shards.requireCertain();
     const before = this.#resizing;
@@ -318,7 +318,7 @@ export class ShardedStore extends ShardedReads {
   watch(options: Partial<ExpiryWatchOptions<Position>> = {}): ExpiryWatch<Position> {
     this.requireOpen();
     const group = this.#group;
-    if (!group.shards.areWatched) throw notSupported('expected engines as shards: others cannot be watched');
+    if (!group.shards.areWatched) throw notSupported('watching requires shards that are engines');
     const keys = checkFollow(options);
     const { since, signal, persistent, expiry, ...filter } = options;
     // Between two batches, so that none is seen in part.

@@ -41,7 +41,7 @@ export class ShardedSystem extends ShardedReads {
     const given = commitCommand(commands, options);
     const { conditions = [], ranges } = given;
     if ([...given.commands, ...conditions].some(({ system }) => system !== undefined)) {
-      throw notSupported('expected commands for keys: system keys of several shards have none beside them');
+      throw notSupported('`system` cannot be set in a commit that is already scoped to the system keys of a sharded store');
     }
     const system = this.#name;
     const own = given.commands.map((command) => ({ ...command, system }));
@@ -51,7 +51,7 @@ export class ShardedSystem extends ShardedReads {
   }
 
   watch(): StoreWatch {
-    throw notSupported('expected the keys of users: system keys of several shards cannot be watched');
+    throw notSupported('the system keys of a sharded store cannot be watched');
   }
 
   /** Does nothing: the store stays open. */

@@ -18,7 +18,7 @@ export function positionsOf(text: unknown): ShardPositions {
     const [serial = '', sequences = ''] = text.split(':');
     return { serial: Number(serial), sequences: sequences.split('.').map(Number) };
   }
-  throw new ArgumentTypeError('expected since to be the position of a watch or commit of this store');
+  throw new ArgumentTypeError('`since` must be a position from a watch or commit of this store');
 }
 
 /** The text of `positions`, with the positions of some shards replaced. */

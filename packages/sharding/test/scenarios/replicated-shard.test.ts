@@ -15,7 +15,7 @@ test('a replicated store cannot be a shard, nor can a prefixed view of one', asy
   const node = new DistantStore(engine);
   Object.defineProperty(node, 'supports', { value: { ...node.supports, replicated: true } });
   for (const shard of [node, prefixed(node, 'part/')]) {
-    await expect(ShardedStore.open([shard])).rejects.toThrow('no nodes of a cluster');
+    await expect(ShardedStore.open([shard])).rejects.toThrow('a cluster node cannot be used as a shard');
   }
   expect(engine.latestSequence()).toBe(0);
 });

@@ -16,7 +16,7 @@ export function firstForm(record: Uint8Array, what: string): Uint8Array {
   const form = record[MARK.length] ?? 0;
   throw new CodedError(
     'STATE_RECORD_UNSUPPORTED',
-    `expected ${what} in form 1, found form ${form}, which a newer version has written`,
+    `${what} was written by a newer version, in format ${form}; upgrade to read it`,
     { details: { record: what, form } },
   );
 }

@@ -19,7 +19,7 @@ export function checkBatchConditions(fields: Readonly<Record<string, unknown>>):
   if (timestamp === undefined) return;
   checkTimestamp(timestamp);
   if (isConditional(fields as unknown as BatchCommand)) return;
-  throw new ArgumentTypeError('expected a batch to have a timestamp only with conditions or ranges');
+  throw new ArgumentTypeError('a batch timestamp requires conditions or ranges');
 }
 
 function checkRangeCondition(range: Readonly<Record<string, unknown>>, path: string): void {
@@ -31,11 +31,11 @@ function checkRangeCondition(range: Readonly<Record<string, unknown>>, path: str
     ['lt', 'lte'],
   ] as const) {
     if (range[exclusive] === undefined || range[inclusive] === undefined) continue;
-    throw new ArgumentTypeError(`expected ${path}${exclusive} without ${inclusive}, got both`);
+    throw new ArgumentTypeError(`${path}${exclusive} cannot be used with ${inclusive}`);
   }
   const { digest } = range;
   if (typeof digest === 'string' && DIGEST.test(digest)) return;
-  throw new ArgumentTypeError(`expected ${path}digest to be 16 lower-case hex digits`);
+  throw new ArgumentTypeError(`${path}digest must be 16 lower-case hex digits`);
 }
 
 function eachOf(
@@ -45,15 +45,15 @@ function eachOf(
   check: (item: Readonly<Record<string, unknown>>, path: string) => void,
 ): void {
   if (list === undefined) return;
-  if (!Array.isArray(list)) throw new ArgumentTypeError(`expected ${name} to be an array`);
+  if (!Array.isArray(list)) throw new ArgumentTypeError(`${name} must be an array`);
   for (const [index, item] of list.entries() as Iterable<[number, unknown]>) {
     if (typeof item !== 'object' || item === null || Array.isArray(item)) {
-      throw new ArgumentTypeError(`expected ${name}[${index}] to be an object`);
+      throw new ArgumentTypeError(`${name}[${index}] must be an object`);
     }
     for (const property of Object.keys(item)) {
       if (known.has(property)) continue;
       throw new ArgumentTypeError(
-        `expected the properties of ${name}[${index}] to be ${[...known].join(', ')}`,
+        `unknown property in ${name}[${index}]; valid properties: ${[...known].join(', ')}`,
       );
     }
     checkSystem((item as Readonly<Record<string, unknown>>)['system'], `${name}[${index}].`);

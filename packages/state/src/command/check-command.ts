@@ -63,7 +63,7 @@ export function checkCommand(command: unknown): asserts command is Command {
       return checkBatch(fields);
     default:
       throw new ArgumentTypeError(
-        `expected type to be 'set', 'delete' or 'batch', got ${quoted(fields['type'])}`,
+        `type must be 'set', 'delete' or 'batch', received ${quoted(fields['type'])}`,
       );
   }
 }
@@ -71,7 +71,7 @@ export function checkCommand(command: unknown): asserts command is Command {
 /** Throws unless `atomic` is left out, `'perItem'` or `'allOrNothing'`. */
 export function checkAtomicity(atomic: unknown): void {
   if (atomic === undefined || atomic === 'perItem' || atomic === 'allOrNothing') return;
-  throw new ArgumentTypeError(`expected atomic to be 'perItem' or 'allOrNothing', got ${quoted(atomic)}`);
+  throw new ArgumentTypeError(`atomic must be 'perItem' or 'allOrNothing', received ${quoted(atomic)}`);
 }
 
 /**
@@ -87,12 +87,12 @@ export function checkConditions(conditions: object, path = ''): void {
   if (ifAbsent !== true) return;
   if (ifPresent === true) {
     throw new ArgumentTypeError(
-      `expected ${path}ifAbsent without ifPresent, got both: they never hold together`,
+      `${path}ifAbsent cannot be used with ifPresent`,
     );
   }
   if (ifVersion !== undefined) {
     throw new ArgumentTypeError(
-      `expected ${path}ifAbsent without ifVersion, got both: they never hold together`,
+      `${path}ifAbsent cannot be used with ifVersion`,
     );
   }
 }
@@ -110,21 +110,21 @@ function checkSet(fields: Fields, path: string): void {
 /** A move names the version of the entry whose value it moves, and has nothing that would change the entry. */
 function checkMove({ move, value, version, ifVersion, expiresAt }: Fields, path: string): void {
   if (move !== 'outside' && move !== 'inside') {
-    throw new ArgumentTypeError(`expected ${path}move to be 'outside' or 'inside', got ${quoted(move)}`);
+    throw new ArgumentTypeError(`${path}move must be 'outside' or 'inside', received ${quoted(move)}`);
   }
-  if (ifVersion === undefined) throw new ArgumentTypeError(`expected ${path}move with ifVersion, got none`);
+  if (ifVersion === undefined) throw new ArgumentTypeError(`${path}move requires ifVersion`);
   if (expiresAt !== undefined) {
     throw new ArgumentTypeError(
-      `expected ${path}move without expiresAt, got both: a move keeps the expiry time`,
+      `${path}move cannot be used with expiresAt, because a move keeps the expiry time`,
     );
   }
   if (version !== undefined && version !== ifVersion) {
-    throw new ArgumentTypeError(`expected ${path}version to be ifVersion in a move, got another one`);
+    throw new ArgumentTypeError(`${path}version must equal ifVersion in a move`);
   }
   const { length } = value as Uint8Array;
   if (move === 'outside' && length > PLACE_BYTES_MAX) {
     throw new ArgumentRangeError(
-      `expected a tier pointer of at most ${PLACE_BYTES_MAX} bytes, got ${length}`,
+      `a tier pointer must be at most ${PLACE_BYTES_MAX} bytes long, received ${length}`,
     );
   }
 }
@@ -142,7 +142,7 @@ function checkBatch(fields: Fields): void {
   checkBatchConditions(fields);
   const commands: unknown = fields['commands'];
   if (!Array.isArray(commands)) {
-    throw new ArgumentTypeError(`expected commands to be an array, got ${received(commands)}`);
+    throw new ArgumentTypeError(`commands must be an array, received ${received(commands)}`);
   }
   let index = 0;
   try {
@@ -159,7 +159,7 @@ function checkItem(candidate: unknown, name: string, path: string): void {
   if (item['type'] === 'set') checkSet(item, path);
   else if (item['type'] === 'delete') checkDelete(item, path);
   else {
-    throw new ArgumentTypeError(`expected ${path}type to be 'set' or 'delete', got ${quoted(item['type'])}`);
+    throw new ArgumentTypeError(`${path}type must be 'set' or 'delete', received ${quoted(item['type'])}`);
   }
 }
 
@@ -173,21 +173,21 @@ function checkObject(candidate: unknown, name: string): Fields {
   if (typeof candidate === 'object' && candidate !== null && !Array.isArray(candidate)) {
     return candidate as Fields;
   }
-  throw new ArgumentTypeError(`expected ${name} to be an object, got ${received(candidate)}`);
+  throw new ArgumentTypeError(`${name} must be an object, received ${received(candidate)}`);
 }
 
 function checkProperties(fields: Fields, known: ReadonlySet<string>, path: string): void {
   for (const name of Object.keys(fields)) {
     if (known.has(name)) continue;
     throw new ArgumentTypeError(
-      `expected the properties of ${path}${String(fields['type'])} to be ${[...known].join(', ')}, got ${quoted(name)}`,
+      `unknown property ${quoted(name)} in ${path}${String(fields['type'])}; ` + `valid properties: ${[...known].join(', ')}`,
     );
   }
 }
 
 function checkFlag(flag: unknown, name: string, path: string): void {
   if (flag === undefined || typeof flag === 'boolean') return;
-  throw new ArgumentTypeError(`expected ${path}${name} to be a boolean, got ${received(flag)}`);
+  throw new ArgumentTypeError(`${path}${name} must be a boolean, received ${received(flag)}`);
 }
 
 /** Quotes a keyword that was received, shortened. Not for properties that hold a caller's data. */

@@ -5,10 +5,10 @@ import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from './command.ts';
 
 /** Throws unless `key` is a `Uint8Array` of at most {@link KEY_BYTES_MAX} bytes. `name` describes it in messages. */
 export function checkKey(key: unknown, name = 'key'): asserts key is Uint8Array {
-  if (!isBytes(key)) throw new ArgumentTypeError(`expected ${name} to be a Uint8Array, got ${received(key)}`);
+  if (!isBytes(key)) throw new ArgumentTypeError(`${name} must be a Uint8Array, received ${received(key)}`);
   if (key.length > KEY_BYTES_MAX) {
     throw new ArgumentRangeError(
-      `expected ${name} to have at most ${KEY_BYTES_MAX} bytes, got ${key.length}`,
+      `${name} must be at most ${KEY_BYTES_MAX} bytes long, received ${key.length}`,
     );
   }
 }
@@ -16,10 +16,10 @@ export function checkKey(key: unknown, name = 'key'): asserts key is Uint8Array 
 /** Throws unless `value` is a `Uint8Array` of at most {@link VALUE_BYTES_MAX} bytes. */
 export function checkValue(value: unknown, name = 'value'): asserts value is Uint8Array {
   if (!isBytes(value))
-    throw new ArgumentTypeError(`expected ${name} to be a Uint8Array, got ${received(value)}`);
+    throw new ArgumentTypeError(`${name} must be a Uint8Array, received ${received(value)}`);
   if (value.length > VALUE_BYTES_MAX) {
     throw new ArgumentRangeError(
-      `expected ${name} to have at most ${VALUE_BYTES_MAX} bytes, got ${value.length}`,
+      `${name} must be at most ${VALUE_BYTES_MAX} bytes long, received ${value.length}`,
     );
   }
 }
@@ -37,15 +37,15 @@ export function checkTimestamp(timestamp: unknown, name = 'timestamp'): asserts 
 /** Throws unless `system` is `true` or left out. `path` precedes the name in messages. */
 export function checkSystem(system: unknown, path: string): void {
   if (system === undefined || system === true) return;
-  throw new ArgumentTypeError(`expected ${path}system to be true or left out, got ${received(system)}`);
+  throw new ArgumentTypeError(`${path}system must be true or omitted, received ${received(system)}`);
 }
 
 function checkInteger(candidate: unknown, least: number, name: string): void {
   if (typeof candidate !== 'number') {
-    throw new ArgumentTypeError(`expected ${name} to be a number, got ${received(candidate)}`);
+    throw new ArgumentTypeError(`${name} must be a number, received ${received(candidate)}`);
   }
   if (Number.isSafeInteger(candidate) && candidate >= least) return;
-  throw new ArgumentRangeError(`expected ${name} to be a safe integer from ${least}, got ${candidate}`);
+  throw new ArgumentRangeError(`${name} must be a safe integer of at least ${least}, received ${candidate}`);
 }
 
 /** Also true for arrays of another realm, which `instanceof` does not recognise. */

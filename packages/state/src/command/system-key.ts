@@ -30,14 +30,14 @@ export function systemPrefix(name: string): Uint8Array {
  */
 export function systemKey(name: string, key: Uint8Array): Uint8Array {
   if (typeof name !== 'string' || !NAME.test(name)) {
-    throw new ArgumentTypeError("expected a system name of letters, digits and the characters './@_-'");
+    throw new ArgumentTypeError("a system name must consist of letters, digits and the characters './@_-'");
   }
   if (name.length > NAME_BYTES_MAX) {
-    throw new ArgumentRangeError(`expected a system name of at most ${NAME_BYTES_MAX} characters`);
+    throw new ArgumentRangeError(`a system name must be at most ${NAME_BYTES_MAX} characters long`);
   }
   const keyOffset = 1 + name.length;
   if (keyOffset + key.length > KEY_BYTES_MAX) {
-    throw new ArgumentRangeError(`expected a system key of at most ${KEY_BYTES_MAX - keyOffset} bytes`);
+    throw new ArgumentRangeError(`a system key must be at most ${KEY_BYTES_MAX - keyOffset} bytes long`);
   }
   const joined = new Uint8Array(keyOffset + key.length);
   joined[0] = name.length;
@@ -51,7 +51,7 @@ export function splitSystemKey(key: Uint8Array): { readonly name: string; readon
   const keyOffset = 1 + (key[0] ?? 0);
   const name = String.fromCharCode(...key.subarray(1, keyOffset));
   if (keyOffset > key.length || !NAME.test(name)) {
-    throw new ArgumentTypeError('expected a system key that begins with the name of its package');
+    throw new ArgumentTypeError('a system key must begin with the name of its package');
   }
   return { name, key: key.subarray(keyOffset) };
 }

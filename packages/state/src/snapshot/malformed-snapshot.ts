@@ -20,6 +20,6 @@ export function unsupportedSnapshot(
   formatVersion: number,
   features: number,
 ): CodedError<'STATE_SNAPSHOT_UNSUPPORTED'> {
-  const message = `expected a snapshot of format 1 without features, found format ${formatVersion}, features 0x${features.toString(16)}`;
+  const message = `unsupported snapshot format ${formatVersion} with feature bits 0x${features.toString(16)}; ` + 'upgrade to read it';
   return new CodedError('STATE_SNAPSHOT_UNSUPPORTED', message, { details: { formatVersion, features } });
 }

@@ -39,7 +39,7 @@ export async function restoreSnapshot(chunks: SnapshotChunks, sink: SnapshotSink
   let hasBegun = false;
   for await (const chunk of chunks) {
     if (!(chunk instanceof Uint8Array)) {
-      throw new ArgumentTypeError(`expected each chunk to be a Uint8Array, got ${typeof chunk}`);
+      throw new ArgumentTypeError(`each chunk must be a Uint8Array, received ${typeof chunk}`);
     }
     for (const [key, record, system] of decoder.push(chunk)) {
       if (!hasBegun) {

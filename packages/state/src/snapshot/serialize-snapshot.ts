@@ -186,7 +186,7 @@ function checkRecord(
   checkTimestamp(record.timestamp);
   if (record.version > latestVersion) {
     throw new ArgumentRangeError(
-      `expected latestVersion to be at least that of every record, ${record.version}, got ${latestVersion}`,
+      `latestVersion must not be lower than any record's version (${record.version}), received ${latestVersion}`,
     );
   }
   if ('deleted' in record) return;

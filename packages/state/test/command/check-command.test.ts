@@ -49,15 +49,15 @@ describe('well-formed commands pass', () => {
 
 describe('what is not a command is a TypeError', () => {
   test.each([
-    [undefined, 'TypeError: expected command to be an object, got undefined'],
-    [null, 'TypeError: expected command to be an object, got null'],
-    ['set', 'TypeError: expected command to be an object, got a string'],
-    [[set], 'TypeError: expected command to be an object, got an array'],
-    [{}, "TypeError: expected type to be 'set', 'delete' or 'batch', got undefined"],
-    [{ type: 'put', key }, "TypeError: expected type to be 'set', 'delete' or 'batch', got 'put'"],
+    [undefined, 'TypeError: command must be an object, received undefined'],
+    [null, 'TypeError: command must be an object, received null'],
+    ['set', 'TypeError: command must be an object, received a string'],
+    [[set], 'TypeError: command must be an object, received an array'],
+    [{}, "TypeError: type must be 'set', 'delete' or 'batch', received undefined"],
+    [{ type: 'put', key }, "TypeError: type must be 'set', 'delete' or 'batch', received 'put'"],
     [
       { type: 'x'.repeat(100) },
-      `TypeError: expected type to be 'set', 'delete' or 'batch', got '${'x'.repeat(32)}...'`,
+      `TypeError: type must be 'set', 'delete' or 'batch', received '${'x'.repeat(32)}...'`,
     ],
   ])('%#', (command, message) => {
     expect(refusal(command)).toBe(message);
@@ -68,16 +68,16 @@ describe('properties that do not belong are a TypeError', () => {
   test.each([
     [
       { ...set, ttl: 5 },
-      'TypeError: expected the properties of set to be ' +
-        "type, key, value, version, timestamp, expiresAt, ifVersion, ifAbsent, ifPresent, system, move, got 'ttl'",
+      "TypeError: unknown property 'ttl' in set; valid properties: " +
+        "type, key, value, version, timestamp, expiresAt, ifVersion, ifAbsent, ifPresent, system, move",
     ],
     [
       { ...removal, value },
-      "TypeError: expected the properties of delete to be type, key, version, timestamp, ifVersion, ifPresent, system, got 'value'",
+      "TypeError: unknown property 'value' in delete; valid properties: type, key, version, timestamp, ifVersion, ifPresent, system",
     ],
     [
       { type: 'batch', commands: [], key },
-      "TypeError: expected the properties of batch to be type, commands, atomic, conditions, ranges, timestamp, got 'key'",
+      "TypeError: unknown property 'key' in batch; valid properties: type, commands, atomic, conditions, ranges, timestamp",
     ],
   ])('%#', (command, message) => {
     expect(refusal(command)).toBe(message);
@@ -85,24 +85,24 @@ describe('properties that do not belong are a TypeError', () => {
 
   test('also inside a batch, where the message has the index', () => {
     expect(refusal({ type: 'batch', commands: [set, { ...removal, ifAbsent: true }] })).toContain(
-      "expected the properties of commands[1].delete to be type, key, version, timestamp, ifVersion, ifPresent, system, got 'ifAbsent'",
+      "unknown property 'ifAbsent' in commands[1].delete; valid properties: type, key, version, timestamp, ifVersion, ifPresent, system",
     );
   });
 });
 
 describe('keys and values', () => {
   test.each([
-    [{ ...set, key: 'text' }, 'TypeError: expected key to be a Uint8Array, got a string'],
-    [{ ...set, key: 42 }, 'TypeError: expected key to be a Uint8Array, got a number'],
-    [{ ...set, key: [1, 2] }, 'TypeError: expected key to be a Uint8Array, got an array'],
-    [{ ...set, key: new Uint16Array(1) }, 'TypeError: expected key to be a Uint8Array, got an object'],
-    [{ ...set, key: new ArrayBuffer(1) }, 'TypeError: expected key to be a Uint8Array, got an object'],
-    [{ type: 'set', key }, 'TypeError: expected value to be a Uint8Array, got undefined'],
-    [{ ...set, value: null }, 'TypeError: expected value to be a Uint8Array, got null'],
-    [{ type: 'delete' }, 'TypeError: expected key to be a Uint8Array, got undefined'],
+    [{ ...set, key: 'text' }, 'TypeError: key must be a Uint8Array, received a string'],
+    [{ ...set, key: 42 }, 'TypeError: key must be a Uint8Array, received a number'],
+    [{ ...set, key: [1, 2] }, 'TypeError: key must be a Uint8Array, received an array'],
+    [{ ...set, key: new Uint16Array(1) }, 'TypeError: key must be a Uint8Array, received an object'],
+    [{ ...set, key: new ArrayBuffer(1) }, 'TypeError: key must be a Uint8Array, received an object'],
+    [{ type: 'set', key }, 'TypeError: value must be a Uint8Array, received undefined'],
+    [{ ...set, value: null }, 'TypeError: value must be a Uint8Array, received null'],
+    [{ type: 'delete' }, 'TypeError: key must be a Uint8Array, received undefined'],
     [
       { ...set, key: new Uint8Array(KEY_BYTES_MAX + 1) },
-      'RangeError: expected key to have at most 65535 bytes, got 65536',
+      'RangeError: key must be at most 65535 bytes long, received 65536',
     ],
   ])('%#', (command, message) => {
     expect(refusal(command)).toBe(message);
@@ -113,7 +113,7 @@ describe('keys and values', () => {
     const room = new Uint8Array(VALUE_BYTES_MAX + 1);
     expect(refusal({ ...set, value: room.subarray(1) })).toBe('accepted');
     expect(refusal({ ...set, value: room })).toBe(
-      'RangeError: expected value to have at most 268435456 bytes, got 268435457',
+      'RangeError: value must be at most 268435456 bytes long, received 268435457',
     );
   });
 
@@ -127,23 +127,23 @@ describe('keys and values', () => {
 
 describe('numbers', () => {
   test.each([
-    [{ ...set, version: 0 }, 'RangeError: expected version to be a safe integer from 1, got 0'],
-    [{ ...set, version: -1 }, 'RangeError: expected version to be a safe integer from 1, got -1'],
-    [{ ...set, version: 1.5 }, 'RangeError: expected version to be a safe integer from 1, got 1.5'],
+    [{ ...set, version: 0 }, 'RangeError: version must be a safe integer of at least 1, received 0'],
+    [{ ...set, version: -1 }, 'RangeError: version must be a safe integer of at least 1, received -1'],
+    [{ ...set, version: 1.5 }, 'RangeError: version must be a safe integer of at least 1, received 1.5'],
     [
       { ...set, version: 2 ** 53 },
-      'RangeError: expected version to be a safe integer from 1, got 9007199254740992',
+      'RangeError: version must be a safe integer of at least 1, received 9007199254740992',
     ],
-    [{ ...set, version: Number.NaN }, 'RangeError: expected version to be a safe integer from 1, got NaN'],
-    [{ ...set, version: '1' }, 'TypeError: expected version to be a number, got a string'],
-    [{ ...set, version: 1n }, 'TypeError: expected version to be a number, got a bigint'],
-    [{ ...removal, timestamp: -1 }, 'RangeError: expected timestamp to be a safe integer from 0, got -1'],
-    [{ ...removal, timestamp: null }, 'TypeError: expected timestamp to be a number, got null'],
+    [{ ...set, version: Number.NaN }, 'RangeError: version must be a safe integer of at least 1, received NaN'],
+    [{ ...set, version: '1' }, 'TypeError: version must be a number, received a string'],
+    [{ ...set, version: 1n }, 'TypeError: version must be a number, received a bigint'],
+    [{ ...removal, timestamp: -1 }, 'RangeError: timestamp must be a safe integer of at least 0, received -1'],
+    [{ ...removal, timestamp: null }, 'TypeError: timestamp must be a number, received null'],
     [
       { ...set, expiresAt: Number.POSITIVE_INFINITY },
-      'RangeError: expected expiresAt to be a safe integer from 0, got Infinity',
+      'RangeError: expiresAt must be a safe integer of at least 0, received Infinity',
     ],
-    [{ ...set, ifVersion: 0 }, 'RangeError: expected ifVersion to be a safe integer from 1, got 0'],
+    [{ ...set, ifVersion: 0 }, 'RangeError: ifVersion must be a safe integer of at least 1, received 0'],
   ])('%#', (command, message) => {
     expect(refusal(command)).toBe(message);
   });
@@ -151,15 +151,15 @@ describe('numbers', () => {
 
 describe('conditions', () => {
   test.each([
-    [{ ...set, ifAbsent: 1 }, 'TypeError: expected ifAbsent to be a boolean, got a number'],
-    [{ ...removal, ifPresent: 'yes' }, 'TypeError: expected ifPresent to be a boolean, got a string'],
+    [{ ...set, ifAbsent: 1 }, 'TypeError: ifAbsent must be a boolean, received a number'],
+    [{ ...removal, ifPresent: 'yes' }, 'TypeError: ifPresent must be a boolean, received a string'],
     [
       { ...set, ifAbsent: true, ifPresent: true },
-      'TypeError: expected ifAbsent without ifPresent, got both: they never hold together',
+      'TypeError: ifAbsent cannot be used with ifPresent',
     ],
     [
       { ...set, ifAbsent: true, ifVersion: 3 },
-      'TypeError: expected ifAbsent without ifVersion, got both: they never hold together',
+      'TypeError: ifAbsent cannot be used with ifVersion',
     ],
   ])('%#', (command, message) => {
     expect(refusal(command)).toBe(message);
@@ -168,34 +168,34 @@ describe('conditions', () => {
 
 describe('batches', () => {
   test.each([
-    [{ type: 'batch' }, 'TypeError: expected commands to be an array, got undefined'],
+    [{ type: 'batch' }, 'TypeError: commands must be an array, received undefined'],
     [
       { type: 'batch', commands: new Set([set]) },
-      'TypeError: expected commands to be an array, got an object',
+      'TypeError: commands must be an array, received an object',
     ],
     [
       { type: 'batch', commands: [], atomic: 'all' },
-      "TypeError: expected atomic to be 'perItem' or 'allOrNothing', got 'all'",
+      "TypeError: atomic must be 'perItem' or 'allOrNothing', received 'all'",
     ],
     [
       { type: 'batch', commands: [], atomic: true },
-      "TypeError: expected atomic to be 'perItem' or 'allOrNothing', got a boolean",
+      "TypeError: atomic must be 'perItem' or 'allOrNothing', received a boolean",
     ],
     [
       { type: 'batch', commands: [set, undefined] },
-      'TypeError: expected commands[1] to be an object, got undefined',
+      'TypeError: commands[1] must be an object, received undefined',
     ],
     [
       { type: 'batch', commands: [{ type: 'batch', commands: [] }] },
-      "TypeError: expected commands[0].type to be 'set' or 'delete', got 'batch'",
+      "TypeError: commands[0].type must be 'set' or 'delete', received 'batch'",
     ],
     [
       { type: 'batch', commands: [set, set, { ...set, version: 0 }] },
-      'RangeError: expected commands[2].version to be a safe integer from 1, got 0',
+      'RangeError: commands[2].version must be a safe integer of at least 1, received 0',
     ],
     [
       { type: 'batch', commands: [{ ...removal, ifPresent: 0 }] },
-      'TypeError: expected commands[0].ifPresent to be a boolean, got a number',
+      'TypeError: commands[0].ifPresent must be a boolean, received a number',
     ],
   ])('%#', (command, message) => {
     expect(refusal(command)).toBe(message);
@@ -213,10 +213,10 @@ test('refusals carry a code as well as their kind', () => {
 });
 
 test('the checks of single fields use the given name in their messages', () => {
-  expect(() => checkKey('text', 'prefix')).toThrow('expected prefix to be a Uint8Array, got a string');
-  expect(() => checkValue(undefined)).toThrow('expected value to be a Uint8Array, got undefined');
-  expect(() => checkVersion(0, 'since')).toThrow('expected since to be a safe integer from 1, got 0');
+  expect(() => checkKey('text', 'prefix')).toThrow('prefix must be a Uint8Array, received a string');
+  expect(() => checkValue(undefined)).toThrow('value must be a Uint8Array, received undefined');
+  expect(() => checkVersion(0, 'since')).toThrow('since must be a safe integer of at least 1, received 0');
   expect(() => checkTimestamp(-1, 'expiresAt')).toThrow(
-    'expected expiresAt to be a safe integer from 0, got -1',
+    'expiresAt must be a safe integer of at least 0, received -1',
   );
 });

@@ -74,7 +74,7 @@ export function noSpace(path: string, cause: unknown): CodedError {
 
 /** A write is refused without an attempt, because the device was full before, and still is. */
 export function stillFull(path: string): CodedError {
-  return new CodedError('STORAGE_NO_SPACE', `${path} takes no writes until there is space: not committed`, {
+  return new CodedError('STORAGE_NO_SPACE', `not committed: the device that holds ${path} is still full; writes resume when space is freed`, {
     details: { path },
   });
 }
@@ -118,8 +118,8 @@ export function ioFailure(path: string, operation: string, cause: unknown): Code
 }
 
 /** The store cannot be shared with other threads. */
-export function notShared(expected: string): CodedError {
-  return new CodedError('STORAGE_NOT_SHARED', `the store cannot be shared between threads: ${expected}`);
+export function notShared(reason: string): CodedError {
+  return new CodedError('STORAGE_NOT_SHARED', `the store cannot be shared between threads: ${reason}`);
 }
 
 /** The thread that opened the store has closed it. */
@@ -187,7 +187,7 @@ export function storeMissing(directory: string, cause?: unknown): CodedError {
 }
 
 export function storeExists(directory: string): CodedError {
-  return new CodedError('STORAGE_EXISTS', `there is a store in ${directory} already`, {
+  return new CodedError('STORAGE_EXISTS', `a store already exists in ${directory}`, {
     details: { path: directory },
   });
 }
@@ -196,7 +196,7 @@ export function storeExists(directory: string): CodedError {
 export function storeIncomplete(directory: string): CodedError {
   return new CodedError(
     'STORAGE_INCOMPLETE',
-    `the store in ${directory} holds only a part of the snapshot that was being installed`,
+    `the store in ${directory} contains a partly installed snapshot; ` + 'if the installation failed, remove the directory and install it again',
     { details: { path: directory } },
   );
 }
@@ -205,7 +205,7 @@ export function storeIncomplete(directory: string): CodedError {
 export function storeNotEmpty(directory: string, lastSequence: number): CodedError {
   return new CodedError(
     'STORAGE_NOT_EMPTY',
-    `expected the store in ${directory} to be one that was never written to, found ${lastSequence} writes`,
+    'a snapshot can be installed only in a new store, ' + `but the store in ${directory} already has ${lastSequence} writes`,
     { details: { path: directory, lastSequence } },
   );
 }

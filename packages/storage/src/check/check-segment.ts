@@ -140,7 +140,7 @@ function* checkGroups(
     yield end - start;
   }
   if (!check.isDamaged && check.chain !== seen.chain) {
-    file.damaged(seen.bytes, 'a log that ends with the chain that the store knows', 'another chain');
+    file.damaged(seen.bytes, 'a log that ends with the recorded checksum chain', 'another chain');
   }
   return check.groups;
 }
@@ -157,7 +157,7 @@ function seedOf(
   const { segmentId, slot, identity } = header;
   const isOwn = segmentId === seen.segmentId && slot === seen.slot && equalBytes(identity.storeId, storeId);
   if (isOwn) return segmentSeed(header);
-  file.damaged(0, 'the segment that the store knows', 'another one');
+  file.damaged(0, 'the segment that the manifest lists', 'another one');
   return undefined;
 }
 

@@ -127,7 +127,7 @@ export function* checkStore(
       // Only a note: the log is complete without it.
       checkSavedIndex({ ...context, found: reportAs('note') }, id);
     } else if (kind === 'segment' || (kind === 'value' && !log.values.has(id))) {
-      reportAs('note')(damageAt(path, 0, 'a file that the store uses', 'one that it does not'));
+      reportAs('note')(damageAt(path, 0, 'a file that the store uses', 'an unused file'));
     }
     yield step(path, bytes);
   }
@@ -224,7 +224,7 @@ function extentOfOpen(
     const last = walk.end;
     return last.end > entry.bytes ? { ...entry, bytes: last.end, chain: last.chain } : entry;
   }
-  const torn = `${verdict.tornBytes} bytes of a write that was cut short`;
+  const torn = `${verdict.tornBytes} bytes of an interrupted write`;
   if (verdict.tornBytes > 0) note(damageAt(path, end.end, 'the end of the log', torn));
   return { ...entry, bytes: end.end, chain: groups.at(-1)?.trailer.chain ?? chainStart(bytes) };
 }

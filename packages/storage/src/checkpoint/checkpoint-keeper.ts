@@ -75,7 +75,7 @@ export class CheckpointKeeper {
     if (this.#context.isAttached) {
       throw new CodedError(
         'STORAGE_NOT_OPENER',
-        'checkpoints are made by the thread that opened the store, and this one has joined it',
+        'only the thread that opened the store can write a checkpoint',
       );
     }
     const salt = this.#context.catalog.newSalt();

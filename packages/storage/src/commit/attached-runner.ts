@@ -51,7 +51,7 @@ export class AttachedRunner implements CommitRunner {
   }
 
   get failure(): string | undefined {
-    return this.#isLost ? 'the commit thread that this thread has joined is gone' : undefined;
+    return this.#isLost ? 'the commit thread that this thread attached to has exited' : undefined;
   }
 
   begin(): void {

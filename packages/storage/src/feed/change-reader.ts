@@ -71,7 +71,7 @@ export class HistoryCompacted extends Error {
   readonly oldest: number;
 
   constructor(since: number, oldest: number) {
-    super(`the log has every write after ${oldest}, but those after ${since} were requested`);
+    super(`cannot read the changes after sequence ${since}, ` + `because the log has been compacted up to sequence ${oldest}`);
     this.since = since;
     this.oldest = oldest;
   }

@@ -36,7 +36,7 @@ export async function writeNewFile<Result>(name: string, content: NewFile<Result
   try {
     if (existsSync(path)) throw fileExists(path);
     if (readdirSync(dirname(path)).some((each) => parseStoreFileName(each).kind === 'manifest')) {
-      throw foreignFile(path, 'a store does not open beside other files; choose another directory');
+      throw foreignFile(path, 'a data directory cannot contain other files; choose another directory');
     }
     return await writeAndRename(`${path}.partial`, path, content);
   } catch (error) {
@@ -106,7 +106,7 @@ async function* chunksOf(file: FileHandle): AsyncGenerator<Uint8Array, void, und
 }
 
 function fileExists(path: string): CodedError {
-  return new CodedError('STORAGE_EXISTS', `${path} exists already, expected the name of a new file`, {
+  return new CodedError('STORAGE_EXISTS', `${path} already exists; choose a new file name`, {
     details: { path },
   });
 }

@@ -20,7 +20,7 @@ export interface SystemError extends Error {
  */
 export function systemError(code: string, syscall: string, path: string, note?: string): SystemError {
   const known = [...getSystemErrorMap()].find(([, [name]]) => name === code);
-  if (known === undefined) throw new RangeError(`expected the code of a system error, got ${code}`);
+  if (known === undefined) throw new RangeError(`unknown system error code ${code}`);
   const [errno, [, words]] = known;
   const error = new Error(`${code}: ${note ?? words}, ${syscall} '${path}'`);
   return Object.assign(error, { code, errno, syscall, path });
@@ -34,5 +34,5 @@ export function systemError(code: string, syscall: string, path: string, note?: 
  */
 export function checkFilePosition(name: 'offset' | 'length', value: number): void {
   if (Number.isSafeInteger(value) && value >= 0) return;
-  throw new RangeError(`expected ${name} to be a non-negative safe integer, got ${value}`);
+  throw new RangeError(`${name} must be a non-negative safe integer, received ${value}`);
 }

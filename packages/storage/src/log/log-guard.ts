@@ -63,15 +63,15 @@ export class LogGuard {
     if (this.#control.get(IS_CLOSED) === 1) throw storeEnded();
     if (this.#context.isReadOnly) {
       const why = this.isUncertain
-        ? ', because damage has hidden which writes are lost; restore or salvage it'
+        ? ', because it is damaged and the lost writes cannot be identified; restore or salvage it'
         : '';
-      throw new CodedError('STORAGE_READ_ONLY', `the store was opened for reading only${why}`);
+      throw new CodedError('STORAGE_READ_ONLY', `the store is read-only${why}`);
     }
     const cause = this.#context.poison.failure;
     if (cause === undefined) return;
     throw new CodedError(
       'STORAGE_POISONED',
-      'the store takes no writes after a failed write or sync; open it again',
+      'writes are disabled after a failed write or sync; fix the cause and reopen the store',
       { cause },
     );
   }
@@ -191,7 +191,7 @@ export class LogGuard {
       const found = file.identify?.();
       file.close();
       if (found === undefined || found === (active.file.identify?.() ?? found)) return undefined;
-      cause = Object.assign(new Error('another file has taken its name'), { code: STORE_REPLACED });
+      cause = Object.assign(new Error('the file was replaced'), { code: STORE_REPLACED });
     } catch (error) {
       // Any other failure to open the file says nothing about the written data.
       if (errorCode(error) !== 'ENOENT') return undefined;

@@ -98,7 +98,7 @@ function requireSameLog(
   for (const entry of manifest.segments) {
     const segment = known.get(entry.segmentId);
     if (segment === undefined) {
-      if (entry.segmentId <= end.segmentId) throw refuse('one that does not know a segment');
+      if (entry.segmentId <= end.segmentId) throw refuse('one that omits a segment');
       continue;
     }
     if (segment.slot !== entry.slot || segment.bytes > entry.bytes) throw refuse('another segment');

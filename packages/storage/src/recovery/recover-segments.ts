@@ -241,7 +241,7 @@ class CheckpointProgress {
   }
 
   #mismatch(path: string, actual: string): Error {
-    return corrupt(path, this.#checkpoint!.end.bytes, 'the log that a checkpoint was made of', actual);
+    return corrupt(path, this.#checkpoint!.end.bytes, 'the log that the checkpoint was taken from', actual);
   }
 }
 

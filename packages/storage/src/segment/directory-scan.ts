@@ -47,8 +47,8 @@ export function scanDirectory(fileSystem: FileSystem, directory: string): Direct
       throw foreignFile(
         path,
         hasStoreFiles(fileSystem, path) || /^\d+$/.test(name)
-          ? 'it may be one of several stores that are only valid together; leave it there, and open them as the program that made them does, or choose another directory'
-          : 'no store writes files of that name; move it, or choose another directory',
+          ? 'it may be one of several stores that are valid only together; ' + 'leave it there and open them the way they were created, or choose another directory'
+          : 'its name is not that of a store file; move it, or choose another directory',
       );
     }
   }

@@ -27,10 +27,10 @@ export const HOW_TO_ENLARGE =
 export function segmentsFull({ inOrder, addresses: { slotCount } }: SegmentTable): CodedError {
   const segments = inOrder.length;
   const remedy =
-    slotCount < SLOT_COUNT_MAX ? HOW_TO_ENLARGE : 'no store has more, so divide the keys among shards';
+    slotCount < SLOT_COUNT_MAX ? HOW_TO_ENLARGE : 'this is the largest possible log, so divide the keys among shards';
   return new CodedError(
     'STORAGE_FULL',
-    `the store has ${segments} of the ${slotCount} segments that it can address, which leaves no space for this write; ${remedy}`,
+    `the log is full: the store uses ${segments} of at most ${slotCount} segments; ${remedy}`,
     { details: { segments } },
   );
 }

@@ -24,7 +24,7 @@ const MAIN_THREAD = 0;
  * `STORAGE_NOT_SHARED`, `STORAGE_TOO_MANY_THREADS` or `STORAGE_ENDED`.
  */
 export function attachStore(handle: StoreHandle, surroundings: ThreadSurroundings): LogStore {
-  if (isMainThread) throw notShared('expected a worker thread to join it');
+  if (isMainThread) throw notShared('only a worker thread can attach to it');
   // A copy: closing this store drops its memory, and the handle may be used to attach again.
   const memory = { ...handle.memory };
   const { identity, report } = handle;
@@ -57,5 +57,5 @@ export function attachStore(handle: StoreHandle, surroundings: ThreadSurrounding
 /** Id of the commit thread, once it is up. */
 function commitThread(cell: CommitJobCell): number {
   if (cell.waitForRunner(START_PATIENCE_MS)) return cell.runnerThread;
-  throw notShared(`expected its commit thread to be up within ${START_PATIENCE_MS} ms`);
+  throw notShared(`its commit thread did not start within ${START_PATIENCE_MS} ms`);
 }

@@ -222,7 +222,7 @@ function refuseRemains(fileSystem: FileSystem, directory: string, scan: Director
 function noManifest(fileSystem: FileSystem, directory: string, damaged?: CodedError): CodedError {
   const path = fileSystem.join(directory, storeFileName('manifest', 1));
   return (
-    damaged ?? corrupt(path, 0, 'a manifest', 'no file beside others of a store, as in a copy that broke off')
+    damaged ?? corrupt(path, 0, 'a manifest', "none among the store's files, which suggests an interrupted copy")
   );
 }
 
@@ -256,7 +256,7 @@ function chooseManifest(options: Attempt, scan: DirectoryScan, lock: Lock | unde
   if (options.errorIfExists) throw storeExists(directory);
   if (manifest.incomplete) throw storeIncomplete(directory);
   if (lock !== undefined && readOnlyFeatures !== 0) {
-    throw formatUnsupported(`${FORMAT_MAJOR}, to be opened for reading only,`, readOnlyFeatures);
+    throw formatUnsupported(`${FORMAT_MAJOR} (read-only in this version)`, readOnlyFeatures);
   }
   return { manifest, damaged, tolerated: recovered?.damage };
 }

@@ -36,9 +36,9 @@ export class StoreSharing {
     const { identity, memory, isReadOnly, canCommitInBackground, growth } = this.#context;
     const canBeShared = !isReadOnly && memory.ring instanceof SharedArrayBuffer;
     if (!canCommitInBackground || !canBeShared || growth === undefined) {
-      throw notShared('expected a store that is written to, in shared memory and with a commit thread');
+      throw notShared('it must be writable, use shared memory and have a commit thread');
     }
-    if (!isMainThread) throw notShared('expected the store to be opened by the main thread');
+    if (!isMainThread) throw notShared('it must be opened by the main thread');
     requireThreadMessages();
     if (this.#stopWatching === undefined) {
       const { slots, index, ring, poison } = this.#context;

@@ -72,7 +72,7 @@ export class FaultyFileSystem implements FileSystem {
   /** Plans a fault in place of the one planned before. The count of its calls begins now. */
   plan(fault: Fault): void {
     if (!Number.isSafeInteger(fault.at) || fault.at < 1) {
-      throw new RangeError(`expected the fault at a call from 1 on, got ${fault.at}`);
+      throw new RangeError(`fault.at must be a positive integer, received ${fault.at}`);
     }
     this.#fault = fault;
     this.#matches = 0;

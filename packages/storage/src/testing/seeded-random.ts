@@ -44,7 +44,7 @@ export class SeededRandom {
   /** An integer in [0, `bound`); `bound` is a positive safe integer. */
   below(bound: number): number {
     if (!Number.isSafeInteger(bound) || bound < 1) {
-      throw new RangeError(`expected a positive safe integer as the bound, got ${bound}`);
+      throw new RangeError(`bound must be a positive safe integer, received ${bound}`);
     }
     if (bound <= wordRange) return Math.floor((this.word() * bound) / wordRange);
     const wide = (this.word() >>> 11) * wordRange + this.word();
@@ -63,7 +63,7 @@ export class SeededRandom {
 
   /** One element of a non-empty array, each as likely as the other. */
   pick<Item>(items: readonly Item[]): Item {
-    if (items.length === 0) throw new RangeError('expected a non-empty array to pick from, got []');
+    if (items.length === 0) throw new RangeError('cannot pick from an empty array');
     return items[this.below(items.length)] as Item;
   }
 

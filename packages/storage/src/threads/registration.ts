@@ -61,7 +61,7 @@ export interface Registered {
  */
 export function requireThreadMessages(): void {
   if (typeof threads.postMessageToThread === 'function') return;
-  throw notShared('expected a runtime with postMessageToThread of node:worker_threads');
+  throw notShared('this runtime has no postMessageToThread in node:worker_threads');
 }
 
 /**
@@ -87,7 +87,7 @@ export function registerThread(
     if (leftMs > 0) continue;
     throw new CodedError(
       'STORAGE_NOT_SHARED',
-      `expected the thread that opened the store to respond within ${PATIENCE_MS} ms; it has closed it, or is busy`,
+      `the thread that opened the store did not respond within ${PATIENCE_MS} ms; ` + 'it is busy or has closed the store',
     );
   }
 }
@@ -120,7 +120,7 @@ function register(
   if (outcome === CLAIMED) return { slot: words[SLOT]!, commits: commits!, commitThread: targets[0]!, leave };
   leave();
   if (outcome === WAITING) return undefined;
-  throw new CodedError('STORAGE_TOO_MANY_THREADS', 'expected a free thread slot of the store, found none');
+  throw new CodedError('STORAGE_TOO_MANY_THREADS', 'too many threads have the store open; close it in another thread first');
 }
 
 /** How the commit thread, or the thread that opened the store, handles threads that attach and leave. */

@@ -106,7 +106,7 @@ export class StoreLock {
 function busy(): CodedError {
   return new CodedError(
     'STORAGE_BUSY',
-    `another thread has kept the store from being written to for ${PATIENCE_MS} ms: nothing was changed`,
+    `timed out after ${PATIENCE_MS} ms waiting for another thread to release the writer lock; ` + 'nothing was changed',
     { details: { patienceMs: PATIENCE_MS } },
   );
 }

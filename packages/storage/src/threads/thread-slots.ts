@@ -48,7 +48,7 @@ export class ThreadSlots {
     }
     throw new CodedError(
       'STORAGE_TOO_MANY_THREADS',
-      `expected at most ${THREAD_SLOTS} threads that have the store open, found one more`,
+      `too many threads have the store open (limit: ${THREAD_SLOTS}); close it in another thread first`,
       { details: { limit: THREAD_SLOTS } },
     );
   }

@@ -33,7 +33,7 @@ export class StoreTime {
   reset(now: number): void {
     const { isAttached, clock, catalog, guard, session } = this.#context;
     if (isAttached) {
-      throw new CodedError('STORAGE_NOT_OPENER', 'the clock is reset by the thread that opened the store');
+      throw new CodedError('STORAGE_NOT_OPENER', 'only the thread that opened the store can reset the clock');
     }
     session.run(() => {
       guard.commit(true);

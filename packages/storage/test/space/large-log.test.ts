@@ -38,7 +38,7 @@ test.runIf(IS_FULL_SCALE)(
     };
     expect(() => {
       for (;;) add();
-    }).toThrow(/of the 2048 segments .* htkvctl restore with --max-log-gb/);
+    }).toThrow(/of at most 2048 segments; .* htkvctl restore with --max-log-gb/);
     expect(store.stats().segments).toHaveLength(2048 - SlotReserve.newKeys + 1);
     for (const run = store.beginCheckpoint(); !run.step(););
 

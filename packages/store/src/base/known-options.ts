@@ -11,12 +11,12 @@ export function checkKnownOptions(
   name: string,
 ): asserts options is object {
   if (typeof options !== 'object' || options === null || Array.isArray(options)) {
-    throw new ArgumentTypeError(`expected ${name} to be an object, got ${kindOf(options)}`);
+    throw new ArgumentTypeError(`${name} must be an object, received ${kindOf(options)}`);
   }
   for (const property of Object.keys(options)) {
     if (known.includes(property)) continue;
     throw new ArgumentTypeError(
-      `expected ${name} to have no properties but ${known.join(', ')}, got ${JSON.stringify(property)}`,
+      `unknown property ${JSON.stringify(property)} in ${name}; valid properties: ${known.join(', ')}`,
     );
   }
 }
@@ -25,25 +25,25 @@ export function checkKnownOptions(
 export function checkFunction(given: unknown, name: string): void {
   if (typeof given === 'function') return;
   throw new ArgumentTypeError(
-    `expected ${name} to be a function, got ${given === null ? 'null' : `a ${typeof given}`}`,
+    `${name} must be a function, received ${given === null ? 'null' : `a ${typeof given}`}`,
   );
 }
 
 /** Throws a `TypeError` unless `value` is a number, and a `RangeError` unless it is from `least` to `most`. */
 export function checkNumber(option: string, value: unknown, least: number, most: number): void {
   if (typeof value !== 'number') {
-    throw new ArgumentTypeError(`expected ${option} to be a number, got ${shown(value)}`);
+    throw new ArgumentTypeError(`${option} must be a number, received ${shown(value)}`);
   }
   if (value >= least && value <= most) return;
   const range = least === most ? `${least}` : `between ${least} and ${most}`;
-  throw new ArgumentRangeError(`expected ${option} to be ${range}, got ${value}`);
+  throw new ArgumentRangeError(`${option} must be ${range}, received ${value}`);
 }
 
 /** {@link checkNumber} for a whole number. */
 export function checkInteger(option: string, value: unknown, least: number, most: number): void {
   checkNumber(option, value, least, most);
   if (Number.isSafeInteger(value)) return;
-  throw new ArgumentRangeError(`expected ${option} to be a whole number, got ${String(value)}`);
+  throw new ArgumentRangeError(`${option} must be an integer, received ${String(value)}`);
 }
 
 /**

@@ -52,7 +52,7 @@ export function encodingOf(given: unknown, name: string): Encoding<unknown> {
     return given as Encoding<unknown>;
   }
   const names = Object.keys(encodings).join(', ');
-  throw new ArgumentTypeError(`expected ${name} to be an encoding or one of ${names}, got ${shown(given)}`);
+  throw new ArgumentTypeError(`${name} must be an encoding or one of ${names}, received ${shown(given)}`);
 }
 
 /**
@@ -66,7 +66,7 @@ export function textParserOf<Out>(encoding: Encoding<never, Out>): ((text: strin
 
 function encodeText(text: string): string {
   if (typeof text === 'string') return text;
-  throw new ArgumentTypeError(`expected text, got a ${typeof text}`);
+  throw new ArgumentTypeError(`the 'utf8' encoding requires a string, received a ${typeof text}`);
 }
 
 function encodeJson(value: unknown): string {
@@ -82,6 +82,6 @@ function parseJson(text: string): unknown {
     return JSON.parse(text);
   } catch {
     // The parser's own error is dropped, because it quotes the value.
-    throw new CodedError('ENGINE_NOT_DECODABLE', 'expected the value to be JSON');
+    throw new CodedError('ENGINE_NOT_DECODABLE', 'the stored value is not valid JSON; read it with the encoding that it was written in');
   }
 }

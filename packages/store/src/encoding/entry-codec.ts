@@ -62,7 +62,7 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
     if (!this.#hasJsonKeys) return this.#ownBytes(prefix);
     if (typeof prefix === 'object' && prefix !== null) {
       throw new ArgumentTypeError(
-        "expected the prefix of 'json' keys to be text; keys with parts are a 'tuple'",
+        "a prefix of 'json' keys must be a string; use the 'tuple' encoding for compound keys",
       );
     }
     const text = jsonText(prefix, false);
@@ -93,11 +93,11 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
     if (lte !== undefined) bounds.lte = this.key(lte);
     if (prefix !== undefined) bounds.prefix = this.prefix(prefix);
     if (through !== undefined) {
-      if (lt !== undefined) throw new ArgumentTypeError('expected lt or through, got both');
+      if (lt !== undefined) throw new ArgumentTypeError('lt cannot be used with through');
       bounds.lt = prefixEnd(keyBytes(this.prefix(through)));
     }
     if (startsWith !== undefined) {
-      if (prefix !== undefined) throw new ArgumentTypeError('expected prefix or startsWith, got both');
+      if (prefix !== undefined) throw new ArgumentTypeError('prefix cannot be used with startsWith');
       bounds.prefix = this.start(startsWith);
     }
     return bounds as never;
@@ -173,7 +173,7 @@ function exactText(bytes: Uint8Array, name: string): string {
   try {
     return strictDecoder.decode(bytes);
   } catch (cause) {
-    throw new CodedError('ENGINE_NOT_DECODABLE', `expected the ${name} to be UTF-8`, { cause });
+    throw new CodedError('ENGINE_NOT_DECODABLE', `the stored ${name} is not valid UTF-8; read it as bytes`, { cause });
   }
 }
 
@@ -182,7 +182,7 @@ function requireExactIntegers(json: string): void {
   JSON.parse(json, (_name, member: unknown, context?: { readonly source?: string }) => {
     const source = context?.source ?? '';
     if (!/^-?\d{16,}$/.test(source) || [String(member), exactDigits(member)].includes(source)) return member;
-    throw new CodedError('ENGINE_NOT_DECODABLE', 'expected the integers of the value to fit a number');
+    throw new CodedError('ENGINE_NOT_DECODABLE', 'the stored value contains an integer that a number cannot represent exactly');
   });
 }
 
@@ -194,13 +194,13 @@ function refusePromise(given: unknown, name: string): void {
   if (!isPromise(given)) return;
   // Avoid an unhandled rejection: the caller gets the `TypeError` instead.
   if (given instanceof Promise) given.catch(() => undefined);
-  throw new ArgumentTypeError(`expected the ${name} to be no promise: await it first`);
+  throw new ArgumentTypeError(`the ${name} is a promise; await it first`);
 }
 
 /** UTF-8 has no bytes for half of a surrogate pair. `'bytes'` takes text as the store below does. */
 function whole(bytes: BytesLike, encoding: unknown, name: string): BytesLike {
   if (typeof bytes !== 'string' || encoding === encodings.bytes || bytes.isWellFormed()) return bytes;
-  throw new ArgumentTypeError(`expected the ${name} to be well-formed text, got half of a surrogate pair`);
+  throw new ArgumentTypeError(`the ${name} must be well-formed Unicode, received an unpaired surrogate`);
 }
 
 /** Adds `key` to `ENGINE_NOT_DECODABLE`. It is not enumerable, so that a logged error does not show it. */

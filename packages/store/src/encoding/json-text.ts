@@ -20,7 +20,7 @@ export function jsonText(value: unknown, keepsSign: boolean): string {
       : JSON.stringify(value);
   } catch (error) {
     if (errorCode(error) === 'VALIDATION_TYPE') throw error;
-    throw new ArgumentTypeError('expected a value that JSON can say', { cause: error });
+    throw new ArgumentTypeError("the value cannot be encoded as JSON; see the error's cause", { cause: error });
   }
 }
 
@@ -45,7 +45,7 @@ class JsonCheck {
     }
     if (typeof value !== 'object')
       return this.#refuse(value === undefined ? 'undefined' : `a ${typeof value}`);
-    if (this.#parents.includes(value)) this.#refuse('an object that contains itself');
+    if (this.#parents.includes(value)) this.#refuse('a circular reference');
     this.#parents.push(value);
     if (Array.isArray(value)) this.#visitItems(value);
     else this.#visitMembers(value);
@@ -65,7 +65,7 @@ class JsonCheck {
 
   #visitItems(items: readonly unknown[]): void {
     for (let index = 0; index < items.length; index += 1) this.#visitAt(index, items[index]);
-    if (Object.keys(items).length > items.length) this.#refuse('an array with named members');
+    if (Object.keys(items).length > items.length) this.#refuse('an array with named properties');
   }
 
   #visitMembers(object: object): void {
@@ -82,7 +82,7 @@ class JsonCheck {
     }
     for (const symbol of Object.getOwnPropertySymbols(object)) {
       if (Object.prototype.propertyIsEnumerable.call(object, symbol))
-        this.#refuse('a member named by a symbol');
+        this.#refuse('a property with a symbol key');
     }
     for (const name of names) {
       const member = (object as Record<string, unknown>)[name];
@@ -99,7 +99,7 @@ class JsonCheck {
 
   #refuse(what: string): never {
     const path = this.#path.map(stepOf).join('').replace(/^\./, '');
-    throw new ArgumentTypeError(`expected a value that JSON can say, got ${what}${path && ` at ${path}`}`);
+    throw new ArgumentTypeError(`JSON cannot represent ${what}${path && ` at ${path}`}`);
   }
 }
 

@@ -70,7 +70,7 @@ let idleBytes: TupleBytes | undefined;
 /** Throws a `TypeError` or `RangeError` for anything that is no tuple. */
 export function encodeTuple(tuple: readonly KeyPart[]): Uint8Array {
   if (!Array.isArray(tuple))
-    throw new ArgumentTypeError(`expected a key to be an array, got ${kindOf(tuple)}`);
+    throw new ArgumentTypeError(`a key must be an array, received ${kindOf(tuple)}`);
   // A getter of the array could encode another tuple meanwhile.
   const bytes = idleBytes ?? new TupleBytes();
   idleBytes = undefined;
@@ -103,7 +103,7 @@ export function decodeTuple(key: Uint8Array): KeyPart[] {
 
 function addPart(bytes: TupleBytes, part: KeyPart, index: number): void {
   if (typeof part === 'string') {
-    if (!part.isWellFormed()) refuse(index, 'well-formed text', 'half of a surrogate pair');
+    if (!part.isWellFormed()) refuse(index, 'well-formed Unicode', 'an unpaired surrogate');
     addText(bytes, part);
   } else if (typeof part === 'number' || isDate(part)) {
     const value = typeof part === 'number' ? part : part.getTime();
@@ -117,7 +117,7 @@ function addPart(bytes: TupleBytes, part: KeyPart, index: number): void {
 }
 
 function refuse(index: number, expected: string, actual: string): never {
-  throw new ArgumentTypeError(`expected part ${index} of a tuple to be ${expected}, got ${actual}`);
+  throw new ArgumentTypeError(`part ${index} of a tuple must be ${expected}, received ${actual}`);
 }
 
 /** Neither check relies on `instanceof`, which fails for objects of another realm, such as those of a test in Jest. */
@@ -186,7 +186,7 @@ function addBigint(bytes: TupleBytes, value: bigint): void {
   const length = Math.ceil(hex.length / 2);
   if (length > BIGINT_BYTES_MAX) {
     throw new ArgumentRangeError(
-      `expected a bigint in a key to have at most ${BIGINT_BYTES_MAX} bytes, got ${length}`,
+      `a bigint in a key must be at most ${BIGINT_BYTES_MAX} bytes long, received ${length}`,
     );
   }
   bytes.push(PartType.bigint);
@@ -265,5 +265,5 @@ function textOf(bytes: readonly number[]): string {
 }
 
 function notDecodable(cause?: unknown): CodedError {
-  return new CodedError('ENGINE_NOT_DECODABLE', 'expected the key to be a tuple', { cause });
+  return new CodedError('ENGINE_NOT_DECODABLE', 'the stored key is not a tuple; read it with the encoding that it was written in', { cause });
 }

@@ -121,5 +121,5 @@ function inOrder(content: KeyVersion[]): KeyVersion[] {
 
 function requireArray(given: unknown, name: string): void {
   if (!Array.isArray(given))
-    throw new ArgumentTypeError(`expected ${name} to be an array, got ${kindOf(given)}`);
+    throw new ArgumentTypeError(`${name} must be an array, received ${kindOf(given)}`);
 }

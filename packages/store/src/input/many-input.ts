@@ -36,8 +36,8 @@ export function allSetCommands(
   const all: SetCommand[] = [];
   for (const entry of entries as Iterable<unknown>) {
     if (!isEntry(entry)) {
-      const received = Array.isArray(entry) ? `an array of ${entry.length}` : kindOf(entry);
-      throw new ArgumentTypeError(`expected each entry to be an array of key and value, got ${received}`);
+      const received = Array.isArray(entry) ? `an array of length ${entry.length}` : kindOf(entry);
+      throw new ArgumentTypeError(`each entry must be a [key, value] pair, received ${received}`);
     }
     const key = entry[0];
     const value = entry[1];
@@ -59,14 +59,14 @@ function isEntry(entry: unknown): entry is EntryInput {
 }
 
 function ownExpiry(expiry: NonNullable<EntryInput[2]>, now: () => number): number | undefined {
-  checkKnownOptions(expiry, ['expiresAt', 'ttl'], 'the expiry time of an entry');
+  checkKnownOptions(expiry, ['expiresAt', 'ttl'], 'the expiry options of an entry');
   return expiryOf(expiry, now);
 }
 
 /** Throws a `TypeError` unless `given` is iterable. */
 export function checkIterable(given: unknown, name: string): void {
   const isIterable = given !== undefined && given !== null && Symbol.iterator in Object(given);
-  if (!isIterable) throw new ArgumentTypeError(`expected ${name} to be iterable, got ${kindOf(given)}`);
+  if (!isIterable) throw new ArgumentTypeError(`${name} must be iterable, received ${kindOf(given)}`);
 }
 
 /** Whether an iterable runs code between two items, such as a generator that reuses its buffer. Arrays and maps run none. */

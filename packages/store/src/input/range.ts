@@ -84,19 +84,19 @@ export function checkRangeNames(
   if (Object.getPrototypeOf(range) === Object.prototype) return;
   const tag = Object.prototype.toString.call(range).slice('[object '.length, -1);
   if (!BUILT_IN.has(tag)) return;
-  throw new ArgumentTypeError(`expected the range to be an object with bounds, got an instance of ${tag}`);
+  throw new ArgumentTypeError(`the range must be a plain object with bounds, received an instance of ${tag}`);
 }
 
 /** Throws a `TypeError` or `RangeError` for an invalid range. Bounds that exclude each other are valid. */
 export function checkRange(range: RangeOptions = {}): CheckedRange {
   checkRangeNames(range);
   if (range.reverse !== undefined && typeof range.reverse !== 'boolean') {
-    throw new ArgumentTypeError(`expected reverse to be a boolean, got ${shown(range.reverse)}`);
+    throw new ArgumentTypeError(`reverse must be a boolean, received ${shown(range.reverse)}`);
   }
   if (range.limit !== undefined && range.limit !== Number.POSITIVE_INFINITY)
     checkTimestamp(range.limit, 'limit');
   if (range.signal !== undefined && !(range.signal instanceof AbortSignal)) {
-    throw new ArgumentTypeError(`expected signal to be an AbortSignal, got ${shown(range.signal)}`);
+    throw new ArgumentTypeError(`signal must be an AbortSignal, received ${shown(range.signal)}`);
   }
   let lower = tighter(bound(range.gt, 'gt', false), bound(range.gte, 'gte', true), 1);
   let upper = tighter(bound(range.lt, 'lt', false), bound(range.lte, 'lte', true), -1);

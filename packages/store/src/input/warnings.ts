@@ -36,7 +36,7 @@ const CHANGING_RESULTS: ReadonlySet<string> = new Set(
  */
 export function checkReleasedOptions(options: unknown, call: string, rules: OptionRules = {}): void {
   if (rules.insteadOfValue !== undefined && (typeof options === 'number' || typeof options === 'string')) {
-    const ignored = `${call} ignores a ${typeof options} instead of its options`;
+    const ignored = `${call} ignores a ${typeof options} passed in place of its options`;
     warnOnce('HTKV_UNKNOWN_OPTION', `${ignored}; ${rules.insteadOfValue}`);
   }
   if (typeof options !== 'object' || options === null) return;
@@ -48,9 +48,9 @@ export function checkReleasedOptions(options: unknown, call: string, rules: Opti
     const changesResults = value !== false && CHANGING_RESULTS.has(name) && !tolerated.includes(name);
     if (changesResults || Object.hasOwn(refused, name)) {
       const advice = Object.hasOwn(refused, name) ? `: ${refused[name]}` : '';
-      throw new ArgumentTypeError(`expected no option ${shown}, which ${call} cannot honour${advice}`);
+      throw new ArgumentTypeError(`${call} does not support the option ${shown}${advice}`);
     }
-    const choice = known.length === 0 ? 'it has no options' : `it knows ${known.join(', ')}`;
+    const choice = known.length === 0 ? 'it has no options' : `valid options: ${known.join(', ')}`;
     warnOnce('HTKV_UNKNOWN_OPTION', `${call} ignores the option ${shown}; ${choice}`);
   }
 }

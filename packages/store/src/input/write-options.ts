@@ -76,7 +76,7 @@ export function checkExpiry({ expiresAt, ttl }: Pick<PutOptions, 'expiresAt' | '
   warnOfExpiryInSeconds(expiresAt);
   if (ttl === undefined) return;
   checkTimestamp(ttl, 'ttl');
-  if (expiresAt !== undefined) throw new ArgumentTypeError('expected ttl or expiresAt, got both');
+  if (expiresAt !== undefined) throw new ArgumentTypeError('ttl cannot be used with expiresAt');
 }
 
 export function checkDeleteOptions(options: DeleteOptions): void {
@@ -106,14 +106,14 @@ function checkNames(options: DurabilityOption, known: readonly string[]): void {
 /** Throws a `TypeError` unless `durability` is one of the three levels. */
 export function checkDurability(durability: unknown): asserts durability is Durability {
   if (durability === 'memory' || durability === 'os' || durability === 'disk') return;
-  throw new ArgumentTypeError(`expected durability to be 'memory', 'os' or 'disk', got ${shown(durability)}`);
+  throw new ArgumentTypeError(`durability must be 'memory', 'os' or 'disk', received ${shown(durability)}`);
 }
 
 /** The time `ttl` milliseconds after `now`. Throws a `RangeError` if it is not a safe integer. */
 export function expiryAfter(now: number, ttl: number): number {
   const expiresAt = now + ttl;
   if (Number.isSafeInteger(expiresAt)) return expiresAt;
-  throw new ArgumentRangeError(`expected ttl to end at a safe integer, got ${ttl}`);
+  throw new ArgumentRangeError(`ttl is too large for the expiry time to be a safe integer, received ${ttl}`);
 }
 
 /** Only the durability of `options`. */

@@ -155,5 +155,5 @@ export interface SyncStore extends KvReader, Omit<KvStore, keyof KvReader> {
 export function checkStore(store: unknown): void {
   if (typeof (store as Partial<KvStore> | undefined)?.commit === 'function') return;
   const found = store instanceof Promise ? 'a promise' : kindOf(store);
-  throw new ArgumentTypeError(`expected an open store, got ${found}`);
+  throw new ArgumentTypeError(`store must be an open store, received ${found}`);
 }

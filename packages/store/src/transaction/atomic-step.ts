@@ -73,12 +73,12 @@ export function runStep<Result>(
  * unless `by` is a safe integer; the step throws `ENGINE_NOT_A_COUNTER` or `ENGINE_COUNTER_RANGE`.
  */
 export function incrementStep(by: number): AtomicStep<number> {
-  if (typeof by !== 'number') throw new ArgumentTypeError(`expected by to be a number, got a ${typeof by}`);
-  if (!Number.isSafeInteger(by)) throw new ArgumentRangeError(`expected by to be a safe integer, got ${by}`);
+  if (typeof by !== 'number') throw new ArgumentTypeError(`the increment must be a number, received a ${typeof by}`);
+  if (!Number.isSafeInteger(by)) throw new ArgumentRangeError(`the increment must be a safe integer, received ${by}`);
   return (key, entry) => {
     const sum = (entry === undefined ? 0 : decodeCounter(entry.value)) + by;
     if (!Number.isSafeInteger(sum))
-      throw new CodedError('ENGINE_COUNTER_RANGE', 'expected the sum to be a safe integer');
+      throw new CodedError('ENGINE_COUNTER_RANGE', 'the counter would exceed the safe integer range');
     const set: SetCommand = { type: 'set', key, value: textBytes(String(sum)), expiresAt: entry?.expiresAt };
     return { command: { ...set, ...stillIs(entry) }, result: sum };
   };
@@ -96,7 +96,7 @@ export function updateStep(
   const expiresAt = expiryOf(options, now);
   const valueAfter = changeOf(change);
   return (key, entry) => {
-    if (entry === undefined) throw new CodedError('ENGINE_KEY_ABSENT', 'expected the key to be present');
+    if (entry === undefined) throw new CodedError('ENGINE_KEY_ABSENT', 'cannot update a key that does not exist');
     const value = valueAfter(entry);
     const set: SetCommand = { type: 'set', key, value, expiresAt: expiresAt ?? entry.expiresAt };
     return { command: { ...set, ...stillIs(entry) }, result: value };
@@ -126,5 +126,5 @@ function decodeCounter(value: Uint8Array): number {
   const text = value.length > COUNTER_BYTES_MAX ? '' : decoder.decode(value);
   const count = COUNTER.test(text) ? Number(text) : Number.NaN;
   if (Number.isSafeInteger(count)) return count;
-  throw new CodedError('ENGINE_NOT_A_COUNTER', 'expected the value to be a whole number in decimal digits');
+  throw new CodedError('ENGINE_NOT_A_COUNTER', 'cannot increment a value that is not a decimal integer');
 }

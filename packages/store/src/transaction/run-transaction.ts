@@ -84,12 +84,12 @@ export async function runTransaction<Result, Transaction, Command extends UsedKe
 
 /** The option `attempts`. Throws a `TypeError` or `RangeError`. */
 export function checkTransaction(body: unknown, options: TransactionOptions): number | undefined {
-  checkFunction(body, 'the transaction');
+  checkFunction(body, 'the transaction callback');
   checkKnownOptions(options, ['durability', 'attempts'], 'options');
   const { durability, attempts } = options;
   if (durability !== undefined) checkDurability(durability);
   if (attempts === undefined) return undefined;
   checkTimestamp(attempts, 'attempts');
   if (attempts > 0) return attempts;
-  throw new ArgumentRangeError(`expected attempts to be at least 1, got ${attempts}`);
+  throw new ArgumentRangeError(`attempts must be at least 1, received ${attempts}`);
 }

@@ -53,7 +53,7 @@ export abstract class WritingTransaction {
 
   delete(key: BytesLike, options: Pick<TransactionPutOptions, 'system'> = NO_OPTIONS): void {
     this.requireOpen();
-    checkReleasedOptions(options, 'delete of a transaction', DELETE_RULES);
+    checkReleasedOptions(options, 'tx.delete', DELETE_RULES);
     // `forEach` passes an index here, and any value may have been passed before there were options.
     const system = (options as TransactionPutOptions | null)?.system;
     if (system === undefined) this.#write(keyBytes(key), undefined, undefined);

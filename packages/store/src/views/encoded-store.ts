@@ -263,7 +263,7 @@ export class EncodedStore<
     const encode = (entry: EncodedInput<Key, Value>): EntryInput => {
       if (!Array.isArray(entry) || entry.length < 2) {
         throw new ArgumentTypeError(
-          `expected each entry to be an array of key and value, got ${kindOf(entry)}`,
+          `each entry must be a [key, value] pair, received ${kindOf(entry)}`,
         );
       }
       return [this.codec.keyToWrite(entry[0]), this.codec.valueToWrite(entry[1]), entry[2]];
@@ -284,7 +284,7 @@ export class EncodedStore<
     change: (value: ValueRead) => Value,
     options?: EncodedUpdateOptions<Value>,
   ): Promise<ValueRead> {
-    checkFunction(change, 'the change');
+    checkFunction(change, 'the update callback');
     const { codec } = this;
     // The result is decoded after the write, when an encoding may have reused its buffer.
     const update = ({ value }: Entry) => withOwnBytes(codec.valueToWrite(change(codec.decodeExactly(value))));
@@ -357,7 +357,7 @@ export class EncodedStore<
     body: (transaction: EncodedTransaction<Key, Value, ValueRead, KeyRead>) => Result | Promise<Result>,
     options?: TransactionOptions,
   ): Promise<Result> {
-    checkFunction(body, 'the transaction');
+    checkFunction(body, 'the transaction callback');
     const run = (inner: StoreTransaction): Result | Promise<Result> =>
       body(encodedTransaction(inner, this.codec));
     return this.store.transaction(run, options);

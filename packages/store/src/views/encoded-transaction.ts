@@ -72,11 +72,11 @@ export function joinTransaction(store: KvStore, transaction: AnyTransaction): St
   // Not `instanceof`, because the transaction may come from another bundle.
   whole = (whole as Partial<PrefixedTransaction> | undefined)?.whole ?? whole;
   if (typeof (whole as Partial<StoreTransaction> | undefined)?.attempt !== 'number')
-    throw new ArgumentTypeError(`expected a transaction, got ${kindOf(transaction)}`);
+    throw new ArgumentTypeError(`the argument must be a transaction, received ${kindOf(transaction)}`);
   const view = store instanceof PrefixedStore ? store.whole : undefined;
   const { store: owner = view?.store ?? store } = whole as { store?: object };
   if (identityOf(owner) !== identityOf(view?.store ?? store))
-    throw new ArgumentTypeError('expected a transaction of the same store, got one of another');
+    throw new ArgumentTypeError('the transaction belongs to a different store');
   return view === undefined
     ? (whole as StoreTransaction)
     : new PrefixedTransaction(whole as StoreTransaction, view.keys);

@@ -171,7 +171,7 @@ export class PrefixedStore implements KvStore {
     body: (transaction: StoreTransaction) => Result | Promise<Result>,
     options?: TransactionOptions,
   ): Promise<Result> {
-    checkFunction(body, 'the transaction');
+    checkFunction(body, 'the transaction callback');
     return this.#store.transaction((inner) => body(new PrefixedTransaction(inner, this.#keys)), options);
   }
 

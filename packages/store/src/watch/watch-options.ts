@@ -14,13 +14,13 @@ const WATCH_NAMES = ['key', ...BOUND_NAMES, 'since', 'signal', 'persistent', 'ex
  * `TypeError` or `RangeError`.
  */
 export function checkFollow(options: WatchOptions<number | string>): KeyRange | undefined {
-  checkKnownOptions(options, WATCH_NAMES, 'the watch');
+  checkKnownOptions(options, WATCH_NAMES, 'the watch options');
   const keys = checkFilter(options);
   const { signal, persistent, expiry } = options as Partial<ExpiryWatchOptions>;
   checkRange({ signal });
   for (const [name, given] of Object.entries({ persistent, expiry })) {
     if (given === undefined || typeof given === 'boolean') continue;
-    throw new ArgumentTypeError(`expected ${name} to be a boolean, got ${shown(given)}`);
+    throw new ArgumentTypeError(`${name} must be a boolean, received ${shown(given)}`);
   }
   return keys;
 }
@@ -32,7 +32,7 @@ export function checkFilter({ key, ...options }: ChangeFilter): KeyRange | undef
     const { prefix, gt, gte, lt, lte } = options;
     return given.length === 0 ? undefined : checkRange({ prefix, gt, gte, lt, lte }).keys;
   }
-  if (given.length > 0) throw new ArgumentTypeError(`expected key or ${given.join(' and ')}, got both`);
+  if (given.length > 0) throw new ArgumentTypeError(`key cannot be used with ${given.join(' and ')}`);
   const only = copyBytes(keyBytes(key));
   return { lower: only, lowerInclusive: true, upper: only, upperInclusive: true };
 }

@@ -170,7 +170,7 @@ test("an encoding of the program's own never gets a promise, and cannot store ha
   const own = { encode: String, decode: (bytes: Uint8Array) => new TextDecoder().decode(bytes) };
   const store = storeWith('text', own);
   await store.put('key', 'first');
-  await expect(store.update('key', async () => 'second')).rejects.toThrow('no promise');
+  await expect(store.update('key', async () => 'second')).rejects.toThrow('is a promise');
   await expect(store.put('key', '\ud83d')).rejects.toThrow('well-formed');
   expect(await store.get('key')).toBe('first');
 });

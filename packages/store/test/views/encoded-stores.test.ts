@@ -108,6 +108,6 @@ test('concurrent updates return their own values, although the encoding reuses i
 
 test('a store that is still being opened is refused by name', () => {
   const opening = Promise.resolve(engine) as never;
-  expect(() => prefixed(opening, 'a')).toThrow('expected an open store, got a promise');
-  expect(() => encoded(opening, {})).toThrow('expected an open store, got a promise');
+  expect(() => prefixed(opening, 'a')).toThrow('must be an open store, received a promise');
+  expect(() => encoded(opening, {})).toThrow('must be an open store, received a promise');
 });

@@ -32,7 +32,7 @@ describe.for(['an engine', 'a store that responds later'])('over %s', (kind) => 
     ] as const;
     expect(await Promise.all(ranges.map(async (range) => events.count(range)))).toEqual([0, 1, 1, 2]);
     expectTypeOf(await events.keys().toArray()).toEqualTypeOf<[day: string, isOpen: boolean][]>();
-    expect(() => events.keys({ lt: ['a'], through: ['a'] })).toThrow('got both');
+    expect(() => events.keys({ lt: ['a'], through: ['a'] })).toThrow('cannot be used with');
   });
 
   test('concurrent updates insert once, and never see what another has made of `initial`', async () => {
@@ -74,7 +74,7 @@ describe.for(['an engine', 'a store that responds later'])('over %s', (kind) => 
       ['mon', '1'],
       ['tue', '2'],
     ]);
-    await expect(open().transaction((tx) => events.in(tx))).rejects.toThrow('the same store');
+    await expect(open().transaction((tx) => events.in(tx))).rejects.toThrow('a different store');
     expect(() => events.in(store as never)).toThrow('a transaction');
   });
 });

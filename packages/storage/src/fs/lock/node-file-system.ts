@@ -79,7 +79,7 @@ function requireSyncPermission(directory: string): void {
     if (errorCode(cause) !== 'ERR_ACCESS_DENIED') return;
     throw new CodedError(
       'STORAGE_NOT_PERMITTED',
-      `expected to be permitted to sync files in ${directory}, which node --permission forbids; readOnly: true needs no sync`,
+      `cannot sync files in ${directory} under node --permission; ` + 'run without that flag, or open the store with readOnly: true',
       { details: { path: directory }, cause },
     );
   }

@@ -320,7 +320,7 @@ function lockRefusal(path: string, lockFile: string, finding: LockFinding): Code
 }
 
 function explain({ holder, verdict, self }: LockFinding, lockFile: string): string {
-  if (holder === undefined) return 'is being opened or held by another process that has not said who it is';
+  if (holder === undefined) return 'is being opened or held by an unidentified process';
   const isSelf = holder.pid === self.pid && holder.startTime === self.startTime;
   if (isSelf && holder.host === self.host && holder.pidNamespace === self.pidNamespace) {
     return `is already open in this process (${holder.pid}, since ${holder.since})`;

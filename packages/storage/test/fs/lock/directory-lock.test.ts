@@ -149,7 +149,7 @@ describe('in one thread', () => {
   test.runIf(isLinux)('a file that was removed by hand does not free the lock', () => {
     const lock = lockDirectory(directory);
     rmSync(lockFile);
-    expect(refusalOf(directory).message).toContain('has not said who it is');
+    expect(refusalOf(directory).message).toContain('an unidentified process');
     expect(existsSync(lockFile)).toBe(false);
     lock.release();
     lockDirectory(directory).release();
@@ -254,7 +254,7 @@ describe.each([
 
 test('half a file that is being written is respected where the file is all there is', () => {
   writeFileSync(lockFile, '');
-  expect(refusalOf(directory, fileOnly).message).toContain('has not said who it is');
+  expect(refusalOf(directory, fileOnly).message).toContain('an unidentified process');
 });
 
 test.runIf(isLinux)('a holder whose kernel lock is gone is gone, though its process runs', () => {
@@ -271,7 +271,7 @@ test.runIf(isLinux)(
     writeFileSync(lockFile, encodeLockHolder(stranger({ pid: 7, pidNamespace: 'pid:[1]', kernelLock })));
     expect(refusalOf(directory).message).toContain('is in use by process 7 on host');
     writeFileSync(lockFile, encodeLockHolder(stranger({ pid: process.pid, startTime: '1', kernelLock })));
-    expect(refusalOf(directory).message).toContain('has not said who it is');
+    expect(refusalOf(directory).message).toContain('an unidentified process');
     rmSync(lockFile);
     lock.release();
   },

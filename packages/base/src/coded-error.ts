@@ -7,7 +7,9 @@
  * of a package may be installed side by side.
  */
 
-/** Facts that go with a code: a path, an offset, what was expected and found. Never a key, a value or a secret. */
+/**
+ * Structured details of an error, such as a path or an offset. They never contain a key, a value or a secret.
+ */
 export type ErrorDetails = Readonly<Record<string, string | number | boolean | undefined>>;
 
 export interface CodedErrorOptions {

@@ -58,7 +58,7 @@ test('a number or text instead of options gives a warning, and the index of `map
   await Reflect.apply(app.update.bind(app), undefined, ['k', 'v', 60_000]);
   await app.listKeys('zz' as never);
   await Promise.all(['k'].map(app.get.bind(app)));
-  expect(warn.mock.calls.map(([message]) => String(message).split(' instead of')[0])).toEqual([
+  expect(warn.mock.calls.map(([message]) => String(message).split(' passed instead of')[0])).toEqual([
     'set ignores a number',
     'update ignores a number',
     'listKeys ignores a string',

@@ -8,12 +8,12 @@ import type { ApplyOutcome, Atomicity, BatchCommand, Command, SingleCommand } fr
 import type { Durability } from './durability.ts';
 
 export interface SubmitOptions {
-  /** The submitter's own default when left out. */
+  /** Default: the submitter's configured durability. */
   readonly durability?: Durability | undefined;
 }
 
 export interface SubmitBatchOptions extends SubmitOptions {
-  /** `perItem` when left out. */
+  /** Default: `'perItem'`. */
   readonly atomic?: Atomicity | undefined;
 }
 

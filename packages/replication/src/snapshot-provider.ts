@@ -22,8 +22,8 @@ export interface SnapshotProvider {
   /** The highest version of any applied write; 0 before the first. */
   latestVersion(): number;
   /**
-   * A snapshot of the state at the time of the call, all of it durable. If a write in it is lost before it is
-   * durable, this rejects as that write's promise does.
+   * Takes a point-in-time snapshot, and resolves once all writes in it are durable. If one of them is lost
+   * first, it rejects with that write's error.
    */
   takeSnapshot(): Promise<SnapshotStream>;
   /**

@@ -20,25 +20,32 @@ const TIMEOUT_MS = 30_000;
 /** Options that cannot hold for an engine that changes hands. */
 const REFUSED = new Set(['readOnly', 'follower', 'errorIfExists', 'clock', 'inlineSync']);
 
-/** The engine's options apply while this process is the owner, so give all processes the same. `durability` always applies to its own writes. */
+/**
+ * Engine options apply only while this process owns the store, so use the same ones in every process.
+ * `durability` always applies to this process's writes.
+ */
 export interface SharedOptions extends Omit<
   StoreConfig,
   'readOnly' | 'follower' | 'errorIfExists' | 'clock' | 'inlineSync' | 'dataDir'
 > {
   readonly dataDir: string;
-  /** How long to wait for a process that has the directory locked and does not share it yet; 30 seconds unless given. */
+  /**
+   * How long to wait for a process that has locked the directory but is not sharing it yet, in milliseconds.
+   * Default: 30,000.
+   */
   readonly timeoutMs?: number | undefined;
   /**
-   * How long a call waits for an owner that is stopped or blocked; without a limit unless given. Then a read rejects with
-   * `CLIENT_UNREACHABLE`, and a write with `CLIENT_COMMIT_UNKNOWN`.
+   * How long a call waits for a stopped or blocked owner, in milliseconds. On timeout, a read rejects with
+   * `CLIENT_UNREACHABLE` and a write with `CLIENT_COMMIT_UNKNOWN`. Default: no timeout.
    */
   readonly callTimeoutMs?: number | undefined;
 }
 
 /**
- * The store in `dataDir`, for each process of this user that calls it. The first one opens the engine, and the others reach it by a
- * local socket or a named pipe. When it ends, another takes over. Rejects as `SingleNodeEngine.open` does; with `STORAGE_LOCKED` only after
- * `timeoutMs`.
+ * Opens the store in `dataDir` for use by several processes of the same user. The first process becomes the
+ * owner and opens the engine; the others connect through a local socket or named pipe. When the owner exits,
+ * another takes over. Rejects with the errors of `SingleNodeEngine.open`, but with `STORAGE_LOCKED` only
+ * after `timeoutMs`.
  */
 export async function openShared(options: SharedOptions): Promise<SharedStore> {
   // The engine refuses the names that it does not know.

@@ -18,7 +18,7 @@ import { warnOfDurability } from '../base/warn-of-durability.ts';
 import { givenKey, prefixOf, storedKey } from './stored-key.ts';
 
 export interface HtkvKeyvOptions extends DurabilityOption {
-  /** The adapter sees only the keys that begin with `<namespace>:`, whatever namespace Keyv has. */
+  /** Restricts the adapter to keys that start with `<namespace>:`, regardless of Keyv's own namespace. */
   readonly namespace?: string | undefined;
 }
 
@@ -69,7 +69,10 @@ export class HtkvKeyv {
     return undefined;
   }
 
-  /** There is one event: `error`, when `get` fails. Keyv 5 would only treat it as a missing key. */
+  /**
+   * Listens for `error`, the only event. It is emitted when `get` fails, which Keyv 5 would otherwise treat
+   * as a missing key.
+   */
   on(event: string, listener: (error: unknown) => void): this {
     // Keyv 5 calls this just before it sets its namespace.
     if (Object.hasOwn(this, 'namespace')) this.#otherPrefixes.add(prefixOf(this.namespace));

@@ -44,8 +44,8 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
   #store!: KvStore;
 
   /**
-   * `source` is a store, which stays open when the database is closed, or the directory of one, which is opened and closed with
-   * the database.
+   * `source` is an open store or a directory path. A store stays open when the database is closed. A
+   * directory is opened and closed with the database.
    */
   constructor(source: KvStore | string, options: LevelOptions<Key, Value> = {}) {
     const isPath = typeof source === 'string';

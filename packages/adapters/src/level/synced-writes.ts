@@ -11,13 +11,13 @@ import {
 } from 'abstract-level';
 
 export interface SyncOption {
-  /** The write is on disk when its promise resolves, whatever `durability` the database has. */
+  /** Sync the write to disk before resolving, regardless of the database's `durability`. */
   readonly sync?: boolean | undefined;
 }
 
 type Database<Key, Value> = AbstractLevel<Uint8Array | string, Key, Value>;
 
-/** `AbstractLevel` with that option. */
+/** `AbstractLevel` with the `sync` write option. */
 export interface SyncedLevel<Key, Value> extends Database<Key, Value> {
   put(key: Key, value: Value): Promise<void>;
   put<K = Key, V = Value>(key: K, value: V, options: AbstractPutOptions<K, V> & SyncOption): Promise<void>;

@@ -6,7 +6,7 @@ import { argumentTypeError } from '../base/argument-type-error.ts';
 interface CommonOptions extends DurabilityOption {
   /** The driver sees only the keys that begin with `<base>:`. */
   readonly base?: string | undefined;
-  /** Seconds until an item expires, unless it is set with another `ttl`. */
+  /** The default time to live in seconds. An item's own `ttl` overrides it. */
   readonly ttl?: number | undefined;
 }
 
@@ -15,7 +15,7 @@ export interface DriverOptions extends CommonOptions {
   readonly store: KvStore;
 }
 
-/** Plain data, as the configuration of Nitro and Nuxt needs. */
+/** Serializable options, as Nitro and Nuxt configurations require. */
 export interface DirectoryDriverOptions extends CommonOptions {
   /** An engine is opened in this directory at the first use, and closed when the storage is disposed. */
   readonly dataDir: string;

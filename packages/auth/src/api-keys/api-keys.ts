@@ -35,7 +35,7 @@ import { isExpired } from './api-key-check.ts';
 import { isOfCurrentEpoch, keyEpoch } from './key-epoch.ts';
 import { ownedKeyIds, ownerOf, revocation } from './owned-keys.ts';
 
-/** A key as callers get it, and its token, which is only returned here. */
+/** An API key's record and its token. The token cannot be retrieved later. */
 export type IssuedApiKey = [record: ApiKeyRecord, token: string];
 
 export class ApiKeys {

@@ -22,9 +22,9 @@ export interface AuthEvent {
   readonly type: AuthEventType;
   /** Milliseconds since the epoch. */
   readonly at: number;
-  /** None for a login under a name that no user has, and for a key that was refused or revoked by its id. */
+  /** Absent for a login with an unknown username, and for a key that was rejected, or revoked by id. */
   readonly userId?: string | undefined;
-  /** None if all keys of a user were revoked in a damaged store. */
+  /** Absent if all of a user's keys were revoked in a damaged store. */
   readonly keyId?: string | undefined;
   /** The `source` option of the call. */
   readonly source?: string | undefined;

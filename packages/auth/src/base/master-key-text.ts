@@ -9,9 +9,9 @@ const FORMS = [
 ] as const;
 
 /**
- * The master key in a text, or in the bytes of a file; `undefined` if there is none. Text is hexadecimal or base64, and may be
- * broken into lines, as `xxd` and `base64` print it. A file has such text, in UTF-8 or UTF-16, or the 32 bytes themselves.
- * The result is owned by the caller.
+ * Parses a master key from a string or from file contents, and returns `undefined` if it is invalid. A string
+ * is hex or base64, and may contain line breaks, as in the output of `xxd` and `base64`. A file contains such
+ * a string in UTF-8 or UTF-16, or the raw 32 bytes. The caller owns the result.
  */
 export function parseMasterKey(source: Uint8Array | string): Uint8Array | undefined {
   if (typeof source !== 'string' && source.length === KEY_BYTES) return new Uint8Array(source);

@@ -45,8 +45,8 @@ export function allUsers(
 }
 
 /**
- * All users of a store, in the order of their ids, with the fields that need no master key. `onDamaged` gets an
- * error for each user whose record is damaged, with the id in its message; the others are returned. O(users).
+ * Lists all users, sorted by id, with the fields that can be read without a master key. A damaged record is
+ * skipped and reported to `onDamaged`, with the user id in the error message. O(users).
  */
 export function readUsers(
   store: Pick<AuthStore, 'getPrefix'>,

@@ -10,29 +10,32 @@ export const SCOPES_MAX = 64;
 export const SCOPE_BYTES_MAX = 256;
 
 export interface ApiKeyOptions {
-  /** The scopes of the key; none unless given. */
+  /** The key's scopes. Default: none. */
   readonly scopes?: readonly string[] | undefined;
-  /** Milliseconds since the epoch from which on the key is invalid; never unless given. */
+  /** When the key expires, in milliseconds since the epoch. Default: never. */
   readonly expiresAt?: number | undefined;
 }
 
-/** Changes to an API key. A member that is left out keeps its value. */
+/** Changes to an API key. Omitted properties keep their values. */
 export interface ApiKeyChanges {
   readonly label?: string | undefined;
   readonly scopes?: readonly string[] | undefined;
-  /** Milliseconds since the epoch from which on the key is invalid, or `'never'`. */
+  /** When the key expires, in milliseconds since the epoch, or `'never'`. */
   readonly expiresAt?: number | 'never' | undefined;
-  /** The metadata, stored encrypted. Text means its UTF-8 bytes; empty removes it. */
+  /** Metadata to store encrypted. A string is encoded as UTF-8. An empty value removes the metadata. */
   readonly metadata?: string | Uint8Array | undefined;
 }
 
 export interface RotateOptions {
-  /** How long the old token stays valid; the service's setting unless given, 0 for not at all. */
+  /**
+   * How long the old token stays valid, in milliseconds; 0 invalidates it immediately. Default: the service's
+   * `rotationOverlapMs`.
+   */
   readonly overlapMs?: number | undefined;
 }
 
 export interface AuthenticateOptions {
-  /** Scopes that the key must all have. */
+  /** Required scopes. The key must have all of them. */
   readonly scopes?: readonly string[] | undefined;
 }
 

@@ -10,66 +10,67 @@ import { checkWhole } from '../base/option-checks.ts';
 import type { IsKnownBadPassword, PasswordPolicy } from '../rules/password-policy.ts';
 import type { PasswordForm } from '../rules/password.ts';
 
-/** How failed logins delay further ones under the same name. */
+/** Throttling of failed logins, per username. */
 export interface ThrottleOptions {
-  /** Failures without a delay; 5 unless given. Also the number of logins under one name that run at the same time. */
+  /**
+   * The number of failures allowed before delays begin. It also limits concurrent logins per username.
+   * Default: 5.
+   */
   readonly freeAttempts?: number | undefined;
-  /** The delay after the last free failure in milliseconds, doubled by each further one; 1,000 unless given. */
+  /** The initial delay in milliseconds, which doubles with each further failure. Default: 1,000. */
   readonly delayMs?: number | undefined;
-  /** The maximum delay in milliseconds; 300,000 unless given. */
+  /** The maximum delay in milliseconds. Default: 300,000. */
   readonly delayMsMax?: number | undefined;
   /**
-   * Time in milliseconds after the last failure when failures are forgotten; 86,400,000 (a day) unless given. At
-   * least `delayMsMax`.
+   * Milliseconds after the last failure until the failure count is reset. Must be at least `delayMsMax`.
+   * Default: 86,400,000 (one day).
    */
   readonly forgetAfterMs?: number | undefined;
   /**
-   * After so many failures in a row, logins under the name are refused until the failures are forgotten or
-   * `resetPassword` is called. Unlimited unless given: with it, an attacker can lock a user out, except from a `source` that
-   * the user has logged in from. SP 800-63B asks for 100.
+   * Locks a username after this many consecutive failures, until `forgetAfterMs` has passed or
+   * `resetPassword` is called. SP 800-63B specifies 100. A limit lets an attacker lock a user out, except
+   * from a `source` that the user has logged in from before. Default: unlimited.
    */
   readonly failuresMax?: number | undefined;
 }
 
 export interface AuthOptions {
   /**
-   * Returns milliseconds since the epoch; the system's clock unless given. The engine's clock should show the same
-   * time.
+   * Returns milliseconds since the epoch. It should agree with the engine's clock. Default: the system clock.
    */
   readonly now?: (() => number) | undefined;
-  /** Returns cryptographically secure random bytes; the system's random source unless given. */
+  /** Returns cryptographically secure random bytes. Default: the system's random source. */
   readonly randomBytes?: RandomBytes | undefined;
   /**
-   * What new passwords must be; `'any'` unless given. `'nist'` is recommended: it follows SP 800-63B-4, which
-   * requires 15 characters and refuses easily guessed passwords. Existing passwords stay valid.
+   * The policy for new passwords; existing ones stay valid. `'nist'` is recommended: following SP 800-63B-4,
+   * it requires 15 characters and rejects easily guessed passwords. Default: `'any'`.
    */
   readonly passwordPolicy?: PasswordPolicy | undefined;
   /**
-   * How text is normalised before it is hashed; unless given `'nfkc'` with the policy `'nist'`, else `'exact'`, not at all.
-   * Bytes are never changed.
+   * How string passwords are normalised before hashing. Byte arrays are never changed. Default: `'nfkc'` with
+   * the `'nist'` policy, otherwise `'exact'` (no normalisation).
    */
   readonly passwordForm?: PasswordForm | undefined;
   /**
-   * Whether a new password must be refused, for example because it is on a list of stolen ones. None is refused
-   * unless given.
+   * Returns whether to reject a new password, for example because it appears in a list of breached passwords.
+   * Default: no check.
    */
   readonly isKnownBadPassword?: IsKnownBadPassword | undefined;
   /**
-   * Called for logins, throttling, and changes to users, passwords and API keys, for an audit log. A refused
-   * key is an event, an accepted one is not. The listener's errors go to `onNoteFailure`.
+   * An audit listener, called for logins, throttling, and changes to users, passwords and API keys. Rejected
+   * API keys are reported, but accepted ones are not. Errors from the listener are passed to `onNoteFailure`.
    */
   readonly onEvent?: ((event: AuthEvent) => void | Promise<void>) | undefined;
   readonly throttle?: ThrottleOptions | undefined;
-  /** `lastLogin` is written at most once in this time for each user; 1,000 unless given. */
+  /** The minimum interval between updates of a user's `lastLogin`, in milliseconds. Default: 1,000. */
   readonly lastLoginIntervalMs?: number | undefined;
-  /** `lastUsed` is written at most once in this time for each API key; 60,000 unless given. */
+  /** The minimum interval between updates of an API key's `lastUsed`, in milliseconds. Default: 60,000. */
   readonly lastUsedIntervalMs?: number | undefined;
-  /** How long the old token of a rotated key stays valid; 3,600,000 unless given. */
+  /** How long the old token of a rotated key stays valid, in milliseconds. Default: 3,600,000 (one hour). */
   readonly rotationOverlapMs?: number | undefined;
   /**
-   * Called with the errors that no call reports: of writing `lastLogin` and `lastUsed`, resetting the failure count after
-   * a success, rehashing, and `onEvent`, and of damaged records that a list leaves out. These errors are ignored unless
-   * given.
+   * Receives errors that do not fail a call: from updating `lastLogin` and `lastUsed`, resetting the failure
+   * count, rehashing, `onEvent`, and damaged records omitted from a list. By default, they are ignored.
    */
   readonly onNoteFailure?: ((error: unknown) => void) | undefined;
 }

@@ -5,17 +5,17 @@
 import { isKeyId, isUserId } from '../base/identifier.ts';
 import { decodeRecord, encodeRecord } from './record-codec.ts';
 
-/** An API key as callers get it. Times are milliseconds since the epoch. */
+/** An API key. Times are in milliseconds since the epoch. */
 export interface ApiKeyRecord {
   /** `key-` and 16 hexadecimal digits; tokens of the key begin with it. */
   readonly keyId: string;
   /** The user to whom the key belongs. */
   readonly ownerId: string;
   readonly label: string | undefined;
-  /** Scopes of the key. A key without scopes has none, not all. */
+  /** The key's scopes. An empty list grants nothing. */
   readonly scopes: readonly string[];
   readonly createdAt: number;
-  /** From this time on the key is invalid. */
+  /** When the key expires. */
   readonly expiresAt: number | undefined;
   /** The last successful use, accurate to `lastUsedIntervalMs`; undefined before the first. */
   readonly lastUsed: number | undefined;

@@ -6,7 +6,7 @@ import { isUserId } from '../base/identifier.ts';
 import type { PasswordForm } from '../rules/password.ts';
 import { decodeRecord, encodeRecord } from './record-codec.ts';
 
-/** A user as callers get it. Times are milliseconds since the epoch. */
+/** A user. Times are in milliseconds since the epoch. */
 export interface UserRecord {
   /** `usr-` and 16 hexadecimal digits. */
   readonly userId: string;
@@ -15,7 +15,7 @@ export interface UserRecord {
   readonly createdAt: number;
   /** The last successful login, accurate to `lastLoginIntervalMs`; undefined before the first. */
   readonly lastLogin: number | undefined;
-  /** Failed logins since the last successful one that are not forgotten yet. */
+  /** The number of failed logins since the last successful one. It is reset after `forgetAfterMs`. */
   readonly failedAttempts: number;
   /** The encrypted metadata; undefined if there is none. */
   readonly metadata: Uint8Array | undefined;

@@ -20,16 +20,19 @@ import { AUTH_KEYS } from '@htkv/store/internal';
 
 import { AUTH_RANGES } from './record-ranges.ts';
 
-/** What a request does. Each role includes the ones before it. */
+/** An access level. `write` includes `read`, and `admin` includes both. */
 export type Role = 'read' | 'write' | 'admin';
 
-/** A request. Without a key or range it is about a whole namespace, or about the store as a whole. */
+/**
+ * The access that a request needs. Without a key or range, it applies to a whole namespace or the whole
+ * store.
+ */
 export interface Access {
   readonly role: Role;
-  /** None for the keys outside of namespaces. */
+  /** Omit for keys outside any namespace. */
   readonly namespace?: string | undefined;
   readonly key?: BytesLike | undefined;
-  /** The keys that fulfil all that is given; `{}` is all keys. */
+  /** The keys that satisfy all bounds and the prefix. `{}` means all keys. */
   readonly range?: Pick<RangeOptions, 'prefix' | 'gt' | 'gte' | 'lt' | 'lte'> | undefined;
 }
 
@@ -37,7 +40,7 @@ export interface Access {
 export interface Grant {
   readonly role: Role;
   readonly namespace?: string | undefined;
-  /** The beginning of the keys; `''` is all keys of the namespace, or all outside of namespaces. */
+  /** The key prefix. `''` means all keys in the namespace or, without one, all keys outside namespaces. */
   readonly prefix?: string | undefined;
 }
 
@@ -50,7 +53,7 @@ interface Span {
   readonly end: string | undefined;
 }
 
-/** What all keys of {@link AUTH_RANGES} begin with. */
+/** The common prefix of all keys in {@link AUTH_RANGES}. */
 export const AUTH_PREFIX: 'auth/' = AUTH_KEYS.prefix;
 
 const AUTH_SPANS: readonly Span[] = AUTH_RANGES.map(({ gte, lt }) => ({ start: gte, end: lt }));
@@ -65,7 +68,7 @@ export function isAllowed(scopes: readonly string[], access: Access): boolean {
   return scopes.some((scope) => covers(scope, access, span));
 }
 
-/** The scope that grants this and nothing else. */
+/** Returns the scope string for exactly this grant. */
 export function scopeOf({ role, namespace, prefix }: Grant): string {
   const namespacePart = namespace === undefined ? '' : `@${encodeURIComponent(namespace)}`;
   return prefix === undefined ? `${role}${namespacePart}` : `${role}${namespacePart}:${prefix}`;

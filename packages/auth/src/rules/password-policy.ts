@@ -11,7 +11,7 @@ import type { Password } from './password.ts';
 /** `'any'`: 1 to 1,024 bytes. */
 export type PasswordPolicy = 'any' | 'nist';
 
-/** What a caller knows about bad passwords. */
+/** Returns whether a password is known to be weak or breached. */
 export type IsKnownBadPassword = (password: Password, username: string) => boolean | Promise<boolean>;
 
 const LENGTH_MIN = 15;

@@ -10,22 +10,22 @@ import { kindOf, outOfRange, wrongType } from '../base/failure.ts';
 /** Maximum length of a password, in bytes as they are hashed. */
 export const PASSWORD_BYTES_MAX = 1024;
 
-/** `'nfkc'`: text is normalised to NFKC first. `'exact'`: it is taken as it is. */
+/** `'nfkc'` normalises strings to NFKC before hashing. `'exact'` leaves them unchanged. */
 export type PasswordForm = 'exact' | 'nfkc';
 
 export type Password = string | Uint8Array;
 
 export interface LoginOptions {
   /**
-   * Where the login comes from, such as an address or a random cookie of a device; at most 1,024 characters. One that has
-   * logged in under the name within 90 days has a failure count of its own, so guesses from elsewhere cannot delay it.
-   * Stored as a keyed hash.
+   * Identifies where the login comes from, such as an IP address or a random device cookie; at most 1,024
+   * characters. A source that has logged in as this user within 90 days has a separate failure count, so
+   * failures from elsewhere do not delay it. Stored as a keyed hash.
    */
   readonly source?: string | undefined;
 }
 
 export interface NewPasswordOptions {
-  /** Revokes all API keys of the user in the same batch. They stay valid unless given. */
+  /** Also revoke all of the user's API keys, in the same batch. Default: `false`. */
   readonly revokeApiKeys?: boolean | undefined;
 }
 

@@ -1,7 +1,7 @@
 /** The keys in which users and API keys are stored; `key-space.ts` has their layout. Other keys below `auth/` are a program's own. */
 import { AUTH_KEY_RANGES } from '@htkv/store/internal';
 
-/** The keys from `gte` on and before `lt`. */
+/** The keys from `gte` (inclusive) to `lt` (exclusive). */
 export interface AuthRange {
   readonly gte: string;
   readonly lt: string;

@@ -15,14 +15,14 @@ import type { AuthOptions } from '../options/auth-options.ts';
 import { AuthService } from './auth-service.ts';
 
 export interface Argon2AuthOptions extends AuthOptions {
-  /** For new hashes, and for how many logins may run and wait. */
+  /** Cost parameters for new hashes, and limits on concurrent and queued logins. */
   readonly argon2?: Argon2Options | undefined;
 }
 
 /**
- * Creates a service over `engine`, which can be used for other data as well. `masterKey` has 32 bytes, or is
- * a set of keys of which one encrypts new data; it is copied. Hashes of scrypt, bcrypt and PBKDF2 are
- * verified too, and replaced at the next login. Throws `CRYPTO_KEY_INVALID` for a key of another length.
+ * Creates an auth service on `engine`, which can also hold other data. `masterKey` is a 32-byte key or a key
+ * set for rotation, and is copied. Existing scrypt, bcrypt and PBKDF2 hashes are accepted, and upgraded at
+ * the next login. Throws `CRYPTO_KEY_INVALID` if a key has the wrong length.
  */
 export function createArgon2AesGcmAuth(
   engine: AuthStore | ReplicatedAuthStore,

@@ -52,9 +52,9 @@ export class AuthService {
   readonly #apiKeyCheck: ApiKeyCheck;
 
   /**
-   * Creates a service over `engine`, which still belongs to the caller: this never closes it. Several services may
-   * use one engine or store at the same time, if their encryptors have the same master keys. Throws a `TypeError` or
-   * `RangeError`.
+   * Creates an auth service on `engine`, which the caller remains responsible for closing. Several services
+   * can share an engine or store if their encryptors have the same master keys. Throws a `TypeError` or
+   * `RangeError` for invalid arguments.
    */
   constructor(
     engine: AuthStore | ReplicatedAuthStore,
@@ -93,8 +93,8 @@ export class AuthService {
   }
 
   /**
-   * {@link createUser} with metadata, which is stored encrypted. Text means its UTF-8 bytes; empty means
-   * none.
+   * Like {@link createUser}, with metadata that is stored encrypted. A string is encoded as UTF-8. An empty
+   * value stores none.
    */
   createUserWithMetadata(
     username: string,
@@ -124,16 +124,14 @@ export class AuthService {
     return this.#accounts.byId(userId);
   }
 
-  /**
-   * All users, in the order of their ids. One whose record is damaged is left out, and `onNoteFailure` gets an error that
-   * names it. O(users).
-   */
+  /** Lists all users, sorted by id. Damaged records are skipped and reported to `onNoteFailure`. O(users). */
   listUsers(): Promise<UserRecord[]> {
     return this.#accounts.list();
   }
 
   /**
-   * Replaces the metadata of a user; false if there is no such user. Text means its UTF-8 bytes; empty removes it.
+   * Replaces a user's metadata. A string is encoded as UTF-8, and an empty value removes the metadata.
+   * Resolves with `false` if the user does not exist.
    */
   async setUserMetadata(userId: string, metadata: string | Uint8Array): Promise<boolean> {
     checkId(userId, 'userId');
@@ -141,8 +139,8 @@ export class AuthService {
   }
 
   /**
-   * Deletes a user with all API keys, as one batch; false if there is no such user. Works for one whose record is
-   * damaged, too. The id is never used again.
+   * Atomically deletes a user and their API keys, even if the user's record is damaged. Resolves with `false`
+   * if the user does not exist. The id is never reused.
    */
   async deleteUser(userId: string): Promise<boolean> {
     checkId(userId, 'userId');
@@ -150,9 +148,9 @@ export class AuthService {
   }
 
   /**
-   * Whether `password` is that of the user with that name. False for an unknown name, and for text that cannot be a
-   * name or password. Rejects with `AUTH_THROTTLED` after too many failures under the name, whether or not a user has
-   * it.
+   * Checks a user's password. Resolves with `false` if it is wrong, if the user is unknown, or if either
+   * string is malformed. Rejects with `AUTH_THROTTLED` after too many failures for the username, whether or
+   * not the user exists.
    */
   async verifyPassword(
     username: string,
@@ -163,10 +161,10 @@ export class AuthService {
   }
 
   /**
-   * Replaces the password if `oldPassword` is right, which counts and is throttled like a login; false
-   * otherwise. API keys stay valid unless `revokeApiKeys` is given. Rejects with `AUTH_THROTTLED` after too
-   * many failures, and with `AUTH_PASSWORD_REFUSED`, a `TypeError` or a `RangeError` for an unacceptable new
-   * password.
+   * Changes the password if `oldPassword` is correct, and otherwise resolves with `false`. The attempt counts
+   * as a login for throttling. API keys stay valid unless `revokeApiKeys` is set. Rejects with
+   * `AUTH_THROTTLED` after too many failures, and with `AUTH_PASSWORD_REFUSED`, a `TypeError` or a
+   * `RangeError` for an unacceptable new password.
    */
   async changePassword(
     username: string,
@@ -195,8 +193,8 @@ export class AuthService {
   }
 
   /**
-   * Creates an API key for a user. The token is only in this result: the store has a keyed hash of it.
-   * Rejects with `AUTH_USER_NOT_FOUND`. An `expiresAt` that has passed creates an expired key, with the
+   * Creates an API key for a user. The token cannot be retrieved later, because only a keyed hash is stored.
+   * Rejects with `AUTH_USER_NOT_FOUND`. An `expiresAt` in the past creates an expired key and emits the
    * warning `AUTH_API_KEY_EXPIRED`.
    */
   createApiKey(userId: string, label?: string, options?: ApiKeyOptions): Promise<IssuedApiKey> {
@@ -204,8 +202,8 @@ export class AuthService {
   }
 
   /**
-   * {@link createApiKey} with metadata, which is stored encrypted. Text means its UTF-8 bytes; empty means
-   * none.
+   * Like {@link createApiKey}, with metadata that is stored encrypted. A string is encoded as UTF-8. An empty
+   * value stores none.
    */
   async createApiKeyWithMetadata(
     userId: string,
@@ -218,8 +216,8 @@ export class AuthService {
   }
 
   /**
-   * The key that `token` belongs to; `undefined` for anything else, of whatever type: malformed text, an unknown key,
-   * a wrong secret, a key that has expired or was revoked, or one without the required scopes.
+   * Resolves with the API key for `token`. Resolves with `undefined` if the token is malformed, not a string
+   * or has the wrong secret, or if the key is unknown, expired, revoked or lacks a required scope.
    */
   authenticateApiKey(
     token: string,
@@ -229,9 +227,8 @@ export class AuthService {
   }
 
   /**
-   * All API keys of a user, in the order of their ids; none for an unknown user. Expired keys are listed for
-   * another 30 days. A key whose record is damaged is left out, and `onNoteFailure` gets an error that names
-   * it.
+   * Lists a user's API keys, sorted by id; empty for an unknown user. Expired keys remain listed for 30 days.
+   * Damaged records are skipped and reported to `onNoteFailure`.
    */
   async listApiKeys(userId: string): Promise<ApiKeyRecord[]> {
     checkId(userId, 'userId');
@@ -239,8 +236,9 @@ export class AuthService {
   }
 
   /**
-   * Changes label, scopes, expiry time or metadata of a key; what is not given stays. Applies at once, to every token of
-   * the key. Resolves with the new record. Rejects with `AUTH_API_KEY_NOT_FOUND`.
+   * Updates a key's label, scopes, expiry time or metadata, and resolves with the new record. Omitted
+   * properties are unchanged. The update applies immediately to all of the key's tokens. Rejects with
+   * `AUTH_API_KEY_NOT_FOUND`.
    */
   async updateApiKey(keyId: string, changes: ApiKeyChanges): Promise<ApiKeyRecord> {
     checkId(keyId, 'keyId');
@@ -248,21 +246,21 @@ export class AuthService {
   }
 
   /**
-   * Issues a new token for a key. The previous one stays valid for the overlap, any older one is invalid at once.
-   * An expired key stays expired. Rejects with `AUTH_API_KEY_NOT_FOUND`.
+   * Issues a new token for a key. The previous token stays valid for `overlapMs`, and older ones are
+   * invalidated immediately. An expired key stays expired. Rejects with `AUTH_API_KEY_NOT_FOUND`.
    */
   async rotateApiKey(keyId: string, options: RotateOptions = NO_OPTIONS): Promise<IssuedApiKey> {
     checkId(keyId, 'keyId');
     return this.#apiKeys.rotate(keyId, options);
   }
 
-  /** Revokes a key at once; false if there is no such key. */
+  /** Revokes a key immediately. Resolves with `false` if it does not exist. */
   async revokeApiKey(keyId: string): Promise<boolean> {
     checkId(keyId, 'keyId');
     return revokeDespiteFaults(this.#context, { keyId }, this.#apiKeys.revoke(keyId));
   }
 
-  /** Revokes all API keys of a user at once, as one batch; resolves with how many there were. */
+  /** Atomically revokes all of a user's API keys, and resolves with the number revoked. */
   async revokeApiKeys(userId: string): Promise<number> {
     checkId(userId, 'userId');
     return revokeDespiteFaults(this.#context, { userId }, this.#apiKeys.revokeAll(userId));
@@ -291,17 +289,16 @@ export class AuthService {
   }
 
   /**
-   * Rewraps all encrypted data with the current master key, without decrypting the data itself. Damaged
-   * records, and those under a master key that is not known, are named in the report and do not stop the
-   * others. O(records).
+   * Rewraps all encrypted data with the current master key, without decrypting the data itself. Records that
+   * are damaged or use an unknown master key are skipped and listed in the report. O(records).
    */
   rewrapMetadata(options: RewrapOptions = NO_OPTIONS): Promise<RewrapReport> {
     return rewrapAll(this.#context, options);
   }
 
   /**
-   * Rejects with `AUTH_MASTER_KEY_WRONG` if the store was written with another master key: call it at the start, so that
-   * a wrong key is not found by the first login. Changes nothing.
+   * Rejects with `AUTH_MASTER_KEY_WRONG` if the store was written with a different master key. Call it at
+   * startup to detect a wrong key before the first login. It does not modify the store.
    */
   async check(): Promise<void> {
     try {

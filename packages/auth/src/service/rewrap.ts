@@ -27,9 +27,9 @@ import { replaceLostSecret } from './lost-secret.ts';
 
 export interface RewrapOptions {
   /**
-   * For when a master key is lost for good: deletes the metadata that none of the master keys decrypts, and if the
-   * secret of the store is lost too, all API keys, because their tokens cannot be checked any more. Passwords stay valid.
-   * Nothing is deleted unless given.
+   * Recovers from a permanently lost master key by deleting the metadata that no available key can decrypt.
+   * If the store's secret is also lost, all API keys are deleted, because their tokens can no longer be
+   * verified. Passwords stay valid. Default: `false`.
    */
   readonly discardLost?: boolean | undefined;
 }
@@ -37,11 +37,11 @@ export interface RewrapOptions {
 export interface RewrapReport {
   /** Records examined. */
   readonly examined: number;
-  /** Records whose envelope was wrapped by another master key than the current one. */
+  /** The number of records rewrapped with the current master key. */
   readonly rewrapped: number;
-  /** Records that stay as they were, because they are damaged or none of the master keys decrypts them. */
+  /** Records left unchanged because they are damaged or no available master key decrypts them. */
   readonly failures: readonly RewrapFailure[];
-  /** Records that lost their metadata, and API keys that were deleted, by `discardLost`. */
+  /** The number of metadata values and API keys that `discardLost` deleted. */
   readonly discarded: number;
 }
 

@@ -7,18 +7,21 @@ import { waitInLine } from './line.ts';
 import { tryClaim, type Claim, type Lock } from './lock.ts';
 
 export interface LockOptions {
-  /** Milliseconds after which the lock of a holder that has died is free; from 100. 10 seconds unless given. */
+  /** Milliseconds until the lock expires if its holder dies. Minimum: 100. Default: 10,000. */
   readonly ttl?: number | undefined;
-  /** Ends the waiting, which rejects with its reason. It does not release a lock that is held. */
+  /** Aborts the wait, which then rejects with the signal's reason. It does not release an acquired lock. */
   readonly signal?: AbortSignal | undefined;
-  /** False rejects with `COORDINATION_LOCK_TAKEN` instead of waiting, and takes a free lock without regard to waiters. */
+  /**
+   * If `false`, rejects with `COORDINATION_LOCK_TAKEN` instead of waiting, and takes a free lock ahead of any
+   * waiters. Default: `true`.
+   */
   readonly wait?: boolean | undefined;
-  /** Text for others to read with {@link lockHolder}, such as the address of a leader. */
+  /** A string that others can read with {@link lockHolder}, such as a leader's address. */
   readonly value?: string | undefined;
 }
 
 export interface LockHolder {
-  /** What the holder has given as `value`; of a lock that another tool has written, its whole value. */
+  /** The `value` that the holder passed. For a lock written by another tool, the entire stored value. */
   readonly value: string;
   readonly expiresAt: number | undefined;
 }
@@ -29,8 +32,8 @@ const TTL_MS_MIN = 100;
 const ID = /^[\da-f-]{36}\n/;
 
 /**
- * Resolves when the caller holds the lock of this name, which renews itself until it is released. Waiters get it in the order
- * of their arrival. Rejects with a `TypeError` or `RangeError`, with the reason of `signal`, and as the store's calls do.
+ * Acquires the named lock, which is renewed automatically until it is released. Waiters are served in order
+ * of arrival. Rejects with a `TypeError`, a `RangeError`, the reason of `signal`, or the store's errors.
  */
 export async function acquireLock(store: KvStore, name: string, options: LockOptions = {}): Promise<Lock> {
   const key = keyOf(store, name);
@@ -48,7 +51,7 @@ export async function acquireLock(store: KvStore, name: string, options: LockOpt
   return lock;
 }
 
-/** Who holds a lock now; undefined if it is free. */
+/** Resolves with the current holder of a lock, or `undefined` if it is free. */
 export async function lockHolder(store: KvStore, name: string): Promise<LockHolder | undefined> {
   const key = keyOf(store, name);
   const entry = await store.getEntry(key);

@@ -17,15 +17,26 @@ import { Lease } from '../base/lease.ts';
 import { startTimer } from '../base/timers.ts';
 
 export interface Lock extends AsyncDisposable {
-  /** Higher than that of every earlier holder. Send it along to what the lock protects, which refuses lower ones. */
+  /**
+   * A fencing token, higher than that of any previous holder. Pass it to the protected resource, which should
+   * reject lower tokens.
+   */
   readonly token: number;
   /** Aborts with `COORDINATION_LOCK_LOST` when the lock is released, taken away, or was not renewed in time. */
   readonly signal: AbortSignal;
-  /** A commit of the store that is applied only while this lock is held. Else it rejects with `COORDINATION_LOCK_LOST`. */
+  /**
+   * Commits to the store only if this lock is still held. Otherwise rejects with `COORDINATION_LOCK_LOST`.
+   */
   commit(commands: readonly SingleInput[], options?: CommitOptions): Promise<Commit>;
-  /** Makes a transaction of the same store commit only while this lock is held. Else that rejects with `COORDINATION_LOCK_LOST`. */
+  /**
+   * Makes a transaction on the same store conditional on this lock. If the lock is lost, the transaction
+   * rejects with `COORDINATION_LOCK_LOST`.
+   */
   check(transaction: AnyTransaction): void;
-  /** Idempotent, and never rejects: if the store cannot be reached, it resolves when the lock has expired. */
+  /**
+   * Releases the lock. Idempotent, and never rejects: if the store is unreachable, it resolves once the lock
+   * has expired.
+   */
   release(): Promise<void>;
 }
 

@@ -9,11 +9,14 @@ import { DATA, type JobState } from './job-key.ts';
 import { dataDeleted, leaseLost, type Ending, type StoredJobs } from './stored-jobs.ts';
 
 export interface JobContext {
-  /** The same in every attempt: the key for making the handler's effects idempotent. */
+  /** The job id. It is the same in every attempt, so it can serve as an idempotency key. */
   readonly id: string;
-  /** 1 for the first attempt. */
+  /** The attempt number, starting at 1. */
   readonly attempt: number;
-  /** Aborts when the time is up, the lease is lost, or the worker hands the job back. From then on the attempt has failed, whatever the handler returns. */
+  /**
+   * Aborts when the attempt times out, the lease is lost, or the worker returns the job to the queue. The
+   * attempt then fails, regardless of what the handler returns.
+   */
   readonly signal: AbortSignal;
 }
 

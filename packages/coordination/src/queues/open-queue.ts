@@ -66,8 +66,9 @@ const forgotten = new FinalizationRegistry<() => void>((forget) => forget());
 const jobsOfTransactions = new WeakMap<object, Map<KvStore, TransactionJobs>>();
 
 /**
- * The queue of this name in `store`. It reads and writes nothing yet, and needs no closing. Throws a `TypeError` or `RangeError`, and
- * `ENGINE_UNSUPPORTED` for a store without ranges or watches.
+ * Opens the named queue in `store`. This performs no I/O, and the queue does not need to be closed. Throws a
+ * `TypeError` or `RangeError` for invalid arguments, and `ENGINE_UNSUPPORTED` if the store lacks ranges or
+ * watches.
  */
 export function openQueue<Data = unknown>(
   store: KvStore,

@@ -12,7 +12,7 @@ export interface QueueCounts {
   readonly waiting: number;
   /** Jobs whose delay or back-off has not passed. */
   readonly delayed: number;
-  /** Jobs with a lease, including one that has run out and that no worker has noticed yet. */
+  /** Leased jobs, including those whose expired lease no worker has noticed yet. */
   readonly running: number;
   /** Jobs that have used up their attempts. */
   readonly dead: number;

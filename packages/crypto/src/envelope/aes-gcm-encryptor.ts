@@ -8,8 +8,8 @@ import { EnvelopeCipher } from './envelope-cipher.ts';
 
 export class AesGcmEncryptor extends EnvelopeCipher {
   /**
-   * `masterKeys` is one key of 32 bytes, or a set of keys of which one encrypts; they are copied. Throws
-   * `CRYPTO_KEY_INVALID` for a key of another length, and a `TypeError` for anything that is not a key.
+   * `masterKeys` is a 32-byte key or a key set for rotation, and is copied. Throws `CRYPTO_KEY_INVALID` if a
+   * key has the wrong length, and a `TypeError` if it has the wrong type.
    */
   constructor(masterKeys: Uint8Array | MasterKeys) {
     super(aesGcm, masterKeys);

@@ -39,7 +39,10 @@ export interface EnvelopeEncryptor {
    */
   keyId(envelope: Uint8Array): string;
 
-  /** Whether another master key than the current one wrapped the envelope. Throws `CRYPTO_ENVELOPE_MALFORMED`. */
+  /**
+   * Whether the envelope was wrapped by a master key other than the current one. Throws
+   * `CRYPTO_ENVELOPE_MALFORMED`.
+   */
   needsRewrap(envelope: Uint8Array): boolean;
 
   /**

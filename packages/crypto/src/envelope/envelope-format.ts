@@ -28,7 +28,7 @@ const wrappedKeyOffset = saltOffset + SALT_BYTES;
 const commitmentOffset = wrappedKeyOffset + KEY_BYTES + TAG_BYTES;
 const ciphertextOffset = commitmentOffset + COMMITMENT_BYTES;
 
-/** Bytes by which an envelope is longer than its plaintext: 138. */
+/** The size that an envelope adds to its plaintext: 138 bytes. */
 export const ENVELOPE_OVERHEAD_BYTES: number = ciphertextOffset + TAG_BYTES;
 
 /** The parts of an envelope. Decoding returns them as views. */

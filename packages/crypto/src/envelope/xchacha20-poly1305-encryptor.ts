@@ -6,8 +6,8 @@ import { xchacha20Poly1305 } from './xchacha20-poly1305.ts';
 
 export class XChaCha20Poly1305Encryptor extends EnvelopeCipher {
   /**
-   * `masterKeys` is one key of 32 bytes, or a set of keys of which one encrypts; they are copied. Throws
-   * `CRYPTO_KEY_INVALID` for a key of another length, and a `TypeError` for anything that is not a key.
+   * `masterKeys` is a 32-byte key or a key set for rotation, and is copied. Throws `CRYPTO_KEY_INVALID` if a
+   * key has the wrong length, and a `TypeError` if it has the wrong type.
    */
   constructor(masterKeys: Uint8Array | MasterKeys) {
     super(xchacha20Poly1305, masterKeys);

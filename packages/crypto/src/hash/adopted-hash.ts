@@ -44,9 +44,9 @@ const notations: readonly (readonly [RegExp, (...groups: readonly string[]) => s
 ];
 
 /**
- * The hash in the form that the hashers here accept; unchanged if it is not in another system's notation.
- * Throws `CRYPTO_HASH_MALFORMED` for one that cannot be converted, and a `TypeError` for anything but a
- * string.
+ * Converts a hash from another system's notation to the format that these hashers accept. Other hashes are
+ * returned unchanged. Throws `CRYPTO_HASH_MALFORMED` if conversion fails, and a `TypeError` if `text` is not
+ * a string.
  */
 export function adoptedHash(text: string): string {
   checkHashText(text);

@@ -29,7 +29,7 @@ export interface Argon2Hash extends Argon2Costs {
   readonly tag: Uint8Array;
 }
 
-/** The costs of new hashes unless given: 19 MiB, 2 passes, 1 lane. */
+/** The default costs of new hashes: 19 MiB, 2 passes, 1 lane. */
 export const ARGON2_DEFAULT: Argon2Costs = { memoryKiB: 19_456, passes: 2, lanes: 1 };
 
 /** The minimum memory of new hashes for 1, 2, 3, 4 and more passes: sets that OWASP recommends as equally strong. */

@@ -26,19 +26,19 @@ export interface Argon2Options extends WaitingLineOptions {
    * the minimum is 47,104, 12,288, 9,216, 7,168.
    */
   readonly memoryKiB?: number;
-  /** Passes over the memory. Default 2. At most 64, and at most 4 GiB in total with the memory. */
+  /**
+   * The number of passes over the memory. At most 64, and passes times memory must not exceed 4 GiB.
+   * Default: 2.
+   */
   readonly passes?: number;
   /** Lanes. They change the result, but do not make it faster here. Default 1, at most 255. */
   readonly lanes?: number;
   /**
-   * The most memory that a hash may take, new or stored, in KiB. Default 1,048,576 (1 GiB), at most twice that, which
-   * the first recommendation of RFC 9106 needs.
+   * The memory limit for new and stored hashes, in KiB. It can be raised to 2 GiB, which the first
+   * recommendation of RFC 9106 requires. Default: 1,048,576 (1 GiB).
    */
   readonly memoryKiBMax?: number;
-  /**
-   * A key of 32 bytes that is stored apart from the hashes, or a set of keys of which one is used for new
-   * hashes. Default: none.
-   */
+  /** A 32-byte secret that is stored separately from the hashes, or a key set for rotation. Default: none. */
   readonly pepper?: Uint8Array | Peppers;
 }
 

@@ -65,7 +65,7 @@ export class BcryptSecretHasher implements RecognizingSecretHasher {
     }
   }
 
-  /** Whether `hash` begins like one of bcrypt. */
+  /** Whether `hash` has a bcrypt prefix. */
   recognizes(hash: string): boolean {
     return /^\$2[aby]\$/.test(hash);
   }

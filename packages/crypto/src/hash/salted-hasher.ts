@@ -78,7 +78,7 @@ export class SaltedHasher implements RecognizingSecretHasher {
     }
   }
 
-  /** Whether `hash` begins like one of this algorithm. */
+  /** Whether `hash` has this algorithm's prefix. */
   recognizes(hash: string): boolean {
     return hash.startsWith(this.#algorithm.prefix);
   }

@@ -20,16 +20,14 @@ import { waitingLineOptions, type WaitingLineOptions } from './waiting-line.ts';
 export interface ScryptOptions extends WaitingLineOptions {
   /** Base-2 logarithm of N. From 13 to 20, default 17; a hash fills 128 * blockSize * N bytes. */
   readonly costLog2?: number;
-  /** r. Default and minimum: 8. At most 32. */
+  /** The scrypt parameter r, from 8 to 32. Default: 8. */
   readonly blockSize?: number;
   /**
-   * p. Default and minimum: 1, or for a `costLog2` of 16, 15, 14, 13 the 2, 3, 5, 10 that keep the strength.
+   * The scrypt parameter p. The default and minimum is 1. For a `costLog2` of 16, 15, 14 or 13, it is 2, 3, 5
+   * or 10 respectively, which gives equivalent strength.
    */
   readonly parallelization?: number;
-  /**
-   * A key of 32 bytes that is stored apart from the hashes, or a set of keys of which one is used for new
-   * hashes. Default: none.
-   */
+  /** A 32-byte secret that is stored separately from the hashes, or a key set for rotation. Default: none. */
   readonly pepper?: Uint8Array | Peppers;
 }
 

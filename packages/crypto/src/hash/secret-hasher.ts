@@ -31,8 +31,8 @@ export interface SecretHasher {
   verify(secret: string | Uint8Array, hash: string): Promise<boolean>;
 
   /**
-   * Whether {@link SecretHasher.hash} would make a better hash: a guess would cost more, `hash` has a shorter
-   * salt or tag or another pepper, or it is not a hash of this kind at all. Never throws on a string.
+   * Whether `hash` should be replaced by a new {@link SecretHasher.hash}, because it has a lower cost, a
+   * shorter salt or tag, a different pepper or a different algorithm. Never throws for a string.
    */
   needsRehash(hash: string): boolean;
 }

@@ -1,6 +1,6 @@
 /** The keys that a caller passes for one purpose. */
 
-/** Several keys of 32 bytes each. Rotation: a new key becomes `writing`, the one before moves to `reading`. */
+/** A set of 32-byte keys. To rotate, set the new key as `writing` and move the previous one to `reading`. */
 export interface KeySet {
   /** The key for new data. */
   readonly writing: Uint8Array;

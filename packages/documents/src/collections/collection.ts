@@ -31,7 +31,7 @@ import {
 import { OpenCollection } from './open-collection.ts';
 
 interface KeyOption<Key> {
-  /** Only in a collection without a `key` function: the key to use instead of a new id. */
+  /** The key to use instead of a generated id. Not allowed if the collection has a `key` function. */
   readonly key?: Key | undefined;
 }
 
@@ -51,9 +51,12 @@ export interface CollectionIndex<Document, Key, Term> extends PagedIndex<
   terms(range?: TermsRange<Term>): QueryResults<Term>;
 }
 
-/** The calls of a collection that a transaction has too. A write that rejects has written nothing. */
+/** The methods common to a collection and its transactions. If a write rejects, nothing was written. */
 interface DocumentCalls<Document, Key, IndexTerms, Input, WriteOptions> {
-  /** The indexes. Their results are sorted by term and then by key, and have each document once unless `distinct` is false. */
+  /**
+   * The collection's indexes. Results are sorted by term and then by key. Each document appears once, unless
+   * `distinct` is false.
+   */
   readonly by: { readonly [Name in keyof IndexTerms]: CollectionIndex<Document, Key, IndexTerms[Name]> };
   get(key: Key): Promise<Document | undefined>;
   has(key: Key): Promise<boolean>;
@@ -63,12 +66,15 @@ interface DocumentCalls<Document, Key, IndexTerms, Input, WriteOptions> {
   count(range?: QueryRange<Key>): Promise<number>;
   /** Inserts or replaces a document, and resolves with its key. Rejects with `DOCUMENTS_INVALID` and `DOCUMENTS_NOT_UNIQUE`. */
   put(document: Input, options?: WriteOptions & KeyOption<Key>): Promise<Key>;
-  /** The same, but rejects with `DOCUMENTS_EXISTS` instead of replacing. */
+  /** Like {@link put}, but rejects with `DOCUMENTS_EXISTS` if the key already exists. */
   add(document: Input, options?: WriteOptions & KeyOption<Key>): Promise<Key>;
   /**
-   * Replaces a document by what `change` makes of it, atomically, and resolves with that. `change` may be called more than once,
-   * and must keep the key. It returns the schema's input: `DOCUMENTS_INVALID` if the schema would transform a stored value again, or remove it.
-   * The expiry time is kept unless another is given. An absent key is `ENGINE_KEY_ABSENT`.
+   * Atomically replaces a document with the result of `change`, and resolves with the new document. `change`
+   * may be called more than once, must not change the key, and must return valid input for the schema. The
+   * expiry time is preserved unless `options` sets one.
+   *
+   * Rejects with `ENGINE_KEY_ABSENT` if the document does not exist, and with `DOCUMENTS_INVALID` if the
+   * schema would remove a stored value or transform it a second time.
    */
   update(key: Key, change: (document: Document) => Input, options?: WriteOptions): Promise<Document>;
 }
@@ -76,46 +82,59 @@ interface DocumentCalls<Document, Key, IndexTerms, Input, WriteOptions> {
 /** A collection in a transaction. Await each write before reading what it has written. */
 export interface CollectionTransaction<Document, Key = string, IndexTerms = object, Input = Document>
   extends DocumentCalls<Document, Key, IndexTerms, Input, Expiry>, AnyTransaction {
-  /** False if there was no such document. */
+  /** Deletes a document. Resolves with `false` if it did not exist. */
   delete(key: Key): Promise<boolean>;
-  /** Deletes the documents of a range, and resolves with their number. */
+  /** Deletes the documents in a range, and resolves with the number deleted. */
   clear(range?: CollectionRange<Key>): Promise<number>;
 }
 
-/** `IndexTerms` has the type of the terms of each index, such as `{ email: string }`. `Input` is what the schema accepts. */
+/**
+ * A named set of documents. `IndexTerms` maps each index to its term type, such as `{ email: string }`.
+ * `Input` is the type that the schema accepts.
+ */
 export interface Collection<Document, Key = string, IndexTerms = object, Input = Document>
   extends DocumentCalls<Document, Key, IndexTerms, Input, ExpiryOptions>, IndexCare<Key> {
   getMany(keys: Iterable<Key>): Promise<(Document | undefined)[]>;
-  /** In the order of the keys. The same call with the page's `cursor` continues. */
+  /**
+   * Returns a page of documents in key order. For the next page, repeat the call with the returned `cursor`.
+   */
   page(range?: QueryRange<Key> & CursorOptions): Promise<DocumentPage<Key, Document>>;
   /** Puts all documents or none, and resolves with their keys. */
   putMany(documents: Iterable<Input>, options?: ExpiryOptions): Promise<Key[]>;
-  /** False if there was no such document. */
+  /** Deletes a document. Resolves with `false` if it did not exist. */
   delete(key: Key, options?: DurabilityOption): Promise<boolean>;
-  /** Deletes the documents of a range, in commits of up to 1,024, and resolves with their number. Refuses a bound that is undefined, or of another type than the keys. */
+  /**
+   * Deletes the documents in a range, in commits of up to 1,024, and resolves with the number deleted.
+   * Rejects if a bound is `undefined` or has a different type than the keys.
+   */
   clear(range?: CollectionRange<Key>, options?: DurabilityOption): Promise<number>;
   /** A watch that also reports documents that expire. */
   watch(
     options: WatchFilter<Key> & { readonly expiry: true },
   ): ChangeStream<EncodedExpiryChange<Key, Document>, Position>;
   watch(options?: WatchFilter<Key>): ChangeStream<EncodedChange<Key, Document>, Position>;
-  /** `body` may run several times. Other collections of the store join it with {@link in}. */
+  /**
+   * Runs `body` as a transaction, which may be retried. Other collections in the same store can join it with
+   * {@link in}.
+   */
   transaction<Result>(
     body: (transaction: CollectionTransaction<Document, Key, IndexTerms, Input>) => Result | Promise<Result>,
     options?: TransactionOptions,
   ): Promise<Result>;
-  /** This collection in a transaction of the same store, or of another of its collections. */
+  /** Joins a transaction that was started on the same store or on another of its collections. */
   in(transaction: AnyTransaction): CollectionTransaction<Document, Key, IndexTerms, Input>;
   /**
-   * Rewrites every document with the current version, compression and master key, and resolves with their number. With `applySchema`,
-   * documents of the current version pass through the schema too. If some are invalid, it rewrites the others and then rejects.
+   * Rewrites every document with the current version, compression and master key, and resolves with the
+   * number rewritten. With `applySchema`, the schema is also applied to documents that already have the
+   * current version. If some documents are invalid, it rewrites the rest and then rejects.
    */
   reencode(options?: { readonly applySchema?: boolean | undefined }): Promise<number>;
 }
 
 /**
- * Opens the collection with this name, which is empty if it is new. Waits for the build of new unique indexes; the others are
- * built in the background. Rejects with a `TypeError` or `RangeError`, and as writes do.
+ * Opens the named collection, creating it if necessary. Waits for new unique indexes to be built; other
+ * indexes are built in the background. Rejects with a `TypeError`, a `RangeError` or the store's write
+ * errors.
  *
  * ```ts
  * const users = await collection(store, 'users', { schema: User, key: (user) => user.id, indexes: { joined: (user) => user.joined } });

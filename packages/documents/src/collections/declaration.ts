@@ -19,7 +19,10 @@ import { validatorOf, type Schema, type Validate } from './schema.ts';
 type Of<Document> = (document: Document) => Term | null | undefined;
 type Each<Document> = (document: Document) => Iterable<Term | null | undefined> | null | undefined;
 
-/** A function for the term of a document, alone or with options. It must depend on nothing but the document. */
+/**
+ * A function that returns a document's index term, optionally with index options. It must depend only on the
+ * document.
+ */
 type IndexOption<Document> =
   | Of<Document>
   | (Pick<IndexDefinition<Document>, 'unique' | 'version' | 'standby'> &
@@ -34,7 +37,10 @@ type StoredTerm<Given> = Given extends readonly unknown[]
   ? { readonly [At in keyof Given]: Exclude<Given[At], undefined> }
   : NonNullable<Given>;
 
-/** The type of each index's terms. With an explicit type argument for the documents, TypeScript infers no indexes: then any will do. */
+/**
+ * The term type of each index. If the document type is passed explicitly, TypeScript cannot infer the
+ * indexes, and any index is accepted.
+ */
 export type TermsOf<Indexes> = [keyof Indexes] extends [never]
   ? Record<string, NonNullable<KeyPart> | readonly [KeyPart, ...KeyPart[]]>
   : { [Name in keyof Indexes]: TermOf<Indexes[Name]> };
@@ -48,19 +54,28 @@ type TermOf<Index> = Index extends
     : never;
 
 export interface CollectionOptions<Document, Key extends CollectionKey, Indexes, Input> {
-  /** Checks each document before it is written; what it returns is stored. */
+  /** Validates each document before it is written. The schema's output is stored. */
   readonly schema?: Schema<Input, Document> | undefined;
-  /** Without it, each new document gets a sortable id. */
+  /** Derives the key from a document. By default, each new document gets a sortable id. */
   readonly key?: ((document: Document) => Key) | undefined;
   readonly indexes?: (Indexes & CollectionIndexes<Document>) | undefined;
-  /** Milliseconds until a document expires, unless its `put` or `add` says otherwise. */
+  /** The default time to live in milliseconds. `put` and `add` can override it. */
   readonly ttl?: number | undefined;
-  /** 0 unless given, and needs `migrate`. Raise it when the documents change their shape; the indexes are then built again. */
+  /**
+   * The version of the document format. Raise it when the format changes, which also rebuilds the indexes.
+   * Requires `migrate`. Default: 0.
+   */
   readonly version?: number | undefined;
-  /** Makes a current document of one that was stored with a lower `version`, at each read. It must depend on nothing else. Annotate `document` with its old type. */
+  /**
+   * Upgrades a document that was stored with a lower `version`. It runs on every read of such a document, and
+   * must depend only on its arguments. Annotate `document` with its old type.
+   */
   migrate?(this: void, document: unknown, version: number): NoInfer<Input>;
   readonly compression?: boolean | undefined;
-  /** With `required`, reads refuse a document that is not encrypted. Set it from the start, or after `reencode()`. */
+  /**
+   * Encrypts documents. With `required`, reading an unencrypted document fails, so set that only on a new
+   * collection or after `reencode()`.
+   */
   readonly encryption?:
     | (Pick<EncryptionOptions, 'masterKey'> & { readonly required?: boolean | undefined })
     | undefined;

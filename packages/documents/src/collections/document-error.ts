@@ -7,7 +7,10 @@ export type DocumentError = Error & {
   /** The index that the error concerns, if any. */
   readonly index?: string;
   readonly issues?: readonly Issue[];
-  /** `member` is the path of the first invalid property, and `position` the document's place in a `putMany`. */
+  /**
+   * `member` is the path of the first invalid property. `position` is the document's index in a `putMany`
+   * call.
+   */
   readonly details: { readonly member?: string; readonly position?: number };
 } & (
     | { readonly code: 'DOCUMENTS_INVALID'; readonly issues: readonly Issue[] }

@@ -19,7 +19,7 @@ export type Term = NonNullable<KeyPart> | readonly [KeyPart | undefined, ...(Key
 type FirstParts<Whole> = Whole extends readonly [...infer First, unknown]
   ? Whole | (First extends [] ? never : FirstParts<Readonly<First>>)
   : Whole;
-/** The same, where any text can stand for a text of a literal type. */
+/** Widens string literal types to `string`, so that partial strings are accepted. */
 type Start<Whole> = Whole extends readonly unknown[]
   ? { [At in keyof Whole]: Start<Whole[At]> }
   : Whole extends string
@@ -27,14 +27,16 @@ type Start<Whole> = Whole extends readonly unknown[]
     : Whole;
 
 export interface PartBounds<Whole> {
-  /** The first parts of a compound key or term stand for all that begin with them. */
+  /**
+   * A bound that gives only the leading parts of a compound key or term applies to all that start with them.
+   */
   readonly gt?: FirstParts<Whole> | undefined;
   readonly gte?: FirstParts<Whole> | undefined;
   readonly lt?: FirstParts<Whole> | undefined;
   readonly lte?: FirstParts<Whole> | undefined;
-  /** The first parts of a compound key or term, or the beginning of a text. */
+  /** Matches the leading parts of a compound key or term, or the start of a string. */
   readonly prefix?: (Whole extends string ? string : FirstParts<Whole>) | undefined;
-  /** The same, but the last part may be just the beginning of a text. */
+  /** Like `prefix`, but the last part can be a partial string. */
   readonly startsWith?: Start<FirstParts<Whole>> | undefined;
 }
 
@@ -42,7 +44,7 @@ export interface CollectionRange<Whole>
   extends PartBounds<Whole>, Pick<RangeOptions, 'reverse' | 'limit' | 'signal'> {}
 
 export interface QueryRange<Whole> extends CollectionRange<Whole> {
-  /** How many results to skip. A page with a `cursor` continues there instead. */
+  /** The number of results to skip. Ignored when a page has a `cursor`. */
   readonly offset?: number | undefined;
 }
 

@@ -14,7 +14,7 @@ type Validation<Output> =
   | { readonly value: Output; readonly issues?: undefined }
   | { readonly issues: readonly Issue[] };
 
-/** A schema of zod, valibot, arktype or another library with this interface. */
+/** A Standard Schema, as implemented by zod, valibot, arktype and other libraries. */
 export interface Schema<Input, Output> {
   readonly '~standard': {
     readonly version: 1;

@@ -16,7 +16,9 @@ const DEFLATED = 0xfd;
 /** Shorter values seldom shrink, and each attempt takes microseconds. */
 const BYTES_MIN = 128;
 
-/** `encoding`, or the one of that name, with compressed values. A value that does not shrink takes one byte more. */
+/**
+ * Adds compression to an encoding, given as an object or by name. An incompressible value grows by one byte.
+ */
 export function compressed<const Inner extends EncodingOption>(
   encoding: Inner,
 ): Encoding<InputOf<Inner>, OutputOf<Inner>> {

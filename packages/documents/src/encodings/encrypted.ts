@@ -9,15 +9,18 @@ import { wrapped } from './compressed.ts';
 import { rewrite } from './rewrite.ts';
 
 export interface EncryptionOptions {
-  /** 32 bytes. For a rotation, the new key as `writing` and the earlier ones as `reading`. */
+  /** A 32-byte key. To rotate keys, pass the new one as `writing` and the previous ones as `reading`. */
   readonly masterKey: Uint8Array | MasterKeys;
-  /** Values decrypt only with the same text, so one that is copied from another store is refused. Empty unless given. */
+  /**
+   * Associated data. A value can be decrypted only with the same context, which guards against values copied
+   * from another store. Default: `''`.
+   */
   readonly context?: string | undefined;
 }
 
 /**
- * `encoding`, or the one of that name, with values encrypted by AES-256-GCM. Throws `CRYPTO_KEY_INVALID` or a `TypeError`; reading
- * throws `CRYPTO_KEY_UNKNOWN`, `CRYPTO_DECRYPT_FAILED` or `CRYPTO_ENVELOPE_MALFORMED`.
+ * Adds AES-256-GCM encryption to an encoding, given as an object or by name. Throws `CRYPTO_KEY_INVALID` or a
+ * `TypeError`. Reads can throw `CRYPTO_KEY_UNKNOWN`, `CRYPTO_DECRYPT_FAILED` or `CRYPTO_ENVELOPE_MALFORMED`.
  */
 export function encrypted<const Inner extends EncodingOption>(
   encoding: Inner,
@@ -38,8 +41,9 @@ export function encrypted<const Inner extends EncodingOption>(
 }
 
 /**
- * Reads every value of an encoded store and writes it again, with its expiry time, beside other writers. Afterwards no entry
- * needs an earlier master key. Resolves with the number of entries that it has written; rejects at one that cannot be decoded.
+ * Rewrites every value of an encoded store, so that previous master keys are no longer needed. Expiry times
+ * are preserved, and concurrent writes are safe. Resolves with the number of entries rewritten, or rejects at
+ * the first one that cannot be decoded.
  */
 export async function reencode(documents: { readonly store: KvStore }): Promise<number> {
   checkEncoded(documents);

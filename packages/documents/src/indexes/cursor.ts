@@ -5,9 +5,9 @@ import type { CheckedRange } from '@htkv/store';
 import { checkInteger, checkRangeNames, isInside, rangeAfter, shown } from '@htkv/store/internal';
 
 export interface CursorOptions {
-  /** The most items of the page, 100 unless given. */
+  /** The maximum number of items in the page. Default: 100. */
   readonly limit?: number | undefined;
-  /** That of the page before. Without one, as also with `null` or `''`, it is the first page. */
+  /** The `cursor` of the previous page. For the first page, omit it or pass `null` or `''`. */
   readonly cursor?: string | null | undefined;
 }
 
@@ -15,7 +15,10 @@ export interface DocumentPage<Key, Document> {
   readonly items: Document[];
   /** The key of each item. */
   readonly keys: Key[];
-  /** Continues after this page; the last page has none. It is safe in a URL, and not secret: it has the last item's terms and key. */
+  /**
+   * The cursor for the next page; absent on the last page. It is URL-safe but not encrypted, and contains the
+   * last item's terms and key.
+   */
   readonly cursor?: string;
 }
 

@@ -5,16 +5,16 @@ import { checkFunction, encodeTuple, isPromise, kindOf } from '@htkv/store/inter
 
 import { isPlainObject } from '../encodings/structured.ts';
 
-/** The terms by which a document is found, in the order of their importance. */
+/** The values under which a document is indexed, most significant first. */
 export type Terms = readonly KeyPart[];
 
-/** The functions must depend on nothing but the document. */
+/** Defines an index. Its function must depend only on the document. */
 export type IndexDefinition<Document> = {
-  /** Whether no two documents may have the same terms. */
+  /** Prevents two documents from having the same terms. */
   readonly unique?: boolean | undefined;
-  /** Raise it when the function or `unique` changes: the index is then built again. 0 unless given. */
+  /** Raise this to rebuild the index after changing its function or `unique`. Default: 0. */
   readonly version?: number | undefined;
-  /** The program keeps the index if the store has it, and does not add it: for a rolling deployment. */
+  /** Maintain the index if it exists, but do not create it. Used in rolling deployments. */
   readonly standby?: boolean | undefined;
 } & (
   | {

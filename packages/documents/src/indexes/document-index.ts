@@ -39,10 +39,10 @@ import {
 } from './index-scan.ts';
 import { textPrefixOf } from './text-prefixes.ts';
 
-/** Bounds of terms. Documents with the same terms are in the order of their keys. */
+/** A range of index terms. Documents with equal terms are sorted by key. */
 export type IndexRange = EncodedRange<Terms>;
 
-/** The documents in the order of their terms. A document with several terms in a range comes once for each. */
+/** Reads documents in term order. A document appears once for each of its terms in the range. */
 export interface DocumentIndex<Key, Document> {
   /** The first document with exactly these terms; in a unique index, the only one. */
   get(terms: Terms): Promise<Document | undefined>;
@@ -53,7 +53,7 @@ export interface DocumentIndex<Key, Document> {
 }
 
 export interface Distinct {
-  /** Whether a document with several terms in the range comes only once, at the first. */
+  /** Return each document only once, at its first term in the range. */
   readonly distinct?: boolean | undefined;
 }
 
@@ -66,7 +66,10 @@ export interface QueryResults<Item> extends StoreRange<Item> {
 export interface PagedIndex<Key, Document, Term = Terms, Range = IndexRange> {
   /** The first document with exactly these terms; in a unique index, the only one. */
   get(terms: Term): Promise<Document | undefined>;
-  /** The same call with the page's `cursor` continues, also among equal terms. */
+  /**
+   * Returns a page of results. For the next page, repeat the call with the returned `cursor`, which also
+   * works within a run of equal terms.
+   */
   page(range?: Range & Distinct & CursorOptions): Promise<DocumentPage<Key, Document>>;
   entries(range?: Range & Distinct): QueryResults<[key: Key, document: Document]>;
   keys(range?: Range & Distinct): QueryResults<Key>;

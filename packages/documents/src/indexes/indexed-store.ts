@@ -44,7 +44,10 @@ import {
 type Indexes<Name extends string, Key, Document> = Readonly<Record<Name, DocumentIndex<Key, Document>>>;
 type PagedIndexes<Name extends string, Key, Document> = Readonly<Record<Name, PagedIndex<Key, Document>>>;
 
-/** Its writes read the document before, so await them. One that fails has written nothing. */
+/**
+ * A transaction on indexed documents. Await each write, because it reads the previous document first. A
+ * failed write changes nothing.
+ */
 export interface IndexedTransaction<Key, KeyRead, Value, ValueRead, Name extends string> extends Omit<
   EncodedTransaction<Key, Value, ValueRead, KeyRead>,
   'put' | 'delete'
@@ -54,7 +57,7 @@ export interface IndexedTransaction<Key, KeyRead, Value, ValueRead, Name extends
   delete(key: Key): Awaitable<void>;
 }
 
-/** A part of {@link IndexedDocuments}, which has more calls and needs fewer type arguments. */
+/** A subset of {@link IndexedDocuments}, which has more methods and needs fewer type arguments. */
 export interface IndexedStore<
   Store extends KvStore,
   Key,
@@ -73,17 +76,28 @@ export interface IndexedStore<
   dropIndex(name: string): Promise<boolean>;
 }
 
-/** The calls that look after indexes. */
+/** Index maintenance methods. */
 export interface IndexCare<Key> {
-  /** Resolves when all indexes are complete. Rejects with what has stopped a build, such as `DOCUMENTS_NOT_UNIQUE`. */
+  /**
+   * Resolves when all indexes are built. Rejects with the error that stopped a build, such as
+   * `DOCUMENTS_NOT_UNIQUE`.
+   */
   ready(): Promise<void>;
-  /** Deletes an index, also one that this program does not define; false if there is none. */
+  /**
+   * Drops an index, even one that this program does not define. Resolves with `false` if it does not exist.
+   */
   dropIndex(name: string): Promise<boolean>;
-  /** Compares the indexes with the documents, beside other writers; an empty array if they agree. O(documents + entries). */
+  /**
+   * Compares the indexes with the documents, and resolves with the inconsistencies. Concurrent writes are
+   * safe. O(documents + entries).
+   */
   verify(): Promise<IndexFault<Key>[]>;
-  /** Writes the missing entries and deletes the stale ones. `faults` are those that only a change of a document corrects. */
+  /**
+   * Adds missing index entries and deletes stale ones. The remaining `faults` can be fixed only by changing
+   * the documents.
+   */
   repair(): Promise<{ readonly repaired: number; readonly faults: IndexFault<Key>[] }>;
-  /** The key of the document that an error of these documents names, if it names one. */
+  /** Returns the key of the document that caused `error`, if known. */
   keyOf(error: unknown): Key | undefined;
 }
 
@@ -95,7 +109,10 @@ interface DocumentsTransaction<
   Name extends string,
 > extends IndexedTransaction<Key, KeyRead, Value, ValueRead, Name> {
   readonly by: PagedIndexes<Name, KeyRead, ValueRead>;
-  /** Keeps the expiry time unless another is given. An absent key is `ENGINE_KEY_ABSENT`. */
+  /**
+   * Updates a document, preserving its expiry time unless `options` sets one. Rejects with
+   * `ENGINE_KEY_ABSENT` if it does not exist.
+   */
   update(key: Key, change: (value: ValueRead) => Value, options?: Expiry): Promise<ValueRead>;
 }
 
@@ -117,13 +134,17 @@ export interface IndexedDocuments<
     ) => Result | Promise<Result>,
     options?: TransactionOptions,
   ): Promise<Result>;
-  /** The documents in a transaction of the same store. A query there cannot wait, and rejects with `DOCUMENTS_INDEX_INCOMPLETE`. */
+  /**
+   * Joins a transaction on the same store. Queries in it cannot wait for an index build, and reject with
+   * `DOCUMENTS_INDEX_INCOMPLETE` instead.
+   */
   in(transaction: AnyTransaction): DocumentsTransaction<Key, KeyRead, Value, ValueRead, Name>;
 }
 
 /**
- * `documents`, which are in a prefixed view, with indexes. Those that are new are built in the background. From then on, write
- * only through the result: other writes of the same keys do not keep the indexes. Rejects with a `TypeError`, and as writes do.
+ * Adds indexes to `documents`, which must be in a prefixed view. New indexes are built in the background.
+ * Write only through the returned store: writes that bypass it do not update the indexes. Rejects with a
+ * `TypeError` or the store's write errors.
  */
 export async function indexed<Store extends KvStore, Key, KeyRead, Value, ValueRead, Name extends string>(
   documents: EncodedStore<Store, Key, KeyRead, Value, ValueRead>,

@@ -18,11 +18,11 @@ export interface IndexFault<Key> {
    * its unique terms. `unreadable`: it cannot be decoded, or the function throws.
    */
   readonly kind: 'missing' | 'stale' | 'duplicate' | 'unreadable';
-  /** Empty for a fault of the document itself that no index has met. */
+  /** The index name. Empty if the fault is in the document itself and affects no particular index. */
   readonly index: string;
   /** The document's key; undefined if that is damaged too. */
   readonly key: Key | undefined;
-  /** Set for the last two kinds, which only a change of the document corrects. */
+  /** Set for `duplicate` and `unreadable`, which can be fixed only by changing the document. */
   readonly error?: Error;
 }
 

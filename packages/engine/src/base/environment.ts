@@ -9,31 +9,34 @@ export interface Environment {
   readonly fileSystem: FileSystem;
   /** Milliseconds since the epoch. */
   readonly systemTime: () => number;
-  /** Milliseconds since some moment, never set back; for measuring only. */
+  /** A monotonic clock in milliseconds, for measuring durations. */
   readonly monotonicTime: () => number;
   /** Cryptographically secure random bytes. */
   readonly randomBytes: (count: number) => Uint8Array;
-  /** Starts the background commit thread; undefined if there is none, whatever `workerThreads` says. */
+  /** Starts the background commit thread. If `undefined`, none is used, regardless of `workerThreads`. */
   readonly startCommitThread: StartCommitRunner | undefined;
   /** @internal Whether the commit threads of closed stores are piling up. */
   readonly hasThreadBacklog?: () => boolean;
-  /** Runs `task` after what is running and already queued. */
+  /** Runs `task` after the current task and those already queued. */
   readonly soon: (task: () => void) => void;
-  /** Runs `task` after `delayMs` and keeps the process alive until then; the result cancels. */
+  /** Runs `task` after `delayMs`, keeping the process alive. Returns a function that cancels it. */
   readonly later: (delayMs: number, task: () => void) => () => void;
-  /** Runs `task` after `delayMs` without keeping the process alive; the result cancels. */
+  /** Runs `task` after `delayMs`, without keeping the process alive. Returns a function that cancels it. */
   readonly whenever: (delayMs: number, task: () => void) => () => void;
   /**
-   * Runs `task` when the program ends, for whatever reason; the result cancels it. Without it only closing
-   * saves the last writes.
+   * Runs `task` when the process exits. Returns a function that cancels it. Without this hook, the last
+   * writes are saved only by closing the engine.
    */
   readonly atExit?: (task: () => void) => () => void;
-  /** Reports what an operator has to know, and no call returns. */
+  /** Emits a warning about a condition that no call reports. */
   readonly warn?: (message: string, code: string) => void;
   readonly storeLimits?: StoreLimits | undefined;
 }
 
-/** Lower limits in bytes for the hash index and the ordered index, which a simulation can reach with few keys. */
+/**
+ * Reduced size limits for the hash index and the ordered index, in bytes, so that a simulation can reach them
+ * with few keys.
+ */
 interface StoreLimits {
   readonly indexBytesMax?: number;
   readonly orderedBytesMax?: number;
@@ -41,7 +44,7 @@ interface StoreLimits {
   readonly indexMemoryBudget?: number;
 }
 
-/** The real machine. */
+/** Returns the default environment, which uses Node's file system, clocks and timers. */
 export function nodeEnvironment(): Environment {
   return {
     fileSystem: new NodeFileSystem(),

@@ -29,7 +29,7 @@ export class ReadMarks {
     this.#bytes = new Uint8Array(memory, HEADER_BYTES, 0);
   }
 
-  /** New marks for a store with about so many keys. */
+  /** Creates marks sized for approximately `keys` keys. */
   static forKeys(keys: number): ReadMarks {
     const bytes = bytesFor(keys);
     const maxByteLength = HEADER_BYTES + 2 ** BYTES_MAX_LOG2;
@@ -38,7 +38,7 @@ export class ReadMarks {
     return marks;
   }
 
-  /** The stamp that reads leave now: from 1 to 255 and around again, or 0 for none. */
+  /** The stamp that reads currently record. It cycles from 1 to 255; 0 disables recording. */
   get stamp(): number {
     return this.#header[Word.stamp]!;
   }
@@ -47,7 +47,10 @@ export class ReadMarks {
     this.#header[Word.stamp] = stamp;
   }
 
-  /** Reads of shorter values leave no stamp: they cannot move, and would only make others seem read. */
+  /**
+   * The minimum value size for which reads are recorded. Shorter values cannot be offloaded, and would only
+   * cause false positives.
+   */
   get valueBytesMin(): number {
     return this.#header[Word.valueBytesMin]!;
   }
@@ -94,7 +97,7 @@ export class ReadMarks {
     else for (let at = bytes.indexOf(stamp); at >= 0; at = bytes.indexOf(stamp, at + 1)) bytes[at] = 0;
   }
 
-  /** Grows for a store that has so many keys now, and keeps the stamps. Only one thread may call it. */
+  /** Grows the marks for `keys` keys, preserving the stamps. Only one thread may call it. */
   growFor(keys: number): void {
     for (let old = this.#current(); old.length < bytesFor(keys); old = this.#current()) {
       this.memory.grow(HEADER_BYTES + 2 * old.length);

@@ -21,16 +21,19 @@ export type {
 
 export interface EngineStats extends StoreStats {
   readonly latestVersion: number;
-  /** Set while the log does not fit `memoryBudget`: the budget with which reads would go to files least often. */
+  /** The `memoryBudget` that would minimize file reads. Set only while the log exceeds the current budget. */
   readonly memoryBudgetWanted?: number | undefined;
-  /** The background checks of this engine object; attached threads run no scrubber. */
+  /** Scrubber statistics for this engine object. Attached threads do not run a scrubber. */
   readonly scrub: ScrubStats;
-  /** The damage that any thread has found, and that still holds. An engine always sets it. */
+  /** Unrepaired damage found by any thread. Always set by an engine. */
   readonly damage?: DamageStats;
   readonly sweep: SweepStats;
-  /** Errors of compaction, checkpoints and other background tasks that no call has thrown. */
+  /** Errors from compaction, checkpoints and other background tasks. */
   readonly background: BackgroundStats;
-  /** By how much the engine's time is ahead of its clock, which was set back; see `resetClock()`. An engine always sets it. */
+  /**
+   * How far the engine's time is ahead of a clock that was set back; see `resetClock()`. Always set by an
+   * engine.
+   */
   readonly clockAheadMs?: number;
   /** Snapshots of this thread that were garbage collected without being disposed. */
   readonly forgottenSnapshots: number;

@@ -99,8 +99,9 @@ import type { Writes } from '../write/writes.ts';
 import type { Lifetime } from './lifetime.ts';
 
 /**
- * Makes further commands from the result of a commit, such as a record of it. They are applied before any other write, and
- * become durable with the commit unless a segment ends between the two, or the log in memory is full.
+ * Derives additional commands from the result of a commit, for example to record it. They are applied before
+ * any other write. They become durable together with the commit, unless a segment boundary falls between the
+ * two or the in-memory log is full.
  */
 export type FollowUp = (commit: Commit<number>) => readonly SingleInput[];
 
@@ -174,7 +175,7 @@ export class KeySpace extends Reader implements SyncStore {
     };
   }
 
-  /** The system keys of the package with this name, as a store of their own; see `KvStore.system`. */
+  /** Returns the system keys of the named package as a separate store; see `KvStore.system`. */
   system(name: string): SyncStore {
     this.#source.requireOpen();
     this.#system ??= new KeySpace(this.#engine, true) satisfies Clocked;
@@ -190,7 +191,7 @@ export class KeySpace extends Reader implements SyncStore {
     return size;
   }
 
-  /** How many reads of this thread went to a file since it opened the store. */
+  /** The number of reads that this thread has served from files since it opened the store. */
   get coldReads(): number {
     return this.#reads.keys.view.coldReads;
   }
@@ -200,13 +201,13 @@ export class KeySpace extends Reader implements SyncStore {
     return this.#engine.clock.now();
   }
 
-  /** The marks that reads of single values leave, in every thread, by the {@link hashOf} their keys. For a tier. */
+  /** The access marks of point reads in all threads, indexed by {@link hashOf}. Used by the cold tier. */
   readMarks(): ReadMarks {
     this.#engine.marks ??= ReadMarks.forKeys(this.#reads.keys.liveKeys(BEFORE_EVERY_EXPIRY));
     return (this.marks = this.#engine.marks);
   }
 
-  /** A number for `key` with 32 bits, the same as long as the store exists. */
+  /** Returns a 32-bit hash of `key` that is stable for the lifetime of the store. */
   hashOf(key: BytesLike): number {
     this.#source.requireOpen();
     return this.#reads.keys.view.hashOf(keyBytes(key));
@@ -254,8 +255,8 @@ export class KeySpace extends Reader implements SyncStore {
   }
 
   /**
-   * Calls `listener` when writes were lost that had been visible: a full device rolls back what was not durable yet. Returns a
-   * function that removes the listener. Lost writes that are awaited reject as well.
+   * Calls `listener` when writes that were visible but not yet durable are rolled back because the device is
+   * full. The pending promises of those writes also reject. Returns a function that removes the listener.
    */
   onWritesLost(listener: (lost: WritesLost) => void): () => void {
     this.#source.requireOpen();
@@ -304,8 +305,8 @@ export class KeySpace extends Reader implements SyncStore {
   }
 
   /**
-   * Applies sets and deletes as one atomic unit, and reports what `submitBatch` does not: whether anything was applied, which
-   * keys were present, the versions that were written, and the position in the commit order.
+   * Applies sets and deletes atomically. Unlike `submitBatch`, it also reports whether anything was applied,
+   * which keys existed, the versions written, and the position in the commit order.
    */
   async commit(
     commands: readonly SingleInput[],
@@ -385,7 +386,7 @@ export class KeySpace extends Reader implements SyncStore {
     return lifetime.track(runTransaction({ store: this.#writes, locks, attempt, submit }, body, options));
   }
 
-  /** No other thread writes while `body` runs, so only writes that it makes outside of its transaction can cause a conflict. */
+  /** Blocks other writers while `body` runs, so only its own writes outside the transaction can conflict. */
   transactionSync<Result>(
     body: (transaction: KvTransaction) => Result,
     options: TransactionOptions = NO_OPTIONS,
@@ -433,8 +434,8 @@ export class KeySpace extends Reader implements SyncStore {
   }
 
   /**
-   * Deletes the first entry of a range, or with `reverse` the last, and returns it; undefined if the range is empty. It is atomic:
-   * of the callers in all threads, one gets each entry.
+   * Atomically deletes and returns the first entry of a range (the last with `reverse`), or `undefined` if
+   * the range is empty. Each entry goes to only one caller, across all threads.
    */
   async consumeFirst(
     range?: RangeOptions,

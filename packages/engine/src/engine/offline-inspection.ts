@@ -96,7 +96,7 @@ export function salvageWrites(dataDir: string): Generator<SalvageStep, void, und
 }
 
 /**
- * The files of a store and what its manifest says. Throws `STORAGE_NOT_FOUND`, `STORAGE_FOREIGN_FILE`,
+ * Lists a store's files and the contents of its manifest. Throws `STORAGE_NOT_FOUND`, `STORAGE_FOREIGN_FILE`,
  * `STORAGE_FORMAT_UNSUPPORTED` or `STORAGE_IO`.
  */
 export function surveyFiles(dataDir: string): StoreSurvey {
@@ -113,7 +113,7 @@ export function readCheckpointFile(dataDir: string, checkpointId: number): Check
   return readCheckpoint(new NodeFileSystem(), dataDir, checkpointId);
 }
 
-/** The format version of each file. Throws `STORAGE_CORRUPT`, and as {@link checkFiles} does. */
+/** Returns the format version of each file. Throws `STORAGE_CORRUPT` or the errors of {@link checkFiles}. */
 export function formatOfFiles(dataDir: string): FormatSurvey {
   return surveyFormat(new NodeFileSystem(), dataDir);
 }

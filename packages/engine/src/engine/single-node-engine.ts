@@ -137,16 +137,18 @@ export class SingleNodeEngine
   }
 
   /**
-   * Opens the store in `config.dataDir`, and creates it by default if there is none. Rejects with a `TypeError` or
-   * `RangeError` for a wrong configuration, else with `STORAGE_LOCKED`, `STORAGE_NOT_FOUND`, `STORAGE_EXISTS`,
-   * `STORAGE_FOREIGN_FILE`, `STORAGE_INCOMPLETE`, `STORAGE_CORRUPT`, `STORAGE_FORMAT_UNSUPPORTED`, `STORAGE_NO_SPACE`
-   * or `STORAGE_IO`. `environment` is for tests and simulations. O(log).
+   * Opens the store in `config.dataDir`, by default creating it if it does not exist. `environment` is for
+   * tests and simulations. O(log).
+   *
+   * Rejects with a `TypeError` or `RangeError` for an invalid configuration, or with `STORAGE_LOCKED`,
+   * `STORAGE_NOT_FOUND`, `STORAGE_EXISTS`, `STORAGE_FOREIGN_FILE`, `STORAGE_INCOMPLETE`, `STORAGE_CORRUPT`,
+   * `STORAGE_FORMAT_UNSUPPORTED`, `STORAGE_NO_SPACE` or `STORAGE_IO`.
    */
   static async open(config?: StoreConfig, environment?: Environment): Promise<SingleNodeEngine> {
     return SingleNodeEngine.openSync(config, environment);
   }
 
-  /** The synchronous {@link open}: it throws where that rejects. */
+  /** The synchronous version of {@link open}. Throws the same errors. */
   static openSync(config?: StoreConfig, environment: Environment = nodeEnvironment()): SingleNodeEngine {
     const given = checkConfig(config);
     const store = openEngineStore(given, environment);
@@ -159,10 +161,10 @@ export class SingleNodeEngine
   }
 
   /**
-   * Attaches a worker thread to the engine whose {@link share} returned `handle`. It uses the same store, through
-   * shared memory and without messages, and has the whole interface. The main thread's event loop has to run during
-   * the call. Throws a `TypeError` for anything but a handle, and `STORAGE_NOT_SHARED`, `STORAGE_TOO_MANY_THREADS` or
-   * `STORAGE_ENDED`.
+   * Attaches a worker thread to an engine, using the handle from {@link share}. The result has the full
+   * engine interface, and accesses the store through shared memory instead of messages. The main thread's
+   * event loop must not be blocked during this call. Throws a `TypeError` for an invalid handle, or
+   * `STORAGE_NOT_SHARED`, `STORAGE_TOO_MANY_THREADS` or `STORAGE_ENDED`.
    */
   static attach(handle: EngineHandle): SingleNodeEngine {
     checkHandle(handle);
@@ -177,9 +179,8 @@ export class SingleNodeEngine
   }
 
   /**
-   * The handle for {@link attach} in a worker thread. It can be passed by structured cloning, as in `workerData` and
-   * messages, which shares the memory. Only for an engine that the main thread has opened, with a commit thread; else
-   * throws `STORAGE_NOT_SHARED`.
+   * Returns a handle that a worker thread can pass to {@link attach}. Send it in `workerData` or a message.
+   * Throws `STORAGE_NOT_SHARED` unless the engine was opened by the main thread and has a commit thread.
    */
   share(): EngineHandle {
     this.#lifetime.requireOpen();
@@ -199,8 +200,9 @@ export class SingleNodeEngine
   }
 
   /**
-   * Applies an entry of a replicated log: commands with versions and timestamps, each decided by itself, and what `extraWrites`
-   * makes of their outcomes, all as one atomic unit. An engine opened as `follower` takes no other writes.
+   * Atomically applies an entry of a replicated log, together with the commands that `extraWrites` derives
+   * from its outcomes. Each command must have a version and a timestamp, and is accepted or rejected
+   * individually. An engine opened as `follower` accepts writes only as log entries.
    */
   async applyEntry(
     commands: readonly CommandInput[],
@@ -241,9 +243,9 @@ export class SingleNodeEngine
   }
 
   /**
-   * Saves the index beside the log, so that the next opening reads only the log after it. Resolves when that
-   * is durable; reads and writes continue. Rejects with `STORAGE_NOT_OPENER` in an attached thread, and with
-   * the errors of `flush`.
+   * Saves the index to disk, so that the next open replays only the log written after it. Resolves once the
+   * checkpoint is durable, and does not block reads or writes. Rejects with `STORAGE_NOT_OPENER` in an
+   * attached thread, or with the errors of `flush`.
    */
   async checkpoint(): Promise<Checkpoint> {
     this.#lifetime.requireOpen();
@@ -251,10 +253,11 @@ export class SingleNodeEngine
   }
 
   /**
-   * Runs a full compaction pass, and resolves when the freed space is durable. Reads and writes continue. Rejects as a
-   * write does, and with `ENGINE_CLOSED` if the engine is closed before the end.
+   * Runs a full compaction pass without blocking reads or writes, and resolves once the result is durable.
+   * Rejects with the same errors as a write, or with `ENGINE_CLOSED` if the engine is closed first.
    *
-   * It also rewrites the segments of `stats().damage`. `whole` rewrites the whole log: afterwards older versions open the store, unless it still uses what they do not know.
+   * Segments listed in `stats().damage` are rewritten too. With `whole`, the entire log is rewritten, so that
+   * older releases can open the store unless it still uses features that they lack.
    */
   async runCompactionNow(options: { readonly whole?: boolean | undefined } = {}): Promise<CompactionReport> {
     this.#lifetime.requireOpen();
@@ -269,10 +272,10 @@ export class SingleNodeEngine
   }
 
   /**
-   * Sets the engine's time back to that of its clock, after a clock that was ahead has moved it into the
-   * future; see `stats().clockAheadMs`. Entries that only the wrong time had expired are present again,
-   * unless they were removed meanwhile. Resolves with the milliseconds that it went back, when that is
-   * durable. Rejects with `STORAGE_NOT_OPENER` in an attached thread, and with the errors of `flush`.
+   * Resets the engine's time to its clock, after a clock that was ahead has been corrected; see
+   * `stats().clockAheadMs`. Entries that expired prematurely reappear, unless they have already been removed.
+   * Resolves with the adjustment in milliseconds once it is durable. Rejects with `STORAGE_NOT_OPENER` in an
+   * attached thread, or with the errors of `flush`.
    */
   async resetClock(): Promise<number> {
     this.#lifetime.requireOpen();
@@ -285,9 +288,10 @@ export class SingleNodeEngine
   }
 
   /**
-   * Saves the store as it is now to a new file, for `htkvctl restore` or {@link installSnapshot}. The file appears when it
-   * is durable, and was read back and verified. Reads and writes continue. Rejects with `STORAGE_EXISTS`,
-   * `STORAGE_FOREIGN_FILE` for a path inside a store, `STORAGE_CORRUPT`, `STORAGE_NO_SPACE` or `STORAGE_IO`. O(store).
+   * Writes a point-in-time backup to a new file, for `htkvctl restore` or {@link installSnapshot}, without
+   * blocking reads or writes. The file appears only after it has been synced, read back and verified. Rejects
+   * with `STORAGE_EXISTS`, `STORAGE_FOREIGN_FILE` for a path inside a store, `STORAGE_CORRUPT`,
+   * `STORAGE_NO_SPACE` or `STORAGE_IO`. O(store).
    */
   async backup(path: string, options: BackupOptions = {}): Promise<BackupReport> {
     return this.#lifetime.track(runBackup(path, options, (taken) => this.takeSnapshot(taken)));
@@ -358,8 +362,8 @@ export class SingleNodeEngine
   }
 
   /**
-   * Waits up to five seconds for transactions and other calls of several steps that have already begun, then
-   * closes as {@link closeSync} does, and rejects if that throws. Until then all calls work as before.
+   * Waits up to five seconds for running transactions and other multi-step operations, then closes the engine
+   * like {@link closeSync} and rejects with the same errors. The engine remains usable while it waits.
    */
   override async close(): Promise<void> {
     if (this.#lifetime.hasPendingCalls) await this.#lifetime.drain(this.#environment.later);
@@ -367,8 +371,8 @@ export class SingleNodeEngine
   }
 
   /**
-   * Makes everything durable, marks the store as cleanly closed, and releases the directory. Idempotent. Throws as
-   * `flush` rejects.
+   * Syncs all writes, marks the store as cleanly closed, and unlocks the directory. Idempotent. Throws the
+   * same errors as `flush`.
    */
   closeSync(): void {
     if (this.#lifetime.isClosed) return;

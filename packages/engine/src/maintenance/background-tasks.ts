@@ -35,7 +35,7 @@ export interface BackgroundStats {
 }
 
 export interface BackgroundFailure {
-  /** What the engine was doing, as `'compaction'`. */
+  /** The task that failed, such as `'compaction'`. */
   readonly task: string;
   readonly code: string | undefined;
   readonly message: string;

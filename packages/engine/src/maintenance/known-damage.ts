@@ -9,13 +9,15 @@ import type { Environment } from '../base/environment.ts';
 import { SharedValue } from '../base/shared-value.ts';
 
 export interface DamageStats {
-  /** Oldest first; at most ten of one file, and a hundred in all. `verify()` lists more. */
+  /** Oldest first, limited to 10 per file and 100 in total. `verify()` lists more. */
   readonly findings: readonly DamageFinding[];
 }
 
-/** Bytes that are not as written, or cannot be read. */
+/** A corrupt or unreadable part of a file. */
 export interface DamageFinding extends Omit<VerifyFinding, 'affectedKeys'> {
-  /** Keys whose newest record is damaged; undefined until a whole check has counted them. */
+  /**
+   * The number of keys whose latest record is damaged, or `undefined` until a full check has counted them.
+   */
   readonly affectedKeys: number | undefined;
   readonly foundBy: 'opening' | 'scrub' | 'verify' | 'compaction' | 'read';
   /** Milliseconds since the epoch. */

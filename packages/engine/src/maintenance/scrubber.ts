@@ -15,7 +15,10 @@ export interface ScrubStats {
   readonly passes: number;
   /** Bytes that the running pass has checked; undefined between two passes. */
   readonly runningBytes: number | undefined;
-  /** What the last pass found, also before the store was opened, and when it ended, in milliseconds since the epoch. */
+  /**
+   * The report of the last completed pass, which is kept across restarts. `finishedAt` is in milliseconds
+   * since the epoch.
+   */
   readonly lastPass: (VerifyReport & { readonly finishedAt: number }) | undefined;
 }
 

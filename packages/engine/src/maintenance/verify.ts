@@ -9,9 +9,9 @@ import type { Environment } from '../base/environment.ts';
 import type { KnownDamage } from './known-damage.ts';
 
 export interface VerifyOptions {
-  /** Aborting it ends the check, which rejects with the signal's reason. */
+  /** Aborts the check, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
-  /** Called after every slice. What it throws ends the check. */
+  /** Called after each slice. If it throws, the check stops. */
   readonly onProgress?: ((progress: VerifyProgress) => void) | undefined;
 }
 

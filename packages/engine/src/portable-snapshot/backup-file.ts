@@ -15,18 +15,21 @@ import { shown } from '@htkv/store/internal';
 import { SkipList, type SkippedKeys } from './skipped-keys.ts';
 
 export interface BackupOptions {
-  /** Leaves out the keys that cannot be read, and lists them in `skipped`. Without it, such a key fails the backup. */
+  /** Skip unreadable keys and list them in `skipped`. By default, an unreadable key fails the backup. */
   readonly skipDamaged?: boolean | undefined;
-  /** Aborting it ends the backup, which rejects with the signal's reason and leaves no file. */
+  /** Aborts the backup, which then rejects with the signal's reason and leaves no file. */
   readonly signal?: AbortSignal | undefined;
 }
 
 export interface BackupReport {
-  /** The `size` of the store at the moment of the backup, less what was skipped. */
+  /** The store's `size` at the time of the backup, minus skipped keys. */
   readonly entries: number;
   /** The size of the file. */
   readonly bytes: number;
-  /** How many values are offloaded, so that the file has only their tier pointers; absent if none is. */
+  /**
+   * The number of offloaded values, for which the file contains only tier pointers. Omitted if there are
+   * none.
+   */
   readonly valuesOutside?: number | undefined;
   /** Absent if nothing was skipped. */
   readonly skipped?: SkippedKeys | undefined;

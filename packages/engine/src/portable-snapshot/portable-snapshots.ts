@@ -153,11 +153,11 @@ export class PortableSnapshots {
 
 /** A portable snapshot whose system keys can be read directly. */
 export interface PortableSnapshot extends SnapshotStream {
-  /** What `skipDamaged` has left out, once the snapshot was read to its end; undefined if nothing. */
+  /** The keys that `skipDamaged` omitted, if any. Available once the snapshot has been read to the end. */
   readonly skipped?: SkippedKeys | undefined;
   /**
-   * The value that `system(name)` of the engine had for `key` at the moment of the snapshot. A replica that
-   * stores its log position with each entry reads here which entries the snapshot contains.
+   * Returns the value of `key` in `system(name)` at the time of the snapshot. A replica can use it to read
+   * the log position that the snapshot corresponds to.
    */
   record(name: string, key: BytesLike): Uint8Array | undefined;
 }

@@ -16,22 +16,23 @@ import type { SnapshotView } from './snapshot-view.ts';
 type HeldValue = Pick<Entry, 'value' | 'outside'>;
 
 export interface SkipDamagedOption {
-  /** Whether the snapshot may lack keys that could not be read. False unless given. */
+  /** Allow the snapshot to omit unreadable keys. Default: `false`. */
   readonly skipDamaged?: boolean | undefined;
 }
 
 export interface TakeSnapshotOptions extends SkipDamagedOption {
   /**
-   * Returns what the snapshot has for a user's entry, expired ones included: the value, or with `outside` its
-   * tier pointer. `entry` is as `getHeld` returns it. It is also called for system keys whose values are
-   * offloaded. Up to 16 calls are under way at a time. With `skipDamaged`, a `STORAGE_CORRUPT` skips the key.
+   * Returns the value to save for an entry, or its tier pointer with `outside`. It is called for every user
+   * entry, including expired ones, and for offloaded system keys. `entry` is the result of `getHeld`. Up to
+   * 16 calls run concurrently. With `skipDamaged`, a `STORAGE_CORRUPT` error skips the key.
    */
   readonly valueOf: (key: Uint8Array, entry: Entry) => HeldValue | Promise<HeldValue>;
-  /** Whether `valueOf` may return tier pointers. False unless given. */
+  /** Whether `valueOf` may return tier pointers. Default: `false`. */
   readonly hasValuesOutside?: boolean | undefined;
   /**
-   * The position that the snapshot states instead of the engine's own, which counts writes that a full device
-   * has rolled back. Reading throws a `RangeError` at a record with a higher version. No `maxLogSize` is stated.
+   * Overrides the position recorded in the snapshot. The engine's own position includes writes that were
+   * rolled back on a full device. Reading throws a `RangeError` if a record has a higher version. When set,
+   * `maxLogSize` is not recorded.
    */
   readonly statedPosition?: Pick<SnapshotPosition, 'lastSequence' | 'latestVersion'> | undefined;
 }

@@ -14,11 +14,14 @@ import {
 } from '@htkv/state';
 
 export interface SkippedKeys {
-  /** With `system`, the key is one of `engine.system(system)`. */
+  /** The skipped keys. If `system` is set, the key belongs to `engine.system(system)`. */
   readonly keys: readonly { readonly key: Uint8Array; readonly system?: string }[];
-  /** Further losses whose keys cannot be read. */
+  /** The number of additional lost records whose keys are unreadable. */
   readonly unnamed: number;
-  /** Set if the store had lost writes of unknown keys: entries up to this version may be outdated, and others missing uncounted. */
+  /**
+   * Set if the store has lost writes whose keys are unknown. Entries up to this version may be stale, and an
+   * unknown number may be missing.
+   */
   readonly uncertainUpToVersion?: number | undefined;
 }
 

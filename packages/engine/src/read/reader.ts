@@ -65,7 +65,7 @@ export class Reader {
     return this.#source.liveHeader(this.#scratch.key(key)) !== undefined;
   }
 
-  /** Whether each of `keys` is present, in their order; each is looked up at a moment of its own. */
+  /** Returns whether each of `keys` exists, in the same order. Each key is looked up separately. */
   hasMany(keys: Iterable<BytesLike>): boolean[] {
     this.#source.requireOpen();
     return allKeyBytes(keys).map((key) => this.#source.liveHeader(key) !== undefined);
@@ -81,8 +81,8 @@ export class Reader {
   }
 
   /**
-   * The entry as it is stored locally, for a tier: where the value was offloaded, the entry has the tier's pointer instead, and
-   * `outside`.
+   * Returns the entry as stored locally. For an offloaded value, it contains the tier pointer and has
+   * `outside` set. Used by the cold tier.
    */
   getHeld(key: BytesLike): Entry | undefined {
     this.#source.requireOpen();

@@ -45,7 +45,7 @@ export class SubmittedWrites {
   readonly #locks = new KeyLocks();
   readonly #transactions: SubmittedTransactions;
 
-  /** When a call of `submitter` has resolved, its write is visible in `reader`. A `ttl` counts from `now`. */
+  /** A write must be visible in `reader` once `submitter` has resolved it. A `ttl` is relative to `now`. */
   constructor(
     reader: KvReader & Pick<KvEngine, 'snapshot'>,
     submitter: CommandSubmitter,

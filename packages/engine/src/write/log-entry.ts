@@ -32,10 +32,10 @@ import {
 } from '@htkv/store';
 import { checkFunction, isInside } from '@htkv/store/internal';
 
-/** The outcome of each command; of a batch, those of its items. */
+/** The outcome of each command. A batch has an array with one outcome per item. */
 export type EntryOutcomes = readonly (ApplyOutcome | readonly ApplyOutcome[])[];
 
-/** Makes more writes from the outcomes, such as a record of how far the log was applied. */
+/** Derives additional writes from the outcomes, for example to record the applied log position. */
 export type ExtraWrites = (outcomes: EntryOutcomes) => readonly CommandInput[];
 
 export interface AppliedEntry {
@@ -98,11 +98,14 @@ function entryCommands(commands: readonly CommandInput[]): StampedCommand[] {
 }
 
 export interface ApplyCommitsOptions {
-  /** The time of the entry in the log, which never goes back. A command's own timestamp is only stored. */
+  /**
+   * The time of the log entry, which must never decrease. A command's own timestamp is stored but not
+   * otherwise used.
+   */
   readonly now: number;
-  /** Makes more writes from the results, such as a record of how far the log was applied. */
+  /** Derives additional writes from the results, for example to record the applied log position. */
   readonly extraWrites?: ((commits: readonly Commit<number>[]) => readonly SingleInput[]) | undefined;
-  /** Lets the entry use the reserve of a full device, as in `commit`. False unless given. */
+  /** Allows the entry to use the reserved space on a full device, as in `commit`. Default: `false`. */
   readonly freesRoom?: boolean | undefined;
 }
 

@@ -33,7 +33,7 @@ export interface Shard {
   nextVersion(): number | undefined;
   /** The last position in its commit order; of another store than an engine, that of this object's last batch. */
   readonly position: Position;
-  /** Resolves when everything that {@link apply} has written has the durability, that of the store unless given. */
+  /** Resolves when all writes of {@link apply} reach the given durability (default: the store's). */
   whenCommitted(durability: Durability | undefined): Promise<unknown>;
   /** Whether everything up to a position that {@link apply} has returned is on disk; false if the store does not know. */
   isDurable(sequence: Position): boolean;

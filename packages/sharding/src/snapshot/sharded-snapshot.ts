@@ -16,7 +16,7 @@ export class ShardedSnapshot implements KvSnapshot {
     this.#layout = layout;
   }
 
-  /** The number of writes that all shards together have seen. */
+  /** The total number of writes across all shards. */
   get sequence(): number {
     return this.#sum(({ sequence }) => sequence);
   }

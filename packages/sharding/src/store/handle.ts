@@ -9,12 +9,12 @@ import type { Shards } from '../shard/shards.ts';
 
 const KIND = 'htkv sharded store';
 
-/** Plain data over shared memory. It can be cloned, but not stored. */
+/** A handle to a store in shared memory. It can be sent to a worker thread, but not persisted. */
 export interface ShardedHandle {
   readonly kind: typeof KIND;
   readonly shards: readonly EngineHandle[];
   readonly board: SharedArrayBuffer;
-  /** Where the thread that opened the store replies with the handles of all shards. */
+  /** The channel on which the opening thread provides the handles of all shards. */
   readonly channel: string;
 }
 

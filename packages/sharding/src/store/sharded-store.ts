@@ -65,7 +65,7 @@ import { ShardedReads } from './sharded-reads.ts';
 import { ShardedSystem } from './sharded-system.ts';
 
 export interface ShardedOptions {
-  /** Opens a shard that is not among those given: one that an earlier `resize` has added, or a new one. */
+  /** Opens a shard that was not passed in: a new one, or one that an earlier `resize` added. */
   readonly open?: OpenShard | undefined;
 }
 
@@ -95,8 +95,8 @@ export class ShardedStore extends ShardedReads {
   }
 
   /**
-   * Opens stores as one. They are always the same ones in the same order; `close` closes them. A resize that was interrupted
-   * continues by itself.
+   * Combines `stores` into one sharded store. Always pass the same stores in the same order. `close` closes
+   * them. An interrupted resize resumes automatically.
    */
   static async open(stores: readonly KvStore[], options: ShardedOptions = {}): Promise<ShardedStore> {
     checkKnownOptions(options, ['open'], 'options');
@@ -125,7 +125,7 @@ export class ShardedStore extends ShardedReads {
     return opened;
   }
 
-  /** Joins a store that the main thread has opened, from a worker thread; see `attach` of an engine. */
+  /** Attaches a worker thread to a store that the main thread opened; see `SingleNodeEngine.attach`. */
   static attach(handle: ShardedHandle): ShardedStore {
     checkHandle(handle);
     const shards = new Shards();
@@ -138,8 +138,8 @@ export class ShardedStore extends ShardedReads {
   }
 
   /**
-   * The handle for {@link attach}. Throws `ENGINE_UNSUPPORTED` unless the shards are engines, and what their
-   * `share` throws.
+   * Returns a handle for {@link attach}. Throws `ENGINE_UNSUPPORTED` unless the shards are engines, and any
+   * error from their `share`.
    */
   share(): ShardedHandle {
     this.requireOpen();
@@ -183,8 +183,8 @@ export class ShardedStore extends ShardedReads {
   }
 
   /**
-   * The current state of all shards, until it is disposed; it never shows a part of a batch. Only if the shards are engines;
-   * else throws `ENGINE_UNSUPPORTED`.
+   * Takes a point-in-time snapshot of all shards, which never includes a partial batch. Dispose of it after
+   * use. Throws `ENGINE_UNSUPPORTED` unless the shards are engines.
    */
   snapshot(): ShardedSnapshot {
     this.requireOpen();
@@ -199,8 +199,8 @@ export class ShardedStore extends ShardedReads {
   }
 
   /**
-   * The stores that it is made of, by index. For packages above it: a write that bypasses the sharded store
-   * may be lost.
+   * The underlying stores, by shard index. Intended for higher layers: a write that bypasses the sharded
+   * store may be lost.
    */
   get shards(): readonly KvStore[] {
     const { width } = this.#group.layout;
@@ -208,8 +208,9 @@ export class ShardedStore extends ShardedReads {
   }
 
   /**
-   * The shards, or those that may have `key`. Reading each before the next one is taken misses no key that a resize moves
-   * meanwhile: shards that keys leave come first, and all come again if a resize has begun or ended.
+   * Yields all shards, or those that may contain `key`. Read each before taking the next, so that a
+   * concurrent resize hides no key: source shards come first, and all are yielded again if a resize starts or
+   * ends.
    */
   *shardsToRead(key?: Uint8Array): Generator<KvStore, void, undefined> {
     const group = this.#group;
@@ -225,15 +226,15 @@ export class ShardedStore extends ShardedReads {
     }
   }
 
-  /** The number of shards; while it changes, the new one. */
+  /** The number of shards. During a resize, the target number. */
   get shardCount(): number {
     return this.#group.layout.to;
   }
 
   /**
-   * Changes the number of shards, and resolves when every key is where it belongs. Reads and writes continue. If it fails, or the
-   * process ends, the store works as before, and the next `open` or `resize` continues. Rejects with `SHARDING_CLOSED` if the store is
-   * closed before the end.
+   * Changes the number of shards without blocking reads or writes, and resolves when all keys have moved.
+   * After a failure or crash the store remains usable, and the next `open` or `resize` resumes the work.
+   * Rejects with `SHARDING_CLOSED` if the store is closed first.
    */
   async resize(count: number): Promise<void> {
     this.requireOpen();
@@ -296,7 +297,10 @@ export class ShardedStore extends ShardedReads {
     return this.#write(key, undefined, options, (store, bytes, _, own) => store.consume(bytes, own));
   }
 
-  /** Its reads are of one snapshot, as in an engine; if the shards are other stores, they are checked at the end. */
+  /**
+   * Runs a serializable transaction. If the shards are engines, it reads from one snapshot. Otherwise its
+   * reads are validated at commit.
+   */
   override transaction<Result>(
     body: (transaction: StoreTransaction) => Result | Promise<Result>,
     options?: TransactionOptions,
@@ -312,7 +316,10 @@ export class ShardedStore extends ShardedReads {
     await Promise.all(this.#group.shards.all.map((shard) => shard.whenCommitted('disk')));
   }
 
-  /** Only if the shards are engines, or prefixed views of users' keys in some; else throws `ENGINE_UNSUPPORTED`. */
+  /**
+   * Watches for changes. Throws `ENGINE_UNSUPPORTED` unless the shards are engines or prefixed views of their
+   * user keys.
+   */
   watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
   watch(options?: WatchOptions<Position>): StoreWatch;
   watch(options: Partial<ExpiryWatchOptions<Position>> = {}): ExpiryWatch<Position> {
@@ -334,7 +341,10 @@ export class ShardedStore extends ShardedReads {
     return new SourceStream(new ExpiringSource(source, expiring), { signal, persistent });
   }
 
-  /** Leaves or ends the store, and closes the shards. Every call resolves when that is done. */
+  /**
+   * Closes the store and its shards, or detaches a worker thread from it. Repeated calls wait for the same
+   * result.
+   */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;

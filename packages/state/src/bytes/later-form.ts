@@ -9,7 +9,8 @@ import { CodedError } from '@htkv/base';
 const MARK = [0xff, 0x48, 0x54, 0x4b, 0x56] as const;
 
 /**
- * Returns `record` if it has form 1; else throws `STATE_RECORD_UNSUPPORTED`, whose message calls it `what`.
+ * Returns `record` if it is in format 1. Otherwise throws `STATE_RECORD_UNSUPPORTED`, with `what` describing
+ * the record in the message.
  */
 export function firstForm(record: Uint8Array, what: string): Uint8Array {
   if (MARK.some((byte, index) => record[index] !== byte)) return record;

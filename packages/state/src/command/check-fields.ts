@@ -24,12 +24,12 @@ export function checkValue(value: unknown, name = 'value'): asserts value is Uin
   }
 }
 
-/** Throws unless `version` is a safe integer from 1. */
+/** Throws unless `version` is a positive safe integer. */
 export function checkVersion(version: unknown, name = 'version'): asserts version is number {
   checkInteger(version, 1, name);
 }
 
-/** Throws unless `timestamp` is a safe integer from 0: milliseconds since the epoch, `expiresAt` included. */
+/** Throws unless `timestamp`, in milliseconds since the epoch, is a non-negative safe integer. */
 export function checkTimestamp(timestamp: unknown, name = 'timestamp'): asserts timestamp is number {
   checkInteger(timestamp, 0, name);
 }

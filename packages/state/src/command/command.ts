@@ -22,13 +22,13 @@ export interface SetCommand {
   readonly key: Uint8Array;
   /** 0 to {@link VALUE_BYTES_MAX} bytes. */
   readonly value: Uint8Array;
-  /** A safe integer from 1; decides which write to this key wins. */
+  /** A positive safe integer. The write with the highest version wins. */
   readonly version?: number | undefined;
   /** Milliseconds since the epoch; the command's "now". */
   readonly timestamp?: number | undefined;
   /** The key is one of the system keys (`systemKey`), which users never see. */
   readonly system?: true | undefined;
-  /** Milliseconds since the epoch; the entry is invisible from this moment on. */
+  /** When the entry expires, in milliseconds since the epoch. */
   readonly expiresAt?: number | undefined;
   /** The key must be present with exactly this version. */
   readonly ifVersion?: number | undefined;
@@ -52,7 +52,7 @@ export interface DeleteCommand {
   readonly type: 'delete';
   /** 0 to {@link KEY_BYTES_MAX} bytes. */
   readonly key: Uint8Array;
-  /** A safe integer from 1; decides which write to this key wins. */
+  /** A positive safe integer. The write with the highest version wins. */
   readonly version?: number | undefined;
   /** Milliseconds since the epoch; the command's "now". */
   readonly timestamp?: number | undefined;
@@ -76,7 +76,7 @@ export type Atomicity = 'perItem' | 'allOrNothing';
 /** Requires that a key is present with exactly this version, or absent if no version is given. */
 export interface KeyCondition {
   readonly key: Uint8Array;
-  /** A safe integer from 1. */
+  /** A positive safe integer. */
   readonly version?: number | undefined;
   readonly system?: true | undefined;
 }
@@ -87,7 +87,7 @@ export interface KeyBounds {
   readonly gte?: Uint8Array | undefined;
   readonly lt?: Uint8Array | undefined;
   readonly lte?: Uint8Array | undefined;
-  /** The range is one of system keys; if left out, of user keys. */
+  /** Selects system keys instead of user keys. */
   readonly system?: true | undefined;
 }
 
@@ -102,12 +102,15 @@ export interface BatchCommand {
   readonly type: 'batch';
   /** May be empty, and may name a key more than once. */
   readonly commands: readonly SingleCommand[];
-  /** `perItem` when left out. */
+  /** Default: `'perItem'`. */
   readonly atomic?: Atomicity | undefined;
   /** If one of these or of `ranges` does not hold, every item is a `conflict` and nothing is applied. */
   readonly conditions?: readonly KeyCondition[] | undefined;
   readonly ranges?: readonly RangeCondition[] | undefined;
-  /** Milliseconds since the epoch; "now" for conditions and ranges, and only with those. */
+  /**
+   * The time at which `conditions` and `ranges` are evaluated, in milliseconds since the epoch. Requires one
+   * of them.
+   */
   readonly timestamp?: number | undefined;
 }
 

@@ -6,11 +6,11 @@
 /** The value of a key with its metadata. */
 export interface Entry {
   readonly value: Uint8Array;
-  /** A safe integer from 1. */
+  /** A positive safe integer. */
   readonly version: number;
   /** Milliseconds since the epoch, from the command. */
   readonly timestamp: number;
-  /** Milliseconds since the epoch; the entry is invisible from this moment on. */
+  /** When the entry expires, in milliseconds since the epoch. */
   readonly expiresAt?: number | undefined;
   /** The value is offloaded, and `value` is its tier pointer. */
   readonly outside?: true | undefined;
@@ -19,7 +19,7 @@ export interface Entry {
 /** The record of a deleted key. */
 export interface Tombstone {
   readonly deleted: true;
-  /** A safe integer from 1. */
+  /** A positive safe integer. */
   readonly version: number;
   /** Milliseconds since the epoch, from the command. */
   readonly timestamp: number;

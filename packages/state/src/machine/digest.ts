@@ -18,9 +18,9 @@ import { BEFORE_EVERY_EXPIRY } from '../command/entry.ts';
 import type { StateView } from './state-view.ts';
 
 export interface DigestOptions {
-  /** Entries that have expired by this time do not count. `BEFORE_EVERY_EXPIRY` when left out: all entries count. */
+  /** Excludes entries that have expired by this time. Default: `BEFORE_EVERY_EXPIRY`, which includes all. */
   readonly now?: number | undefined;
-  /** Whether tombstones count; `false` when left out. For states that never drop a tombstone. */
+  /** Includes tombstones. Use it only for states that never drop them. Default: `false`. */
   readonly tombstones?: boolean | undefined;
 }
 

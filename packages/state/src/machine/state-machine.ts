@@ -33,8 +33,8 @@ export interface BatchEvaluation {
 
 export interface StateMachineOptions {
   /**
-   * How long a deleted or expired key makes older versions stale, in milliseconds of the commands' own timestamps.
-   * For ever unless given. Every replica needs the same value.
+   * How long a deleted or expired key continues to reject older versions as stale, in milliseconds measured
+   * by command timestamps. It must be the same on every replica. Default: unlimited.
    */
   readonly graceMs?: number | undefined;
 }

@@ -38,7 +38,10 @@ export interface SnapshotSummary extends SnapshotPosition {
   readonly entriesDigest: string;
   /** The same hash over the tombstones alone. */
   readonly tombstonesDigest: string;
-  /** How many entries, system keys included, have an offloaded value, and so hold only its tier pointer; absent if none has. */
+  /**
+   * The number of entries, including system keys, that contain a tier pointer instead of their value. Omitted
+   * if there are none.
+   */
   readonly valuesOutside?: number | undefined;
 }
 

@@ -46,7 +46,7 @@ export interface CheckFinding {
   readonly actual: string;
   /** The keys of the damaged records, as far as they can be read. A later write may have replaced such a record. */
   readonly keys?: readonly { readonly key: Uint8Array; readonly system: true | undefined }[];
-  /** At most this many records are damaged whose keys cannot be read; `Infinity` if nothing bounds that. */
+  /** An upper bound on the number of damaged records whose keys are unreadable, or `Infinity` if unknown. */
   readonly unnamedRecords?: number;
 }
 

@@ -331,7 +331,7 @@ function lastFrom(ranges: readonly Damage[], address: number): number {
   return low - 1;
 }
 
-/** Bytes that are not as written. Here and below, offsets and sizes are in bytes. */
+/** A corrupt part of a file. Offsets and sizes are in bytes. */
 export interface VerifyFinding {
   readonly path: string;
   /** Where the damage begins. */
@@ -339,8 +339,7 @@ export interface VerifyFinding {
   readonly expected: string;
   readonly actual: string;
   /**
-   * Keys whose newest record is in the damaged part: reading them from the file fails. All others are
-   * unharmed.
+   * The number of keys whose latest record is in the damaged part. Only these fail when read from the file.
    */
   readonly affectedKeys: number;
 }

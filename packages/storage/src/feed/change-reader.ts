@@ -48,7 +48,7 @@ export interface ChangeQuery {
   readonly wants?: ((key: Uint8Array) => boolean) | undefined;
   /** System keys whose changes are returned too, marked as such. */
   readonly records?: KeyRange | undefined;
-  /** The key space: user keys unless given; `all` marks the changes of system keys. */
+  /** The key space (default: user keys); `all` marks the changes of system keys. */
   readonly space?: 'system' | 'all' | undefined;
   /** Whether to mark, in each change, whether it is the last one returned from its batch. */
   readonly marksBatches: boolean;

@@ -33,7 +33,7 @@ export type CrashKeep = 'none' | 'all' | 'random' | 'prefix' | ((operation: Pend
 export interface CrashOptions {
   /** Source of all random decisions. */
   readonly random: SeededRandom;
-  /** `'random'` unless given. */
+  /** Default: `'random'`. */
   readonly keep?: CrashKeep;
   /**
    * What a file holds where it grew but its bytes did not arrive. `'mixed'`, a choice for each hole, unless
@@ -41,7 +41,7 @@ export interface CrashOptions {
    */
   readonly holes?: 'zeros' | 'noise' | 'stale' | 'mixed';
   /**
-   * Probability that a piece of an unsynced write arrives as noise, in `'random'` crashes. 0 unless given.
+   * Probability that a piece of an unsynced write arrives as noise, in `'random'` crashes. Default: 0.
    */
   readonly damageChance?: number;
 }

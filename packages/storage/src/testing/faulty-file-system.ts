@@ -15,20 +15,20 @@ import type { FileCallKind } from './file-call.ts';
 export interface Fault {
   /** Which of the calls of the chosen kinds fails, counted from 1 from the moment the fault is planned. */
   readonly at: number;
-  /** Which kinds are counted and fail; all of them unless given. */
+  /** Which kinds are counted and fail. Default: all. */
   readonly kinds?: readonly FileCallKind[];
   /** Only calls with such a path are counted and fail. */
   readonly path?: (path: string) => boolean;
-  /** The code of the error, as `EIO`, `ENOSPC`, `EDQUOT`, `EMFILE`, `EACCES`. `EIO` unless given. */
+  /** The code of the error, as `EIO`, `ENOSPC`, `EDQUOT`, `EMFILE`, `EACCES`. Default: `EIO`. */
   readonly code?: string;
-  /** The system call that the error names, where a call makes several; the kind of the call unless given. */
+  /** The system call that the error names, where a call makes several. Default: the call's kind. */
   readonly syscall?: string;
-  /** All later calls of these kinds fail as well. `false` unless given. */
+  /** All later calls of these kinds fail as well. Default: `false`. */
   readonly isSticky?: boolean;
   /**
    * What the failing call does before it fails: nothing; for a write, its first `prefixBytes`, half of it
-   * unless given (other kinds do nothing); or everything, so that only the reported result is wrong. `'none'`
-   * unless given.
+   * by default (other kinds do nothing); or everything, so that only the reported result is wrong.
+   * Default: `'none'`.
    */
   readonly effect?: 'none' | 'prefix' | 'full';
   readonly prefixBytes?: number;

@@ -17,7 +17,7 @@ import type { AskForRoom, File, FileSystem, Lock } from '../fs/file-system.ts';
 export interface TraceFileSystemOptions {
   /** Paths are shown relative to this directory, itself as `.`; others as they are. */
   readonly root?: string;
-  /** Also record the calls that only read: `list`, `open`, `read`. `false` unless given. */
+  /** Also record the calls that only read: `list`, `open`, `read`. Default: `false`. */
   readonly withReads?: boolean;
 }
 

@@ -8,7 +8,7 @@
  */
 import { InvariantError } from '@htkv/state';
 
-/** A result that is available at once or later; `await` takes both. */
+/** A value, or a promise of one. */
 export type Awaitable<Result> = Result | Promise<Result>;
 
 export type Steps<Result> = Generator<Awaitable<unknown>, Result, unknown>;

@@ -6,14 +6,17 @@ import { decodeText, type BytesLike } from '../input/key-bytes.ts';
 import { jsonText } from './json-text.ts';
 import { decodeTuple, encodeTuple, type KeyPart, type TuplePart } from './tuple.ts';
 
-/** `In` is what is written, `Out` what is read. For keys, the order of the bytes is the order of the keys. */
+/**
+ * Converts keys or values to and from bytes. `In` is the type written, and `Out` the type read. Keys sort by
+ * their encoded bytes.
+ */
 export interface Encoding<In, Out = In> {
   encode(item: In): BytesLike;
   /** Takes ownership of `bytes`. */
   decode(bytes: Uint8Array): Out;
 }
 
-/** The encodings that have a name. */
+/** The built-in encodings, which can be selected by name. */
 export interface Encodings {
   /** Raw bytes, unchanged. */
   readonly bytes: Encoding<BytesLike, Uint8Array>;
@@ -21,7 +24,10 @@ export interface Encodings {
   readonly text: Encoding<string>;
   /** Any value that JSON can represent. */
   readonly json: Encoding<unknown>;
-  /** For keys of several parts, in their natural order. Booleans and `null` are read too, but only {@link tuple} has types for them. */
+  /**
+   * Compound keys, sorted part by part. Booleans and `null` are decoded too, but only {@link tuple} includes
+   * them in its types.
+   */
   readonly tuple: Encoding<readonly KeyPart[], TuplePart[]>;
 }
 
@@ -32,12 +38,15 @@ export const encodings: Encodings = Object.freeze({
   tuple: { encode: encodeTuple, decode: decodeTuple as (bytes: Uint8Array) => TuplePart[] },
 });
 
-/** JSON with the type that the program gives it; nothing checks that the values are of that type. */
+/** The JSON encoding, typed as `Value`. The type is not checked at run time. */
 export function json<Value = unknown>(): Encoding<Value> {
   return { encode: encodeJson, decode: decodeJson as (bytes: Uint8Array) => Value };
 }
 
-/** Tuples with the type that the program gives them, such as `[id: number, active: boolean]`; nothing checks that. */
+/**
+ * The tuple encoding, typed as `Parts`, such as `[id: number, active: boolean]`. The type is not checked at
+ * run time.
+ */
 export function tuple<Parts extends readonly KeyPart[] = KeyPart[]>(): Encoding<Readonly<Parts>, Parts> {
   return { encode: encodeTuple, decode: decodeTuple as (bytes: Uint8Array) => never };
 }

@@ -8,24 +8,24 @@ import { encodings, textParserOf, type Encoding } from './encoding.ts';
 import { jsonText } from './json-text.ts';
 import { encodeTuple, encodeTupleStart, type KeyPart } from './tuple.ts';
 
-/** Bounds of the program's own keys. */
+/** Range bounds, given as unencoded keys. */
 export interface EncodedBounds<Key> {
   readonly gt?: Key | undefined;
   readonly gte?: Key | undefined;
   readonly lt?: Key | undefined;
   readonly lte?: Key | undefined;
-  /** Keys whose bytes begin with those of this one: for a tuple, the tuples that begin with its parts. */
+  /** Selects keys whose encoded bytes start with this prefix. For tuples, it matches whole leading parts. */
   readonly prefix?: Key | undefined;
-  /** An upper bound that includes every key with this prefix: `[day]` reaches `[day, id]`, which `lte` does not. */
+  /** An upper bound that includes every key with this prefix. Unlike `lte`, `[day]` includes `[day, id]`. */
   readonly through?: Key | undefined;
   /**
-   * A prefix whose last tuple part may be just the beginning of a string or of bytes: `['ad']` finds `['ada',
-   * 1]`.
+   * Like `prefix`, but the last tuple part can be a partial string or byte array: `['ad']` matches
+   * `['ada', 1]`.
    */
   readonly startsWith?: Key | undefined;
 }
 
-/** A range with bounds of the program's own keys. */
+/** Range options whose bounds are unencoded keys. */
 export interface EncodedRange<Key>
   extends EncodedBounds<Key>, Pick<RangeOptions, 'reverse' | 'limit' | 'signal'> {}
 
@@ -52,7 +52,7 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
     this.parseValue = textParserOf(value);
   }
 
-  /** A key to look for. As in tuples, `0` and `-0` are one key. */
+  /** Encodes a key for a lookup. As in tuples, `0` and `-0` are the same key. */
   key(key: Key): BytesLike {
     return this.#hasJsonKeys ? jsonText(key, false) : this.#ownBytes(key);
   }
@@ -75,7 +75,7 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
     return this.#key.encode === encodeTuple ? encodeTupleStart(start as KeyPart[]) : this.prefix(start);
   }
 
-  /** Throws a `TypeError` or `RangeError` for a range with unknown names, or with two of one bound. */
+  /** Encodes a range. Throws a `TypeError` or `RangeError` for unknown options or conflicting bounds. */
   range(range: EncodedRange<Key> = {}): RangeOptions {
     checkRangeNames(range, ENCODED_RANGE_NAMES);
     return this.bounds<EncodedRange<Key>>(range);
@@ -124,7 +124,7 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
     }
   }
 
-  /** A key that is about to be deleted. Throws `ENGINE_NOT_DECODABLE` also for text that is no UTF-8. */
+  /** Decodes a key that is about to be deleted. Also throws `ENGINE_NOT_DECODABLE` for invalid UTF-8. */
   decodeKeyExactly(key: Uint8Array): KeyRead {
     if (this.parseKey === undefined) return this.decodeKey(key);
     try {
@@ -135,8 +135,8 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
   }
 
   /**
-   * A value that is about to be replaced or deleted. Throws `ENGINE_NOT_DECODABLE` also where reading would round: for
-   * bytes that are no UTF-8, and for integers in JSON that no number holds.
+   * Decodes a value that is about to be replaced or deleted. Also throws `ENGINE_NOT_DECODABLE` if decoding
+   * would lose information: invalid UTF-8, or a JSON integer that a number cannot represent exactly.
    */
   decodeExactly(value: Uint8Array, key?: Uint8Array): ValueRead {
     const isJson = this.#value.encode === encodings.json.encode;
@@ -151,7 +151,10 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
     }
   }
 
-  /** In a range, `key` is that of the entry. Text is only for a codec with {@link parseValue}. */
+  /**
+   * Decodes a value. In a range, `key` identifies the entry. A string requires a codec with
+   * {@link parseValue}.
+   */
   decodeValue(value: BytesLike, key?: BytesLike): ValueRead {
     try {
       return typeof value === 'string' ? this.parseValue!(value) : this.#value.decode(value);

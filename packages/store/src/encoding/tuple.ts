@@ -19,7 +19,7 @@ import { textBytes } from '../input/key-bytes.ts';
 
 export type TuplePart = string | number | bigint | Date | Uint8Array;
 export type Tuple = readonly TuplePart[];
-/** Everything that a tuple can have. */
+/** Any value that can be part of a tuple. */
 export type KeyPart = TuplePart | boolean | null;
 
 const PartType = {

@@ -16,14 +16,14 @@ import { keyBytes, type BytesLike } from './key-bytes.ts';
 import { boundsOf, checkRange } from './range.ts';
 import { checkCommitOptions, type DurabilityOption } from './write-options.ts';
 
-/** A range that must have exactly these keys, with these versions. */
+/** A condition that a range contains exactly these keys and versions. */
 export interface RangeContent {
   readonly gt?: BytesLike | undefined;
   readonly gte?: BytesLike | undefined;
   readonly lt?: BytesLike | undefined;
   readonly lte?: BytesLike | undefined;
   readonly prefix?: BytesLike | undefined;
-  /** What `versions` of the store gives for the range. */
+  /** The expected result of `store.versions()` for the range. */
   readonly versions: readonly (readonly [key: BytesLike, version: number])[];
 }
 
@@ -34,32 +34,36 @@ export interface Receipt {
   readonly key: BytesLike;
   readonly expiresAt?: number | undefined;
   /**
-   * The value, as text. Called with the longest possible result first, to reserve space, and then under the writer lock with the
-   * real one; that text is padded with spaces. Must not use the store.
+   * Returns the value to store. It is called first with the largest possible result, to reserve space, and
+   * then under the writer lock with the actual result. The second string is padded with spaces. It must not
+   * use the store.
    */
   readonly describe: (commit: Commit) => string;
 }
 
 export interface CommitOptions extends DurabilityOption {
-  /** `'perItem'` unless given. */
+  /** Whether a rejected command rejects the whole batch. Default: `'perItem'`. */
   readonly atomic?: Atomicity | undefined;
-  /** Versions of keys, which the commands need not write. If one does not hold, nothing is applied. */
+  /**
+   * Expected versions of keys, including keys that the commit does not write. If any differs, nothing is
+   * applied.
+   */
   readonly conditions?: readonly ConditionInput[] | undefined;
-  /** Conditions on whole ranges: nothing was added to them, changed or removed. */
+  /** Ranges in which no key may have been added, changed or removed. */
   readonly ranges?: readonly RangeContent[] | undefined;
   /**
-   * Marks a small write that is needed to free space: on a full device it is accepted as deletions are, from
-   * the reserve that is kept for them.
+   * Marks a small write that is needed to free space. On a full device, it may use the space reserved for
+   * deletions.
    */
   readonly freesRoom?: boolean | undefined;
   /**
-   * Written if and only if the commit is applied; if the key is present, nothing is applied. So a commit that is repeated takes
-   * effect once. Only in a store with `supports.receipts`.
+   * Makes the commit idempotent. The receipt is written atomically with the commit, and nothing is applied if
+   * its key already exists. Requires `supports.receipts`.
    */
   readonly receipt?: Receipt | undefined;
 }
 
-/** A batch, and what only the store that applies it has to know. */
+/** A batch with options that concern only the store that applies it. */
 export interface CommitBatch extends BatchCommand {
   /** Whether it may use the reserve that is kept for deletions. */
   readonly freesRoom?: boolean | undefined;
@@ -67,8 +71,8 @@ export interface CommitBatch extends BatchCommand {
 }
 
 /**
- * The checked batch of a commit. Throws a `TypeError` or `RangeError`, also for a `receipt`, which a store
- * has to support.
+ * Validates a commit and returns its batch. Throws a `TypeError` or `RangeError` for invalid arguments,
+ * including `receipt`, which the store must handle itself.
  */
 export function commitCommand(commands: readonly SingleInput[], options: CommitOptions): CommitBatch {
   checkCommitOptions(options);

@@ -6,7 +6,7 @@ import { pooledCopy, pooledValue } from './byte-pool.ts';
 import { keyBytes, type BytesLike } from './key-bytes.ts';
 import { expiryOf, type ExpiryOptions } from './write-options.ts';
 
-/** An entry to put. One with an expiry time of its own has it instead of that of the call. */
+/** An entry for `putMany`. Its own expiry time, if any, overrides the one passed to the call. */
 export type EntryInput = readonly [
   key: BytesLike,
   value: BytesLike,

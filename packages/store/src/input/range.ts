@@ -11,7 +11,7 @@ import {
 import { checkKnownOptions, shown } from '../base/known-options.ts';
 import { keyBytes, type BytesLike } from './key-bytes.ts';
 
-/** The keys that satisfy every given bound and the prefix. Without any, every key. */
+/** Selects the keys that satisfy all bounds and the prefix. By default, all keys are selected. */
 export interface RangeOptions {
   readonly gt?: BytesLike | undefined;
   readonly gte?: BytesLike | undefined;
@@ -22,7 +22,7 @@ export interface RangeOptions {
   readonly reverse?: boolean | undefined;
   /** The maximum number of entries. */
   readonly limit?: number | undefined;
-  /** Aborting it ends a running iteration, which throws the signal's reason. */
+  /** Aborts the iteration, which then throws the signal's reason. */
   readonly signal?: AbortSignal | undefined;
 }
 

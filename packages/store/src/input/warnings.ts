@@ -5,18 +5,15 @@
 import { ArgumentTypeError } from '@htkv/state';
 
 export interface OptionRules {
-  /** The options that the call honours. */
+  /** The options that the call supports. */
   readonly known?: readonly string[];
-  /** The options that would change the result and cannot be honoured, each with what to do instead. */
+  /** Unsupported options that would change the result, each with advice on what to use instead. */
   readonly refused?: Readonly<Record<string, string>>;
   /**
-   * The options that only give a warning, although they change results elsewhere: a layer above may have
-   * honoured them.
+   * Options that normally throw but only cause a warning here, because a higher layer may have handled them.
    */
   readonly tolerated?: readonly string[];
-  /**
-   * The advice in the warning for a number or text instead of the options, where that is a likely mistake.
-   */
+  /** The advice to include in the warning when a number or string is passed in place of the options. */
   readonly insteadOfValue?: string;
 }
 
@@ -29,14 +26,14 @@ const CHANGING_RESULTS: ReadonlySet<string> = new Set(
 );
 
 /**
- * Throws a `TypeError` for an option that is refused, or that changes results elsewhere, is not known here
- * and is not `false`. Any other unknown one gives a process warning, `HTKV_UNKNOWN_OPTION`, once for each
- * call and name. Anything but a plain object, such as the index that `forEach` passes, holds no options; nor
- * does a member that is `undefined`.
+ * Throws a `TypeError` for an option listed in `refused`, and for an unknown option that would change the
+ * result of other calls, unless it is `false`. Other unknown options emit the process warning
+ * `HTKV_UNKNOWN_OPTION`, once per call and name. Properties that are `undefined` are ignored, as is anything
+ * other than a plain object, such as the index that `forEach` passes.
  */
 export function checkReleasedOptions(options: unknown, call: string, rules: OptionRules = {}): void {
   if (rules.insteadOfValue !== undefined && (typeof options === 'number' || typeof options === 'string')) {
-    const ignored = `${call} ignores a ${typeof options} passed in place of its options`;
+    const ignored = `${call} ignores a ${typeof options} passed instead of an options object`;
     warnOnce('HTKV_UNKNOWN_OPTION', `${ignored}; ${rules.insteadOfValue}`);
   }
   if (typeof options !== 'object' || options === null) return;

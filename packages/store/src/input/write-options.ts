@@ -17,42 +17,42 @@ import { warnOfExpiryInSeconds } from './likely-mistakes.ts';
 
 /** When a write counts as complete. */
 export interface DurabilityOption {
-  /** The configured durability for promises, `'memory'` for `*Sync` calls, unless given. */
+  /** Default: the store's configured durability, or `'memory'` for `*Sync` methods. */
   readonly durability?: Durability | undefined;
 }
 
-/** Conditions of a write; if one does not hold, the outcome is `conflict`. */
+/** Conditions for a write. If one fails, the outcome is `conflict`. */
 export interface DeleteOptions extends DurabilityOption {
-  /** The key is present with exactly this version. */
+  /** Write only if the key exists with exactly this version. */
   readonly ifVersion?: number | undefined;
-  /** The key is present. */
+  /** Write only if the key exists. */
   readonly ifPresent?: boolean | undefined;
 }
 
 export interface PutOptions extends DeleteOptions {
-  /** The key is absent. */
+  /** Write only if the key does not exist. */
   readonly ifAbsent?: boolean | undefined;
-  /** Milliseconds since the epoch from which on the entry is invisible. */
+  /** When the entry expires, in milliseconds since the epoch. */
   readonly expiresAt?: number | undefined;
-  /** Milliseconds until the entry is invisible; instead of `expiresAt`. */
+  /** Time to live in milliseconds. Cannot be used with `expiresAt`. */
   readonly ttl?: number | undefined;
 }
 
 export interface ExpiryOptions extends DurabilityOption {
-  /** Milliseconds since the epoch from which on the entry is invisible. */
+  /** When the entry expires, in milliseconds since the epoch. */
   readonly expiresAt?: number | undefined;
-  /** Milliseconds until the entry is invisible; instead of `expiresAt`. */
+  /** Time to live in milliseconds. Cannot be used with `expiresAt`. */
   readonly ttl?: number | undefined;
 }
 
 /**
- * The new value of a present key, or a function that makes it from the old entry and may be called more than
+ * The new value, or a function that computes it from the current entry. The function may be called more than
  * once.
  */
 export type ValueChange = BytesLike | ((entry: Entry) => BytesLike);
 
 export interface BatchOptions extends DurabilityOption {
-  /** `'perItem'` unless given. */
+  /** Whether a rejected command rejects the whole batch. Default: `'perItem'`. */
   readonly atomic?: Atomicity | undefined;
 }
 

@@ -8,29 +8,31 @@ import type { BytesLike } from '../input/key-bytes.ts';
 import type { RangeOptions } from '../input/range.ts';
 import type { RangeReader } from './ranges.ts';
 
-/** The reads that engines and snapshots share. */
+/** The read methods common to engines and snapshots. */
 export interface KvReader {
-  /** The value of `key`. O(1) in memory, one file read otherwise. */
+  /**
+   * Returns the value of `key`, or `undefined` if it does not exist. O(1) in memory, one file read otherwise.
+   */
   get(key: BytesLike): Uint8Array | undefined;
-  /** The value of `key` as text: UTF-8, with U+FFFD for invalid bytes. */
+  /** Returns the value of `key` as a UTF-8 string. Invalid bytes become U+FFFD. */
   getString(key: BytesLike): string | undefined;
   /**
-   * Copies the value of `key` to `offset` of `target`, 0 unless given, and returns its length without
-   * allocating. If the value does not fit, it is not copied, and the returned length shows that. `undefined` if
-   * the key is absent; `target` may have been written to nonetheless.
+   * Copies the value of `key` into `target` at `offset` (default: 0) without allocating, and returns its
+   * length. A value that does not fit is not copied, so compare the length with the space available. Returns
+   * `undefined` if the key does not exist; `target` may still have been modified.
    */
   getInto(key: BytesLike, target: Uint8Array, offset?: number): number | undefined;
   /**
-   * The values of `keys`, in their order, `undefined` for an absent one. In an engine, each is read at a moment
-   * of its own.
+   * Returns the values of `keys` in the same order, with `undefined` for missing keys. An engine reads each
+   * key separately; use a snapshot for a consistent view.
    */
   getMany(keys: Iterable<BytesLike>): (Uint8Array | undefined)[];
-  /** Whether `key` is present; its value is not read. */
+  /** Returns whether `key` exists, without reading its value. */
   has(key: BytesLike): boolean;
   getEntry(key: BytesLike): Entry | undefined;
   /** All entries whose key begins with `prefix`, in key order; every entry for an empty prefix. */
   getPrefix(prefix: BytesLike): [key: Uint8Array, value: Uint8Array][];
-  /** Entries of a range, lazily, in key order; {@link RangeReader} says how concurrent writes affect it. */
+  /** Iterates lazily over the entries of a range, in key order; see {@link RangeReader}. */
   entries(range?: RangeOptions): RangeReader<[key: Uint8Array, value: Uint8Array]>;
   keys(range?: RangeOptions): RangeReader<Uint8Array>;
   values(range?: RangeOptions): RangeReader<Uint8Array>;
@@ -40,15 +42,18 @@ export interface KvReader {
   readonly size: number;
 }
 
-/** The reads of one point of the commit order, unaffected by later writes. */
+/** A read-only, point-in-time view that later writes do not affect. */
 export interface KvSnapshot extends KvReader, Disposable {
-  /** The sequence of the last write that it shows; 0 before the first. */
+  /** The sequence of the last write included in the snapshot, or 0 if there is none. */
   readonly sequence: number;
   /** The highest version of any write up to `sequence`; 0 before the first. */
   readonly version: number;
-  /** When it was taken, by the engine's clock; milliseconds since the epoch. */
+  /** When the snapshot was taken, in milliseconds since the epoch on the engine's clock. */
   readonly timestamp: number;
-  /** Number of keys that were present. O(1), but O(keys) once if any key had an expiry time. */
+  /**
+   * The number of keys in the snapshot. O(1), except that the first access is O(keys) if any key has an
+   * expiry time.
+   */
   readonly size: number;
   /** Keys and versions of a range, lazily; values are not read. */
   versions(range?: RangeOptions): RangeReader<[key: Uint8Array, version: number]>;

@@ -3,25 +3,29 @@ import { whenReady, type Awaitable } from '../base/awaitable.ts';
 import { JSON_WARNING } from '../input/likely-mistakes.ts';
 
 /**
- * The items of a range, lazily and in key order. Each iteration starts from the beginning, only keeps its position, and
- * reads a group of items at a time.
+ * A lazy iterable over a range, in key order. Each iteration starts from the beginning, reads items in
+ * batches, and holds only its position in between.
  */
 export interface StoreRange<Item> extends AsyncIterable<Item> {
-  /** All items at once. To read a long range in parts, give a `limit`, and continue with `gt` the last key. */
+  /**
+   * Collects all items into an array. To page through a long range, set `limit`, and pass the last key as
+   * `gt` in the next call.
+   */
   toArray(): Awaitable<Item[]>;
 }
 
 /**
- * An iterable of the items of a range, lazily and in key order, for `for` and for `for await`. Each iteration
- * starts from the beginning and only keeps its position. The asynchronous one lets the event loop run between
- * steps.
+ * A lazy iterable over a range, in key order, for both `for` and `for await`. Each iteration starts from the
+ * beginning and holds only its position. Asynchronous iteration yields to the event loop between steps.
  */
 export interface RangeReader<Item> extends Iterable<Item>, AsyncIterable<Item> {
-  /** All items at once. */
+  /** Collects all items into an array. */
   toArray(): Item[];
   /** The number of items. O(items). */
   count(): number;
-  /** The same items with keys that lack `prefix`, with which all keys of the range begin. */
+  /**
+   * Returns the same range with `prefix` removed from each key. Every key in the range must start with it.
+   */
   behind?(prefix: Uint8Array): RangeReader<Item>;
   /**
    * The same range with each item converted as it is read, if the reader can do that without another pass. `keepsValues: false`
@@ -29,8 +33,8 @@ export interface RangeReader<Item> extends Iterable<Item>, AsyncIterable<Item> {
    */
   mapped?<Other>(convert: (item: Item) => Other, keepsValues?: boolean): RangeReader<Other>;
   /**
-   * The entries of the same range with each value as UTF-8 text, if the reader can decode it without an array. With `textKeys`, a
-   * key may come as text too; else it is bytes.
+   * Returns the same range with values decoded as UTF-8 strings, if the reader can do so without an
+   * intermediate array. With `textKeys`, keys may be strings too; otherwise they are bytes.
    */
   asText?<Other>(
     convert: (key: Uint8Array | string, value: string) => Other,

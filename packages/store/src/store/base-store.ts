@@ -162,7 +162,7 @@ export abstract class BaseStore implements KvStore {
     return finishBeforeClose(this, this.#run(key, consumeStep, options));
   }
 
-  /** Deletes in commits of up to 1,024 keys; keys written in the meantime may be deleted or not. */
+  /** Deletes a range in commits of up to 1,024 keys. Keys written concurrently may or may not be deleted. */
   async clear(range?: RangeOptions, options: DurabilityOption = {}): Promise<number> {
     warnOfUndefinedBounds(range);
     checkSubmitOptions(options);

@@ -31,8 +31,8 @@ import type { KvWriter } from './kv-store.ts';
 
 export interface KvEngine extends KvReader, KvWriter {
   /**
-   * The current state, until the snapshot is disposed. O(1). The versions that it shows keep their space on
-   * disk, so do not keep it for long.
+   * Takes a point-in-time snapshot in O(1). Dispose of it promptly: until then, the disk space of the
+   * versions it includes cannot be reclaimed.
    */
   snapshot(): KvSnapshot;
   /**
@@ -40,7 +40,10 @@ export interface KvEngine extends KvReader, KvWriter {
    * promise.
    */
   readWith<Result>(read: (view: KvSnapshot) => Result): Result;
-  /** Like every `*Sync` call, it returns when the write is visible; that is durable within `fsyncIntervalMs`. */
+  /**
+   * Synchronous `put`. Like all `*Sync` methods, it returns once the write is visible. The write becomes
+   * durable within `fsyncIntervalMs`.
+   */
   putSync(key: BytesLike, value: BytesLike, options?: PutOptions): ApplyOutcome;
   deleteSync(key: BytesLike, options?: DeleteOptions): ApplyOutcome;
   submitSync(command: SingleInput, options?: DurabilityOption): ApplyOutcome;
@@ -48,10 +51,10 @@ export interface KvEngine extends KvReader, KvWriter {
   submitSync(command: CommandInput, options?: DurabilityOption): ApplyOutcome | readonly ApplyOutcome[];
   submitBatchSync(commands: readonly SingleInput[], options?: BatchOptions): readonly ApplyOutcome[];
   /**
-   * Runs `body` as a serializable transaction, and resolves with its result when its writes have the requested
-   * durability. `body` may run several times, so it must do nothing but read and write in its transaction.
-   * Rejects with what `body` throws, with nothing written, and with `ENGINE_CONFLICT` after too many conflicts
-   * with other writers.
+   * Runs `body` as a serializable transaction, and resolves with its result once the writes reach the
+   * requested durability. `body` may be retried, so it must have no side effects outside the transaction. If
+   * it throws, nothing is written and the promise rejects with that error. Rejects with `ENGINE_CONFLICT`
+   * after too many conflicts with other writers.
    */
   transaction<Result>(
     body: (transaction: KvTransaction) => Result | Promise<Result>,
@@ -66,11 +69,11 @@ export interface KvEngine extends KvReader, KvWriter {
   /** A watch that also reports entries that expire. It ends with `STORAGE_NOT_ORDERED` if ranges cannot be read. */
   watch(options: ExpiryWatchOptions): ExpiryWatch;
   /**
-   * Follows the changes of one key, of a range, or of everything, from now on or after `since`; see
-   * {@link ChangeStream}. Throws a `RangeError` for a `since` that was not reached yet.
+   * Watches a key, a range or the whole store, starting now or after `since`; see {@link ChangeStream}.
+   * Throws a `RangeError` if `since` is beyond the last sequence.
    */
   watch(options?: WatchOptions): Watch;
-  /** The past changes that compaction has left. */
+  /** The history of changes that compaction has not yet removed. */
   readonly commitLog: CommitLog;
   /** Resolves when everything accepted so far is on disk. Rejects if any of it was lost. */
   flush(): Promise<void>;

@@ -30,73 +30,84 @@ import type { RangeReader, StoreRange } from '../read/ranges.ts';
 import type { StoreTransaction, TransactionOptions } from '../transaction/kv-transaction.ts';
 import type { Change, ChangeStream, ExpiryWatch, ExpiryWatchOptions, WatchOptions } from '../watch/change.ts';
 
-/** What a store can do. A call that it cannot do throws a coded error, or rejects with it. */
+/** The capabilities of a store. An unsupported call throws or rejects with a coded error. */
 export interface StoreSupport {
-  /** It takes writes. */
+  /** Whether the store accepts writes. */
   readonly writes: boolean;
-  /** It reads ranges, and so can count, clear, and check the contents of ranges. */
+  /** Whether the store supports range reads, which `count`, `clear` and range conditions require. */
   readonly ranges: boolean;
   readonly watch: boolean;
-  /** `'key'` if a watch orders only the changes of each key, as over several shards; by default it orders all. */
+  /**
+   * `'key'` if watches preserve order only per key, as in a sharded store. By default, all changes are
+   * ordered.
+   */
   readonly watchOrder?: 'key' | undefined;
-  /** Its reads return their results at once: it is a `SyncStore`. */
+  /** Whether reads are synchronous, which makes the store a `SyncStore`. */
   readonly synchronous: boolean;
-  /** It has {@link KvStore.system}. */
+  /** Whether the store supports {@link KvStore.system}. */
   readonly systemKeys: boolean;
-  /** Its `commit` takes a `receipt`. */
+  /** Whether `commit` accepts a `receipt`. */
   readonly receipts?: boolean | undefined;
-  /** It is one node of a replicated store, so a lock in this process does not keep other writers out. */
+  /**
+   * Whether this is a node of a replicated store. If so, an in-process lock does not exclude other writers.
+   */
   readonly replicated?: boolean | undefined;
   /**
-   * Set if it was opened with `tolerateDamage`, and has lost writes whose keys are unknown. Only entries with a higher version
-   * are certain to be current, and no key is certain to be absent.
+   * Set if the store was opened with `tolerateDamage` and has lost writes whose keys are unknown. Entries up
+   * to this version may be stale, and any missing key may have been lost.
    */
   readonly uncertainUpToVersion?: number | undefined;
-  /** Only for shards: when a salvage or restore last lost keys of one of them. What was derived from keys before may be wrong. */
+  /**
+   * For sharded stores only: when a salvage or restore last lost keys from a shard. Data derived from keys
+   * before that time may be wrong.
+   */
   readonly lastLossAt?: number | undefined;
 }
 
-/** A stream of changes like an engine's watch, with the positions of any store. */
+/** A stream of changes from any kind of store. */
 export type StoreWatch = ChangeStream<Change<Position>, Position>;
 
-/** The writing calls that every store has. Each resolves when its write has the requested durability. */
+/** The write methods common to all stores. Each resolves once its write reaches the requested durability. */
 export interface KvWriter {
   /**
-   * Sets `key`. The write always wins over what is there, unless a condition does not hold. Rejects with
-   * `STORAGE_NO_SPACE` or `ENGINE_POISONED` (not committed) or `ENGINE_COMMIT_UNKNOWN`.
+   * Sets `key`, replacing any existing value unless a condition fails. Rejects with `STORAGE_NO_SPACE` or
+   * `ENGINE_POISONED` if the write was not committed, and with `ENGINE_COMMIT_UNKNOWN` if it may have been.
    */
   put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<ApplyOutcome>;
   /**
-   * Deletes `key`: `removed` whether or not it was there. Rejects with `STORAGE_NO_SPACE` or
-   * `ENGINE_POISONED` (not committed) or `ENGINE_COMMIT_UNKNOWN`.
+   * Deletes `key`. The outcome is `removed` whether or not the key existed. Rejects with the same errors as
+   * {@link put}.
    */
   delete(key: BytesLike, options?: DeleteOptions): Promise<ApplyOutcome>;
   /** Applies a command; a missing version or timestamp is filled in. A batch has one outcome per item. */
   submit(command: SingleInput, options?: DurabilityOption): Promise<ApplyOutcome>;
   submit(command: BatchInput, options?: DurabilityOption): Promise<readonly ApplyOutcome[]>;
   submit(command: CommandInput, options?: DurabilityOption): Promise<ApplyOutcome | readonly ApplyOutcome[]>;
-  /** Applies sets and deletes as one atomic unit: after a crash all of them are there or none. */
+  /** Applies sets and deletes atomically: either all of them survive a crash or none does. */
   submitBatch(commands: readonly SingleInput[], options?: BatchOptions): Promise<readonly ApplyOutcome[]>;
-  /** Puts entries as one atomic unit. */
+  /** Writes several entries atomically. */
   putMany(entries: Iterable<EntryInput>, options?: ExpiryOptions): Promise<readonly ApplyOutcome[]>;
   /**
-   * Adds to a counter, atomically, and returns the sum. A counter is a safe integer in decimal digits as text;
-   * an absent key counts as 0, and an expiry time is kept. Throws `ENGINE_NOT_A_COUNTER`,
-   * `ENGINE_COUNTER_RANGE`.
+   * Atomically adds `by` (default: 1) to a counter, and resolves with the new value. A counter is a safe
+   * integer stored as a decimal string. A missing key counts as 0, and the expiry time is preserved. Rejects
+   * with `ENGINE_NOT_A_COUNTER` or `ENGINE_COUNTER_RANGE`.
    */
   increment(key: BytesLike, by?: number, options?: DurabilityOption): Promise<number>;
   /**
-   * Replaces the value of a present key, atomically. `change` is the new value, or a function that makes it
-   * from the entry and may be called more than once. The expiry time is kept unless another is given. Returns
-   * the new value, which may be the caller's own array and not a copy. Throws `ENGINE_KEY_ABSENT`.
+   * Atomically replaces the value of an existing key. `change` is the new value, or a function that computes
+   * it from the entry and may be called more than once. The expiry time is preserved unless `options` sets
+   * one. Resolves with the new value, which may be the caller's array rather than a copy. Rejects with
+   * `ENGINE_KEY_ABSENT` if the key does not exist.
    */
   update(key: BytesLike, change: ValueChange, options?: ExpiryOptions): Promise<Uint8Array>;
-  /** Deletes a key and returns the entry that it had, atomically: of several concurrent callers, one gets it. */
+  /**
+   * Atomically deletes a key and resolves with its entry. Only one of several concurrent callers receives it.
+   */
   consume(key: BytesLike, options?: DurabilityOption): Promise<Entry | undefined>;
   /**
-   * Deletes the keys of a range and returns their number, in an engine as one atomic unit if they are at most 262,144
-   * and fit one batch. Otherwise they are deleted in batches of up to 1,024, each of which is atomic; keys written in the
-   * meantime may be deleted or not.
+   * Deletes a range and resolves with the number of keys deleted. An engine does so atomically for up to
+   * 262,144 keys, if they fit in one batch. Otherwise keys are deleted in atomic batches of up to 1,024, and
+   * keys written concurrently may or may not be deleted.
    */
   clear(range?: RangeOptions, options?: DurabilityOption): Promise<number>;
 }
@@ -106,7 +117,7 @@ export interface KvStore extends KvWriter, AsyncDisposable {
 
   get(key: BytesLike): Awaitable<Uint8Array | undefined>;
   getEntry(key: BytesLike): Awaitable<Entry | undefined>;
-  /** The values of `keys`, in their order, `undefined` for an absent one. */
+  /** Returns the values of `keys` in the same order, with `undefined` for missing keys. */
   getMany(keys: Iterable<BytesLike>): Awaitable<(Uint8Array | undefined)[]>;
   has(key: BytesLike): Awaitable<boolean>;
   hasMany(keys: Iterable<BytesLike>): Awaitable<boolean[]>;
@@ -121,11 +132,15 @@ export interface KvStore extends KvWriter, AsyncDisposable {
   count(range?: RangeOptions): Awaitable<number>;
 
   /**
-   * Applies sets and deletes as one atomic unit, and resolves when they have the requested durability. Every other write is
-   * made of this. A refused command is an outcome; see {@link Commit.applied}.
+   * Applies sets and deletes atomically, and resolves once they reach the requested durability. All other
+   * write methods build on this one. A rejected command is reported in the result instead of thrown; see
+   * {@link Commit.applied}.
    */
   commit(commands: readonly SingleInput[], options?: CommitOptions): Promise<Commit>;
-  /** Runs `body` as a serializable transaction. It may run several times, so it must do nothing but use its transaction. */
+  /**
+   * Runs `body` as a serializable transaction. It may be retried, so it must have no side effects outside the
+   * transaction.
+   */
   transaction<Result>(
     body: (transaction: StoreTransaction) => Result | Promise<Result>,
     options?: TransactionOptions,
@@ -134,16 +149,17 @@ export interface KvStore extends KvWriter, AsyncDisposable {
   watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
   watch(options?: WatchOptions<Position>): StoreWatch;
   /**
-   * The system keys of the package with this name, as a store of their own. No other call shows them: neither
-   * ranges nor counts, watches or exports. A command with the same name as `system` writes one of them in the same commit as
-   * users' keys. The name has letters, digits and the characters `./@_-`; name and key have at most 65,534 bytes together.
+   * Returns the system keys of the named package as a separate store. They are hidden from this store's
+   * ranges, counts, watches and exports. To write one in the same commit as user keys, set the command's
+   * `system` to this name. The name may contain letters, digits and `./@_-`. Name and key together are
+   * limited to 65,534 bytes.
    */
   system(name: string): KvStore;
-  /** Idempotent. Closing a prefixed view leaves the store below open. */
+  /** Closes the store. Idempotent. Closing a prefixed view leaves the underlying store open. */
   close(): Promise<void>;
 }
 
-/** A store whose reads return their results at once: an engine, or a prefixed view of one. */
+/** A store with synchronous reads: an engine, or a prefixed view of one. */
 export interface SyncStore extends KvReader, Omit<KvStore, keyof KvReader> {
   system(name: string): SyncStore;
   hasMany(keys: Iterable<BytesLike>): boolean[];
@@ -151,7 +167,7 @@ export interface SyncStore extends KvReader, Omit<KvStore, keyof KvReader> {
   fullEntries(range?: RangeOptions): RangeReader<[key: Uint8Array, entry: Entry]>;
 }
 
-/** Throws a `TypeError` for anything but a store; most likely for the promise of an `open` that was not awaited. */
+/** Throws a `TypeError` unless `store` is a store. The usual cause is a missing `await` before `open`. */
 export function checkStore(store: unknown): void {
   if (typeof (store as Partial<KvStore> | undefined)?.commit === 'function') return;
   const found = store instanceof Promise ? 'a promise' : kindOf(store);

@@ -7,47 +7,48 @@ import type { StoreRange } from '../read/ranges.ts';
 import type { TransactionEntry } from './own-writes.ts';
 import type { TransactionRange } from './transaction-range.ts';
 
-/** The expiry time, given in one of two ways. */
+/** Options for a write in a transaction. Set either `expiresAt` or `ttl`, not both. */
 export interface TransactionPutOptions {
   readonly expiresAt?: number | undefined;
   readonly ttl?: number | undefined;
-  /** Writes a system key of the package with this name. The transaction does not read it. */
+  /** Writes a system key of the named package. The transaction's reads do not see it. */
   readonly system?: string | undefined;
 }
 
 export interface TransactionOptions extends DurabilityOption {
   /**
-   * The maximum number of attempts, 100 unless given. If given, the transaction neither takes locks nor waits
-   * for those of others.
+   * The maximum number of attempts. Default: 100. When set, the transaction neither takes locks nor waits for
+   * those of other transactions.
    */
   readonly attempts?: number | undefined;
 }
 
 /**
- * All reads see one snapshot, with the transaction's own writes over it. Nothing is written before the function
- * has returned. After that, every call throws `ENGINE_TRANSACTION_ENDED`.
+ * A transaction on an engine. Reads see one snapshot plus the transaction's own writes. Writes are buffered
+ * until the callback returns; after that, every method throws `ENGINE_TRANSACTION_ENDED`.
  */
 export interface KvTransaction {
-  /** 1 for the first attempt. */
+  /** The attempt number, starting at 1. */
   readonly attempt: number;
   get(key: BytesLike): Uint8Array | undefined;
-  /** The value as text: UTF-8, with U+FFFD for invalid bytes. */
+  /** Returns the value of `key` as a UTF-8 string. Invalid bytes become U+FFFD. */
   getString(key: BytesLike): string | undefined;
   has(key: BytesLike): boolean;
   getEntry(key: BytesLike): TransactionEntry | undefined;
   getPrefix(prefix: BytesLike): [key: Uint8Array, value: Uint8Array][];
-  /** Entries of a range, lazily, in key order. Writes that the transaction makes during an iteration are not in it. */
+  /** Iterates lazily over a range, in key order. Writes made during the iteration are not included. */
   entries(range?: RangeOptions): TransactionRange;
   put(key: BytesLike, value: BytesLike, options?: TransactionPutOptions): void;
   delete(key: BytesLike, options?: Pick<TransactionPutOptions, 'system'>): void;
 }
 
 /**
- * The transaction of any store, whose reads may return promises. All reads see one state, with its own writes over it. Nothing is written before the function has
- * returned. After that, every call throws `ENGINE_TRANSACTION_ENDED`.
+ * A transaction on any store. Reads may return promises, and see a consistent state plus the transaction's
+ * own writes. Writes are buffered until the callback returns; after that, every method throws
+ * `ENGINE_TRANSACTION_ENDED`.
  */
 export interface StoreTransaction {
-  /** 1 for the first attempt. */
+  /** The attempt number, starting at 1. */
   readonly attempt: number;
   get(key: BytesLike): Awaitable<Uint8Array | undefined>;
   has(key: BytesLike): Awaitable<boolean>;

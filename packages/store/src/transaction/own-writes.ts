@@ -12,7 +12,7 @@ export interface OwnWrite {
   readonly expiresAt: number | undefined;
 }
 
-/** An entry in a transaction. One that the transaction itself has written has no version and no timestamp yet. */
+/** An entry read in a transaction. It has no version or timestamp if the transaction itself wrote it. */
 export interface TransactionEntry {
   readonly value: Uint8Array;
   readonly version: number | undefined;

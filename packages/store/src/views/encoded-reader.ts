@@ -17,7 +17,7 @@ export type ReadRange<Store, Item> = Store extends SyncStore ? RangeReader<Item>
 export type KeyStart<Key> = Key | (Key extends readonly unknown[] ? Partial<Key> : never);
 export type KeyRangeOf<Key> = EncodedRange<KeyStart<Key>>;
 
-/** An entry with its value as the program has it. */
+/** An entry with a decoded value. */
 export interface EncodedEntry<Value> extends Omit<Entry, 'value'> {
   readonly value: Value;
 }

@@ -72,7 +72,7 @@ const COMMAND_NAMES = ['type', 'key', 'value', 'ifVersion', 'ifPresent', 'ifAbse
 
 type EncodingName = keyof Encodings;
 type Given<Name> = Name extends EncodingName ? Encodings[Name] : Name;
-/** What is written, and what is read, with an encoding or the name of one. */
+/** The type that an encoding accepts for writes. `Name` is an encoding or the name of one. */
 export type InputOf<Name> = Given<Name> extends Encoding<infer In, infer _> ? In : never;
 export type OutputOf<Name> = Given<Name> extends Encoding<infer _, infer Out> ? Out : never;
 
@@ -83,7 +83,7 @@ export interface EncodingOptions<KeyEncoding, ValueEncoding> {
   readonly value?: ValueEncoding | undefined;
 }
 
-/** An entry to put, which may have an expiry time of its own. */
+/** An entry for `putMany`, with an optional expiry time. */
 type EncodedInput<Key, Value> = readonly [key: Key, value: Value, expiry?: EntryInput[2]];
 
 /** A set or delete of {@link EncodedStore.commit}. */
@@ -93,12 +93,15 @@ export type EncodedCommand<Key, Value> = { readonly key: Key } & (
 );
 
 export interface EncodedCommitOptions<Key> extends BatchOptions {
-  /** Versions of keys, `undefined` for an absent one. If one does not hold, nothing is applied. */
+  /**
+   * Expected versions of keys; `undefined` means that the key must not exist. If any differs, nothing is
+   * applied.
+   */
   readonly conditions?: readonly { readonly key: Key; readonly version: number | undefined }[] | undefined;
 }
 
 export interface EncodedUpdateOptions<Value> extends ExpiryOptions {
-  /** What the change gets for an absent key, which is then inserted. */
+  /** The value passed to the callback if the key does not exist. The result is then inserted. */
   readonly initial?: Value | undefined;
 }
 
@@ -107,7 +110,7 @@ export interface EncodedWatchOptions<Key>
   readonly key?: Key | undefined;
 }
 
-/** A change with the key and value of the program. */
+/** A change with a decoded key and value. */
 export type EncodedChange<Key, Value> = {
   readonly key: Key;
   readonly sequence: Position;
@@ -123,7 +126,7 @@ export type EncodedExpiryChange<Key, Value> =
   | EncodedChange<Key, Value>
   | (Omit<ExpireChange<Position>, 'key'> & { readonly key: Key });
 
-/** The reads of one point of the commit order. */
+/** A read-only, point-in-time view with decoded keys and values. */
 export type EncodedSnapshot<Key, KeyRead, ValueRead> = EncodedReader<
   SyncStore,
   Key,
@@ -134,7 +137,7 @@ export type EncodedSnapshot<Key, KeyRead, ValueRead> = EncodedReader<
   Pick<KvSnapshot, 'sequence' | typeof Symbol.dispose>;
 
 /**
- * `store` with keys and values of the program, in one of the built-in encodings or one of its own. Both are bytes unless given.
+ * Wraps `store` so that keys and values are converted by built-in or custom encodings. Both default to bytes.
  *
  * ```ts
  * const users = encoded(prefixed(engine, 'user/'), { key: 'text', value: json<User>() });
@@ -167,7 +170,7 @@ export class EncodedStore<
   Value,
   ValueRead,
 > extends EncodedReader<Store, Key, KeyRead, Value, ValueRead> {
-  /** The store below, with bytes. */
+  /** The underlying byte store. */
   readonly store: Store;
   readonly #store: KvStore;
 
@@ -191,7 +194,10 @@ export class EncodedStore<
     ]);
   }
 
-  /** Only over an engine, or shards of engines; else it throws `ENGINE_UNSUPPORTED`. Dispose it when it is read. */
+  /**
+   * Takes a point-in-time snapshot; dispose of it after use. Throws `ENGINE_UNSUPPORTED` unless the
+   * underlying store is an engine or is sharded over engines.
+   */
   snapshot(): EncodedSnapshot<Key, KeyRead, ValueRead> {
     const snapshot = (this.store as Store & { snapshot?(): KvSnapshot }).snapshot?.();
     if (snapshot === undefined) throw unsupported('snapshots; use a transaction');
@@ -276,8 +282,8 @@ export class EncodedStore<
   }
 
   /**
-   * Replaces the value of a key by what `change` makes of it, atomically; `change` may be called more than once. An absent key
-   * is `ENGINE_KEY_ABSENT`, unless there is an `initial` value.
+   * Atomically replaces a value with the result of `change`, which may be called more than once. Rejects with
+   * `ENGINE_KEY_ABSENT` if the key does not exist and `initial` is not set.
    */
   async update(
     key: Key,
@@ -306,7 +312,10 @@ export class EncodedStore<
     }
   }
 
-  /** Deletes a key and returns the value that it had: of several concurrent callers, one gets it. A value that cannot be decoded stays. */
+  /**
+   * Deletes a key and resolves with its value. Only one of several concurrent callers receives it. A value
+   * that cannot be decoded is not deleted.
+   */
   async consume(key: Key, options?: DurabilityOption): Promise<ValueRead | undefined> {
     if (options !== undefined) checkSubmitOptions(options);
     const durability = options?.durability;
@@ -324,8 +333,9 @@ export class EncodedStore<
   }
 
   /**
-   * Deletes the first entry of a range, or with `reverse` the last, and returns it; undefined if the range is empty. Of several
-   * concurrent callers, one gets each entry. One that cannot be decoded stays, and the error has its `key`.
+   * Deletes and returns the first entry of a range (the last with `reverse`), or `undefined` if the range is
+   * empty. Each entry goes to only one caller. An entry that cannot be decoded is not deleted, and the error
+   * carries its `key`.
    */
   async consumeFirst(
     range?: KeyRangeOf<Key>,
@@ -364,8 +374,9 @@ export class EncodedStore<
   }
 
   /**
-   * This store's keys in a transaction that is under way: one of the store below, of another view of it, or of another encoded
-   * store. So one transaction spans several. Throws a `TypeError` for a transaction of another store.
+   * Joins a running transaction, so that it can span several views. The transaction can come from the
+   * underlying store or from any prefixed or encoded view of it. Throws a `TypeError` if it belongs to a
+   * different store.
    */
   in(transaction: AnyTransaction): EncodedTransaction<Key, Value, ValueRead, KeyRead> {
     return encodedTransaction(joinTransaction(this.store, transaction), this.codec);

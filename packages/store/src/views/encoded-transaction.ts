@@ -16,9 +16,9 @@ import type { TransactionEntry } from '../transaction/own-writes.ts';
 import type { KeyRangeOf } from './encoded-reader.ts';
 import { PrefixedStore, PrefixedTransaction } from './prefixed-store.ts';
 
-/** All reads see one state, with the transaction's own writes over it. */
+/** A transaction on an encoded store. Reads see a consistent state plus the transaction's own writes. */
 export interface EncodedTransaction<Key, Value, ValueRead, KeyRead = Key> {
-  /** 1 for the first attempt. */
+  /** The attempt number, starting at 1. */
   readonly attempt: number;
   get(key: Key): Promise<ValueRead | undefined>;
   getEntry(key: Key): Promise<(Omit<TransactionEntry, 'value'> & { readonly value: ValueRead }) | undefined>;

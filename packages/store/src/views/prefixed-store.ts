@@ -55,17 +55,17 @@ export class PrefixedStore implements KvStore {
     return this.#store.supports;
   }
 
-  /** The store below, and the prefix that this view's keys have there. */
+  /** The underlying store, and this view's prefix in it. */
   get whole(): { readonly store: KvStore; readonly keys: KeyPrefix } {
     return { store: this.#store, keys: this.#keys };
   }
 
-  /** The view of this view's keys that begin with `prefix`. */
+  /** Returns a nested view of the keys that start with `prefix`. */
   part(prefix: BytesLike): KvStore {
     return new PrefixedStore(this.#store, this.#keys.with(prefix));
   }
 
-  /** A view has system keys of its own: under another name, and with its prefix too. */
+  /** Returns the view's own system keys, which are stored under a separate name and the view's prefix. */
   system(name: string): KvStore {
     const all = this.#store.system(this.#keys.systemName(name));
     return isPrefixedView(all) ? all.part(this.#keys.bytes) : new PrefixedStore(all, this.#keys);

@@ -23,8 +23,9 @@ import { isPrefixedView, PrefixedStore } from './prefixed-store.ts';
 import { PrefixedSyncStore } from './prefixed-sync-store.ts';
 
 /**
- * The keys of `store` that begin with `prefix`, as a store of its own: its keys do not have the prefix, and no call reaches
- * another key. Views can be nested. O(1). Of an engine, it has the synchronous calls and snapshots too.
+ * Returns a view of the keys in `store` that start with `prefix`. The view is itself a store: it adds and
+ * strips the prefix, and cannot access other keys. Views can be nested. A view of an engine also supports
+ * synchronous methods and snapshots. O(1).
  */
 export function prefixed(store: EngineView, prefix: BytesLike): EngineView;
 export function prefixed(store: SyncStore, prefix: BytesLike): SyncStore;

@@ -7,19 +7,19 @@ import type { BytesLike } from '../input/key-bytes.ts';
 interface ChangeOfKey {
   /** Position in the commit order; pass it as `since` to continue after this change. */
   readonly sequence: number;
-  /** Owned by the caller, as the value is. */
+  /** The caller owns both the key and the value. */
   readonly key: Uint8Array;
   readonly version: number;
   /** Milliseconds since the epoch, from the command. */
   readonly timestamp: number;
-  /** Present if the key is a system key, which only a commit log returns that was asked for them. */
+  /** Set for a system key. These appear only when the commit log is read with `system`. */
   readonly system?: true;
 }
 
 export interface SetChange extends ChangeOfKey {
   readonly type: 'set';
   readonly value: Uint8Array;
-  /** Present if the entry has an expiry time; milliseconds since the epoch. Expiry itself makes no change. */
+  /** The entry's expiry time, if any, in milliseconds since the epoch. Expiry itself is not a write. */
   readonly expiresAt?: number;
 }
 
@@ -27,10 +27,10 @@ export interface DeleteChange extends ChangeOfKey {
   readonly type: 'delete';
 }
 
-/** An entry has reached its expiry time. Nothing is written then, and only a watch with `expiry` reports it. */
+/** Reports that an entry has expired. Expiry writes nothing, so only a watch with `expiry` reports it. */
 export interface ExpireChange<At = number> {
   readonly type: 'expire';
-  /** The position of the watch at that point; several changes may have the same. */
+  /** The position of the watch at that point. Several changes may share a position. */
   readonly sequence: At;
   /** Owned by the caller. */
   readonly key: Uint8Array;
@@ -40,14 +40,17 @@ export interface ExpireChange<At = number> {
   readonly timestamp: number;
 }
 
-/** One applied write. Writes that were ignored or in conflict make no change. */
+/** An applied write. Ignored and conflicting writes are not reported. */
 export type Change<At = number> = ChangeAt<SetChange, At> | ChangeAt<DeleteChange, At>;
 
 type ChangeAt<Item extends ChangeOfKey, At> = [At] extends [number]
   ? Item
   : Omit<Item, 'sequence'> & { readonly sequence: At };
 
-/** A change, and whether it is the last requested one of its batch. A single write is a batch of its own. */
+/**
+ * A change from the commit log. `endsBatch` marks the last selected change of a batch; a single write counts
+ * as a batch.
+ */
 export type CommittedChange = Change & { readonly endsBatch: boolean };
 
 /**
@@ -64,16 +67,21 @@ export interface ChangeFilter {
 }
 
 export interface WatchOptions<At = number> extends ChangeFilter {
-  /** The position after which to begin: the `sequence` of a change, or a `position`. Now by default. */
+  /**
+   * Start after this position: a change's `sequence` or a stream's `position`. Default: the current position.
+   */
   readonly since?: At | undefined;
-  /** Aborting it ends the iteration, which throws the signal's reason. */
+  /** Aborts the iteration, which then throws the signal's reason. */
   readonly signal?: AbortSignal | undefined;
   /** Whether waiting for a change keeps the thread alive; true by default. */
   readonly persistent?: boolean | undefined;
 }
 
 export interface ExpiryWatchOptions<At = number> extends WatchOptions<At> {
-  /** Whether entries that expire are reported too. The watch then scans its keys first, and keeps those that expire in memory. */
+  /**
+   * Also report entries that expire. The watch first scans its range, and keeps keys that have an expiry time
+   * in memory.
+   */
   readonly expiry: boolean | undefined;
 }
 
@@ -82,17 +90,18 @@ export interface CommitLogOptions extends ChangeFilter {
   readonly from?: number | undefined;
   /** The maximum number of changes. */
   readonly limit?: number | undefined;
-  /** Whether the changes of system keys are there too, marked, for a replica that needs all of them. */
+  /** Include changes to system keys, marked with `system`. Intended for replicas. */
   readonly system?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
 /**
- * Changes in commit order, each once and without a gap. Only durable changes are returned, so no crash undoes
- * them. A stream can be iterated once, and holds only a position in the log. It ends without an error when the
- * engine is closed, and at `return()`. It ends with an error: `ENGINE_SEQUENCE_COMPACTED` if compaction has
- * removed the next change, the reason of an aborted signal, and `STORAGE_CORRUPT` or `STORAGE_IO` if the log
- * cannot be read.
+ * A stream of changes in commit order, without duplicates or gaps. It delivers only durable changes, which a
+ * crash cannot undo. It can be iterated once, and holds only a position in the log.
+ *
+ * The stream ends normally on `return()` or when the engine is closed. It throws `ENGINE_SEQUENCE_COMPACTED`
+ * if compaction has removed the next change, the signal's reason if it is aborted, and `STORAGE_CORRUPT` or
+ * `STORAGE_IO` if the log cannot be read.
  */
 export interface ChangeStream<Item, At = number> extends AsyncDisposable {
   /** Resolves with the next change, in the order of the calls. */
@@ -101,11 +110,11 @@ export interface ChangeStream<Item, At = number> extends AsyncDisposable {
   return(): Promise<IteratorReturnResult<undefined>>;
   [Symbol.asyncIterator](): ChangeStream<Item, At>;
   /**
-   * The same changes in arrays: each has at least one change, and all that were read together. A batch is never
-   * split between two arrays.
+   * Iterates over the changes in non-empty arrays, one for each read of the log. A batch is never split
+   * across arrays.
    */
   batches(): AsyncIterableIterator<readonly Item[], undefined>;
-  /** Every requested change up to this sequence was returned: pass it as `since` to continue later. */
+  /** The position up to which all selected changes have been delivered. Pass it as `since` to resume. */
   readonly position: At;
 }
 
@@ -115,11 +124,14 @@ export type Watch = ChangeStream<Change>;
 /** A watch that also reports entries that expire. */
 export type ExpiryWatch<At = number> = ChangeStream<Change<At> | ExpireChange<At>, At>;
 
-/** The log of an engine, from the oldest change that compaction has left. */
+/** An engine's change history, starting at the oldest change that compaction has not removed. */
 export interface CommitLog {
   /** Reads the changes from a sequence on, up to the last durable one. */
   read(options?: CommitLogOptions): ChangeStream<CommittedChange>;
-  /** For stores that are made of several: what {@link read} and a watch read from, without waiting. */
+  /**
+   * Returns the non-blocking source behind {@link read} and watches. Intended for stores that combine several
+   * engines.
+   */
   source(options: SourceOptions): ChangeSource<CommittedChange>;
   /** The lowest sequence that can be read from: every change from here on is available. */
   readonly oldestSequence: number;
@@ -127,24 +139,24 @@ export interface CommitLog {
   readonly durableSequence: number;
 }
 
-/** What a stream reads from: the log of an engine, or those of several as one. It never waits. */
+/** A non-blocking source of changes: one engine's log, or several merged logs. */
 export interface ChangeSource<Item, At = number> {
   /**
-   * The next durable changes, in order, with whole batches only; none at the end, and where the next part of the log has no
-   * requested change.
+   * Returns the next durable changes in order, in whole batches. The result is empty at the end of the log,
+   * or if the part just read contains no selected change.
    */
   read(): readonly Item[];
   /** Every requested change up to here was read. */
   readonly position: At;
   /** Whether the last {@link read} reached the end of what is durable. */
   readonly isAtEnd: boolean;
-  /** False once nothing may be returned any more. */
+  /** False once the source must not deliver any more changes. */
   readonly isOpen: boolean;
-  /** A counter; if it is unchanged, there was nothing new in between. */
+  /** A counter that changes whenever there may be something new to read. */
   readonly news: number;
-  /** Calls `wake` when there may be more to read; the result stops that. */
+  /** Calls `wake` when there may be more to read. Returns a function that removes the listener. */
   listen(wake: () => void): () => void;
-  /** After how many milliseconds there may be more to read although `wake` is not called. */
+  /** The number of milliseconds after which to read again, even if `wake` has not been called. */
   idleMs?(): number | undefined;
   /** Called when its stream has ended. */
   end?(): void;
@@ -153,6 +165,9 @@ export interface ChangeSource<Item, At = number> {
 export interface SourceOptions extends ChangeFilter {
   /** The position after which to begin. */
   readonly since: number;
-  /** Changes of system keys that begin with this are there too, marked; `systemKey` of `@htkv/state` makes such keys. */
+  /**
+   * Include changes to system keys with this prefix, marked with `system`. Build the prefix with `systemKey`
+   * from `@htkv/state`.
+   */
   readonly system?: BytesLike | undefined;
 }

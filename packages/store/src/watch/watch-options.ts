@@ -10,8 +10,8 @@ export const BOUND_NAMES = ['prefix', 'gt', 'gte', 'lt', 'lte'] as const;
 const WATCH_NAMES = ['key', ...BOUND_NAMES, 'since', 'signal', 'persistent', 'expiry'];
 
 /**
- * Checks everything but the position, which only the store can validate, and returns the keys; undefined for all. Throws a
- * `TypeError` or `RangeError`.
+ * Validates all watch options except the position, which only the store can check. Returns the selected key
+ * range, or `undefined` for all keys. Throws a `TypeError` or `RangeError`.
  */
 export function checkFollow(options: WatchOptions<number | string>): KeyRange | undefined {
   checkKnownOptions(options, WATCH_NAMES, 'the watch options');

@@ -147,7 +147,7 @@ test('DISK_MAX_SIZE_GB sizes a new store, and an existing one that is smaller is
   };
   expect(await warningsWith('50')).not.toContain('DISK_MAX_SIZE_GB');
   expect(await warningsWith('5000')).toMatch(
-    /DISK_MAX_SIZE_GB.* made for a log of 137438953472 bytes.* --max-log-gb/,
+    /DISK_MAX_SIZE_GB.* exceeds the limit .* which is 137438953472 bytes.* --max-log-gb/,
   );
 });
 

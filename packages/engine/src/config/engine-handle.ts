@@ -27,5 +27,5 @@ export function checkHandle(handle: unknown): asserts handle is EngineHandle {
   const isHandle =
     typeof handle === 'object' && handle !== null && 'kind' in handle && handle.kind === HANDLE_KIND;
   if (!isHandle)
-    throw new ArgumentTypeError(`expected handle to be what share() returned, got ${shown(handle)}`);
+    throw new ArgumentTypeError(`handle must be the value that share() returned, received ${shown(handle)}`);
 }

@@ -230,7 +230,7 @@ const NOT_A_PATH = /(?:^|[/\\])(?::memory:(?:$|[/\\])|[a-z][a-z\d+]+:[/\\])/i;
 export function checkConfig(config: StoreConfig = {}): CheckedConfig {
   if (typeof config === 'string') {
     throw new ArgumentTypeError(
-      "expected the configuration to be an object, got a string: pass { dataDir: path }, or use open(path) from 'hightower-kv'",
+      'the configuration must be an object, received a string; ' + "pass { dataDir: path }, or use open(path) from 'hightower-kv'",
     );
   }
   checkKnownOptions(config, OPTIONS, 'the configuration');
@@ -239,7 +239,7 @@ export function checkConfig(config: StoreConfig = {}): CheckedConfig {
   const checked: CheckedConfig = { ...DEFAULT_CONFIG, ordered, ...Object.fromEntries(given) };
   if (typeof checked.dataDir !== 'string' || checked.dataDir === '' || checked.dataDir.includes('\0')) {
     throw new ArgumentTypeError(
-      `expected dataDir to be the path of a directory, got ${shown(checked.dataDir)}`,
+      `dataDir must be a directory path, received ${shown(checked.dataDir)}`,
     );
   }
   if (NOT_A_PATH.test(checked.dataDir)) {
@@ -252,7 +252,7 @@ export function checkConfig(config: StoreConfig = {}): CheckedConfig {
   checkDurability(checked.durability);
   if (checked.tombstoneGraceBy !== 'clock' && checked.tombstoneGraceBy !== 'commands') {
     throw new ArgumentTypeError(
-      `expected tombstoneGraceBy to be 'clock' or 'commands', got ${shown(checked.tombstoneGraceBy)}`,
+      `tombstoneGraceBy must be 'clock' or 'commands', received ${shown(checked.tombstoneGraceBy)}`,
     );
   }
   checkInteger('maxSegmentSize', checked.maxSegmentSize, SEGMENT_SIZE_MIN, SEGMENT_SIZE_MAX);
@@ -282,10 +282,10 @@ export function checkConfig(config: StoreConfig = {}): CheckedConfig {
   checkNumber('bloomFalsePositiveRate', checked.bloomFalsePositiveRate, 0.001, 0.5);
   for (const option of BOOLEANS) {
     if (typeof checked[option] === 'boolean') continue;
-    throw new ArgumentTypeError(`expected ${option} to be a boolean, got ${shown(checked[option])}`);
+    throw new ArgumentTypeError(`${option} must be a boolean, received ${shown(checked[option])}`);
   }
   if (checked.clock !== undefined && typeof checked.clock !== 'function') {
-    throw new ArgumentTypeError(`expected clock to be a function, got ${shown(checked.clock)}`);
+    throw new ArgumentTypeError(`clock must be a function, received ${shown(checked.clock)}`);
   }
   if (checked.indexMemoryBudget !== undefined) {
     checkInteger('indexMemoryBudget', checked.indexMemoryBudget, 1024 * 1024, 1024 * 1024 * 1024);

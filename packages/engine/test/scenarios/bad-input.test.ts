@@ -33,11 +33,11 @@ describe('configuration', () => {
   const wrong: readonly [string, unknown, RegExp][] = [
     ['null', null, /configuration must be an object, received null/],
     ['an array', [], /configuration must be an object, received an array/],
-    ['text', './kv-data', /configuration to be an object, got a string/],
+    ['text', './kv-data', /configuration must be an object, received a string/],
     ['an unknown option', { dataDirectory: 'x' }, /unknown property "dataDirectory" .*dataDir, /],
     ['an option of a prototype', { constructor: 1 }, /unknown property "constructor"/],
-    ['dataDir of another type', { dataDir: 5 }, /dataDir .* got 5/],
-    ['an empty dataDir', { dataDir: '' }, /dataDir .* got ""/],
+    ['dataDir of another type', { dataDir: 5 }, /dataDir .* received 5/],
+    ['an empty dataDir', { dataDir: '' }, /dataDir .* received ""/],
     ['a dataDir that no system can open', { dataDir: 'a\0b' }, /dataDir/],
     [
       'a segment that is too small',
@@ -85,7 +85,7 @@ describe('configuration', () => {
     [
       'a grace by the moon',
       { tombstoneGraceBy: 'moon' },
-      /tombstoneGraceBy to be 'clock' or 'commands', got "moon"/,
+      /tombstoneGraceBy must be 'clock' or 'commands', received "moon"/,
     ],
     ['a load factor of everything', { indexLoadFactor: 1 }, /indexLoadFactor .* between 0.1 and 0.9, received 1/],
     [
@@ -93,9 +93,9 @@ describe('configuration', () => {
       { ballastBytes: -1 },
       /ballastBytes .* between 0 and 1073741824, received -1/,
     ],
-    ['readOnly as a number', { readOnly: 1 }, /readOnly to be a boolean, got 1/],
-    ['createIfMissing as text', { createIfMissing: 'yes' }, /createIfMissing to be a boolean, got "yes"/],
-    ['ordered as a number', { ordered: 0 }, /ordered to be a boolean, got 0/],
+    ['readOnly as a number', { readOnly: 1 }, /readOnly must be a boolean, received 1/],
+    ['createIfMissing as text', { createIfMissing: 'yes' }, /createIfMissing must be a boolean, received "yes"/],
+    ['ordered as a number', { ordered: 0 }, /ordered must be a boolean, received 0/],
     [
       'an index of nothing',
       { indexMemoryBudget: 65_536 },
@@ -106,7 +106,7 @@ describe('configuration', () => {
       { indexMemoryBudget: 2 ** 24, orderMemoryBudget: 2 ** 24 },
       /orderMemoryBudget requires ordered: true/,
     ],
-    ['errorIfExists as null', { errorIfExists: null }, /errorIfExists to be a boolean, got null/],
+    ['errorIfExists as null', { errorIfExists: null }, /errorIfExists must be a boolean, received null/],
     [
       'what cannot both hold',
       { readOnly: true, errorIfExists: true },

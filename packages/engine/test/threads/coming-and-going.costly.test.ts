@@ -57,7 +57,7 @@ describe('no thread joins', () => {
   ])('with %s in place of a handle', ([, handle]) => {
     const error = errorOf(() => SingleNodeEngine.attach(handle as never));
     expect(error).toBeInstanceOf(TypeError);
-    expect(error.message).toContain('expected handle to be what share() returned, got');
+    expect(error.message).toContain('handle must be the value that share() returned, received');
   });
 
   test('where threads cannot write to each other', async () => {

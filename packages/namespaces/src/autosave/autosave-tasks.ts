@@ -2,9 +2,12 @@
 import { realTime } from '@htkv/store/internal';
 
 export interface AutosaveState {
-  /** Milliseconds since the epoch of the last snapshot that was written whole; undefined before the first. */
+  /**
+   * When the last snapshot was saved successfully, in milliseconds since the epoch; `undefined` before the
+   * first.
+   */
   readonly savedAt: number | undefined;
-  /** Why the last attempt failed; undefined if it did not. */
+  /** The error of the last attempt, or `undefined` if it succeeded. */
   readonly failure: Error | undefined;
 }
 

@@ -351,7 +351,7 @@ function listedOf(name: string, { value, version }: Pick<Entry, 'value' | 'versi
     const { id, config, stats } = JSON.parse(text.decode(json)) as CatalogEntry;
     return { name, id, config, stats, version, isFirstForm };
   } catch (error) {
-    const message = 'expected the settings of a namespace, found other bytes';
+    const message = 'the stored namespace settings are corrupt';
     throw new CodedError('NAMESPACES_CATALOG_CORRUPT', message, { cause: error });
   }
 }

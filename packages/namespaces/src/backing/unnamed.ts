@@ -47,7 +47,7 @@ export async function describeUnnamed({ stores }: Backing, id: string): Promise<
  * that try, one succeeds. Rejects with `NAMESPACES_NOT_FOUND`.
  */
 export async function claimUnnamed(backing: Backing, id: string): Promise<number> {
-  if (typeof id !== 'string') throw new ArgumentTypeError(`expected an id, got ${typeof id}`);
+  if (typeof id !== 'string') throw new ArgumentTypeError(`id must be a string, received ${typeof id}`);
   const mark = (await unnamedIds(backing)).includes(id) ? await backing.catalog.claim(id) : undefined;
   if (mark === undefined) throw unnamedNotFound(id);
   return mark;

@@ -5,9 +5,9 @@ import { ArgumentRangeError, ArgumentTypeError, checkTimestamp } from '@htkv/sta
 export interface SetOptions {
   /** Keeps an existing value instead of replacing it. */
   readonly ifAbsent?: boolean | undefined;
-  /** Milliseconds until the entry is gone, and no longer counts against the limits. */
+  /** Time to live in milliseconds. An expired entry does not count towards the limits. */
   readonly ttl?: number | undefined;
-  /** Milliseconds since the epoch from which on the entry is gone; instead of `ttl`. */
+  /** When the entry expires, in milliseconds since the epoch. Cannot be used with `ttl`. */
   readonly expiresAt?: number | undefined;
   /** The media type of the value, which a server sends as its `Content-Type`. */
   readonly contentType?: string | undefined;
@@ -20,19 +20,19 @@ export interface LoadOptions {
   readonly replace?: boolean | undefined;
 }
 
-const NO_EXPIRY = 'set takes { ttl }';
+const NO_EXPIRY = 'use set() with { ttl }';
 const MEDIA_TYPE = /^[\x21-\x7e][\x20-\x7e]{0,254}$/;
 const ON_THE_STORE = 'use namespace.store';
 
 const REFUSED = {
   ttl: NO_EXPIRY,
   expiresAt: NO_EXPIRY,
-  ifAbsent: 'set has it',
+  ifAbsent: 'use set()',
   ifPresent: ON_THE_STORE,
   ifVersion: ON_THE_STORE,
   version: ON_THE_STORE,
-  from: 'loadNamespace has it',
-  replace: 'loadNamespace has it',
+  from: 'use loadNamespace()',
+  replace: 'use loadNamespace()',
 };
 
 const RANGE_NAMES = ['prefix', 'gt', 'gte', 'lt', 'lte', 'reverse', 'limit', 'signal'] as const;
@@ -62,13 +62,13 @@ export function checkSetOptions(options: SetOptions | undefined, now: () => numb
   const { ifAbsent, ttl, expiresAt: given, contentType } = { ...options };
   if (ttl !== undefined) checkTimestamp(ttl, 'ttl');
   if (ttl !== undefined && given !== undefined)
-    throw new ArgumentTypeError('expected ttl or expiresAt, got both');
+    throw new ArgumentTypeError('ttl cannot be used with expiresAt');
   const expiresAt = ttl === undefined ? given : now() + ttl;
   if (expiresAt !== undefined) checkTimestamp(expiresAt, 'expiresAt');
   if (contentType !== undefined && typeof contentType !== 'string')
-    throw new ArgumentTypeError(`expected contentType to be text, got ${typeof contentType}`);
+    throw new ArgumentTypeError(`contentType must be a string, received ${typeof contentType}`);
   if (contentType !== undefined && !MEDIA_TYPE.test(contentType))
-    throw new ArgumentRangeError('expected contentType to be 1 to 255 printable characters of ASCII');
+    throw new ArgumentRangeError('contentType must be 1 to 255 printable ASCII characters');
   return { ifAbsent: checkFlag(ifAbsent, 'ifAbsent'), expiresAt, contentType };
 }
 
@@ -88,12 +88,12 @@ export function checkLoadOptions(options: LoadOptions | undefined): LoadOptions 
   });
   const from: unknown = options?.from;
   if (from !== undefined && typeof from !== 'string') {
-    throw new ArgumentTypeError(`expected from to be a name, got ${typeof from}`);
+    throw new ArgumentTypeError(`\`from\` must be a namespace name, received ${typeof from}`);
   }
   return { from, replace: checkFlag(options?.replace, 'replace') };
 }
 
 function checkFlag(flag: unknown, name: string): boolean {
   if (flag === undefined || typeof flag === 'boolean') return flag === true;
-  throw new ArgumentTypeError(`expected ${name} to be a boolean, got ${typeof flag}`);
+  throw new ArgumentTypeError(`${name} must be a boolean, received ${typeof flag}`);
 }

@@ -10,19 +10,19 @@ export function storageClosed(): CodedError {
 export function directoryOfStore(path: string): CodedError {
   return new CodedError(
     'STORAGE_FOREIGN_FILE',
-    `expected a folder for namespaces, and ${path} is a store: choose another dataDir, or open that store and pass it as store`,
+    `${path} contains a store, so it cannot be the dataDir for namespaces; ` + 'choose another dataDir, or open that store and pass it as `store`',
     { details: { path } },
   );
 }
 
 export function namespaceNotFound(name: string): CodedError {
-  return new CodedError('NAMESPACES_NOT_FOUND', `expected a namespace ${JSON.stringify(name)}, found none`);
+  return new CodedError('NAMESPACES_NOT_FOUND', `the namespace ${JSON.stringify(name)} does not exist`);
 }
 
 export function unnamedNotFound(id: string): CodedError {
   return new CodedError(
     'NAMESPACES_NOT_FOUND',
-    `expected an unnamed namespace with the id ${JSON.stringify(id)}, found none`,
+    `no unnamed namespace has the id ${JSON.stringify(id)}`,
   );
 }
 
@@ -31,10 +31,10 @@ export function unnamedNotFound(id: string): CodedError {
  * chosen among several.
  */
 export function namespaceNotSaved(name: string | undefined, path: string, count: number): CodedError {
-  const expected = name === undefined ? 'one namespace' : `a namespace ${JSON.stringify(name)}`;
+  const problem = name === undefined ? 'cannot tell which namespace to load' : `cannot find the namespace ${JSON.stringify(name)}`;
   return new CodedError(
     'NAMESPACES_NOT_FOUND',
-    `expected ${expected} among the ${count} of ${path}: name one of them with the option from, or use loadAll`,
+    `${problem} among the ${count} in ${path}; select one with the \`from\` option, or use loadAll`,
     { details: { path } },
   );
 }
@@ -80,14 +80,14 @@ export function totalTooLarge(maxTotalSize: number): CodedError {
 /** A limit would be less than the `total` that the namespace has. */
 export function belowTotal(name: string, unit: string, total: number, limit: number): RangeError {
   return new ArgumentRangeError(
-    `expected ${name} to be at least the number of ${unit}, ${total}, got ${limit}`,
+    `${name} must be at least the current number of ${unit} (${total}), received ${limit}`,
   );
 }
 
 export function tooManyConflicts(attempts: number): CodedError {
   return new CodedError(
     'ENGINE_CONFLICT',
-    `other writers of the namespace were first in ${attempts} attempts`,
+    `the write conflicted with other writers of the namespace in all ${attempts} attempts; retry later`,
   );
 }
 
@@ -95,45 +95,45 @@ export function tooManyConflicts(attempts: number): CodedError {
 export function loadAbandoned(): CodedError {
   return new CodedError(
     'ENGINE_CONFLICT',
-    'another storage has ended this load, which took more than an hour',
+    'the load took more than an hour, so another StorageManager cancelled it as abandoned',
   );
 }
 
 export function noSystemKeys(): CodedError {
   return new CodedError(
     'ENGINE_UNSUPPORTED',
-    'expected an engine, a tier or a cluster as the store of namespaces',
+    'namespaces require a store with system keys, such as an engine, a tier or a cluster',
   );
 }
 
 export function systemKeysRefused(): CodedError {
-  return new CodedError('ENGINE_UNSUPPORTED', 'expected keys of users: a namespace has no system keys');
+  return new CodedError('ENGINE_UNSUPPORTED', 'a namespace does not support system keys');
 }
 
 /** A storage over one open store was asked for more than one shard. */
 export function notSharded(): CodedError {
   return new CodedError(
     'NAMESPACES_NOT_SHARDED',
-    'expected a storage with a dataDir; one over an open store has one shard',
+    'multiple shards cannot be used with the `store` option; use dataDir instead',
   );
 }
 
 export function noSnapshotDir(): CodedError {
-  return new CodedError('NAMESPACES_NO_SNAPSHOT_DIR', 'expected a storage with a snapshotDir, got none');
+  return new CodedError('NAMESPACES_NO_SNAPSHOT_DIR', 'saving and loading snapshots requires the snapshotDir option');
 }
 
 export function snapshotNotFound(path: string, cause: unknown): CodedError {
-  return new CodedError('NAMESPACES_SNAPSHOT_NOT_FOUND', `expected a snapshot at ${path}, found no file`, {
+  return new CodedError('NAMESPACES_SNAPSHOT_NOT_FOUND', `the snapshot file ${path} does not exist`, {
     details: { path },
     cause,
   });
 }
 
-/** `found` says what is wrong. Nothing was loaded. */
-export function snapshotDamaged(path: string, found: string, cause?: unknown): CodedError {
+/** `reason` says what is wrong. Nothing was loaded. */
+export function snapshotDamaged(path: string, reason: string, cause?: unknown): CodedError {
   return new CodedError(
     'NAMESPACES_SNAPSHOT_DAMAGED',
-    `expected a whole snapshot at ${path}, found ${found}`,
+    `cannot load the snapshot ${path}: ${reason}`,
     {
       details: { path },
       cause,
@@ -147,17 +147,17 @@ export function saveFailed(path: string, cause: unknown): CodedError {
 }
 
 export function autosaveExists(what: string): CodedError {
-  return new CodedError('NAMESPACES_AUTOSAVE_EXISTS', `the autosave task of ${what} already runs`);
+  return new CodedError('NAMESPACES_AUTOSAVE_EXISTS', `the autosave task of ${what} is already running`);
 }
 
 export function autosaveNotFound(what: string): CodedError {
-  return new CodedError('NAMESPACES_AUTOSAVE_NOT_FOUND', `expected an autosave task of ${what}, found none`);
+  return new CodedError('NAMESPACES_AUTOSAVE_NOT_FOUND', `there is no autosave task for ${what}`);
 }
 
 export function catalogReadOnly(): CodedError {
   return new CodedError(
     'STORAGE_READ_ONLY',
-    'a store of the namespaces has lost writes of unknown keys, and is open for reading only',
+    'the namespaces are read-only, because a store has lost writes and the affected keys are unknown',
   );
 }
 
@@ -165,11 +165,11 @@ export function catalogReadOnly(): CodedError {
 export function uncertainSnapshot(): CodedError {
   return new CodedError(
     'STORAGE_CORRUPT',
-    'no snapshot is saved of a store that has lost writes of unknown keys; salvage it first',
+    'cannot save a snapshot, because the store has lost writes and the affected keys are unknown; ' + 'salvage it first',
   );
 }
 
-/** Names the namespace and the ways on, if `cause` says that a store of its folder is not the one that it was. */
+/** Names the namespace and the remedies, if `cause` reports a missing or wrong shard. */
 export function lostStore(name: string, cause: unknown): CodedError | undefined {
   if (!(cause instanceof CodedError)) return undefined;
   const { code, message, details } = cause;
@@ -178,7 +178,7 @@ export function lostStore(name: string, cause: unknown): CodedError | undefined 
     'put that store back, restore a backup, or use the other namespaces with engine: { tolerateDamage: true }';
   return new CodedError(
     code,
-    `the namespace ${JSON.stringify(name)} lacks a store of its folder: ${message}; ${advice}`,
+    `a store is missing from the directory of the namespace ${JSON.stringify(name)}: ${message}; ${advice}`,
     { cause, details },
   );
 }

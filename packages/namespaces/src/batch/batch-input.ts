@@ -16,7 +16,7 @@ export function entriesOf(
   const isStill = Array.isArray(entries) || entries instanceof Map;
   return Array.from(entries, (entry) => {
     if (!Array.isArray(entry) || entry.length !== 2) {
-      throw new ArgumentTypeError('expected each entry to be an array of key and value');
+      throw new ArgumentTypeError('each entry must be a [key, value] pair');
     }
     return [copyOf(entry[0]), valueBytes(isStill ? entry[1] : copyOf(entry[1]))];
   });
@@ -31,7 +31,7 @@ function checkIterable(given: unknown, name: string): void {
   // Text is iterable too, and each of its characters would be a key.
   if (typeof given !== 'object' || given === null || !(Symbol.iterator in given)) {
     throw new ArgumentTypeError(
-      `expected ${name} to be an array or another iterable object, got ${typeof given}`,
+      `${name} must be an array or another iterable object, received ${typeof given}`,
     );
   }
 }

@@ -50,5 +50,5 @@ export function batchResult(
 /** Throws a `TypeError` for an unknown mode. */
 export function checkMode(mode: unknown): void {
   if (mode === 'allOrNothing' || mode === 'bestEffort') return;
-  throw new ArgumentTypeError(`expected the mode to be 'allOrNothing' or 'bestEffort', got ${String(mode)}`);
+  throw new ArgumentTypeError(`the mode must be 'allOrNothing' or 'bestEffort', received ${String(mode)}`);
 }

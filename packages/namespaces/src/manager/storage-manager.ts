@@ -146,7 +146,9 @@ export class StorageManager {
     return { maxNamespaces: this.#options.maxNamespaces ?? 0 };
   }
 
-  /** Changes settings of this object; they are not stored. Namespaces beyond a new limit stay. */
+  /**
+   * Changes this manager's settings, which are not persisted. Lowering the limit does not delete namespaces.
+   */
   async updateConfig(changes: Pick<StorageOptions, 'maxNamespaces'>): Promise<void> {
     this.#requireOpen();
     checkKnownOptions(changes, ['maxNamespaces'], 'the settings');
@@ -182,8 +184,9 @@ export class StorageManager {
   }
 
   /**
-   * Gives an unnamed namespace a name, which may be one whose record is damaged, and new limits. Its keys are counted, and
-   * stay even beyond a limit. Rejects with `NAMESPACES_NOT_FOUND` or `NAMESPACES_EXISTS`. O(keys).
+   * Assigns a name and new limits to an unnamed namespace. The name may be one whose record is damaged. Keys
+   * are recounted, and kept even if they exceed a limit. Rejects with `NAMESPACES_NOT_FOUND` or
+   * `NAMESPACES_EXISTS`. O(keys).
    */
   async nameNamespace(
     id: string,
@@ -257,7 +260,7 @@ export class StorageManager {
     return Object.fromEntries((await Promise.all(all)).flat());
   }
 
-  /** Saves all namespaces, as they are at one moment, into a file of `snapshotDir`. */
+  /** Saves a point-in-time snapshot of all namespaces to a file in `snapshotDir`. */
   async saveAll(filename: string): Promise<void> {
     checkNoOptions(arguments[1], 'saveAll');
     await this.#save(filename, this.listNamespaces());
@@ -269,10 +272,11 @@ export class StorageManager {
   }
 
   /**
-   * Makes a namespace from one of a file, and resolves with its name, which is the saved one unless given.
-   * Rejects with `NAMESPACES_SNAPSHOT_NOT_FOUND`, `NAMESPACES_SNAPSHOT_DAMAGED`, `NAMESPACES_NOT_FOUND` if
-   * the file lacks it, `NAMESPACES_EXISTS` or `NAMESPACES_TOO_MANY`; then nothing has changed. The object of
-   * a namespace that was replaced behaves like that of a deleted one.
+   * Loads a namespace from a snapshot file, and resolves with its name (default: the saved name). If it
+   * replaces a namespace, the old `Namespace` object behaves as if deleted.
+   *
+   * Rejects without changing anything with `NAMESPACES_SNAPSHOT_NOT_FOUND`, `NAMESPACES_SNAPSHOT_DAMAGED`,
+   * `NAMESPACES_NOT_FOUND` if the file lacks the namespace, `NAMESPACES_EXISTS` or `NAMESPACES_TOO_MANY`.
    */
   async loadNamespace(filename: string, name?: string, options?: LoadOptions): Promise<string> {
     if (name !== undefined) checkName(name);
@@ -314,7 +318,7 @@ export class StorageManager {
     await this.#autosaves.start(name);
   }
 
-  /** Starts every configured task that does not run, for the namespaces that there are. */
+  /** Starts the configured autosave tasks of existing namespaces, unless they are already running. */
   async startMissingAutosaveTasks(): Promise<void> {
     this.#requireOpen();
     await this.#autosaves.startMissing(this.#catalog.names);
@@ -337,7 +341,7 @@ export class StorageManager {
     await this.#autosaves.stopManager();
   }
 
-  /** Ends all tasks, and closes the engines of `dataDir`. Every call resolves when that is done. */
+  /** Stops all tasks, and closes the engines in `dataDir`. Repeated calls wait for the same result. */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;

@@ -67,7 +67,9 @@ export class Namespace {
     this.#limited = new LimitedStore(name, this.#context);
   }
 
-  /** The same keys for whatever works on any store, with versions, conditions and ranges. Its writes keep the limits. */
+  /**
+   * The namespace as a `KvStore`, with versions, conditions and ranges. The limits apply to its writes too.
+   */
   get store(): KvStore {
     return this.#limited;
   }
@@ -107,8 +109,8 @@ export class Namespace {
   }
 
   /**
-   * Sets a key and returns its previous value, which `ifAbsent` keeps. Rejects with
-   * `NAMESPACES_VALUE_TOO_LARGE` or `NAMESPACES_FULL`.
+   * Sets a key and resolves with its previous value. With `ifAbsent`, an existing value is not replaced.
+   * Rejects with `NAMESPACES_VALUE_TOO_LARGE` or `NAMESPACES_FULL`.
    */
   async set(key: BytesLike, value: BytesLike, options?: SetOptions): Promise<Uint8Array | undefined> {
     const checked = checkSetOptions(options, () => this.#context.space.now());
@@ -127,7 +129,7 @@ export class Namespace {
     return new TextDecoder().decode(firstForm(record.value, 'the media type of a value'));
   }
 
-  /** The changes of its keys, as the `watch` of a store has them. */
+  /** Watches the namespace for changes, like `KvStore.watch`. */
   watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
   watch(options?: WatchOptions<Position>): StoreWatch;
   watch(options?: WatchOptions<Position>): ExpiryWatch<Position> {
@@ -155,7 +157,7 @@ export class Namespace {
     return this.#store.has(key);
   }
 
-  /** Deletes a key and returns its value. Of several calls at the same time, one gets it. */
+  /** Deletes a key and resolves with its value. Only one of several concurrent callers receives it. */
   async consume(key: BytesLike): Promise<Uint8Array | undefined> {
     checkNoOptions(arguments[1], 'consume');
     return this.#writeOne(reading(itemOf(key, undefined, false)));
@@ -177,7 +179,7 @@ export class Namespace {
     return this.#writeAll(items, mode, 'set');
   }
 
-  /** Reads several keys, all at the same moment. */
+  /** Reads several keys from a consistent state. */
   async getMultiple(keys: Iterable<BytesLike>, mode: BatchMode): Promise<BatchResult> {
     checkNoOptions(arguments[2], 'getMultiple');
     this.#context.requireOpen();
@@ -214,8 +216,8 @@ export class Namespace {
   }
 
   /**
-   * Spreads the keys over more engines; reads and writes continue. Rejects with a `RangeError` unless there
-   * are more than now, and with `NAMESPACES_NOT_SHARDED`.
+   * Increases the number of shards without blocking reads or writes. Rejects with a `RangeError` unless
+   * `shardCount` exceeds the current count, or with `NAMESPACES_NOT_SHARDED`.
    */
   async resizeShards(shardCount: number): Promise<void> {
     checkNoOptions(arguments[1], 'resizeShards');
@@ -242,9 +244,9 @@ export class Namespace {
   }
 
   /**
-   * Changes the settings that are given, all or none. Rejects with a `RangeError` for a limit below what there
-   * is. If keys have begun to move to their new shards when it fails, as with `NAMESPACES_CLOSED`, the
-   * change stands, and the next opening completes it.
+   * Atomically changes the given settings. Rejects with a `RangeError` if a limit is below current usage. If
+   * the call fails after resharding has started, for example with `NAMESPACES_CLOSED`, the change remains in
+   * effect and is completed at the next open.
    */
   async updateConfig(changes: Partial<NamespaceConfig>): Promise<void> {
     checkNoOptions(arguments[1], 'updateConfig');

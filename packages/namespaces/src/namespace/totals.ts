@@ -220,7 +220,7 @@ export function sum(left: NamespaceStats, right: NamespaceStats, sign: 1 | -1 = 
 }
 
 export function warnOfLostTotals(damage: Error): undefined {
-  warnOfDamage('the keys of a namespace are counted again', damage);
+  warnOfDamage('recounting the keys of a namespace', damage);
 }
 
 function isNothing({ keyCount, totalSize }: NamespaceStats): boolean {

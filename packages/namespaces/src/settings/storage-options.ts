@@ -87,7 +87,7 @@ export function checkStorageOptions(options: StorageOptions): void {
   );
   for (const [name, path] of Object.entries({ dataDir, snapshotDir })) {
     if (path !== undefined && typeof path !== 'string')
-      throw new ArgumentTypeError(`expected ${name} to be a path, got ${typeof path}`);
+      throw new ArgumentTypeError(`${name} must be a path, received ${typeof path}`);
   }
   checkCount(maxNamespaces, 'maxNamespaces');
   if (managerAutosave !== undefined) {
@@ -102,10 +102,10 @@ export function checkStorageOptions(options: StorageOptions): void {
 
 /** Throws a `TypeError` or `RangeError` for an invalid autosave. */
 export function checkNamespaceAutosave(given: NamespaceAutosave): void {
-  checkKnownOptions(given, AUTOSAVE_NAMES, 'the autosave');
+  checkKnownOptions(given, AUTOSAVE_NAMES, 'the autosave options');
   const { namespaceName, intervalMs, filenamePattern, keep = 0 } = given;
   if (typeof namespaceName !== 'string' || typeof filenamePattern !== 'string')
-    throw new ArgumentTypeError('expected namespaceName and filenamePattern to be text');
+    throw new ArgumentTypeError('namespaceName and filenamePattern must be strings');
   checkInterval(intervalMs);
   checkCount(keep, 'keep');
   checkFileName(fileNameOf(filenamePattern, namespaceName, 0));
@@ -113,5 +113,5 @@ export function checkNamespaceAutosave(given: NamespaceAutosave): void {
 
 function checkInterval(intervalMs: unknown): void {
   checkCount(intervalMs, 'intervalMs', TIMER_MS_MAX);
-  if (intervalMs === 0) throw new ArgumentRangeError('expected intervalMs to be at least 1, got 0');
+  if (intervalMs === 0) throw new ArgumentRangeError('intervalMs must be at least 1, received 0');
 }

@@ -95,7 +95,7 @@ export async function decodeNamespaces(
       return;
     }
     if ((key[0] !== ENTRY && key[0] !== EXPIRING) || number >= namespaces.length)
-      throw snapshotDamaged(path, 'one of another kind');
+      throw snapshotDamaged(path, 'it is not a namespace snapshot');
     await begin();
     await sink.put(number, key.subarray(PREFIX_BYTES), entry);
   };
@@ -105,7 +105,7 @@ export async function decodeNamespaces(
     const isDamaged = ['STATE_MALFORMED_SNAPSHOT', 'STATE_SNAPSHOT_UNSUPPORTED'].includes(
       errorCode(error) ?? '',
     );
-    throw isDamaged ? snapshotDamaged(path, 'a part of one, or another file', error) : error;
+    throw isDamaged ? snapshotDamaged(path, 'the file is truncated, corrupt or not a snapshot', error) : error;
   }
   await begin();
 }
@@ -116,7 +116,7 @@ function headerOf(value: Uint8Array, path: string): SavedNamespace {
     const { name, config } = JSON.parse(new TextDecoder().decode(value)) as SavedNamespace;
     if (typeof name === 'string' && typeof config === 'object') return { name, config };
   } catch (error) {
-    throw snapshotDamaged(path, 'one of another kind', error);
+    throw snapshotDamaged(path, 'it is not a namespace snapshot', error);
   }
-  throw snapshotDamaged(path, 'one of another kind');
+  throw snapshotDamaged(path, 'it is not a namespace snapshot');
 }

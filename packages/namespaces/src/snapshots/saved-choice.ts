@@ -35,6 +35,6 @@ export function checkSaved(
   try {
     return checkNamespaceConfig(config, defaults);
   } catch (error) {
-    throw snapshotDamaged(path, `settings with ${errorCode(error)}`, error);
+    throw snapshotDamaged(path, `its settings are invalid (${errorCode(error)})`, error);
   }
 }

@@ -126,11 +126,11 @@ export class SnapshotFiles {
 /** A plain file name on every system: no folders, no devices, nothing hidden. */
 export function checkFileName(name: unknown): asserts name is string {
   if (typeof name !== 'string') {
-    throw new ArgumentTypeError(`expected a file name, got ${typeof name}`);
+    throw new ArgumentTypeError(`the file name must be a string, received ${typeof name}`);
   }
   const isPlain = /^[\w=][\w .@+,=-]*$/.test(name) && !/[ .]$/.test(name) && !DEVICE.test(name);
   if (isPlain && name.length <= NAME_CHARACTERS_MAX) return;
   throw new ArgumentRangeError(
-    `expected a file name of letters, digits and _.-@+,= with at most ${NAME_CHARACTERS_MAX} characters, got ${JSON.stringify(name.slice(0, 60))}`,
+    `the file name must be at most ${NAME_CHARACTERS_MAX} characters long and contain only letters, ` + `digits and "_.-@+,=", received ${JSON.stringify(name.slice(0, 60))}`,
   );
 }

@@ -27,8 +27,8 @@ export interface CompactionOptions {
   readonly garbageRatio: number;
   /** How long deletes are kept, so that an older write that arrives late does not undo them; milliseconds. */
   readonly tombstoneGraceMs: number;
-  /** How long passes that are not forced leave writes in the log for its readers; milliseconds. 0 unless given. */
+  /** How long background compaction keeps writes for readers of the log, in milliseconds. Default: 0. */
   readonly historyMs?: number | undefined;
-  /** How many of the newest bytes of the log `historyMs` applies to. 0 unless given. */
+  /** How many of the newest bytes of the log `historyMs` applies to. Default: 0. */
   readonly historyBytes?: number | undefined;
 }

@@ -101,5 +101,5 @@ export function readCacheOf({ cacheTable }: StoreMemory): ArrayBuffer | SharedAr
 
 function ofThisVersion<Part>(part: Part | undefined): Part {
   if (part !== undefined) return part;
-  throw notShared('expected a store that the same version of this package has opened');
+  throw notShared('all threads must use the same version of this package');
 }

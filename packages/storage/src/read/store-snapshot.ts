@@ -150,7 +150,7 @@ export class StoreSnapshot {
 function revoked(): CodedError {
   return new CodedError(
     'STORAGE_SNAPSHOT_REVOKED',
-    'the snapshot shows writes that were rolled back since, because the device is full',
+    'the snapshot includes writes that were rolled back because the device is full; take a new snapshot',
   );
 }
 

@@ -106,7 +106,7 @@ function chooseAddresses(
   const limit = own.slotCount * maxSegmentSize;
   throw new CodedError(
     'STORAGE_TOO_SMALL',
-    `the store in ${directory} was made for a log of ${limit} bytes with segments of ${maxSegmentSize}, and maxLogSize is ${maxLogSize}; ${HOW_TO_ENLARGE}`,
+    `maxLogSize (${maxLogSize}) exceeds the limit of the store in ${directory}, ` + `which is ${limit} bytes with segments of ${maxSegmentSize} bytes; ${HOW_TO_ENLARGE}`,
     { details: { path: directory, limit } },
   );
 }

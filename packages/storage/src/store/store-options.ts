@@ -33,9 +33,9 @@ export interface StoreOptions extends ThreadSurroundings {
   /** Maximum size of the hash index, in bytes. */
   readonly indexBytesMax: number;
   /**
-   * Memory budget of the hash index in bytes, half of it for footers that a thread caches; at least 32 KiB.
-   * Keys beyond it are evicted by whole segments, the oldest first, and found through the footers. Undefined
-   * keeps all keys. Not available with an ordered index.
+   * Memory budget of the hash index in bytes, at least 32 KiB. Half of it is for the footers that a thread
+   * caches. Excess keys are evicted a segment at a time, oldest first, and are then found through the
+   * footers. `undefined` keeps all keys.
    */
   readonly indexMemoryBudget: number | undefined;
   /** Maximum size of the ordered index, in bytes; 0 for a store without range reads. */

@@ -33,7 +33,7 @@ export interface SegmentStats {
   readonly deletes: number;
 }
 
-/** Figures of a store with `indexMemoryBudget`. */
+/** Statistics of a store with `indexMemoryBudget`. */
 export interface ColdIndexStats {
   readonly budget: number;
   /**
@@ -80,13 +80,13 @@ export interface StoreStats {
   readonly openGroupBytes: number;
   readonly logBytes: number;
   /**
-   * Values that have files of their own, replaced ones included until compaction removes them. After opening, those that
-   * were there before count from the first compaction on.
+   * The size of values stored in separate files, including replaced ones that compaction has not yet removed.
+   * Files written before the store was opened are counted only after the first compaction.
    */
   readonly valueBytes: number;
   /** Whether a tier may have offloaded values. */
   readonly hasValuesOutside: boolean;
-  /** Whether there may be system keys beside the keys of users. */
+  /** Whether the store may contain system keys. */
   readonly hasSystemKeys: boolean;
   readonly segments: readonly SegmentStats[];
   readonly lastSequence: number;

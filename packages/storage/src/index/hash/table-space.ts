@@ -245,5 +245,5 @@ function allocateTables(
 }
 
 export function indexFull(cause?: unknown): CodedError {
-  return new CodedError('STORAGE_FULL', 'the index has reached the largest size it can have', { cause });
+  return new CodedError('STORAGE_FULL', 'the hash index has reached its maximum size', { cause });
 }

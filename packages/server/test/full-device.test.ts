@@ -60,10 +60,9 @@ test.for([
         throw new CodedError(code, 'refused');
       });
       const answer = await served.admin.send(`DELETE /admin/users/${userId}/keys`);
-      expect([answer.status, answer.text.match(/The tokens (were invalidated|may still be valid)/g)]).toEqual([
-        status,
-        [takesDeletions ? 'The tokens were invalidated' : 'The tokens may still be valid'],
-      ]);
+      expect([answer.status, answer.text.match(/The tokens (were invalidated|may still be valid)/g)]).toEqual(
+        [status, [takesDeletions ? 'The tokens were invalidated' : 'The tokens may still be valid']],
+      );
       expect((await served.auth.authenticateApiKey(token)) === undefined).toBe(takesDeletions);
     }
   },

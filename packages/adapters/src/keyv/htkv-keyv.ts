@@ -53,7 +53,8 @@ export class HtkvKeyv {
 
   /** `store` stays open when Keyv disconnects. */
   constructor(store: KvStore, options: HtkvKeyvOptions = {}) {
-    if (typeof store?.commit !== 'function') throw argumentTypeError('the first argument must be an open store');
+    if (typeof store?.commit !== 'function')
+      throw argumentTypeError('the first argument must be an open store');
     checkReleasedOptions(options, 'HtkvKeyv', OPTION_RULES);
     const { durability, namespace = '' } = options ?? {};
     if (typeof namespace !== 'string')

@@ -77,7 +77,8 @@ export function recordUnsupported(record: string, version: number): CodedError {
 export function contended(attempts: number): CodedError {
   return new CodedError(
     'AUTH_CONTENDED',
-    `the change failed after ${attempts} consecutive conflicts; ` + 'check that the store implements conditional writes correctly',
+    `the change failed after ${attempts} consecutive conflicts; ` +
+      'check that the store implements conditional writes correctly',
     {
       details: { attempts },
     },

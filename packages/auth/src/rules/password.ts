@@ -51,7 +51,9 @@ export function checkPasswordOptions(
   if (source !== undefined && typeof source !== 'string')
     throw wrongType(`source must be a string, received ${kindOf(source)}`);
   if (source !== undefined && source.length > SOURCE_LENGTH_MAX)
-    throw outOfRange(`source must be at most ${SOURCE_LENGTH_MAX} characters long, received ${source.length}`);
+    throw outOfRange(
+      `source must be at most ${SOURCE_LENGTH_MAX} characters long, received ${source.length}`,
+    );
   return { source, revokeApiKeys };
 }
 

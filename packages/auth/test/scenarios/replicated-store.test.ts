@@ -30,6 +30,9 @@ test('a store with a replica keeps users and API keys', async () => {
 test('an asynchronous store without a replica is refused', () => {
   const store = asynchronousOver(new TenLineEngine());
   expect(() => createArgon2AesGcmAuth(store as never, masterKey(7))).toThrow(
-    expect.objectContaining({ code: 'VALIDATION_TYPE', message: expect.stringContaining('must support synchronous reads') }),
+    expect.objectContaining({
+      code: 'VALIDATION_TYPE',
+      message: expect.stringContaining('must support synchronous reads'),
+    }),
   );
 });

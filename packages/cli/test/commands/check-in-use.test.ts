@@ -49,6 +49,8 @@ test('a write that a crash cut short is a note, not damage', async () => {
   const { code, lines } = await findings(dataDir);
   expect({ code, last: lines.at(-1) }).toMatchObject({ code: 0, last: { damage: 0, notes: 1, records: 5 } });
   const { stdout, stderr } = await runCommand(['check', dataDir]);
-  expect(stdout).toMatch(/^note .* at byte \d+: expected the end of the log, found 48 bytes of an interrupted write/);
+  expect(stdout).toMatch(
+    /^note .* at byte \d+: expected the end of the log, found 48 bytes of an interrupted write/,
+  );
   expect(stderr).toMatch(/damaged places: 0, notes: 1\n$/);
 });

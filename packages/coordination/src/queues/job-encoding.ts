@@ -44,7 +44,10 @@ export function jobEncoding(encoding: Encoding<unknown>, queue: string): Encodin
           if (!isAmbiguous(bytes)) return data;
           warnOnce(
             'HTKV_JOB_ENCODING',
-            `queue ${JSON.stringify(queue)}: a job added by version 0.4.0 is ambiguous: ` + 'it is decoded as a negative number, but is also valid JSON for a positive number. ' + 'If it was added as JSON, the decoded data is wrong; ' + 'drain the queue with JSON workers before switching to structured()',
+            `queue ${JSON.stringify(queue)}: a job added by version 0.4.0 is ambiguous: ` +
+              'it is decoded as a negative number, but is also valid JSON for a positive number. ' +
+              'If it was added as JSON, the decoded data is wrong; ' +
+              'drain the queue with JSON workers before switching to structured()',
           );
         }
       } catch {

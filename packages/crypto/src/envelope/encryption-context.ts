@@ -13,7 +13,9 @@ const nameBytesMax = 65_535;
  */
 export function associatedDataOf(version: number, algorithm: number, context: EncryptionContext): Uint8Array {
   if (typeof context !== 'object' || context === null) {
-    throw new ArgumentTypeError(`context must be an object with record and field, received ${kindOf(context)}`);
+    throw new ArgumentTypeError(
+      `context must be an object with record and field, received ${kindOf(context)}`,
+    );
   }
   const record = nameBytes('record', context.record);
   const field = nameBytes('field', context.field);

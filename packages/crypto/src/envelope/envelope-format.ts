@@ -73,7 +73,11 @@ export function decodeEnvelope(algorithm: number, envelope: Uint8Array): Envelop
 }
 
 function malformed(expected: string, actual: number | undefined): CodedError {
-  return new CodedError('CRYPTO_ENVELOPE_MALFORMED', `malformed envelope: expected ${expected}, found ${actual}`, {
-    details: { expected, actual },
-  });
+  return new CodedError(
+    'CRYPTO_ENVELOPE_MALFORMED',
+    `malformed envelope: expected ${expected}, found ${actual}`,
+    {
+      details: { expected, actual },
+    },
+  );
 }

@@ -80,7 +80,9 @@ export function nativeArgon2(): Argon2Engine | undefined {
       argon2('argon2id', parameters, (error, tag) => {
         if (error === null) resolve(new Uint8Array(tag));
         else
-          reject(new CodedError('CRYPTO_HASHER_FAILED', "hashing failed; see the error's cause", { cause: error }));
+          reject(
+            new CodedError('CRYPTO_HASHER_FAILED', "hashing failed; see the error's cause", { cause: error }),
+          );
       });
     });
 }
@@ -92,6 +94,7 @@ function checkTag(tag: Uint8Array): void {
   if (equalConstantTime(tag, vectorTag)) return;
   throw new CodedError(
     'CRYPTO_SELF_TEST_FAILED',
-    "this runtime's Argon2id failed the self-test (RFC 9106, section 5.3); " + 'please report your Node version and processor',
+    "this runtime's Argon2id failed the self-test (RFC 9106, section 5.3); " +
+      'please report your Node version and processor',
   );
 }

@@ -76,5 +76,9 @@ export class HashThread {
 }
 
 function failed(cause: unknown): CodedError {
-  return new CodedError('CRYPTO_HASHER_FAILED', 'the hashing thread exited before it returned a result; retry', { cause });
+  return new CodedError(
+    'CRYPTO_HASHER_FAILED',
+    'the hashing thread exited before it returned a result; retry',
+    { cause },
+  );
 }

@@ -56,7 +56,9 @@ function start(): HashThread {
   try {
     thread = new HashThread();
   } catch (cause) {
-    throw new CodedError('CRYPTO_HASHER_FAILED', "cannot start a hashing thread; see the error's cause", { cause });
+    throw new CodedError('CRYPTO_HASHER_FAILED', "cannot start a hashing thread; see the error's cause", {
+      cause,
+    });
   }
   threadCount += 1;
   return thread;

@@ -88,9 +88,13 @@ export function malformedHash(expected: string): CodedError {
 
 /** The error for a well-formed hash whose parameters are unsafe. */
 export function refusedHash(what: string, expected: string, actual: number | string): CodedError {
-  return new CodedError('CRYPTO_HASH_REFUSED', `unsupported hash parameters: ${what} must be ${expected}, found ${actual}`, {
-    details: { what, expected, actual },
-  });
+  return new CodedError(
+    'CRYPTO_HASH_REFUSED',
+    `unsupported hash parameters: ${what} must be ${expected}, found ${actual}`,
+    {
+      details: { what, expected, actual },
+    },
+  );
 }
 
 /** Throws `CRYPTO_HASH_REFUSED` unless `actual` is between `min` and `max`, inclusive. */

@@ -50,7 +50,8 @@ export function checkScryptCosts(options: Partial<ScryptCosts>): ScryptCosts {
   const memory = 2 ** costLog2 * blockSize;
   if (memory > memoryMax || memory * parallelization > workMax) {
     throw new ArgumentRangeError(
-      'the scrypt costs must not exceed 1 GiB of memory or 16 times the default work; ' + `these need ${128 * memory} bytes`,
+      'the scrypt costs must not exceed 1 GiB of memory or 16 times the default work; ' +
+        `these need ${128 * memory} bytes`,
     );
   }
   return { costLog2, blockSize, parallelization };

@@ -57,9 +57,13 @@ export class KeyRing {
 
 /** The error for an id that no key has. An id is not secret. */
 export function unknownKey(id: string): CodedError {
-  return new CodedError('CRYPTO_KEY_UNKNOWN', `unknown key id ${id}; add the key with this id to \`reading\``, {
-    details: { keyId: id },
-  });
+  return new CodedError(
+    'CRYPTO_KEY_UNKNOWN',
+    `unknown key id ${id}; add the key with this id to \`reading\``,
+    {
+      details: { keyId: id },
+    },
+  );
 }
 
 /**

@@ -61,7 +61,8 @@ async function checkTypes(store: KeyReader, range: object, within: RangeOptions)
         const stored = key && encodings.tuple.decode(key)[at];
         if (stored === undefined || stored === null || typeOf(stored) === typeOf(part)) continue;
         throw new ArgumentTypeError(
-          `${name} must have the same type as the keys (${typeOf(stored)}), received ${typeOf(part)}; ` + 'convert it, or limit the range with a prefix',
+          `${name} must have the same type as the keys (${typeOf(stored)}), received ${typeOf(part)}; ` +
+            'convert it, or limit the range with a prefix',
         );
       }
     }

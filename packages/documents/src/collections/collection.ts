@@ -151,7 +151,9 @@ export async function collection<
   options: CollectionOptions<Document, Key, Indexes, Input> = {},
 ): Promise<Collection<Document, Key, TermsOf<Indexes>, Input>> {
   if (store instanceof EncodedStore)
-    throw new ArgumentTypeError('a collection cannot be opened on an encoded store; pass the underlying store');
+    throw new ArgumentTypeError(
+      'a collection cannot be opened on an encoded store; pass the underlying store',
+    );
   const declaration = checkDeclaration(name, options as never);
   const { prefix, format, definitions } = declaration;
   const layout = new IndexLayout(prefixed(store, prefix), new CollectionCodec(format), definitions, true);

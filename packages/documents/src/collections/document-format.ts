@@ -115,7 +115,9 @@ function decodeBody(bytes: Uint8Array, start: number): StoredVersion {
 function current({ document, version }: StoredVersion, options: FormatOptions, canWait: boolean): unknown {
   if (version === options.version) return document;
   if (version > options.version) {
-    const message = `the document has version ${version}, ` + `but this program supports only versions up to ${options.version}; upgrade the program`;
+    const message =
+      `the document has version ${version}, ` +
+      `but this program supports only versions up to ${options.version}; upgrade the program`;
     throw new CodedError('DOCUMENTS_VERSION_UNKNOWN', message, { details: { version } });
   }
   try {

@@ -365,7 +365,9 @@ export class OpenCollection {
     const { keyOf } = this.#declaration;
     if (keyOf === undefined) return given === undefined ? sortableId() : given;
     if (given === undefined) return keyOf(document);
-    throw new ArgumentTypeError('the key option cannot be used, because this collection derives keys from its documents');
+    throw new ArgumentTypeError(
+      'the key option cannot be used, because this collection derives keys from its documents',
+    );
   }
 
   /** Its bytes, and a copy. */

@@ -56,5 +56,9 @@ function expanded(bytes: Uint8Array): Uint8Array {
   } catch (error) {
     cause = error;
   }
-  throw new CodedError('ENGINE_NOT_DECODABLE', 'the stored value cannot be decompressed; read it with the encoding that it was written in', { cause });
+  throw new CodedError(
+    'ENGINE_NOT_DECODABLE',
+    'the stored value cannot be decompressed; read it with the encoding that it was written in',
+    { cause },
+  );
 }

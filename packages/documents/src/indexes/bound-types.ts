@@ -90,7 +90,8 @@ export class BoundTypes {
       ? 'it is compared as a string, which is how JSON stores a Date'
       : 'it selects everything or nothing';
     process.emitWarning(
-      `a query bound is a ${typeOf(part)}, ` + `but the index ${JSON.stringify(name)} contains a ${typeOf(sample)} at that position: ${effect}`,
+      `a query bound is a ${typeOf(part)}, ` +
+        `but the index ${JSON.stringify(name)} contains a ${typeOf(sample)} at that position: ${effect}`,
       { code: 'HTKV_BOUND_TYPE' },
     );
   }

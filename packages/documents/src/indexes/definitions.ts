@@ -56,8 +56,7 @@ function checkDefinition(name: string, definition: IndexDefinition<unknown>): Ch
     throw new ArgumentTypeError(`${what} cannot have both \`of\` and \`each\``);
   checkFunction(of ?? each, `\`of\` or \`each\` in ${what}`);
   if (typeof unique !== 'boolean') throw new ArgumentTypeError(`\`unique\` in ${what} must be a boolean`);
-  if (typeof standby !== 'boolean')
-    throw new ArgumentTypeError(`\`standby\` in ${what} must be a boolean`);
+  if (typeof standby !== 'boolean') throw new ArgumentTypeError(`\`standby\` in ${what} must be a boolean`);
   if (!Number.isSafeInteger(version))
     throw new ArgumentTypeError(`the version of ${what} must be an integer`);
   const listOf = <Item>(list: readonly Item[]): readonly Item[] => {

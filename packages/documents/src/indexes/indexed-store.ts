@@ -328,7 +328,8 @@ export class Documents
 
 /** Throws `ENGINE_KEY_ABSENT`. */
 export function requirePresent<Entry>(entry: Entry | undefined): Entry {
-  if (entry === undefined) throw new CodedError('ENGINE_KEY_ABSENT', 'cannot update a document that does not exist');
+  if (entry === undefined)
+    throw new CodedError('ENGINE_KEY_ABSENT', 'cannot update a document that does not exist');
   return entry;
 }
 

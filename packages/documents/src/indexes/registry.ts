@@ -148,7 +148,10 @@ export class IndexRegistry {
   async #retrySkipped({ indexes }: KnownCatalog): Promise<void> {
     for (const index of indexes)
       await retrySkipped(this.layout, index).catch((error: unknown) =>
-        warn(`the index ${JSON.stringify(index.name)} may be missing documents that previously failed to migrate`, error),
+        warn(
+          `the index ${JSON.stringify(index.name)} may be missing documents that previously failed to migrate`,
+          error,
+        ),
       );
   }
 
@@ -157,7 +160,8 @@ export class IndexRegistry {
     for (const index of indexes) {
       if (index.standby || !isRetired(catalog, index)) continue;
       this.#revived.add(index.name);
-      const remedy = 'any writer that does not define it will drop it again. To restore it permanently, raise its version';
+      const remedy =
+        'any writer that does not define it will drop it again. To restore it permanently, raise its version';
       warn(
         `the index ${JSON.stringify(index.name)} was dropped`,
         new CodedError('DOCUMENTS_INDEX_UNKNOWN', remedy),

@@ -26,7 +26,8 @@ export function engineFollower(): CodedError {
 export function replicaDirectory(path: string): CodedError {
   return new CodedError(
     'ENGINE_FOLLOWER',
-    `the store in ${path} is a cluster replica; ` + 'open it with readOnly, or convert it to a standalone store with `htkvctl cluster leave`',
+    `the store in ${path} is a cluster replica; ` +
+      'open it with readOnly, or convert it to a standalone store with `htkvctl cluster leave`',
     { details: { path } },
   );
 }

@@ -230,7 +230,8 @@ const NOT_A_PATH = /(?:^|[/\\])(?::memory:(?:$|[/\\])|[a-z][a-z\d+]+:[/\\])/i;
 export function checkConfig(config: StoreConfig = {}): CheckedConfig {
   if (typeof config === 'string') {
     throw new ArgumentTypeError(
-      'the configuration must be an object, received a string; ' + "pass { dataDir: path }, or use open(path) from 'hightower-kv'",
+      'the configuration must be an object, received a string; ' +
+        "pass { dataDir: path }, or use open(path) from 'hightower-kv'",
     );
   }
   checkKnownOptions(config, OPTIONS, 'the configuration');
@@ -238,9 +239,7 @@ export function checkConfig(config: StoreConfig = {}): CheckedConfig {
   const ordered = config.indexMemoryBudget === undefined;
   const checked: CheckedConfig = { ...DEFAULT_CONFIG, ordered, ...Object.fromEntries(given) };
   if (typeof checked.dataDir !== 'string' || checked.dataDir === '' || checked.dataDir.includes('\0')) {
-    throw new ArgumentTypeError(
-      `dataDir must be a directory path, received ${shown(checked.dataDir)}`,
-    );
+    throw new ArgumentTypeError(`dataDir must be a directory path, received ${shown(checked.dataDir)}`);
   }
   if (NOT_A_PATH.test(checked.dataDir)) {
     // A URL may contain a password, so it is not shown.

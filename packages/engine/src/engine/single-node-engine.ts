@@ -237,7 +237,9 @@ export class SingleNodeEngine
     this.#store.refresh();
     const { lastSequence } = this.#store.progress;
     if (sequence > lastSequence) {
-      throw new ArgumentRangeError(`sequence must be at most ${lastSequence} (the store's last sequence), received ${sequence}`);
+      throw new ArgumentRangeError(
+        `sequence must be at most ${lastSequence} (the store's last sequence), received ${sequence}`,
+      );
     }
     await this.#committer.whenDurable(sequence);
   }

@@ -54,7 +54,8 @@ export function viewNow(store: LogStore, now: number, requireOpen: () => void): 
   ): Generator<SnapshotRecord, void, undefined> {
     const { uncertainUpToVersion } = store.report;
     if (uncertainUpToVersion !== undefined && system !== true) {
-      if (skips === undefined) throw keysMissing(census.directory, 'writes were lost, and the affected keys are unknown');
+      if (skips === undefined)
+        throw keysMissing(census.directory, 'writes were lost, and the affected keys are unknown');
       skips.addNumber('uncertainUpToVersion', uncertainUpToVersion);
     }
     const keys: KeyReads = system === true ? store.system : store;

@@ -87,7 +87,9 @@ export function readWith<Result>(view: KvSnapshot, read: (view: KvSnapshot) => R
   if (!isPromise(result)) return result;
   // The promise will reject at its next read; the caller gets the error here instead.
   result.then(undefined, () => undefined);
-  throw new ArgumentTypeError('the callback must not return a promise; use snapshot() for asynchronous reads');
+  throw new ArgumentTypeError(
+    'the callback must not return a promise; use snapshot() for asynchronous reads',
+  );
 }
 
 /** Releases and counts the snapshots that were garbage collected without being disposed. */

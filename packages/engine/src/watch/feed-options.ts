@@ -85,5 +85,7 @@ function checkSequence(sequence: number, name: string, most: () => number): void
   checkTimestamp(sequence, name);
   const last = most();
   if (sequence <= last) return;
-  throw new ArgumentRangeError(`${name} must be at most ${last} (the store's last sequence), received ${sequence}`);
+  throw new ArgumentRangeError(
+    `${name} must be at most ${last} (the store's last sequence), received ${sequence}`,
+  );
 }

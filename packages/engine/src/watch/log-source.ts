@@ -130,7 +130,9 @@ export function feedFailure(error: unknown): unknown {
   const { since, oldest } = error;
   return new CodedError(
     'ENGINE_SEQUENCE_COMPACTED',
-    `cannot read the changes after sequence ${since}, ` + `because the log has been compacted up to sequence ${oldest}; ` + 'read the current state from a snapshot, and resume from its sequence',
+    `cannot read the changes after sequence ${since}, ` +
+      `because the log has been compacted up to sequence ${oldest}; ` +
+      'read the current state from a snapshot, and resume from its sequence',
     { details: { since, oldest }, cause: error },
   );
 }

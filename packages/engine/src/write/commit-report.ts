@@ -86,7 +86,10 @@ export class ReceiptRecord {
     const text = this.#describe(commit);
     const { read, written } = encoder.encodeInto(text, value);
     if (read < text.length)
-      throw new ArgumentRangeError('the string that describe() returned is too long: ' + 'it must not exceed the one for the largest possible result');
+      throw new ArgumentRangeError(
+        'the string that describe() returned is too long: ' +
+          'it must not exceed the one for the largest possible result',
+      );
     value.fill(SPACE, written);
     return true;
   }

@@ -17,7 +17,9 @@ function expectRefusal(error: unknown, expectation: RegExp): void {
   expect(isType || error instanceof RangeError, String(error)).toBe(true);
   expect(error).toMatchObject({ code: isType ? 'VALIDATION_TYPE' : 'VALIDATION_RANGE' });
   const { message } = error as Error;
-  expect(message).toMatch(/.+, received .+|^unknown property .+; valid properties: |.+ cannot be used with .+/);
+  expect(message).toMatch(
+    /.+, received .+|^unknown property .+; valid properties: |.+ cannot be used with .+/,
+  );
   expect(message).toMatch(expectation);
   expect(message).not.toContain('secret');
 }
@@ -70,13 +72,21 @@ describe('configuration', () => {
       { bloomFalsePositiveRate: 0 },
       /bloomFalsePositiveRate .* between 0.001 and 0.5, received 0/,
     ],
-    ['a scrub before now', { scrubIntervalMs: -1 }, /scrubIntervalMs .* between 0 and 2147483647, received -1/],
+    [
+      'a scrub before now',
+      { scrubIntervalMs: -1 },
+      /scrubIntervalMs .* between 0 and 2147483647, received -1/,
+    ],
     [
       'a scrub that never gets anywhere',
       { scrubBytesPerSecond: 1 },
       /scrubBytesPerSecond .* between 65536 and 1073741824, received 1/,
     ],
-    ['half a sweep', { expirySweepIntervalMs: 0.5 }, /expirySweepIntervalMs must be an integer, received 0.5/],
+    [
+      'half a sweep',
+      { expirySweepIntervalMs: 0.5 },
+      /expirySweepIntervalMs must be an integer, received 0.5/,
+    ],
     [
       'a sweep that never gets anywhere',
       { expirySweepKeysPerSecond: 99 },
@@ -87,14 +97,22 @@ describe('configuration', () => {
       { tombstoneGraceBy: 'moon' },
       /tombstoneGraceBy must be 'clock' or 'commands', received "moon"/,
     ],
-    ['a load factor of everything', { indexLoadFactor: 1 }, /indexLoadFactor .* between 0.1 and 0.9, received 1/],
+    [
+      'a load factor of everything',
+      { indexLoadFactor: 1 },
+      /indexLoadFactor .* between 0.1 and 0.9, received 1/,
+    ],
     [
       'a ballast of less than nothing',
       { ballastBytes: -1 },
       /ballastBytes .* between 0 and 1073741824, received -1/,
     ],
     ['readOnly as a number', { readOnly: 1 }, /readOnly must be a boolean, received 1/],
-    ['createIfMissing as text', { createIfMissing: 'yes' }, /createIfMissing must be a boolean, received "yes"/],
+    [
+      'createIfMissing as text',
+      { createIfMissing: 'yes' },
+      /createIfMissing must be a boolean, received "yes"/,
+    ],
     ['ordered as a number', { ordered: 0 }, /ordered must be a boolean, received 0/],
     [
       'an index of nothing',
@@ -345,7 +363,11 @@ describe('arguments', () => {
       { type: 'set', key: 'a', value: 'b', version: 2 ** 53 },
       /version/,
     ],
-    ['a negative timestamp', { type: 'delete', key: 'a', timestamp: -1 }, /timestamp .* of at least 0, received -1/],
+    [
+      'a negative timestamp',
+      { type: 'delete', key: 'a', timestamp: -1 },
+      /timestamp .* of at least 0, received -1/,
+    ],
     ['a batch without commands', { type: 'batch' }, /commands must be an array, received undefined/],
     [
       'a batch in a batch',
@@ -422,7 +444,11 @@ describe('arguments', () => {
     ['null', null, /range must be an object, received null/],
     ['text', 'user:', /range must be an object, received a string/],
     ['an array', ['a', 'b'], /range must be an object, received an array/],
-    ['an unknown option', { start: 'a' }, /unknown property "start" .*gt, gte, lt, lte, prefix, reverse, limit, signal$/],
+    [
+      'an unknown option',
+      { start: 'a' },
+      /unknown property "start" .*gt, gte, lt, lte, prefix, reverse, limit, signal$/,
+    ],
     ['reverse as a number', { reverse: 1 }, /reverse must be a boolean, received 1/],
     ['a negative limit', { limit: -1 }, /limit .*, received -1/],
     ['a limit that is no number', { limit: Number.NaN }, /limit .*, received NaN/],

@@ -144,9 +144,7 @@ test.for([Number.NaN, undefined, Infinity, 1.7e18])(
       clock: () => (readings.length > 0 ? readings.pop() : machine.now) as number,
     });
     readings.push(wrong);
-    expect(() => engine.putSync('key', 'value', { ttl: 1000 })).toThrow(
-      'clock must return milliseconds',
-    );
+    expect(() => engine.putSync('key', 'value', { ttl: 1000 })).toThrow('clock must return milliseconds');
     engine.putSync('key', 'value', { ttl: 1000 });
     machine.now += 1000;
     expect(engine.has('key')).toBe(false);

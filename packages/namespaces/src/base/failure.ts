@@ -10,7 +10,8 @@ export function storageClosed(): CodedError {
 export function directoryOfStore(path: string): CodedError {
   return new CodedError(
     'STORAGE_FOREIGN_FILE',
-    `${path} contains a store, so it cannot be the dataDir for namespaces; ` + 'choose another dataDir, or open that store and pass it as `store`',
+    `${path} contains a store, so it cannot be the dataDir for namespaces; ` +
+      'choose another dataDir, or open that store and pass it as `store`',
     { details: { path } },
   );
 }
@@ -20,10 +21,7 @@ export function namespaceNotFound(name: string): CodedError {
 }
 
 export function unnamedNotFound(id: string): CodedError {
-  return new CodedError(
-    'NAMESPACES_NOT_FOUND',
-    `no unnamed namespace has the id ${JSON.stringify(id)}`,
-  );
+  return new CodedError('NAMESPACES_NOT_FOUND', `no unnamed namespace has the id ${JSON.stringify(id)}`);
 }
 
 /**
@@ -31,7 +29,10 @@ export function unnamedNotFound(id: string): CodedError {
  * chosen among several.
  */
 export function namespaceNotSaved(name: string | undefined, path: string, count: number): CodedError {
-  const problem = name === undefined ? 'cannot tell which namespace to load' : `cannot find the namespace ${JSON.stringify(name)}`;
+  const problem =
+    name === undefined
+      ? 'cannot tell which namespace to load'
+      : `cannot find the namespace ${JSON.stringify(name)}`;
   return new CodedError(
     'NAMESPACES_NOT_FOUND',
     `${problem} among the ${count} in ${path}; select one with the \`from\` option, or use loadAll`,
@@ -119,7 +120,10 @@ export function notSharded(): CodedError {
 }
 
 export function noSnapshotDir(): CodedError {
-  return new CodedError('NAMESPACES_NO_SNAPSHOT_DIR', 'saving and loading snapshots requires the snapshotDir option');
+  return new CodedError(
+    'NAMESPACES_NO_SNAPSHOT_DIR',
+    'saving and loading snapshots requires the snapshotDir option',
+  );
 }
 
 export function snapshotNotFound(path: string, cause: unknown): CodedError {
@@ -131,14 +135,10 @@ export function snapshotNotFound(path: string, cause: unknown): CodedError {
 
 /** `reason` says what is wrong. Nothing was loaded. */
 export function snapshotDamaged(path: string, reason: string, cause?: unknown): CodedError {
-  return new CodedError(
-    'NAMESPACES_SNAPSHOT_DAMAGED',
-    `cannot load the snapshot ${path}: ${reason}`,
-    {
-      details: { path },
-      cause,
-    },
-  );
+  return new CodedError('NAMESPACES_SNAPSHOT_DAMAGED', `cannot load the snapshot ${path}: ${reason}`, {
+    details: { path },
+    cause,
+  });
 }
 
 /** A save has failed. An earlier snapshot of this name is still there. */
@@ -165,7 +165,8 @@ export function catalogReadOnly(): CodedError {
 export function uncertainSnapshot(): CodedError {
   return new CodedError(
     'STORAGE_CORRUPT',
-    'cannot save a snapshot, because the store has lost writes and the affected keys are unknown; ' + 'salvage it first',
+    'cannot save a snapshot, because the store has lost writes and the affected keys are unknown; ' +
+      'salvage it first',
   );
 }
 

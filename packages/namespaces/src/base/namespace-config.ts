@@ -25,7 +25,8 @@ const SHARDS_MAX = 256;
 
 /** Throws a `TypeError` or `RangeError` for an invalid namespace name. */
 export function checkName(name: unknown): void {
-  if (typeof name !== 'string') throw new ArgumentTypeError(`the namespace name must be a string, received ${typeof name}`);
+  if (typeof name !== 'string')
+    throw new ArgumentTypeError(`the namespace name must be a string, received ${typeof name}`);
   // Two names with unpaired surrogates could share one record of the catalog, and the keys of one of them
   // would be left without a name.
   if (!name.isWellFormed()) throw new ArgumentRangeError('the namespace name must be well-formed Unicode');

@@ -105,7 +105,9 @@ export async function decodeNamespaces(
     const isDamaged = ['STATE_MALFORMED_SNAPSHOT', 'STATE_SNAPSHOT_UNSUPPORTED'].includes(
       errorCode(error) ?? '',
     );
-    throw isDamaged ? snapshotDamaged(path, 'the file is truncated, corrupt or not a snapshot', error) : error;
+    throw isDamaged
+      ? snapshotDamaged(path, 'the file is truncated, corrupt or not a snapshot', error)
+      : error;
   }
   await begin();
 }

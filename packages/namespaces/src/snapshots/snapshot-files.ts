@@ -131,6 +131,7 @@ export function checkFileName(name: unknown): asserts name is string {
   const isPlain = /^[\w=][\w .@+,=-]*$/.test(name) && !/[ .]$/.test(name) && !DEVICE.test(name);
   if (isPlain && name.length <= NAME_CHARACTERS_MAX) return;
   throw new ArgumentRangeError(
-    `the file name must be at most ${NAME_CHARACTERS_MAX} characters long and contain only letters, ` + `digits and "_.-@+,=", received ${JSON.stringify(name.slice(0, 60))}`,
+    `the file name must be at most ${NAME_CHARACTERS_MAX} characters long and contain only letters, ` +
+      `digits and "_.-@+,=", received ${JSON.stringify(name.slice(0, 60))}`,
   );
 }

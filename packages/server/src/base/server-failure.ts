@@ -101,7 +101,9 @@ export function responseTo(error: unknown): ErrorResponse {
 function remarkOnTokens(error: unknown): string {
   const haveEnded = (error as Partial<CodedError>).details?.['haveTokensEnded'];
   if (haveEnded === undefined) return '';
-  return haveEnded === true ? '. The tokens were invalidated despite this error' : '. The tokens may still be valid';
+  return haveEnded === true
+    ? '. The tokens were invalidated despite this error'
+    : '. The tokens may still be valid';
 }
 
 export function sendFailure(error: unknown, request: FastifyRequest, reply: FastifyReply): FastifyReply {

@@ -5,7 +5,8 @@ import { CodedError } from '@htkv/state';
 export function batchUnfinished(cause: unknown): CodedError {
   return new CodedError(
     'SHARDING_BATCH_UNFINISHED',
-    'a shard failed to write its part of a batch; do not retry, ' + 'because the batch will be completed before the next one or when the store is reopened',
+    'a shard failed to write its part of a batch; do not retry, ' +
+      'because the batch will be completed before the next one or when the store is reopened',
     { cause },
   );
 }
@@ -25,7 +26,11 @@ export function wrongShard(index: number, found: string): CodedError {
 }
 
 export function recordCorrupt(what: string, cause?: unknown): CodedError {
-  return new CodedError('SHARDING_RECORD_CORRUPT', `the shard metadata is corrupt: cannot decode ${what}; restore all shards from a backup`, { cause });
+  return new CodedError(
+    'SHARDING_RECORD_CORRUPT',
+    `the shard metadata is corrupt: cannot decode ${what}; restore all shards from a backup`,
+    { cause },
+  );
 }
 
 /** `expected` says what would work. Nothing was done. */

@@ -93,8 +93,7 @@ export function checkShardStore(store: KvStore): void {
   if (!isStore(store)) throw new ArgumentTypeError('each shard must be an open store');
   if (!store.supports.systemKeys) throw notSupported('each shard must support system keys');
   // Batches over several shards are kept apart by gates in this process.
-  if (store.supports.replicated === true)
-    throw notSupported('a cluster node cannot be used as a shard');
+  if (store.supports.replicated === true) throw notSupported('a cluster node cannot be used as a shard');
 }
 
 /** Calls `call` while this thread holds the writer locks of the engines from `next` on. */

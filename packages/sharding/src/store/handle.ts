@@ -93,7 +93,8 @@ function askFor(channelName: string, count: number): readonly EngineHandle[] {
   }
   throw new CodedError(
     'SHARDING_NOT_REACHED',
-    `the thread that opened the store did not respond within ${PATIENCE_MS} ms; ` + 'it is busy or has closed the store',
+    `the thread that opened the store did not respond within ${PATIENCE_MS} ms; ` +
+      'it is busy or has closed the store',
   );
 }
 

@@ -188,7 +188,10 @@ async function checkIdentities(shards: Shards, layout: Layout | undefined): Prom
     first ??= identity;
     if (identity === undefined) {
       if (await hasLostIdentity(store, index, layout ?? Layout.of(count, count))) continue;
-      throw wrongShard(index, (await hasKeys(store)) ? 'a store that has never been a shard' : 'an empty store');
+      throw wrongShard(
+        index,
+        (await hasKeys(store)) ? 'a store that has never been a shard' : 'an empty store',
+      );
     }
     if (identity.store !== first?.store) throw wrongShard(index, 'a shard of another store');
     if (identity.index !== index) throw wrongShard(index, `shard ${identity.index}`);

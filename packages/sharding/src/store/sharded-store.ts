@@ -102,7 +102,9 @@ export class ShardedStore extends ShardedReads {
     checkKnownOptions(options, ['open'], 'options');
     if (!Array.isArray(stores)) throw new ArgumentTypeError('stores must be an array');
     if (stores.length > SHARDS_MAX) {
-      throw new ArgumentRangeError(`a store can have at most ${SHARDS_MAX} shards, received ${stores.length}`);
+      throw new ArgumentRangeError(
+        `a store can have at most ${SHARDS_MAX} shards, received ${stores.length}`,
+      );
     }
     if (options.open !== undefined && typeof options.open !== 'function') {
       throw new ArgumentTypeError(`the \`open\` option must be a function, received ${typeof options.open}`);
@@ -189,8 +191,7 @@ export class ShardedStore extends ShardedReads {
   snapshot(): ShardedSnapshot {
     this.requireOpen();
     const group = this.#group;
-    if (!group.shards.areEngines)
-      throw notSupported('snapshots require shards that are engines');
+    if (!group.shards.areEngines) throw notSupported('snapshots require shards that are engines');
     const take = (layout: Layout): ShardedSnapshot => {
       const views = group.shards.all.map((shard) => (shard as EngineShard).snapshot());
       return new ShardedSnapshot(views, layout);
@@ -240,7 +241,9 @@ export class ShardedStore extends ShardedReads {
     this.requireOpen();
     if (!this.#isOpener) throw notSupported('only the thread that opened the store can call resize()');
     if (!Number.isInteger(count) || count < 1 || count > SHARDS_MAX) {
-      throw new ArgumentRangeError(`the number of shards must be an integer between 1 and ${SHARDS_MAX}, received ${count}`);
+      throw new ArgumentRangeError(
+        `the number of shards must be an integer between 1 and ${SHARDS_MAX}, received ${count}`,
+      );
     }
     this.#group.shards.requireCertain();
     const before = this.#resizing;

@@ -41,7 +41,9 @@ export class ShardedSystem extends ShardedReads {
     const given = commitCommand(commands, options);
     const { conditions = [], ranges } = given;
     if ([...given.commands, ...conditions].some(({ system }) => system !== undefined)) {
-      throw notSupported('`system` cannot be set in a commit that is already scoped to the system keys of a sharded store');
+      throw notSupported(
+        '`system` cannot be set in a commit that is already scoped to the system keys of a sharded store',
+      );
     }
     const system = this.#name;
     const own = given.commands.map((command) => ({ ...command, system }));

@@ -155,7 +155,8 @@ function compareBatches(left: BatchRecord | undefined, right: BatchRecord): numb
 function shardsGone(expected: number, found: number): CodedError {
   return new CodedError(
     'ENGINE_SEQUENCE_COMPACTED',
-    `the watch position covers ${expected} shards, but the store has ${found}; ` + 'read the current state and start a new watch',
+    `the watch position covers ${expected} shards, but the store has ${found}; ` +
+      'read the current state and start a new watch',
     { details: { expected, found } },
   );
 }

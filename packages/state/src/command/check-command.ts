@@ -86,14 +86,10 @@ export function checkConditions(conditions: object, path = ''): void {
   if (ifVersion !== undefined) checkVersion(ifVersion, `${path}ifVersion`);
   if (ifAbsent !== true) return;
   if (ifPresent === true) {
-    throw new ArgumentTypeError(
-      `${path}ifAbsent cannot be used with ifPresent`,
-    );
+    throw new ArgumentTypeError(`${path}ifAbsent cannot be used with ifPresent`);
   }
   if (ifVersion !== undefined) {
-    throw new ArgumentTypeError(
-      `${path}ifAbsent cannot be used with ifVersion`,
-    );
+    throw new ArgumentTypeError(`${path}ifAbsent cannot be used with ifVersion`);
   }
 }
 
@@ -180,7 +176,8 @@ function checkProperties(fields: Fields, known: ReadonlySet<string>, path: strin
   for (const name of Object.keys(fields)) {
     if (known.has(name)) continue;
     throw new ArgumentTypeError(
-      `unknown property ${quoted(name)} in ${path}${String(fields['type'])}; ` + `valid properties: ${[...known].join(', ')}`,
+      `unknown property ${quoted(name)} in ${path}${String(fields['type'])}; ` +
+        `valid properties: ${[...known].join(', ')}`,
     );
   }
 }

@@ -23,7 +23,8 @@ export function nextVersion(counter: number, header: EntryHead | undefined): num
   if (isUsable(version)) return version;
   throw new CodedError(
     'STATE_VERSION_EXHAUSTED',
-    'the key has reached the highest possible version; ' + 'open the engine with wrapVersions: true to write it again',
+    'the key has reached the highest possible version; ' +
+      'open the engine with wrapVersions: true to write it again',
     {
       details: { version: Number.MAX_SAFE_INTEGER },
     },

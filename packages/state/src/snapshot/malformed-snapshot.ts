@@ -20,6 +20,8 @@ export function unsupportedSnapshot(
   formatVersion: number,
   features: number,
 ): CodedError<'STATE_SNAPSHOT_UNSUPPORTED'> {
-  const message = `unsupported snapshot format ${formatVersion} with feature bits 0x${features.toString(16)}; ` + 'upgrade to read it';
+  const message =
+    `unsupported snapshot format ${formatVersion} with feature bits 0x${features.toString(16)}; ` +
+    'upgrade to read it';
   return new CodedError('STATE_SNAPSHOT_UNSUPPORTED', message, { details: { formatVersion, features } });
 }

@@ -69,7 +69,7 @@ describe('properties that do not belong are a TypeError', () => {
     [
       { ...set, ttl: 5 },
       "TypeError: unknown property 'ttl' in set; valid properties: " +
-        "type, key, value, version, timestamp, expiresAt, ifVersion, ifAbsent, ifPresent, system, move",
+        'type, key, value, version, timestamp, expiresAt, ifVersion, ifAbsent, ifPresent, system, move',
     ],
     [
       { ...removal, value },
@@ -134,10 +134,16 @@ describe('numbers', () => {
       { ...set, version: 2 ** 53 },
       'RangeError: version must be a safe integer of at least 1, received 9007199254740992',
     ],
-    [{ ...set, version: Number.NaN }, 'RangeError: version must be a safe integer of at least 1, received NaN'],
+    [
+      { ...set, version: Number.NaN },
+      'RangeError: version must be a safe integer of at least 1, received NaN',
+    ],
     [{ ...set, version: '1' }, 'TypeError: version must be a number, received a string'],
     [{ ...set, version: 1n }, 'TypeError: version must be a number, received a bigint'],
-    [{ ...removal, timestamp: -1 }, 'RangeError: timestamp must be a safe integer of at least 0, received -1'],
+    [
+      { ...removal, timestamp: -1 },
+      'RangeError: timestamp must be a safe integer of at least 0, received -1',
+    ],
     [{ ...removal, timestamp: null }, 'TypeError: timestamp must be a number, received null'],
     [
       { ...set, expiresAt: Number.POSITIVE_INFINITY },
@@ -153,14 +159,8 @@ describe('conditions', () => {
   test.each([
     [{ ...set, ifAbsent: 1 }, 'TypeError: ifAbsent must be a boolean, received a number'],
     [{ ...removal, ifPresent: 'yes' }, 'TypeError: ifPresent must be a boolean, received a string'],
-    [
-      { ...set, ifAbsent: true, ifPresent: true },
-      'TypeError: ifAbsent cannot be used with ifPresent',
-    ],
-    [
-      { ...set, ifAbsent: true, ifVersion: 3 },
-      'TypeError: ifAbsent cannot be used with ifVersion',
-    ],
+    [{ ...set, ifAbsent: true, ifPresent: true }, 'TypeError: ifAbsent cannot be used with ifPresent'],
+    [{ ...set, ifAbsent: true, ifVersion: 3 }, 'TypeError: ifAbsent cannot be used with ifVersion'],
   ])('%#', (command, message) => {
     expect(refusal(command)).toBe(message);
   });
@@ -169,10 +169,7 @@ describe('conditions', () => {
 describe('batches', () => {
   test.each([
     [{ type: 'batch' }, 'TypeError: commands must be an array, received undefined'],
-    [
-      { type: 'batch', commands: new Set([set]) },
-      'TypeError: commands must be an array, received an object',
-    ],
+    [{ type: 'batch', commands: new Set([set]) }, 'TypeError: commands must be an array, received an object'],
     [
       { type: 'batch', commands: [], atomic: 'all' },
       "TypeError: atomic must be 'perItem' or 'allOrNothing', received 'all'",

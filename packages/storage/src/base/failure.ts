@@ -74,9 +74,13 @@ export function noSpace(path: string, cause: unknown): CodedError {
 
 /** A write is refused without an attempt, because the device was full before, and still is. */
 export function stillFull(path: string): CodedError {
-  return new CodedError('STORAGE_NO_SPACE', `not committed: the device that holds ${path} is still full; writes resume when space is freed`, {
-    details: { path },
-  });
+  return new CodedError(
+    'STORAGE_NO_SPACE',
+    `not committed: the device that holds ${path} is still full; writes resume when space is freed`,
+    {
+      details: { path },
+    },
+  );
 }
 
 /** The codes with which opening a removed file fails. Windows may keep its name, and refuse it, until its last handle is closed. */
@@ -196,7 +200,8 @@ export function storeExists(directory: string): CodedError {
 export function storeIncomplete(directory: string): CodedError {
   return new CodedError(
     'STORAGE_INCOMPLETE',
-    `the store in ${directory} contains a partly installed snapshot; ` + 'if the installation failed, remove the directory and install it again',
+    `the store in ${directory} contains a partly installed snapshot; ` +
+      'if the installation failed, remove the directory and install it again',
     { details: { path: directory } },
   );
 }
@@ -205,7 +210,8 @@ export function storeIncomplete(directory: string): CodedError {
 export function storeNotEmpty(directory: string, lastSequence: number): CodedError {
   return new CodedError(
     'STORAGE_NOT_EMPTY',
-    'a snapshot can be installed only in a new store, ' + `but the store in ${directory} already has ${lastSequence} writes`,
+    'a snapshot can be installed only in a new store, ' +
+      `but the store in ${directory} already has ${lastSequence} writes`,
     { details: { path: directory, lastSequence } },
   );
 }

@@ -71,7 +71,10 @@ export class HistoryCompacted extends Error {
   readonly oldest: number;
 
   constructor(since: number, oldest: number) {
-    super(`cannot read the changes after sequence ${since}, ` + `because the log has been compacted up to sequence ${oldest}`);
+    super(
+      `cannot read the changes after sequence ${since}, ` +
+        `because the log has been compacted up to sequence ${oldest}`,
+    );
     this.since = since;
     this.oldest = oldest;
   }

@@ -95,7 +95,8 @@ export function framesForBatch(sizes: readonly number[], ring: PageRing): number
   if (bytes <= limit) return Math.ceil(bytes / ring.pageBytes) + SPARE_FRAMES;
   throw new CodedError(
     'STORAGE_BATCH_TOO_LARGE',
-    `the batch is too large: it needs ${bytes} bytes in the log, and the limit is ${limit}; ` + 'split it into smaller batches',
+    `the batch is too large: it needs ${bytes} bytes in the log, and the limit is ${limit}; ` +
+      'split it into smaller batches',
     { details: { limit, bytes } },
   );
 }

@@ -47,7 +47,8 @@ export function scanDirectory(fileSystem: FileSystem, directory: string): Direct
       throw foreignFile(
         path,
         hasStoreFiles(fileSystem, path) || /^\d+$/.test(name)
-          ? 'it may be one of several stores that are valid only together; ' + 'leave it there and open them the way they were created, or choose another directory'
+          ? 'it may be one of several stores that are valid only together; ' +
+              'leave it there and open them the way they were created, or choose another directory'
           : 'its name is not that of a store file; move it, or choose another directory',
       );
     }

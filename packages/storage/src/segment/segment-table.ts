@@ -27,7 +27,9 @@ export const HOW_TO_ENLARGE =
 export function segmentsFull({ inOrder, addresses: { slotCount } }: SegmentTable): CodedError {
   const segments = inOrder.length;
   const remedy =
-    slotCount < SLOT_COUNT_MAX ? HOW_TO_ENLARGE : 'this is the largest possible log, so divide the keys among shards';
+    slotCount < SLOT_COUNT_MAX
+      ? HOW_TO_ENLARGE
+      : 'this is the largest possible log, so divide the keys among shards';
   return new CodedError(
     'STORAGE_FULL',
     `the log is full: the store uses ${segments} of at most ${slotCount} segments; ${remedy}`,

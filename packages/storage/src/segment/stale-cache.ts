@@ -36,7 +36,8 @@ export function refuseStaleFile(files: Files, path: string, claim: LockClaim | u
   if (claim?.isLocal !== false || !isStale(files, path)) return;
   throw new CodedError(
     'STORAGE_STALE_CACHE',
-    `this mount has a stale copy of ${path}, which was changed through another mount; ` + 'remount it, or open the store where it was last written',
+    `this mount has a stale copy of ${path}, which was changed through another mount; ` +
+      'remount it, or open the store where it was last written',
     { details: { path } },
   );
 }

@@ -106,7 +106,8 @@ function chooseAddresses(
   const limit = own.slotCount * maxSegmentSize;
   throw new CodedError(
     'STORAGE_TOO_SMALL',
-    `maxLogSize (${maxLogSize}) exceeds the limit of the store in ${directory}, ` + `which is ${limit} bytes with segments of ${maxSegmentSize} bytes; ${HOW_TO_ENLARGE}`,
+    `maxLogSize (${maxLogSize}) exceeds the limit of the store in ${directory}, ` +
+      `which is ${limit} bytes with segments of ${maxSegmentSize} bytes; ${HOW_TO_ENLARGE}`,
     { details: { path: directory, limit } },
   );
 }

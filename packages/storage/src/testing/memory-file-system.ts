@@ -271,7 +271,8 @@ export class MemoryFileSystem implements FileSystem {
   corrupt(path: string, offset: number, mask: number): void {
     const file = this.#file(path, 'write');
     checkFilePosition('offset', offset);
-    if (offset >= file.durable.length) throw new RangeError(`offset must be within the synced part of the file, received ${offset}`);
+    if (offset >= file.durable.length)
+      throw new RangeError(`offset must be within the synced part of the file, received ${offset}`);
     for (const image of [file.durable, file.cached]) {
       const byte = new Uint8Array(1);
       if (image.read(byte, offset) === 0) continue;
@@ -435,6 +436,7 @@ export class MemoryFileSystem implements FileSystem {
 function namesOf(given: string): string[] {
   // On Windows, `path.resolve` makes `C:\data` of `/data`.
   const path = /^[a-z]:\\/i.test(given) ? given.slice(2).replaceAll('\\', '/') : given;
-  if (!path.startsWith('/')) throw new TypeError(`path must be absolute and start with '/', received '${path}'`);
+  if (!path.startsWith('/'))
+    throw new TypeError(`path must be absolute and start with '/', received '${path}'`);
   return path.split('/').filter((name) => name !== '' && name !== '.');
 }

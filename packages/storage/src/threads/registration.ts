@@ -87,7 +87,8 @@ export function registerThread(
     if (leftMs > 0) continue;
     throw new CodedError(
       'STORAGE_NOT_SHARED',
-      `the thread that opened the store did not respond within ${PATIENCE_MS} ms; ` + 'it is busy or has closed the store',
+      `the thread that opened the store did not respond within ${PATIENCE_MS} ms; ` +
+        'it is busy or has closed the store',
     );
   }
 }
@@ -120,7 +121,10 @@ function register(
   if (outcome === CLAIMED) return { slot: words[SLOT]!, commits: commits!, commitThread: targets[0]!, leave };
   leave();
   if (outcome === WAITING) return undefined;
-  throw new CodedError('STORAGE_TOO_MANY_THREADS', 'too many threads have the store open; close it in another thread first');
+  throw new CodedError(
+    'STORAGE_TOO_MANY_THREADS',
+    'too many threads have the store open; close it in another thread first',
+  );
 }
 
 /** How the commit thread, or the thread that opened the store, handles threads that attach and leave. */

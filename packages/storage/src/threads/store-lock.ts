@@ -106,7 +106,8 @@ export class StoreLock {
 function busy(): CodedError {
   return new CodedError(
     'STORAGE_BUSY',
-    `timed out after ${PATIENCE_MS} ms waiting for another thread to release the writer lock; ` + 'nothing was changed',
+    `timed out after ${PATIENCE_MS} ms waiting for another thread to release the writer lock; ` +
+      'nothing was changed',
     { details: { patienceMs: PATIENCE_MS } },
   );
 }

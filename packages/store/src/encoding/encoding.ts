@@ -91,6 +91,9 @@ function parseJson(text: string): unknown {
     return JSON.parse(text);
   } catch {
     // The parser's own error is dropped, because it quotes the value.
-    throw new CodedError('ENGINE_NOT_DECODABLE', 'the stored value is not valid JSON; read it with the encoding that it was written in');
+    throw new CodedError(
+      'ENGINE_NOT_DECODABLE',
+      'the stored value is not valid JSON; read it with the encoding that it was written in',
+    );
   }
 }

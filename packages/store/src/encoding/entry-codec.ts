@@ -176,7 +176,9 @@ function exactText(bytes: Uint8Array, name: string): string {
   try {
     return strictDecoder.decode(bytes);
   } catch (cause) {
-    throw new CodedError('ENGINE_NOT_DECODABLE', `the stored ${name} is not valid UTF-8; read it as bytes`, { cause });
+    throw new CodedError('ENGINE_NOT_DECODABLE', `the stored ${name} is not valid UTF-8; read it as bytes`, {
+      cause,
+    });
   }
 }
 
@@ -185,7 +187,10 @@ function requireExactIntegers(json: string): void {
   JSON.parse(json, (_name, member: unknown, context?: { readonly source?: string }) => {
     const source = context?.source ?? '';
     if (!/^-?\d{16,}$/.test(source) || [String(member), exactDigits(member)].includes(source)) return member;
-    throw new CodedError('ENGINE_NOT_DECODABLE', 'the stored value contains an integer that a number cannot represent exactly');
+    throw new CodedError(
+      'ENGINE_NOT_DECODABLE',
+      'the stored value contains an integer that a number cannot represent exactly',
+    );
   });
 }
 

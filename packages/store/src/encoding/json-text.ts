@@ -20,7 +20,9 @@ export function jsonText(value: unknown, keepsSign: boolean): string {
       : JSON.stringify(value);
   } catch (error) {
     if (errorCode(error) === 'VALIDATION_TYPE') throw error;
-    throw new ArgumentTypeError("the value cannot be encoded as JSON; see the error's cause", { cause: error });
+    throw new ArgumentTypeError("the value cannot be encoded as JSON; see the error's cause", {
+      cause: error,
+    });
   }
 }
 

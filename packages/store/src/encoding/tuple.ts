@@ -69,8 +69,7 @@ let idleBytes: TupleBytes | undefined;
 
 /** Throws a `TypeError` or `RangeError` for anything that is no tuple. */
 export function encodeTuple(tuple: readonly KeyPart[]): Uint8Array {
-  if (!Array.isArray(tuple))
-    throw new ArgumentTypeError(`a key must be an array, received ${kindOf(tuple)}`);
+  if (!Array.isArray(tuple)) throw new ArgumentTypeError(`a key must be an array, received ${kindOf(tuple)}`);
   // A getter of the array could encode another tuple meanwhile.
   const bytes = idleBytes ?? new TupleBytes();
   idleBytes = undefined;
@@ -265,5 +264,9 @@ function textOf(bytes: readonly number[]): string {
 }
 
 function notDecodable(cause?: unknown): CodedError {
-  return new CodedError('ENGINE_NOT_DECODABLE', 'the stored key is not a tuple; read it with the encoding that it was written in', { cause });
+  return new CodedError(
+    'ENGINE_NOT_DECODABLE',
+    'the stored key is not a tuple; read it with the encoding that it was written in',
+    { cause },
+  );
 }

@@ -73,8 +73,10 @@ export function runStep<Result>(
  * unless `by` is a safe integer; the step throws `ENGINE_NOT_A_COUNTER` or `ENGINE_COUNTER_RANGE`.
  */
 export function incrementStep(by: number): AtomicStep<number> {
-  if (typeof by !== 'number') throw new ArgumentTypeError(`the increment must be a number, received a ${typeof by}`);
-  if (!Number.isSafeInteger(by)) throw new ArgumentRangeError(`the increment must be a safe integer, received ${by}`);
+  if (typeof by !== 'number')
+    throw new ArgumentTypeError(`the increment must be a number, received a ${typeof by}`);
+  if (!Number.isSafeInteger(by))
+    throw new ArgumentRangeError(`the increment must be a safe integer, received ${by}`);
   return (key, entry) => {
     const sum = (entry === undefined ? 0 : decodeCounter(entry.value)) + by;
     if (!Number.isSafeInteger(sum))
@@ -96,7 +98,8 @@ export function updateStep(
   const expiresAt = expiryOf(options, now);
   const valueAfter = changeOf(change);
   return (key, entry) => {
-    if (entry === undefined) throw new CodedError('ENGINE_KEY_ABSENT', 'cannot update a key that does not exist');
+    if (entry === undefined)
+      throw new CodedError('ENGINE_KEY_ABSENT', 'cannot update a key that does not exist');
     const value = valueAfter(entry);
     const set: SetCommand = { type: 'set', key, value, expiresAt: expiresAt ?? entry.expiresAt };
     return { command: { ...set, ...stillIs(entry) }, result: value };

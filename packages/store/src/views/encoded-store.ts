@@ -268,9 +268,7 @@ export class EncodedStore<
   ): Promise<readonly ApplyOutcome[]> {
     const encode = (entry: EncodedInput<Key, Value>): EntryInput => {
       if (!Array.isArray(entry) || entry.length < 2) {
-        throw new ArgumentTypeError(
-          `each entry must be a [key, value] pair, received ${kindOf(entry)}`,
-        );
+        throw new ArgumentTypeError(`each entry must be a [key, value] pair, received ${kindOf(entry)}`);
       }
       return [this.codec.keyToWrite(entry[0]), this.codec.valueToWrite(entry[1]), entry[2]];
     };

@@ -18,7 +18,7 @@ function expectRefusal(error: unknown, expectation: RegExp): void {
   expect(error).toMatchObject({ code: isType ? 'VALIDATION_TYPE' : 'VALIDATION_RANGE' });
   const { message } = error as Error;
   expect(message).toMatch(
-    /.+, received .+|^unknown property .+; valid properties: |.+ cannot be used with .+/,
+    /.+, received .+|^unknown property .+; valid properties: |.+ (cannot be used with|requires) .+/,
   );
   expect(message).toMatch(expectation);
   expect(message).not.toContain('secret');

@@ -102,7 +102,7 @@ test('what compaction has removed is told, with the place to go on from', async 
   await engine.close();
   const { code, stderr } = await runCommand(['watch', '-d', dataDir, '--since', '0', '--once']);
   expect(code).toBe(1);
-  expect(stderr).toContain(`up to ${oldest - 1}:`);
+  expect(stderr).toContain(`up to sequence ${oldest - 1};`);
   expect(stderr).toContain('(ENGINE_SEQUENCE_COMPACTED)');
   const { stdout } = await runCommand(['watch', '-d', dataDir, '--since', 'oldest', '--once']);
   expect(stdout === '' || stdout.startsWith(`${oldest}\t`)).toBe(true);

@@ -1,15 +1,15 @@
 /**
- * Loads the optional S3 client. The main entry reaches this module, and webpack would warn every application that has not
- * installed the client, so the default import is hidden from it. Entry points that exist for buckets supply a visible one.
+ * Loads the optional S3 client. The main entry reaches this module, so the import is hidden from bundlers: webpack would
+ * warn if the client is not installed, and rollup would need another plugin if it is. The entry points for buckets supply a
+ * visible import.
  */
 import { errorCode } from '@htkv/state';
 
 import { tieringFailure } from './failure.ts';
 
-// Bundlers tolerate an unresolved import only within `try`.
-let load = async (): Promise<unknown> => {
+let load: () => Promise<unknown> = async (name = '@aws-sdk/client-s3') => {
   try {
-    return await import(/* webpackIgnore: true */ '@aws-sdk/client-s3');
+    return await import(/* webpackIgnore: true */ /* @vite-ignore */ name);
   } catch (error) {
     throw s3LoadFailure(error);
   }

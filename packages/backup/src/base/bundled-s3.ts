@@ -1,4 +1,4 @@
-/** Lets webpack bundle the S3 client for the public calls. The internal entry point must not reach this module; see `setS3Loader`. */
+/** Lets bundlers include the S3 client for the public calls. The internal entry point must not reach this module; see `setS3Loader`. */
 import { s3LoadFailure, setS3Loader } from '@htkv/object-store/internal';
 
 export function useBundledS3(): void {

@@ -388,3 +388,80 @@ test.for(['went back on purpose', 'has the only copy of its parent'])(
     await expect(restore(trial)).rejects.toMatchObject(AMBIGUOUS);
   },
 );
+
+test('rollouts that write nothing do not pass on their fast clocks', async () => {
+  await using trial = new Trial();
+  const [old, from] = [trial.open(), trial.objects];
+  await old.put('session', '', { ttl: DAY_MS });
+  const first = await run(trial, old);
+  for (let rollout = 0; rollout < 2; rollout += 1)
+    await (await trial.start(await trial.restore({}, { clock: () => Date.UTC(2100, 0) }))).close();
+  expect((await listBackups({ from }))[0]?.status).toBe('current');
+  expect(await verifyBackup({ from, at: trial.now + 1 })).toMatchObject({ line: first, entries: 3 });
+  for (const entries of [5, 7]) {
+    const line = await run(trial, await restore(trial), { prune: true, keepMs: 0 });
+    expect(await verifyBackup({ from })).toMatchObject({ line, entries, at: new Date(trial.now) });
+  }
+  expect(trial.failures).toEqual([]);
+});
+
+test('a timeline without writes and with a fast clock is restored if its parent is unreadable', async () => {
+  await using trial = new Trial();
+  await run(trial, trial.open());
+  trial.now = Date.UTC(2100, 0);
+  await (await trial.start(await restore(trial), { masterKey: KEY })).close();
+  expect(await verifyBackup({ from: trial.objects, masterKey: KEY })).toMatchObject({ entries: 2 });
+});
+
+test.for(['parent', 'sibling'])('a store that writes nothing does not expire its %s', async (kind) => {
+  await using trial = new Trial();
+  await run(trial, trial.open());
+  const [live, sibling] = [await restore(trial), await restore(trial)];
+  const line = await run(trial, live);
+  const idle = kind === 'sibling' ? sibling : await restore(trial);
+  for (let start = 0; start < 3; start += 1) {
+    trial.now += DAY_MS;
+    await (await trial.start(idle, { prune: true, keepMs: 0 })).close();
+  }
+  await pruneBackups({ from: trial.objects, keepMs: 0 });
+  expect(await run(trial, live)).toBe(line);
+  expect([(await restore(trial)).size, trial.failures]).toEqual([6, []]);
+});
+
+test('an outdated store reports a conflict at its first write, and not before', async () => {
+  await using trial = new Trial();
+  const old = trial.open();
+  await run(trial, old);
+  const outdated = await restore(trial);
+  await run(trial, old);
+  await using backup = await trial.start(outdated);
+  await backup.flush();
+  expect(trial.failures).toEqual([]);
+  await outdated.put('key', '');
+  await backup.flush();
+  expect(trial.failures).toMatchObject([AMBIGUOUS]);
+});
+
+test.for(['before the last upload', 'after the last upload', 'and refuses snapshots', 'and reused'])(
+  'close repairs or reports a location that was emptied %s',
+  async (kind) => {
+    await using trial = new Trial();
+    const engine = trial.open();
+    const backup = await trial.start(engine);
+    await backup.flush();
+    await engine.put('a', '');
+    await backup.flush();
+    trial.objects.objects.clear();
+    if (kind.includes('before')) await engine.put('b', '');
+    if (kind.includes('reused')) await run(trial, trial.open());
+    if (kind.includes('refuses'))
+      trial.objects.put = () => Promise.reject(new CodedError('TIERING_DENIED', 'denied'));
+    if (kind.startsWith('and')) {
+      await expect(backup.close()).rejects.toMatchObject({ code: 'BACKUP_INCOMPLETE' });
+      return;
+    }
+    await backup.close();
+    expect(await stateOf(await restore(trial))).toBe(await stateOf(engine));
+    expect(trial.failures).toMatchObject([{ code: 'BACKUP_DAMAGED' }]);
+  },
+);

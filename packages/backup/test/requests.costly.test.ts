@@ -19,8 +19,9 @@ test('an idle store makes no request, a busy one a listing a minute, and its obj
     await engine.put('key', String(second));
     await backup.flush();
   }
-  await backup.close();
   expect(listings).toBe(26);
+  await backup.close();
+  expect(listings).toBe(27);
   expect(objects.objects.size).toBeLessThan(350);
   const at = trial.now - 1400_000;
   expect((await trial.restore({ at })).get('key')).toEqual(new TextEncoder().encode('99'));

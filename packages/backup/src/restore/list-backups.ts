@@ -10,7 +10,7 @@ import {
   type BucketOptions,
 } from '../bucket/open-bucket.ts';
 import { parseLine } from '../format/names.ts';
-import { conflictingLines, withoutRedundant } from '../timelines/conflicts.ts';
+import { conflictingLines, withoutIdleFuture, withoutRedundant } from '../timelines/conflicts.ts';
 import { baseOf, isComplete } from '../timelines/restore-path.ts';
 import { missingStart, rangesOf, type TimeRange } from '../timelines/time-ranges.ts';
 
@@ -29,7 +29,7 @@ export interface BackupLine {
   readonly dependsOn?: string;
   /**
    * A restore of the latest state follows the `current` timeline, and fails while some are `conflicting`. A `superseded` one was
-   * replaced on purpose, by a restore of another state, or has no writes of its own and is outdated. Absent for other timelines.
+   * replaced on purpose, by a restore of another state, or has no writes of its own and is outdated or misdated. Absent for other timelines.
    */
   readonly status?: 'current' | 'conflicting' | 'superseded';
   /** The restorable time ranges, oldest first. Gaps and missing objects separate them. */
@@ -51,7 +51,7 @@ export async function listBackups(source: BackupSource): Promise<BackupLine[]> {
   const bucket = await openBucket(source.from, source);
   try {
     const catalog = await bucket.catalog();
-    const relevant = withoutRedundant(catalog);
+    const relevant = withoutIdleFuture(withoutRedundant(catalog), Date.now());
     const conflicts = conflictingLines(catalog);
     return catalog.branches.map((branch) => describe(catalog, branch, statusOf(relevant, branch, conflicts)));
   } finally {

@@ -10,7 +10,7 @@ import { hasBackup, type Branch, type Catalog, type Snapshot, type StoredLink } 
 import { BUCKET_OPTION_NAMES, openBucket, type Bucket } from '../bucket/open-bucket.ts';
 import { CLOCK_SKEW_MS_MAX, type State } from '../format/names.ts';
 import { blocksOf, piecesOf, requireKeys, type Piece } from '../format/piece.ts';
-import { givenUpBy, withoutRedundant } from '../timelines/conflicts.ts';
+import { givenUpBy, withoutIdleFuture, withoutRedundant } from '../timelines/conflicts.ts';
 import { baseOf, pathTo, type RestorePath } from '../timelines/restore-path.ts';
 import { missingStart, rangesOf } from '../timelines/time-ranges.ts';
 import { chooseBranch, startOf } from './choose-branch.ts';
@@ -130,18 +130,21 @@ class Restore {
   }
 
   async run(): Promise<RestoreReport> {
-    const { at, line } = this.#goal;
-    for (;;) {
-      const catalog = withoutRedundant(await this.#bucket.catalog(), line);
-      const branch = chooseBranch(catalog, at, line, this.#bucket.location);
-      const path = this.#choosePath(catalog, branch);
-      const report = await this.#attempt(
-        catalog,
-        branch,
-        path,
-        await readUsed(this.#bucket, catalog, branch),
-      );
-      if (report !== undefined) return report;
+    const { at, line, now } = this.#goal;
+    for (let skipsIdle = line === undefined; ;) {
+      const listed = withoutRedundant(await this.#bucket.catalog(), line);
+      const catalog = skipsIdle ? withoutIdleFuture(listed, now) : listed;
+      try {
+        const branch = chooseBranch(catalog, at, line, this.#bucket.location);
+        const path = this.#choosePath(catalog, branch);
+        const used = await readUsed(this.#bucket, catalog, branch);
+        const report = await this.#attempt(catalog, branch, path, used);
+        if (report !== undefined) return report;
+      } catch (error) {
+        // A skipped timeline may have the only readable copy, for example after a key rotation.
+        if (catalog === listed || !/^BACKUP_|^TIERING_ARCHIVED$/.test(errorCode(error) ?? '')) throw error;
+        skipsIdle = false;
+      }
     }
   }
 

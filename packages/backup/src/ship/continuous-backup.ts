@@ -308,9 +308,17 @@ class RunningBackup implements ContinuousBackup {
       }
       await Promise.race([this.#shipper.finish(), this.#untilStalled(Math.max(STALL_MS_MIN, timeoutMs / 5))]);
     };
+    const lost = new Error('uploaded objects are missing or damaged');
+    const finishAndRepair = async (): Promise<void> => {
+      await finish();
+      if (failure !== undefined || !this.#shipper.isUnsafe) return;
+      failure = lost;
+      await finish();
+    };
     // What fails after the flush loses nothing.
-    await Promise.race([finish().catch(() => undefined), timeIsUp.promise]);
+    await Promise.race([finishAndRepair().catch(() => undefined), timeIsUp.promise]);
     stopTimer();
+    if (this.#shipper.isUnsafe) failure ??= lost;
     const isLeft = failure !== undefined && !this.#isCaughtUp;
     this.#stop();
     if (isLeft) throw incomplete(failure as Error);

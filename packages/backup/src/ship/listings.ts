@@ -3,7 +3,7 @@ import { CodedError } from '@htkv/state';
 
 import { backupFailure, isLoss } from '../base/failure.ts';
 import type { Catalog } from '../bucket/catalog.ts';
-import { nextState } from '../format/names.ts';
+import { isUnchanged, nextState, unchangedToken } from '../format/names.ts';
 import { conflictingLines } from '../timelines/conflicts.ts';
 import { linksOf, type Placement } from './reconcile.ts';
 import { IDLE_LISTING_MS } from './retention.ts';
@@ -20,6 +20,10 @@ export class Listings {
   lastUpload: string | undefined;
   /** When this run forked from a parent, by the monotonic clock. */
   forkedAt: number = -Infinity;
+  /** Whether the store has no write since its fork, and its first one will cause a conflict. */
+  hasLatentConflict = false;
+  /** The number of uploads before the last listing that would have shown a lost object. */
+  checkedUploads = 0;
   readonly #context: ShipperContext;
   readonly #startedAt: number;
   #reported = '';
@@ -75,9 +79,12 @@ export class Listings {
   reportConflicts(catalog: Catalog, { line, head, progress }: Placement, willShip: boolean): boolean {
     const { port, bucket, onResult } = this.#context;
     const known = { ...catalog, links: [...catalog.links, ...linksOf(progress)] };
-    const [present = '', lines = ''] = [head, willShip ? nextState(head, port.now()) : head].map((tip) =>
+    const written = nextState(head, port.now());
+    const next = isUnchanged(head) ? nextState(head, port.now(), unchangedToken()) : written;
+    const [present = '', lines = '', afterWrite] = [head, willShip ? next : head, written].map((tip) =>
       conflictingLines(known, { line, tip, isAbandoned: false }).join(' '),
     );
+    this.hasLatentConflict = isUnchanged(head) && afterWrite !== lines;
     if (lines !== this.#reported) {
       const message =
         `several stores have written to ${bucket.location}, and each may lack writes of the others. A restore has to choose one of the timelines ${lines}; ` +

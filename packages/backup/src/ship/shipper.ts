@@ -206,11 +206,24 @@ export class Shipper {
     await this.#background?.done;
   }
 
-  /** After the last round: checks once more for a parent that still runs, and waits for the background work. */
+  /**
+   * After the last round: checks once more for a parent that still runs, waits for the background work, and checks that the uploads
+   * can be restored. If they cannot, {@link isUnsafe} becomes true.
+   */
   async finish(): Promise<void> {
     await this.#releaseHistory();
     if (this.#listings.isWatchingParent) await this.#list({ willShip: false }).catch(() => undefined);
     await Promise.allSettled([this.#background?.done, this.#upkeep.running]);
+    if (this.#listings.checkedUploads === this.#uploads) return;
+    await this.#list({ willShip: false, startsUpkeep: false }).catch((error: Error) => {
+      // A failed request is no sign of a loss, but another store's backup in place of this one is.
+      if (errorCode(error) === 'BACKUP_UNRELATED') this.#state = { kind: 'unlisted', wasStreaming: false };
+      else this.#context.onResult('changes', error);
+    });
+  }
+
+  get #uploads(): number {
+    return this.counts.objects + this.counts.snapshots;
   }
 
   get #hasStreamed(): boolean {
@@ -280,6 +293,7 @@ export class Shipper {
     if (time === undefined && this.#background === undefined) this.#schedule.noteChanges(to);
     // A process that was paused for long may have uploaded after a state that is no longer there.
     if (this.#listings.isOlder(this.#settleMs)) await this.#list();
+    if (this.#listings.hasLatentConflict && !isUnchanged(to)) await this.#list();
     return hasMore;
   }
 
@@ -421,7 +435,7 @@ export class Shipper {
   }
 
   /** Lists the bucket, and starts what is due. Replaces the state unless the store is where it was thought to be. */
-  async #list({ willShip } = { willShip: true }): Promise<void> {
+  async #list({ willShip = true, startsUpkeep = true } = {}): Promise<void> {
     const { port, bucket, onResult, onNotice } = this.#context;
     const begun = { at: port.now(), monotonic: port.environment.monotonicTime() };
     const [hasUpkeep, uploading] = [this.#upkeep.running !== undefined, this.#background?.state.id];
@@ -440,14 +454,11 @@ export class Shipper {
     if (this.#state.kind === 'streaming') this.#state.isOvertaken = isOvertaken;
     onResult('tier', this.#tierObjection());
     if (branch?.tip.id !== placement.head.id) return;
-    const lost = this.#schedule.noteListing(
-      catalog,
-      branch,
-      port.now(),
-      !hasUpkeep && uploading === undefined,
-    );
+    const isSettled = !hasUpkeep && uploading === undefined;
+    if (isSettled) this.#listings.checkedUploads = this.#uploads;
+    const lost = this.#schedule.noteListing(catalog, branch, port.now(), isSettled);
     if (lost !== undefined) onNotice(objectMissing(lost));
-    if (!hasUpkeep)
+    if (startsUpkeep && !hasUpkeep)
       this.#upkeep.startIfDue(catalog, branch, { listedAt: begun.at, uploading }, (error) =>
         this.#afterUpkeep(branch, error),
       );

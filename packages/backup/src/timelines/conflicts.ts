@@ -1,6 +1,7 @@
 /** Which timelines have commits that a later one neither contains nor has replaced on purpose. Pure. */
 import type { Branch, Catalog } from '../bucket/catalog.ts';
-import { beginOf, isUnchanged, parseLine, type Link } from '../format/names.ts';
+import { beginOf, CLOCK_SKEW_MS_MAX, isUnchanged, parseLine, type Link } from '../format/names.ts';
+import { pathToFork } from './restore-path.ts';
 
 export type BranchEnd = Pick<Branch, 'line' | 'tip' | 'isAbandoned'>;
 
@@ -40,7 +41,7 @@ export function conflictingLines(
 ): string[] {
   const known = own === undefined ? branches : [...branches.filter(({ line }) => line !== own.line), own];
   const sorted = known.toSorted((one, other) => beginOf(one.line) - beginOf(other.line));
-  const ends = withoutRedundant({ branches: sorted, links }, own?.line).branches;
+  const ends = withoutRedundant({ branches: sorted, links }).branches;
   const last = ends.at(-1);
   if (last === undefined) return [];
   const all = [...conflictsWith(last.line, ends, links), ...ends.filter(({ line }) => line === last.line)];
@@ -76,6 +77,19 @@ export function withoutRedundant<
     }
   }
   return { ...listing, branches };
+}
+
+/**
+ * Leaves out the newest timelines if they have no commit of their own and are dated in the future. Their parents have the same writes,
+ * and also the entries that the wrong clock has expired.
+ */
+export function withoutIdleFuture(catalog: Catalog, now: number): Catalog {
+  const last = catalog.branches.at(-1);
+  if (last === undefined || !isUnchanged(last.tip) || last.tip.time <= now + CLOCK_SKEW_MS_MAX)
+    return catalog;
+  const rest = { ...catalog, branches: catalog.branches.slice(0, -1) };
+  const fork = catalog.links.find(({ kind, line }) => kind === 'fork' && line === last.line);
+  return pathToFork(rest, fork) === undefined ? catalog : withoutIdleFuture(rest, now);
 }
 
 /** Where the links end, because an ancestor was deleted or was written by 0.4.0, only its name is left to decide by. */

@@ -1,6 +1,6 @@
 /** Which whole timelines may be deleted, and in which order. Pure. */
 import type { Catalog } from '../bucket/catalog.ts';
-import { beginOf, misdatedName } from '../format/names.ts';
+import { beginOf, isUnchanged, misdatedName } from '../format/names.ts';
 import { conflictingLines } from './conflicts.ts';
 import { dependenciesOf, intactPathTo } from './restore-path.ts';
 
@@ -13,8 +13,8 @@ export function expiredLines(catalog: Catalog, keptFrom: number, now: number): s
   const { branches, objects, links } = catalog;
   if (conflictingLines(catalog).length > 0 || (branches.length > 0 && !canRestoreLatest(catalog))) return [];
   const kept = branches.filter(({ line, tip }) => {
-    // A timeline has the store's state until its successor begins.
-    const next = branches.find((other) => beginOf(other.line) > beginOf(line));
+    // A timeline has the store's state until a successor with writes begins. One without may be a copy of a running store.
+    const next = branches.find((other) => beginOf(other.line) > beginOf(line) && !isUnchanged(other.tip));
     return next === undefined || Math.max(tip.time, Math.min(beginOf(next.line), next.root.time)) > keptFrom;
   });
   const finished = new Set(branches.map(({ line }) => line));
@@ -27,9 +27,10 @@ export function expiredLines(catalog: Catalog, keptFrom: number, now: number): s
     ...[...kept, ...unfinished].map(({ line }) => line),
     ...dependenciesOf(catalog, kept, keptFrom).keys(),
   ]);
-  // A redundant timeline has no branch here. It would conflict again if it outlived its parent.
+  // A timeline without writes may conflict if it outlives its parent. A redundant one has no branch here.
+  const written = new Set(branches.filter(({ tip }) => !isUnchanged(tip)).map(({ line }) => line));
   for (const { line, other } of links.toReversed())
-    if (needed.has(line) && !finished.has(line)) needed.add(other);
+    if (needed.has(line) && !written.has(line)) needed.add(other);
   const expired = linesOf(catalog).filter((line) => !needed.has(line));
   return [
     ...expired.filter((line) => !finished.has(line)).toReversed(),

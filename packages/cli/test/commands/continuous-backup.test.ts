@@ -237,6 +237,7 @@ test('list shows a dependency, and prune deletes an expired timeline once nothin
   });
   expect((await backups(`prune -y --line ${parent}`)).stderr).toContain('(BACKUP_IN_USE)');
 
+  await engine.put('written by the successor', '');
   await (await continuousBackup(engine, { to: from })).close();
   const { line } = backup.stats();
   expect((await backups('list')).stderr).toContain(`${line}: current, forked from ${parent}`);

@@ -38,7 +38,7 @@ function load(urls: readonly string[], beforeRequest?: () => Promise<void>): Rec
 }
 
 test.runIf(NATS_SERVER !== undefined)(
-  'a move is safe wherever a mover, writer or reader stalls',
+  'a move is safe wherever a mover, writer or reader stalls, and stays within the limits of a commit',
   async () => {
     await using nats = await startNatsServers({ count: 1 });
     const nodes = new Nodes(nats.urls, { CLUSTER_CREATE: 'true', CLUSTER_LOG_REPLICAS: '1' });
@@ -82,5 +82,23 @@ test.runIf(NATS_SERVER !== undefined)(
       }
     }
     expect(id).toBeGreaterThan(20);
+
+    const [east, west] = urls.map((url) => new HttpStore(url, { timeoutMs: 600_000 }));
+    for (const { commits, keys, keyBytes, valueBytes } of [
+      { commits: 2, keys: 6000, keyBytes: 0, valueBytes: 1 },
+      { commits: 2, keys: 1, keyBytes: 0, valueBytes: 8 * 2 ** 20 - 4096 },
+      // Deleting these also exceeds one commit.
+      { commits: 2, keys: 250, keyBytes: 20_000, valueBytes: 1 },
+    ]) {
+      await app.addCustomer((id += 1), 'east');
+      for (let commit = 0; commit < commits; commit += 1)
+        await app.withCustomer(id, async (tx, prefix) => {
+          for (let key = 0; key < keys; key += 1)
+            tx.put(`${prefix}${commit}/${key}`.padEnd(keyBytes), new Uint8Array(valueBytes));
+        });
+      await app.move(id, 'west');
+      const range = { prefix: `data/${id}/` };
+      expect([await east!.count(range), await west!.count(range)]).toEqual([0, commits * keys]);
+    }
   },
 );

@@ -46,8 +46,10 @@ export const addDelete: CommandDefinition = (program, context) => {
     .summary('delete a key or a range of keys')
     .usage('[options] <key> | --prefix <prefix>')
     .description(
-      'Delete KEY, or all keys in a range. Deleting a range asks for confirmation. User and API key ' +
-        'records are kept, unless you pass --all or the range contains nothing else.\n\nExit code 3 if ' +
+      'Delete KEY, or all keys in a range. Deleting a range asks for confirmation. A server keeps its ' +
+        'users and API keys in the store, under auth/. If a range matches both these and your own keys, only ' +
+        'your keys are deleted; pass --all to delete both. A range that matches only users and API keys ' +
+        'deletes them.\n\nExit code 3 if ' +
         'the key does not exist, 6 if --if-version does not match.',
     )
     .argument('[key]', 'the key, as text or encoded with --hex or --base64')

@@ -69,7 +69,7 @@ export const addRestore: CommandDefinition = (program, context) => {
     .addOption(fromOption());
   for (const option of pointOptions()) restore.addOption(option);
   addBucketOptions(restore).options.find(({ long }) => long === '--prefix')!.description =
-    'with --from, the same as --key-prefix; otherwise, the same as --s3-prefix';
+    "when restoring with --from, the prefix of the keys to restore (--key-prefix); when restoring a file, the cold tier's folder in its bucket (--s3-prefix)";
   restore.option('--s3-prefix <prefix>', "prefix of the cold tier's object names (S3_PREFIX)");
   addEncodingOptions(addServerOptions(restore.addOption(dataDirOption())), 'the key prefix')
     .option('--key-prefix <prefix>', 'with --from: restore only the keys that start with PREFIX')

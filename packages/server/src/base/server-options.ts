@@ -42,7 +42,7 @@ export interface ServerOptions {
   readonly namespaces?: StorageManager | undefined;
   /** Allows anyone to read and write without a token. Default: false. */
   readonly isOpen?: boolean | undefined;
-  /** Gives local clients full access while no API key exists, even if the store has had users. Default: false. */
+  /** If no API key is left, gives clients on this machine full access without a token until one is created. Default: false. */
   readonly trustsLocal?: boolean | undefined;
   /** Address to listen on. Default: 127.0.0.1. A non-loopback address requires an API key or `isOpen`. */
   readonly host?: string | undefined;

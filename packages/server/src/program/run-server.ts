@@ -47,8 +47,8 @@ Options:
   --another-key           with init, create an additional admin API key, for
                           example if all tokens are lost
   --open                  allow anyone to read and write without an API key
-  --trust-local           give local clients full access while no API key exists,
-                          even if the store has had users
+  --trust-local           if no API key is left, give clients on this machine
+                          full access without a token until you create one
   -h, --help              print help
   -V, --version           print the version
 

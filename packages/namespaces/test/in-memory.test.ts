@@ -1,9 +1,10 @@
 /** Proves that a storage without a directory is private, and that its autosave carries the data over a restart. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { until } from '@htkv/development/real-time';
 import { StorageManager } from '@htkv/namespaces';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 import { freshDirectory } from './fresh-directory.ts';
 import { text } from './storage-of.ts';
@@ -42,4 +43,50 @@ test('a damaged autosave file fails open, and is not replaced', async () => {
     code: 'NAMESPACES_SNAPSHOT_DAMAGED',
   });
   expect(readFileSync(join(snapshotDir, 'all.bin'), 'utf8')).toBe('damaged');
+});
+
+test('a dataDir among the options of the engines is refused', async () => {
+  await expect(StorageManager.open({ engine: { dataDir: 'data' } as object })).rejects.toThrow(
+    'move it out of engine',
+  );
+});
+
+test('one storage at a time uses an autosave file, and versions increase from one to the next', async () => {
+  using now = vi.spyOn(Date, 'now').mockReturnValue(1e12);
+  const options = { snapshotDir: freshDirectory(), managerAutosave };
+  const first = await StorageManager.open(options);
+  const { store } = await first.createNamespace('app');
+  for (let count = 0; count < 20; count += 1) await store.put('a', '');
+  const { version } = (await store.getEntry('a'))!;
+  await expect(StorageManager.open(options)).rejects.toMatchObject({ code: 'STORAGE_LOCKED' });
+  await first.stopManagerAutosave();
+  await first.close();
+
+  now.mockReturnValue(1e12 + 1);
+  await using second = await StorageManager.open(options);
+  expect((await second.namespace('app').store.getEntry('a'))!.version).toBeGreaterThan(version);
+});
+
+test('an unusable directory fails open', async () => {
+  const snapshotDir = join(freshDirectory(), 'file');
+  writeFileSync(snapshotDir, '');
+  await expect(StorageManager.open({ snapshotDir, managerAutosave })).rejects.toMatchObject({
+    code: 'NAMESPACES_SAVE_FAILED',
+  });
+});
+
+test('a failed save is reported, and close can be retried', async () => {
+  using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  const options = { snapshotDir: freshDirectory(), managerAutosave: { ...managerAutosave, intervalMs: 1 } };
+  const obstacle = join(options.snapshotDir, 'all.bin');
+  const first = await StorageManager.open(options);
+  mkdirSync(obstacle);
+  await (await first.createNamespace('app')).set('a', '1');
+  await until(() => warn.mock.calls.some(([message]) => String(message).startsWith('autosave failed')));
+  await expect(first.close()).rejects.toMatchObject({ code: 'NAMESPACES_SAVE_FAILED' });
+  rmdirSync(obstacle);
+  await first.close();
+
+  await using second = await StorageManager.open(options);
+  expect(text(await second.namespace('app').get('a'))).toBe('1');
 });

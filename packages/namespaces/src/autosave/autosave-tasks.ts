@@ -1,5 +1,6 @@
 /** Named tasks that save periodically. A task first runs after one interval. */
-import { realTime } from '@htkv/store/internal';
+import { errorCode } from '@htkv/state';
+import { emitWarning, realTime } from '@htkv/store/internal';
 
 export interface AutosaveState {
   /**
@@ -64,7 +65,11 @@ export class AutosaveTasks {
     task.running = save()
       .then(
         () => void (task.state = { savedAt: Date.now(), failure: undefined }),
-        (failure: Error) => void (task.state = { ...task.state, failure }),
+        (failure: Error) => {
+          if (task.state.failure === undefined && errorCode(failure) === 'NAMESPACES_SAVE_FAILED')
+            emitWarning('NAMESPACES_SAVE_FAILED', `autosave failed and will be retried: ${failure.message}`);
+          task.state = { ...task.state, failure };
+        },
       )
       .finally(() => void (task.isRunning = false));
   }

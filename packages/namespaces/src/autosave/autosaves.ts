@@ -1,19 +1,11 @@
 /** The autosaves of a storage: which are configured, and which of these run. */
-import { errorCode } from '@htkv/state';
-
 import { autosaveExists, autosaveNotFound } from '../base/failure.ts';
-import {
-  isInMemory,
-  type ManagerAutosave,
-  type NamespaceAutosave,
-  type StorageOptions,
-} from '../settings/storage-options.ts';
+import type { ManagerAutosave, NamespaceAutosave, StorageOptions } from '../settings/storage-options.ts';
 import { fileNameOf, matcherOf } from '../snapshots/file-pattern.ts';
 import type { SnapshotFiles } from '../snapshots/snapshot-files.ts';
 import { AutosaveTasks, type AutosaveState } from './autosave-tasks.ts';
 
 interface Saves {
-  loadAll(filename: string): Promise<unknown>;
   saveAll(filename: string): Promise<void>;
   saveNamespace(name: string, filename: string): Promise<void>;
 }
@@ -26,8 +18,6 @@ export class Autosaves {
   readonly #storage: Saves;
   readonly #files: SnapshotFiles;
   readonly #ofManager: ManagerAutosave | undefined;
-  /** The file that is the only durable copy of a storage in memory. */
-  readonly #onlyCopy: string | undefined;
   readonly #ofNamespaces = new Map<string, NamespaceAutosave>();
   readonly #unnamed: string[] = [];
   readonly #tasks = new AutosaveTasks();
@@ -36,23 +26,7 @@ export class Autosaves {
     this.#storage = storage;
     this.#files = files;
     this.#ofManager = options.managerAutosave;
-    this.#onlyCopy = isInMemory(options) ? options.managerAutosave?.filename : undefined;
     for (const each of options.namespaceAutosave ?? []) this.configure(each);
-  }
-
-  /** The file that a storage in memory saves when it is closed, unless its autosave was stopped. */
-  get finalFile(): string | undefined {
-    return this.#tasks.has(MANAGER_TASK) ? this.#onlyCopy : undefined;
-  }
-
-  /** Loads the last autosave of a storage in memory, which the next one would otherwise replace with an empty state. */
-  async loadVolatile(): Promise<void> {
-    if (this.#onlyCopy === undefined) return;
-    try {
-      await this.#storage.loadAll(this.#onlyCopy);
-    } catch (error) {
-      if (errorCode(error) !== 'NAMESPACES_SNAPSHOT_NOT_FOUND') throw error;
-    }
   }
 
   configure(autosave: NamespaceAutosave): void {

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { SingleNodeEngine, type KvStore, type StoreConfig } from '@htkv/engine';
-import { openInMemory, PinnedDirectory } from '@htkv/engine/internal';
+import { openInMemory, PinnedDirectory, skipAhead } from '@htkv/engine/internal';
 import { ShardedStore } from '@htkv/sharding';
 import { hasLostRecords, noteLoss, restoreLayout } from '@htkv/sharding/internal';
 import { errorCode } from '@htkv/state';
@@ -35,8 +35,8 @@ export class EngineFolder implements Backing {
     this.catalog = new NamespaceCatalog(first, 'exclusive');
   }
 
-  static inMemory(options: EngineOptions = {}): EngineFolder {
-    return new EngineFolder(options, openVolatile(options));
+  static async inMemory(options: EngineOptions = {}): Promise<EngineFolder> {
+    return new EngineFolder(options, await openVolatile(options));
   }
 
   static async open(directory: string, options: EngineOptions = {}): Promise<EngineFolder> {
@@ -166,8 +166,11 @@ function openEngine(directory: string, options: EngineOptions, index: number): P
   });
 }
 
-function openVolatile(options: EngineOptions): SingleNodeEngine {
-  return openInMemory({ memoryBudget: MEMORY_BUDGET, ...options });
+/** Versions start at the time in microseconds. Snapshots do not store them, and fencing tokens must not repeat after a restart. */
+async function openVolatile(options: EngineOptions): Promise<SingleNodeEngine> {
+  const engine = openInMemory({ memoryBudget: MEMORY_BUDGET, ...options });
+  await skipAhead(engine, 0, Date.now() * 1000);
+  return engine;
 }
 
 function namesIn(directory: string): string[] {

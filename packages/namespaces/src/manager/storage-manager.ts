@@ -9,6 +9,7 @@ import type { EngineOwner } from '@htkv/store/internal';
 
 import type { AutosaveState } from '../autosave/autosave-tasks.ts';
 import { Autosaves } from '../autosave/autosaves.ts';
+import { OnlyCopy } from '../autosave/only-copy.ts';
 import type { Backing, Space } from '../backing/backing.ts';
 import type { NamespaceCatalog, CatalogEntry, Listed } from '../backing/catalog.ts';
 import {
@@ -48,6 +49,7 @@ import { NOTHING, Totals } from '../namespace/totals.ts';
 import {
   checkNamespaceAutosave,
   checkStorageOptions,
+  isInMemory,
   type NamespaceAutosave,
   type StorageOptions,
 } from '../settings/storage-options.ts';
@@ -79,6 +81,7 @@ export class StorageManager {
   /** By id, why a namespace of a folder is not open: damage, or the loss of one of its stores. */
   readonly #damaged = new Map<string, Error>();
   readonly #autosaves: Autosaves;
+  #onlyCopy: OnlyCopy | undefined;
   /** Calls that write the catalog run one after the other. */
   #turn: Promise<unknown> = Promise.resolve();
   readonly #saving = new Set<Promise<void>>();
@@ -99,8 +102,11 @@ export class StorageManager {
     const storage = new StorageManager(backing, options) satisfies EngineOwner;
     try {
       await storage.#load();
-      await storage.#autosaves.loadVolatile();
+      if (isInMemory(options) && options.managerAutosave !== undefined)
+        storage.#onlyCopy = new OnlyCopy(storage.#files, options.managerAutosave.filename);
+      await storage.#onlyCopy?.loadInto(storage);
     } catch (error) {
+      storage.#onlyCopy?.release();
       backing.catalog.close();
       await backing.close();
       throw error;
@@ -350,13 +356,19 @@ export class StorageManager {
   async #close(): Promise<void> {
     this.#isClosed = true;
     this.#catalog.close();
-    const { finalFile } = this.#autosaves;
     await this.#autosaves.stopAll();
     await Promise.allSettled([this.#turn, ...this.#saving]);
-    try {
-      const open = [...this.#namespaces.values()];
+    const open = [...this.#namespaces.values()];
+    if (this.#onlyCopy !== undefined) {
       for (const { ledger } of open) await ledger.settled();
-      if (finalFile !== undefined) await this.#write(finalFile, open);
+      await this.#write(this.#onlyCopy.filename, open).catch((error: unknown) => {
+        // The data stays in memory, so that `close` can be retried.
+        this.#closing = undefined;
+        throw error;
+      });
+      this.#onlyCopy.release();
+    }
+    try {
       for (const { ledger } of open) await ledger.close();
     } finally {
       await this.#backing.close();

@@ -80,6 +80,8 @@ export function checkStorageOptions(options: StorageOptions): void {
   if (engine !== undefined && store !== undefined) {
     throw new ArgumentTypeError('engine cannot be used with store');
   }
+  if (isInMemory(options) && 'dataDir' in { ...engine })
+    throw new ArgumentTypeError('dataDir is an option of the storage; move it out of engine');
   // The engines check their other options; each has a folder of its own in the `dataDir` of the storage.
   checkReleasedOptions(
     { dataDir: (engine as StorageOptions | undefined)?.dataDir },

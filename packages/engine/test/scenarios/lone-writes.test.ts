@@ -13,6 +13,14 @@ import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 
 const VALUE = 'v'.repeat(200);
 
+function isCalledBy(name: string): boolean {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = Infinity;
+  const { stack } = new Error('trace');
+  Error.stackTraceLimit = stackTraceLimit;
+  return stack!.includes(name);
+}
+
 /** An engine on a disk whose syncs take `syncMs`, which counts those that the event loop has waited for. */
 class TimedStore {
   syncMs = 0.1;
@@ -24,7 +32,7 @@ class TimedStore {
   constructor(config: StoreConfig = {}) {
     const onCall = (kind: string): void => {
       if (kind !== 'sync') return;
-      if (new Error('sync').stack!.includes('commitSmall')) this.blockingSyncs += 1;
+      if (isCalledBy('commitSmall')) this.blockingSyncs += 1;
       this.clockMs += this.syncMs;
     };
     this.machine = new SimulatedMachine({ isManual: true, concurrency: new SeededRandom('lone'), onCall });

@@ -2,7 +2,7 @@
  * What hashes of passwords and envelopes cost on this machine and this Node, beside the building blocks that were not
  * chosen: the figures of `docs/reference/crypto.md`.
  *
- * `pnpm bench:crypto [RUNS]`, nine runs of everything unless given; the best of them is printed for microseconds, the
+ * `pnpm bench:crypto [RUNS]`, by default nine runs of everything; the best of them is printed for microseconds, the
  * median for milliseconds.
  */
 import { createCipheriv, createSecretKey, randomBytes } from 'node:crypto';

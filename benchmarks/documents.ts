@@ -1,7 +1,7 @@
 /**
  * A collection beside better-sqlite3 with the same two indexes: the figures of `docs/reference/documents.md`.
  *
- * `pnpm bench:documents [ROUNDS]`, five rounds unless given. The stores take turns, each round on a new one. It prints the median
+ * `pnpm bench:documents [ROUNDS]`, by default five rounds. The stores take turns, each round on a new one. It prints the median
  * processor time of the whole process, so background threads count and waiting does not. All stores must give the same results.
  */
 import { deepEqual } from 'node:assert/strict';

@@ -1,7 +1,7 @@
 /**
  * What a job costs, beside a queue in better-sqlite3: the figures of `docs/reference/queues.md`.
  *
- * `pnpm bench:queue [ROUNDS]`, three rounds unless given; medians are printed. A job of 230 bytes is added, claimed and finished, each in
+ * `pnpm bench:queue [ROUNDS]`, by default three rounds; medians are printed. A job of 230 bytes is added, claimed and finished, each in
  * a commit of its own, by eight callers and with an empty handler. Each round has a new store.
  */
 import { mkdtempSync, rmSync } from 'node:fs';

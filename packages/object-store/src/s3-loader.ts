@@ -25,5 +25,9 @@ export function setS3Loader(loader: () => Promise<unknown>): void {
 
 export function s3LoadFailure(error: unknown): unknown {
   if (errorCode(error) !== 'ERR_MODULE_NOT_FOUND' && errorCode(error) !== 'MODULE_NOT_FOUND') return error;
-  return tieringFailure('TIERING_CLIENT_MISSING', 'a bucket needs the package @aws-sdk/client-s3', error);
+  return tieringFailure(
+    'TIERING_CLIENT_MISSING',
+    'the S3 client is not installed; run npm install @aws-sdk/client-s3',
+    error,
+  );
 }

@@ -19,7 +19,7 @@ import { readResumeFile, removeResumeFile, writeResumeFile, type ImportState } f
 
 export interface ImportRequest {
   readonly location: StoreLocation;
-  /** Standard input unless given. */
+  /** Default: standard input. */
   readonly path: string | undefined;
   readonly form: SourceForm | undefined;
   readonly charset: string | undefined;

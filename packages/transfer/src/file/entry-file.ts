@@ -14,7 +14,7 @@ import { RedisEntries } from '../dumps/redis-entries.ts';
 import type { TransferEntry } from '../base/transfer-entry.ts';
 
 export interface EntryFileOptions extends RecordOptions {
-  /** The form of the file; recognised from its content unless given. */
+  /** The file format. Default: detected from the content. */
   readonly form: SourceForm | undefined;
   /** The decoder for a text that is neither UTF-8 nor UTF-16; see {@link decoderOf}. */
   readonly decoder: Decoder | undefined;

@@ -27,7 +27,7 @@ import { isObject, type Members, type TransferEntry } from '../base/transfer-ent
 export type JsonForm = 'json' | ForeignForm;
 
 export interface JsonOptions extends RecordOptions {
-  /** The form of the file; recognised from its content unless given. */
+  /** The file format. Default: detected from the content. */
   readonly form?: JsonForm | undefined;
 }
 

@@ -15,9 +15,9 @@ import {
 } from '../base/transfer-entry.ts';
 
 export interface RecordOptions {
-  /** The member or column that has the key; `key` unless given. */
+  /** The field or column that contains the key. Default: `key`. */
   readonly key?: string | undefined;
-  /** The member or column that has the value; `value` unless given. */
+  /** The field or column that contains the value. Default: `value`. */
   readonly value?: string | undefined;
   /** Stores a value that is not a string as its JSON. */
   readonly keepsJson?: boolean;
@@ -25,7 +25,7 @@ export interface RecordOptions {
   readonly keepsVersions?: boolean;
   /** Whether `contentType`, which a server exports, is used. */
   readonly keepsTypes?: boolean;
-  /** How many values of JSON, or cells, may be parsed at a time, which bounds their memory. Any number unless given. */
+  /** How many values of JSON, or cells, may be parsed at a time, which bounds their memory. Default: no limit. */
   readonly valuesMax?: number;
 }
 

@@ -49,7 +49,7 @@ test('an unknown option warns once, and one that would change the result is refu
   for (let call = 0; call < 3; call += 1)
     checkReleasedOptions({ ttl: 1, colour: 'red', base: undefined }, 'paint', rules);
   expect(warnings.mock.calls).toEqual([
-    ['paint ignores the option "colour"; it knows ttl', { code: 'HTKV_UNKNOWN_OPTION' }],
+    ['paint ignores the option "colour"; valid options: ttl', { code: 'HTKV_UNKNOWN_OPTION' }],
   ]);
   expect(() => checkReleasedOptions({ base: 'a' }, 'paint', rules)).toThrow('use prefixed');
   expect(() => checkReleasedOptions({ ifAbsent: true }, 'paint', rules)).toThrow(TypeError);

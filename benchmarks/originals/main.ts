@@ -34,7 +34,10 @@ async function medianMs(scenario: Scenario): Promise<number> {
   await using stack = new AsyncDisposableStack();
   const { before, run } = await scenario.prepare(folder.path, stack);
   // mitata computes the parameters of `bench` off the clock. Its types lack that documented form.
-  const sample = { 0: () => before?.(), bench: (_: unknown) => run() } as unknown as () => unknown;
+  const sample = {
+    0: () => Promise.resolve(before?.()).then(() => run),
+    bench: (prepared: typeof run) => prepared(),
+  } as unknown as () => unknown;
   const options = { max_samples: samples, min_cpu_time: 1e9, batch_threshold: 0 };
   const { p50 } = await measure(function* () {
     yield sample;

@@ -39,7 +39,10 @@ test.for([
 
   let queried: unknown;
   await using registry = createServer((request, response) => {
-    if (!request.url!.endsWith('/advisories/bulk')) return void response.writeHead(404).end('{}');
+    if (!request.url!.endsWith('/advisories/bulk')) {
+      response.writeHead(404).end('{}');
+      return;
+    }
     void json(request.pipe(createGunzip())).then((body) => {
       queried = body;
       return response.writeHead(status).end(JSON.stringify(advisories));

@@ -244,7 +244,7 @@ test.for(['line', 'at'] as const)(
     const from = trial.objects;
     const point = { line: { line: await run(trial, trial.open()) }, at: { at: trial.now } }[kind];
     const listed = await run(trial, await restore(trial));
-    expect((await verifyBackup({ from, ...point })).warnings[1]).toContain(`gives up the timeline ${listed}`);
+    expect((await verifyBackup({ from, ...point })).warnings[1]).toContain(`abandons the timeline ${listed}`);
     const chosen = await restore(trial, point);
     const later = await run(trial, await restore(trial));
     const line = await run(trial, chosen);

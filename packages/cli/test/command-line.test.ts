@@ -83,6 +83,9 @@ test.for(COMMANDS)('help for %s has an example of it, and each option stands the
 });
 
 test.for(GROUPS)('%s has commands of its own, each with an example', async ([group, names]) => {
+  const blocks = (await runCommand([group, '--help'])).stdout.split('\n\n');
+  const list = blocks.find((block) => block.startsWith('Commands:\n'))!;
+  expect(list.match(/(?<=^ {2})[a-z-]+/gm)?.join(', ')).toBe(`${names}, help`);
   for (const name of names.split(', ')) {
     const { code, stdout } = await runCommand([group, name, '--help']);
     expect(code).toBe(0);

@@ -95,7 +95,7 @@ test('a node that is cut off is replaced, and ships nothing when it is back', as
   await until(() => atB.stats().isShipping);
   // It cannot know yet that it is replaced.
   expect(atA.stats().isShipping).toBe(true);
-  expect(() => seat!.requireTurn()).toThrow('may have taken the backup over');
+  expect(() => seat!.requireTurn()).toThrow('may have taken over the backup');
   await atB.flush();
   log.rejoin('a');
   await until(() => !atA.stats().isShipping);

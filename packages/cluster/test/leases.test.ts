@@ -254,7 +254,7 @@ test('leases wait for the upgrade of every node, and then 0.3.0 refuses the memb
       expect(records).toEqual([]);
       expect(oldMemberList(a)).toMatchObject({ nodes: ['a', 'old'] });
     };
-    await expectWarning('these nodes of 0.3.0 are upgraded: old');
+    await expectWarning('these nodes are upgraded from 0.3.0: old');
     await old.close();
     await expectWarning('these members, which may run 0.3.0, respond or are removed: old');
 

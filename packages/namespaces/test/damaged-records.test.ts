@@ -195,7 +195,7 @@ test('a recount goes past a damaged key', async () => {
     await storage.namespace('kept').set('more', 'new');
     expect(await storage.namespace('kept').stats()).toEqual({ keyCount: 4, totalSize: 9 });
   });
-  expect(warnings).toEqual([expect.stringMatching(/counted without their sizes/)]);
+  expect(warnings).toEqual([expect.stringMatching(/size of a namespace is too low/)]);
 });
 
 test('calls that need the previous value fail for a damaged key, and the others replace it within the limits', async () => {

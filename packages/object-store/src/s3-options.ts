@@ -65,7 +65,7 @@ export function checkS3Options(options: S3Options): void {
   const isObject = typeof credentials === 'object' && credentials !== null;
   if (!isObject && typeof credentials !== 'function' && credentials !== 'default-chain') {
     throw new ArgumentTypeError(
-      "expected credentials, a function that resolves with them, or 'default-chain'",
+      "credentials must be an object with access keys, a function that resolves with one, or 'default-chain'",
     );
   }
   requireOneOf('addressing', options.addressing, ADDRESSINGS);

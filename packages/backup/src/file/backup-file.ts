@@ -136,7 +136,7 @@ async function textOf(path: string, start: number, end: number): Promise<string>
 function laterFormat(path: string, format: string): CodedError {
   return new CodedError(
     'BACKUP_DAMAGED',
-    `${path} is damaged, or in the format ${format} of a later version`,
+    `${path} has the unknown format ${format}; it is damaged, or requires a later version of htkv`,
     {
       details: { path },
     },

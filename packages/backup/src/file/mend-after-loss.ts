@@ -4,7 +4,7 @@ import { REPLICA_KEYS } from '@htkv/store/internal';
 
 const HAD_USERS = {
   certainly:
-    'the secret of the API keys is lost: the server still requires a token, and none is valid until you run htkvctl apikey create',
+    'all tokens are invalid, because the secret that verifies them was lost; the server still requires a token, so run htkvctl apikey create',
   perhaps:
     'users may have been lost: a server with a master key still requires a token, unless it is started with --trust-local',
 };
@@ -23,7 +23,7 @@ export async function mendAccess(engine: SingleNodeEngine, losses: SkippedKeys):
     ...keyIds.map(
       (keyId) => `the tokens of ${keyId} are no longer valid, because a lost write may have revoked them`,
     ),
-    ...userIds.map((userId) => `${userId} may have an earlier password again, or may have been deleted`),
+    ...userIds.map((userId) => `${userId} may have lost a password change or a deletion; reset the password, or delete the user again`),
     ...(hadUsers === undefined ? [] : [HAD_USERS[hadUsers]]),
     ...(await fenceReplica(engine)),
   ];

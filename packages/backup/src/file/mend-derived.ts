@@ -36,25 +36,25 @@ export async function mendDerived(engine: SingleNodeEngine, losses: SkippedKeys)
   const storages = await viewsWith(engine, NAMESPACE_KEYS.system);
   for (const { store } of storages) {
     for (const name of await markTotals(store, lost))
-      lines.add(`the keys of the namespace ${JSON.stringify(name)} are counted again at its next use`);
+      lines.add(`the keys of the namespace ${JSON.stringify(name)} will be recounted when it is next used`);
   }
   if (await markTotalsInFolder(engine, lost))
-    lines.add('the namespaces that have lost keys are counted again at the next opening of their folder');
+    lines.add('namespaces that lost keys will be recounted when their folder is next opened');
   // The lost keys may be all that showed the store to be a shard.
   const hasLostRecord = losses.keys.some(({ system }) => system === RECORDS);
   for (const { store, prefix, system } of await viewsWith(engine, RECORDS, hasLostRecord)) {
     if (!mayBeLost(prefix) && !mayBeLost(prefix, system)) continue;
     await noteLoss(store);
     lines.add(
-      'this store is a shard: the next indexed() builds the indexes of documents in all shards again',
+      'this store is a shard, so the document indexes of all shards will be rebuilt when they are next opened',
     );
   }
   for (const system of new Set([undefined, ...storages.map((view) => view.system)])) {
     const store = system === undefined ? engine : engine.system(system);
     for (const { prefix, isMarked } of await markIndexes(store, (each) => mayBeLost(each, system))) {
       const fate = isMarked
-        ? 'are built again by the next indexed()'
-        : 'may lack entries, and their catalog is in the cold tier: raise the version of each';
+        ? 'will be rebuilt when they are next opened'
+        : 'may be incomplete, and their catalog is offloaded; raise the version of each index to rebuild it';
       lines.add(
         `the indexes of the documents under ${JSON.stringify(Buffer.from(prefix).toString())} ${fate}`,
       );

@@ -304,7 +304,7 @@ class Restore {
         ...losses.map(({ message }) => `An older snapshot was used, since ${message}.`),
         ...givenUpBy(catalog, branch).map(
           ({ id, tip }) =>
-            `Backing up the restored store to this location gives up the timeline ${id} (last change ${shownTime(tip.time)}). To only read the store, open it without a backup.`,
+            `Backing up the restored store to this location abandons the timeline ${id} (last change ${shownTime(tip.time)}). To only read the store, open it without a backup.`,
         ),
         ...clockWarnings(time, this.#goal.now),
       ],

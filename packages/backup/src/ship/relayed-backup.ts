@@ -59,7 +59,7 @@ export async function startRelay(
 ): Promise<ContinuousBackup> {
   checkBackupOptions(options);
   if (port.responder !== undefined)
-    throw backupFailure('BACKUP_RUNNING', 'a continuous backup of this store is already running');
+    throw backupFailure('BACKUP_RUNNING', 'a continuous backup of this store is already running; close it first');
   const relay = new RelayedBackup(port, options);
   await relay.start();
   return relay;
@@ -247,7 +247,7 @@ class RelayedBackup implements ContinuousBackup {
       const own = objects.filter((object) => object.line === line && object.kind !== 'part');
       const last = own.findLast(({ kind }) => kind === 'snapshot') ?? own.at(-1);
       if (last === undefined) {
-        const message = `the owner of the store does not ship to ${bucket.location}: give all processes the same options`;
+        const message = `the process that owns the store does not back it up to ${bucket.location}: give all processes the same options`;
         throw backupFailure('BACKUP_UNRELATED', message);
       }
       requireKeys(await bucket.lastPiece(last), bucket.keys);
@@ -320,6 +320,6 @@ function closed(): Error {
 function noShipper(): Error {
   return backupFailure(
     'BACKUP_INCOMPLETE',
-    'the process that should ship does not respond or has no continuous backup; start the backup in every process',
+    'the process responsible for uploads is not responding or has not started a continuous backup; start the backup in every process',
   );
 }

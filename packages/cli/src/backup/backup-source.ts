@@ -49,7 +49,7 @@ export async function withBackupOf<Result>(
     if (note !== undefined) await say(context, note);
     return holdStore(location, (engine) => use({ chunks: snapshotOf(source, engine) }), { tolerateDamage });
   }
-  for (const name of folder.others) await say(context, `${name} is no store of the folder, and is left out`);
+  for (const name of folder.others) await say(context, `${name} was skipped because it is not a store`);
   // A resize may add a store.
   const listStores = (): readonly string[] => {
     const current = folderAt(location) ?? folder;
@@ -109,8 +109,8 @@ async function* download(
     yield* body!;
   } catch (cause) {
     // A server that fails after it has begun to send can only close the connection.
-    const hint = source.skipDamaged ? '' : '; if keys are damaged, --skip-damaged saves all others';
-    const message = `the server at ${server.url} has not sent the whole backup; its log may say why${hint}`;
+    const hint = source.skipDamaged ? '' : '; if keys are damaged, use --skip-damaged to back up the rest';
+    const message = `the server at ${server.url} sent an incomplete backup; see the server log${hint}`;
     throw new CodedError('CLIENT_UNREACHABLE', message, { cause });
   }
 }

@@ -20,7 +20,7 @@ export const UPDATE_EXAMPLE = `htkvctl apikey update --data-dir ./kv-data --mast
 /** For the help of each command that takes scopes. */
 export const SCOPE_HELP: string =
   'Scopes control access through a server: read, write or admin. A scope can be limited ' +
-  'to a key prefix (read:orders/) or a namespace (write@shop).';
+  'to a key prefix (read:orders/) or a namespace (write@shop). A key without scopes grants no access.';
 
 export function describeUpdate(command: Command, context: CommandContext): void {
   command

@@ -46,8 +46,9 @@ export const addBackups: CommandDefinition = (program, context) => {
   addAccessOptions(add('list'))
     .summary('list the times that can be restored')
     .description(
-      'List the time ranges that can be restored, oldest first, with the timeline of each. The last range ends at ' +
-        'the latest change. Only object names are read. Exits with code 3 if there is no backup, or 5 if objects are missing.',
+      'List the time ranges that can be restored, oldest first, with the timeline of each. A restored or copied ' +
+        'store starts a new timeline. The last range ends at the latest change. Only object names are read. ' +
+        'Exits with code 3 if there is no backup, or 5 if objects are missing.',
     )
     .addOption(
       jsonOption(
@@ -73,7 +74,7 @@ export const addBackups: CommandDefinition = (program, context) => {
   addAccessOptions(verify)
     .summary('test a restore without keeping the result')
     .description(
-      'Restore into a temporary directory, check the result, and delete it. If the variables of a cold tier are ' +
+      'Restore into a temporary directory, check the result, and delete it. If S3_BUCKET is ' +
         'set, also check that offloaded values exist. Exits with code 5 if an object is missing or damaged, even if ' +
         "the restore succeeds without it, or if the tier's bucket cannot be read.",
     )

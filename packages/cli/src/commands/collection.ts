@@ -33,7 +33,7 @@ const LIST = 'htkvctl collection list --data-dir ./data';
 const GET = `htkvctl collection get --data-dir ./data users 1
 htkvctl collection get --data-dir ./data orders '["ada", 7]'`;
 const EXPORT = 'htkvctl collection export --data-dir ./data users | jq .value.email';
-const NAME = `collection name; use ${PLAIN_VALUES} for the plain values of open()`;
+const NAME = `collection name; use ${PLAIN_VALUES} for values written with db.put()`;
 
 const COLUMNS: readonly RowColumn<CollectionSummary>[] = [
   { title: 'name', align: 'left', of: ({ name }) => name },
@@ -57,7 +57,7 @@ export const addCollection: CommandDefinition = (program, context) => {
   addAnyStoreCommand(group, 'list', LIST)
     .summary('list the collections')
     .description(
-      `List the collections with their document counts and indexes. ${PLAIN_VALUES} has the plain values of open().`,
+      `List the collections with their document counts and indexes. Values written with db.put() are listed as ${PLAIN_VALUES}.`,
     )
     .addOption(jsonOption('one line of JSON for each collection'))
     .action(async (options: JsonOption, command: Command) => {
@@ -93,7 +93,7 @@ export const addCollection: CommandDefinition = (program, context) => {
     .summary('print all documents as JSON lines')
     .description(
       'Print each document as one line, {"key":1,"value":{...}}, in key order. This output cannot be imported; ' +
-        'to copy a collection, use htkvctl export --prefix.',
+        'to copy a collection, use htkvctl export --prefix collections/NAME/.',
     )
     .argument('<name>', NAME)
     .addOption(jsonOption('JSON lines, which is the default'))

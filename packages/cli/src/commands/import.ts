@@ -55,7 +55,7 @@ export const addImport: CommandDefinition = (program, context) => {
     .argument('[file]', "file, LevelDB directory or redis://HOST:PORT (default: '-', standard input)")
     .addOption(new Option('--from <form>', 'input format, overriding detection').choices(SOURCE_FORMS))
     .addOption(
-      new Option('-f, --format <format>', 'format of a file written by htkvctl export (default: detect it)')
+      new Option('-f, --format <format>', 'accepted for symmetry with export; prefer --from')
         .choices(['jsonl', 'cbor'])
         .conflicts('from'),
     )

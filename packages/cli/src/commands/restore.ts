@@ -69,7 +69,7 @@ export const addRestore: CommandDefinition = (program, context) => {
     .addOption(fromOption());
   for (const option of pointOptions()) restore.addOption(option);
   addBucketOptions(restore).options.find(({ long }) => long === '--prefix')!.description =
-    "when restoring with --from, the prefix of the keys to restore (--key-prefix); when restoring a file, the cold tier's folder in its bucket (--s3-prefix)";
+    'alias of --key-prefix if --from is given, and of --s3-prefix otherwise';
   restore.option('--s3-prefix <prefix>', "prefix of the cold tier's object names (S3_PREFIX)");
   addEncodingOptions(addServerOptions(restore.addOption(dataDirOption())), 'the key prefix')
     .option('--key-prefix <prefix>', 'with --from: restore only the keys that start with PREFIX')

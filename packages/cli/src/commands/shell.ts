@@ -40,7 +40,7 @@ export const addShell: CommandDefinition = (program, context) => {
     .description(
       'Run commands on one store, one per line and without the leading "htkvctl". Quoting works as in ' +
         'bash, and Tab completes commands, options and keys. The store is only open while a command ' +
-        'runs.\n\nThere are no confirmation prompts, so pass --yes where needed. With piped input, the ' +
+        'runs.\n\nCommands that need confirmation fail unless you pass --yes. With piped input, the ' +
         'shell stops at the first failed command and returns its exit code.',
     )
     .argument('[dir]', 'store directory (same as --data-dir)')

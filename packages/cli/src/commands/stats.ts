@@ -45,7 +45,7 @@ interface Reading {
  */
 const REDRAW = '\u001b[H\u001b[J';
 const EXAMPLE = `htkvctl stats ./kv-data
-htkvctl stats --watch --interval 5000 ./kv-data
+htkvctl stats --watch --interval 5s ./kv-data
 htkvctl stats --json ./kv-data | jq .keys`;
 
 export const addStats: CommandDefinition = (program, context) => {

@@ -49,9 +49,8 @@ export function requireOneStore(path: string): string {
   if (folderAt(path) === undefined) return path;
   throw new CodedError(
     'STORAGE_FOREIGN_FILE',
-    `${path} is a folder of namespaces or shards, which only backup, check and stats ` +
-      'accept; access its entries through your application, or name a single store to ' +
-      `inspect or repair, such as ${join(path, '0')}`,
+    `${path} is a folder of namespaces or shards, but this command requires a single store, ` +
+      `such as ${join(path, '0')}. Read and write entries only through your application`,
     { details: { path } },
   );
 }

@@ -16,6 +16,8 @@ import { needsDirectory, usage } from '../terminal/failure.ts';
 import { AlreadyReported } from '../terminal/output.ts';
 import { headingOf, neededCommands } from './command-list.ts';
 
+const HELP_COMMAND = ['help [command]', 'print help for a command'] as const;
+
 const MORE_HELP = `
 Keys and values are text; use --hex or --base64 for binary data. Put -- before
 an argument that begins with a dash: htkvctl get --data-dir ./kv-data -- -1
@@ -77,7 +79,7 @@ function createProgram(
     .description('Read, write, back up and repair a Hightower KV store.')
     .version(version, '-V, --version', 'print the version')
     .helpOption('-h, --help', 'print help')
-    .helpCommand('help [command]', 'print help for a command')
+    .helpCommand(...HELP_COMMAND)
     .enablePositionalOptions()
     .exitOverride()
     .configureHelp({ styleTitle: style.heading, minWidthToWrap: 30 })
@@ -99,6 +101,8 @@ function createProgram(
 
 /** Groups the commands in the help by task. Called after they are added, so that they do not inherit the layout. */
 function groupCommands(program: Command): Command {
+  // The subcommands share the first help command, which must stay without a heading.
+  program.helpCommand(...HELP_COMMAND);
   const headings = new Set<string>();
   for (const command of new Help().visibleCommands(program)) {
     command.helpGroup(headingOf(command.name()));

@@ -52,7 +52,7 @@ function warningFor(folder: string): string {
   }
   const unreadable = 'Delete any entry that "htkvctl collection export" reports as unreadable';
   if (folder === 'collections/htkv.values/')
-    return `${folder} holds the plain values of open(), and a raw value can make reads fail. ${unreadable}.`;
+    return `${folder} holds the values written with db.put(), and a raw value can make reads fail. ${unreadable}.`;
   return (
     `${folder} holds a collection, and raw changes bypass its indexes, so queries can fail or be wrong. ` +
     `${unreadable}, then call repair() on the collection in your application.`

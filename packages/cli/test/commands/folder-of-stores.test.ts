@@ -42,7 +42,7 @@ test('backup, restore, check and stats take all of its stores', async () => {
   mkdirSync(join(folder, 'snapshots'));
   const saved = await runCommand(['backup', '-d', folder, '--json', file]);
   expect(JSON.parse(saved.stdout)).toMatchObject({ stores: 2, entries: 2 });
-  expect(saved.stderr).toBe('snapshots is no store of the folder, and is left out\n');
+  expect(saved.stderr).toBe('snapshots was skipped because it is not a store\n');
   const { bytes } = await runCommand(['backup', '-d', folder, '-']);
   expect(await runCommand(['restore', '-', copy], { stdin: [bytes] })).toMatchObject({ code: 0 });
   expect(readdirSync(copy)).toEqual(['0', '1']);

@@ -87,6 +87,6 @@ test('a backup that the server breaks off says so', async () => {
   place.port = String((server.address() as AddressInfo).port);
   expect(await runCommand(['backup', '-', '--url', place.origin])).toMatchObject({
     code: 1,
-    stderr: expect.stringMatching(/has not sent the whole backup.*CLIENT_UNREACHABLE/),
+    stderr: expect.stringMatching(/sent an incomplete backup.*CLIENT_UNREACHABLE/),
   });
 });

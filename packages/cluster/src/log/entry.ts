@@ -91,7 +91,7 @@ export function decodeEntry(data: Uint8Array): (WriterEntry & { readonly checksu
   if (data[0] !== FORMAT) {
     throw clusterFailure(
       'CLUSTER_LOG_UNREADABLE',
-      `expected format ${FORMAT}, got ${data[0]}; upgrade this node`,
+      `its format is ${data[0]}, but this version reads only format ${FORMAT}; upgrade this node`,
     );
   }
   const bytes = Buffer.from(data.buffer, data.byteOffset, data.length);

@@ -107,7 +107,7 @@ export class LogWriter {
       this.#queuedBytes -= WAITING_BYTES + batch.length;
       if (reason !== undefined) result.reject(clusterFailure('CLUSTER_CLOSED', reason));
       else if (now >= deadline)
-        result.reject(clusterFailure('CLUSTER_UNAVAILABLE', 'earlier writes took too long'));
+        result.reject(clusterFailure('CLUSTER_UNAVAILABLE', 'earlier writes took too long; retry later'));
       else {
         group.push(commit);
         bytes += commitBytes(commit);

@@ -31,7 +31,7 @@ async function switchOn(node: ClusterNode, members: Members, isMember: boolean):
   // Waits for all responses, since a node that was removed may still be serving.
   const reports = await rollCall(node.log, 0);
   const outdated = reports.filter(({ knowsLeases }) => knowsLeases !== true).map((each) => each.node);
-  if (outdated.length > 0) return `these nodes of 0.3.0 are upgraded: ${outdated.sort().join(', ')}`;
+  if (outdated.length > 0) return `these nodes are upgraded from 0.3.0: ${outdated.sort().join(', ')}`;
   const absent = nodes.filter((member) => !reports.some((each) => each.node === member));
   if (absent.length > 0)
     return `these members, which may run 0.3.0, respond or are removed: ${absent.join(', ')}`;

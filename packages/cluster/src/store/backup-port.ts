@@ -39,7 +39,7 @@ export class NodeBackupPort implements BackupPort {
       takeSnapshot: () => backups.take(),
       requireTurn: () => {
         if (this.#isCutOff || this.#shipper?.node !== node.name)
-          throw clusterFailure('CLUSTER_UNAVAILABLE', 'another node may have taken the backup over');
+          throw clusterFailure('CLUSTER_UNAVAILABLE', 'another node may have taken over the backup');
       },
     };
   }

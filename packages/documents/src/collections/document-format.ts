@@ -66,7 +66,7 @@ export function documentFormat(options: FormatOptions): DocumentFormat {
     if (cipher !== undefined) return decodeBody(cipher.decode(bytes.subarray(1)), 0);
     throw new CodedError(
       'CRYPTO_KEY_UNKNOWN',
-      'the document is encrypted, but the collection was opened without encryption',
+      'the document is encrypted, but the collection was opened without encryption; open it with its master key',
     );
   };
   return {
@@ -160,5 +160,5 @@ function isStorable(value: unknown): boolean {
 }
 
 function notDecodable(): Error {
-  return new CodedError('ENGINE_NOT_DECODABLE', 'the stored value is not a collection document');
+  return new CodedError('ENGINE_NOT_DECODABLE', 'the stored value is not a collection document; it was written without the collection, so replace or delete it');
 }

@@ -11,7 +11,7 @@ export function engineClosed(cause?: unknown): CodedError {
 
 /** The snapshot was disposed. Nothing was done. */
 export function snapshotDisposed(): CodedError {
-  return new CodedError('ENGINE_SNAPSHOT_DISPOSED', 'the snapshot is disposed');
+  return new CodedError('ENGINE_SNAPSHOT_DISPOSED', 'the snapshot is disposed; take a new one');
 }
 
 /** The engine is a replica. Nothing was done. */

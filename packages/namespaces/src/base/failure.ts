@@ -21,7 +21,7 @@ export function namespaceNotFound(name: string): CodedError {
 }
 
 export function unnamedNotFound(id: string): CodedError {
-  return new CodedError('NAMESPACES_NOT_FOUND', `no unnamed namespace has the id ${JSON.stringify(id)}`);
+  return new CodedError('NAMESPACES_NOT_FOUND', `${JSON.stringify(id)} is not the id of a namespace that lost its name; see listUnnamedNamespaces() or GET /admin/unnamed-namespaces`);
 }
 
 /**
@@ -96,7 +96,7 @@ export function tooManyConflicts(attempts: number): CodedError {
 export function loadAbandoned(): CodedError {
   return new CodedError(
     'ENGINE_CONFLICT',
-    'the load took more than an hour, so another StorageManager cancelled it as abandoned',
+    'loading the namespace took more than an hour and was cancelled by another StorageManager; load it again',
   );
 }
 
@@ -157,7 +157,7 @@ export function autosaveNotFound(what: string): CodedError {
 export function catalogReadOnly(): CodedError {
   return new CodedError(
     'STORAGE_READ_ONLY',
-    'the namespaces are read-only, because a store has lost writes and the affected keys are unknown',
+    'the namespaces are read-only, because a store has lost writes and the affected keys are unknown; restore or salvage it',
   );
 }
 

@@ -158,7 +158,7 @@ export class Totals {
       if (seen % PAGE === 0) await realTime.nextTurn();
     }
     if (damage !== undefined)
-      warnOfDamage('damaged keys of a namespace are counted without their sizes', damage);
+      warnOfDamage('the reported size of a namespace is too low, because some of its values are damaged', damage);
     return tally;
   }
 

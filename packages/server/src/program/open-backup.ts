@@ -75,14 +75,14 @@ async function requireNoBackup(dataDir: string, { url: from, s3 }: BackupSetting
   if (lines.length === 0) return;
   const advice =
     'mount the data volume, restore with BACKUP_RESTORE=true, or use another BACKUP_URL for a new store';
-  throw new CodedError('BACKUP_UNRELATED', `${dataDir} has no store, and ${from} has a backup: ${advice}`);
+  throw new CodedError('BACKUP_UNRELATED', `${dataDir} has no store, but ${from} has a backup; ${advice}`);
 }
 
 function warningsOf(dataDir: string, from: string, report: RestoreReport | undefined): string[] {
   if (report === undefined)
     return [`${dataDir} has no store and ${from} has no backup, so an empty store is created`];
   const ofTier =
-    'no values move to the cold tier until you run `htkvctl tier take-over`, once the original is gone';
+    'offloading to the cold tier is paused; once the original store is no longer in use, run `htkvctl tier take-over`';
   return [
     `${dataDir} had no store, and is restored from ${from} as of ${report.at.toISOString()}`,
     ...report.warnings,

@@ -46,6 +46,6 @@ export function storeClosed(): CodedError {
 export function shardUncertain(): CodedError {
   return new CodedError(
     'STORAGE_READ_ONLY',
-    'all shards are read-only, because one has lost writes and the affected keys are unknown',
+    'all shards are read-only, because one has lost writes and the affected keys are unknown; restore or salvage it',
   );
 }

@@ -11,6 +11,6 @@ export function malformed(
   expected: string,
   found: string,
 ): CodedError<'STATE_MALFORMED_COMMAND'> {
-  const message = `expected ${expected} at offset ${offset} of a command, found ${found}`;
+  const message = `malformed command at offset ${offset}: expected ${expected}, found ${found}`;
   return new CodedError('STATE_MALFORMED_COMMAND', message, { details: { offset, expected, found } });
 }

@@ -11,7 +11,7 @@ export function malformedSnapshot(
   expected: string,
   found: string,
 ): CodedError<'STATE_MALFORMED_SNAPSHOT'> {
-  const message = `expected ${expected} at offset ${offset} of a snapshot, found ${found}`;
+  const message = `malformed snapshot at offset ${offset}: expected ${expected}, found ${found}`;
   return new CodedError('STATE_MALFORMED_SNAPSHOT', message, { details: { offset, expected, found } });
 }
 

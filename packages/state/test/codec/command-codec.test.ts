@@ -190,7 +190,7 @@ describe('a defect is reported at its offset', () => {
       expect.objectContaining({
         name: 'CodedError',
         code: 'STATE_MALFORMED_COMMAND',
-        message: `expected ${expected} at offset ${offset} of a command, found ${found}`,
+        message: `malformed command at offset ${offset}: expected ${expected}, found ${found}`,
         details: { offset, expected, found },
       }),
     );

@@ -47,9 +47,9 @@ export function scanDirectory(fileSystem: FileSystem, directory: string): Direct
       throw foreignFile(
         path,
         hasStoreFiles(fileSystem, path) || /^\d+$/.test(name)
-          ? 'it may be one of several stores that are valid only together; ' +
-              'leave it there and open them the way they were created, or choose another directory'
-          : 'its name is not that of a store file; move it, or choose another directory',
+          ? 'it looks like one of a set of shards or namespaces; ' +
+              'leave it there and open the set with ShardedStore or StorageManager, or choose another directory'
+          : 'it is not a store file; move it, or choose another directory',
       );
     }
   }

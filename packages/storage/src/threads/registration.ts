@@ -61,7 +61,7 @@ export interface Registered {
  */
 export function requireThreadMessages(): void {
   if (typeof threads.postMessageToThread === 'function') return;
-  throw notShared('this runtime has no postMessageToThread in node:worker_threads');
+  throw notShared('this runtime has no postMessageToThread in node:worker_threads; use Node 22.12 or later');
 }
 
 /**

@@ -136,7 +136,7 @@ export abstract class BaseStore implements KvStore {
     const checked = commandFrom(command);
     if (checked.type !== 'batch') return this.#outcomeOf(checked, options);
     const { commands, atomic, conditions, ranges, timestamp } = checked;
-    if (ranges !== undefined) throw unsupported('range conditions in submitted commands; use commit()');
+    if (ranges !== undefined) throw unsupported('range conditions in submit(); use commit()');
     if (timestamp !== undefined) throw unsupported('a timestamp for the conditions of a batch');
     return (await this.#trackedCommit(commands, { ...durabilityOf(options), atomic, conditions })).outcomes;
   }

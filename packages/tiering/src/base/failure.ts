@@ -4,6 +4,6 @@ import { CodedError } from '@htkv/state';
 export function storeUncertain(): CodedError {
   return new CodedError(
     'STORAGE_READ_ONLY',
-    'the store has lost writes of unknown keys, so its cold tier is read-only',
+    'the cold tier is read-only, because the store has lost writes to unknown keys; restore or salvage the store',
   );
 }

@@ -68,7 +68,7 @@ export function valueBytesOf(pointer: Uint8Array): number {
 /** Throws `TIERING_CORRUPT` if it is not a pointer that this version knows. */
 export function decodePlace(bytes: Uint8Array): Place {
   if (bytes.length !== POINTER_BYTES || bytes[0] !== POINTER_FORMAT) {
-    throw tieringFailure('TIERING_CORRUPT', 'expected a pointer to a value in an object, found other bytes');
+    throw tieringFailure('TIERING_CORRUPT', 'the pointer to an offloaded value is corrupt');
   }
   scratch.set(bytes);
   const low = scratchView.getUint32(8, true);

@@ -183,7 +183,7 @@ function doubtOfScan({ backend }: TierContext): Error | undefined {
     );
   if (finding === undefined) return undefined;
   const { path, offset } = finding;
-  const message = `no object is removed while ${path} is damaged, since a key may point to it; after a repair, verify the store`;
+  const message = `cannot remove unused objects while ${path} is damaged, because a damaged key may refer to them; repair and verify the store`;
   return new CodedError('STORAGE_CORRUPT', message, { details: { path, offset } });
 }
 

@@ -45,7 +45,7 @@ export async function takePrefix(context: TierContext): Promise<void> {
   const loss = await findLoss(context);
   // The present owner may have rewritten these values, and its objects would become garbage.
   if (loss !== undefined) {
-    loss.message = `nothing was taken over, since ${loss.message}. If no other store has them, delete or overwrite these keys first`;
+    loss.message = `cannot take over the cold tier, because ${loss.message}. If no other store has them, delete or overwrite these keys first`;
     throw loss;
   }
   await context.objects.replace(MARKER, await record(context, newClaim(context)));

@@ -147,7 +147,7 @@ export class JsonValues {
     if (this.#values > this.#valuesMax) {
       throw malformedInput(
         `line ${this.#startLine}`,
-        `the entry contains more than ${this.#valuesMax} JSON values`,
+        `the entry contains more than ${this.#valuesMax} JSON values; split it, or encode its value as a string`,
       );
     }
     this.#state = BETWEEN;

@@ -64,7 +64,7 @@ export class HtkvKeyv {
     warnOfDurability(durability, 'HtkvKeyv');
   }
 
-  /** Internal. Keyv 6 reads it when it takes a store, which is the only sign of its version that a store gets. */
+  /** Internal. Keyv 6 reads this property when given a store, which is the only way to detect its version. */
   get capabilities(): undefined {
     this.#isInKeyv6 = true;
     return undefined;

@@ -41,7 +41,7 @@ export function checkCallOptions(options: object, call: Call): void {
   checkedLast = options;
 }
 
-/** Members of an operation of a batch that programs for other stores set. */
+/** Conditional-write properties that code written for other stores may set on a batch operation. */
 export interface Conditions {
   readonly ifAbsent?: unknown;
   readonly ifPresent?: unknown;

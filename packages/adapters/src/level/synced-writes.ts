@@ -21,9 +21,9 @@ type Database<Key, Value> = AbstractLevel<Uint8Array | string, Key, Value>;
 export interface SyncedLevel<Key, Value> extends Database<Key, Value> {
   put(key: Key, value: Value): Promise<void>;
   put<K = Key, V = Value>(key: K, value: V, options: AbstractPutOptions<K, V> & SyncOption): Promise<void>;
-  /** Deletes a key, whether or not it is there. */
+  /** Deletes a key. Succeeds even if it does not exist. */
   del(key: Key): Promise<void>;
-  /** Deletes a key, whether or not it is there. */
+  /** Deletes a key. Succeeds even if it does not exist. */
   del<K = Key>(key: K, options: AbstractDelOptions<K> & SyncOption): Promise<void>;
   batch(operations: AbstractBatchOperation<this, Key, Value>[]): Promise<void>;
   batch<K = Key, V = Value>(

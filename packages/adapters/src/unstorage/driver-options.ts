@@ -21,7 +21,7 @@ export interface DirectoryDriverOptions extends CommonOptions {
   readonly dataDir: string;
 }
 
-/** The options of single calls, as callers of unstorage pass them. */
+/** Per-call options, as passed through unstorage. */
 export interface ItemOptions {
   /** Seconds. */
   readonly ttl?: number;

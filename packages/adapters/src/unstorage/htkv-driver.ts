@@ -21,11 +21,11 @@ export interface DriverItem {
   readonly options?: ItemOptions;
 }
 
-/** Not an interface, which TypeScript would not accept as the metadata of unstorage, where callers can add more. */
+/** Item metadata. A type alias, because an interface is not assignable to unstorage's extensible metadata. */
 export type DriverMeta = {
   /** When the item was set. */
   readonly mtime: Date;
-  /** Bytes of the value. */
+  /** The size of the value in bytes. */
   readonly size: number;
   /** Seconds until the item expires. */
   readonly ttl?: number;

@@ -105,10 +105,10 @@ export class AuthService {
   }
 
   /**
-   * Creates a user with the hash of a password that another system has made, in that system's notation: PHC
-   * strings and bcrypt, also as htpasswd, PHP, LDAP, Django, Flask and passlib write them. Rejects with
-   * `CRYPTO_HASH_MALFORMED` or `CRYPTO_HASH_REFUSED` for one that the hasher would not verify. The next login
-   * makes a new hash.
+   * Creates a user from a password hash exported by another system. Accepts PHC strings and bcrypt hashes,
+   * including the htpasswd, PHP, LDAP, Django, Flask and passlib formats. Rejects with
+   * `CRYPTO_HASH_MALFORMED` or `CRYPTO_HASH_REFUSED` if the hasher cannot verify the hash. The password is
+   * rehashed at the next login.
    */
   importUser(username: string, passwordHash: string, metadata?: string | Uint8Array): Promise<UserRecord> {
     return this.#accounts.import(username, passwordHash, metadata);

@@ -28,13 +28,13 @@ export interface FileRestoreOptions {
   readonly file: string;
   /** A directory that is empty or does not exist. */
   readonly dataDir: string;
-  /** Default: that of the original, or twice the size of the file if that is more. */
+  /** Default: the original store's limit or twice the file size, whichever is greater. */
   readonly maxLogSize?: number | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
 export interface FileRestoreReport extends Omit<BackupReport, 'bytes'> {
-  /** What an operator has to know, such as the repairs for keys that the backup skipped. */
+  /** Warnings for the operator, such as repairs for keys that the backup skipped. */
   readonly warnings: readonly string[];
 }
 
@@ -52,8 +52,9 @@ const NO_HIGHEST_VERSION =
   'this backup is from an older release and lacks the versions of deleted keys, which may be issued again, also as fencing tokens';
 
 /**
- * Restores a backup file into `dataDir`, which opens only once it is complete and checked. Rejects with `BACKUP_DAMAGED`,
- * `BACKUP_TARGET_TAKEN`, or `STORAGE_IO` if the file cannot be read; the directory is then left as it was.
+ * Restores a backup file into `dataDir`. The directory cannot be opened until it is complete and verified; a
+ * failure leaves it unchanged. Rejects with `BACKUP_DAMAGED`, `BACKUP_TARGET_TAKEN`, or `STORAGE_IO` if the
+ * file cannot be read.
  */
 export async function restoreFile(options: FileRestoreOptions): Promise<FileRestoreReport> {
   checkKnownOptions(options, ['file', 'dataDir', 'maxLogSize', 'signal'], 'options');

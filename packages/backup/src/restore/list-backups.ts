@@ -20,7 +20,7 @@ export interface BackupSource extends BucketOptions {
 
 /** A timeline: the history of one store. A restored or copied store begins a new one. */
 export interface BackupLine {
-  /** For the option `line` of a restore. */
+  /** The timeline id, to pass as the `line` option of a restore. */
   readonly line: string;
   readonly begunAt: Date;
   /** The timeline from which the store was restored or copied, if that is recorded. */

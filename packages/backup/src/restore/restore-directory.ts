@@ -11,7 +11,7 @@ import { runRestore, type RestorePoint, type RestoreReport } from './restore-run
 export interface RestoreOptions extends RestorePoint {
   /** A new or empty directory. */
   readonly dataDir: string;
-  /** Default: that of the original store. */
+  /** Default: the original store's limit. */
   readonly maxLogSize?: number | undefined;
 }
 

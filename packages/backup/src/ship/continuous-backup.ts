@@ -62,8 +62,9 @@ export interface ContinuousBackup extends AsyncDisposable {
   flush(): Promise<void>;
   stats(): BackupStats;
   /**
-   * Ships the rest and stops, within `timeoutMs`, by default ten seconds. Rejects with `BACKUP_INCOMPLETE` if writes are left,
-   * which the next backup of the store ships. Call it before the engine is closed.
+   * Ships the remaining writes and stops, within `timeoutMs` (default: 10 seconds). Rejects with
+   * `BACKUP_INCOMPLETE` if some were not shipped; the store's next backup ships them. Call this before
+   * closing the engine.
    */
   close(options?: { readonly timeoutMs?: number | undefined }): Promise<void>;
 }

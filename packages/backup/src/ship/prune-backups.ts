@@ -37,13 +37,17 @@ export interface PruneReport {
   readonly lines: readonly string[];
   readonly objects: number;
   readonly bytes: number;
-  /** What deleting `line` does to the latest state, or which timelines were kept because the clock may have jumped. */
+  /**
+   * Warnings about the effect of deleting `line` on the latest state, or about timelines that were kept
+   * because the clock may have jumped.
+   */
   readonly warnings: readonly string[];
 }
 
 /**
- * Deletes the timelines that no time within `keepMs` needs. Rejects with `BACKUP_IN_USE`, `BACKUP_AMBIGUOUS`, `BACKUP_DAMAGED` or
- * `BACKUP_NOT_FOUND` before it deletes anything. After a failed request, call it again.
+ * Deletes the timelines that are not needed for a point-in-time restore within `keepMs`. Rejects with
+ * `BACKUP_IN_USE`, `BACKUP_AMBIGUOUS`, `BACKUP_DAMAGED` or `BACKUP_NOT_FOUND` before deleting anything. If a
+ * request fails, call it again.
  */
 export async function pruneBackups(options: PruneOptions): Promise<PruneReport> {
   useBundledS3();

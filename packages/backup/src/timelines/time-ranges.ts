@@ -2,7 +2,7 @@
 import { missingSnapshot, type Branch, type Catalog } from '../bucket/catalog.ts';
 import { baseOf, isComplete, pathToFork } from './restore-path.ts';
 
-/** Both ends can be restored. */
+/** A restorable time range. Both ends are inclusive. */
 export interface TimeRange {
   readonly from: Date;
   readonly to: Date;

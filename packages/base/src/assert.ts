@@ -3,7 +3,7 @@
  * of the disk, so it must never be caught and ignored.
  */
 
-/** A bug in the code. Nothing that happened after it can be trusted. */
+/** Indicates a bug in htkv. Any state after this error is unreliable. */
 export class InvariantError extends Error {
   readonly code = 'INVARIANT_VIOLATED';
 
@@ -13,7 +13,10 @@ export class InvariantError extends Error {
   }
 }
 
-/** Throws {@link InvariantError} unless `condition` holds. `message` is a constant: building it must cost nothing. */
+/**
+ * Throws {@link InvariantError} if `condition` is false. Use a constant `message`, since it is always
+ * evaluated.
+ */
 export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new InvariantError(message);
 }

@@ -11,16 +11,16 @@ export function utf8(text: string): Uint8Array {
 }
 
 /**
- * A copy of `bytes`, owned by the caller. Always a plain `Uint8Array` on memory of its own, also for subclasses:
- * `slice` is no substitute, because that of Node's `Buffer` does not copy.
+ * Copies `bytes` to a plain `Uint8Array` with its own buffer. Use this instead of `slice`, which does not
+ * copy a Node `Buffer`.
  */
 export function copyBytes(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes);
 }
 
 /**
- * `input` with a copy of every `Uint8Array` in it, through arrays and plain objects. For a call that uses its arguments after it has
- * returned, when the caller may have reused their buffers. Check `input` first: it must not contain itself.
+ * Returns `input` with every `Uint8Array` copied, recursing into arrays and plain objects. Use it when
+ * arguments outlive the call and the caller may reuse their buffers. `input` must not be circular.
  */
 export function withOwnBytes<Input>(input: Input): Input {
   if (typeof input !== 'object' || input === null) return input;
@@ -34,7 +34,7 @@ export function withOwnBytes<Input>(input: Input): Input {
   return copy;
 }
 
-/** A new array with the bytes of both. */
+/** Concatenates two byte arrays into a new one. */
 export function joinBytes(first: Uint8Array, second: Uint8Array): Uint8Array {
   const joined = new Uint8Array(first.length + second.length);
   joined.set(first);
@@ -81,7 +81,7 @@ export function prefixEnd(prefix: Uint8Array): Uint8Array | undefined {
   return end;
 }
 
-/** Lower-case hexadecimal text of `bytes`. */
+/** Returns `bytes` as a lower-case hexadecimal string. */
 export function toHex(bytes: Uint8Array): string {
   let text = '';
   for (const byte of bytes) text += byte.toString(16).padStart(2, '0');

@@ -68,9 +68,9 @@ export interface HttpStoreOptions {
 
 /** Statistics of the server's store. */
 export interface ServerStats {
-  /** Number of keys, those of users and API keys included. */
+  /** The number of keys, including user and API key records. */
   readonly size: number;
-  /** Size on disk: the log, and the values that it keeps in files of their own. */
+  /** The size on disk of the log and of values stored in separate files. */
   readonly logBytes: number;
   /** Memory for the newest part of the log. */
   readonly residentBytes: number;
@@ -148,7 +148,7 @@ export class HttpStore extends BaseStore {
     Object.assign(this.supports, { writes: uncertainUpToVersion === undefined, uncertainUpToVersion });
   }
 
-  /** Reads that are started together share a request. */
+  /** Concurrent reads are combined into one request. */
   override async getEntry(key: BytesLike): Promise<Entry | undefined> {
     return this.#reads.get(withOwnBytes(keyBytes(key)));
   }
@@ -200,12 +200,14 @@ export class HttpStore extends BaseStore {
     return Math.min((reply as { readonly count: number }).count, limit);
   }
 
-  /** Rejects with `CLIENT_COMMIT_UNKNOWN` if no response has arrived in time: the writes may have been made. */
+  /**
+   * Rejects with `CLIENT_COMMIT_UNKNOWN` if the request times out. The writes may still have been applied.
+   */
   override commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
     return trackCommit(this, commands, this.#commit(commands, options));
   }
 
-  /** A `ttl` counts from the server's clock, so a lock or a lease does not depend on that of this machine. */
+  /** `ttl` is measured by the server's clock, so locks and leases do not depend on the client's clock. */
   override async put(key: BytesLike, value: BytesLike, options: PutOptions = {}): Promise<ApplyOutcome> {
     if (options?.ttl === undefined) return super.put(key, value, options);
     const command = setCommand({ now: () => this.now() }, keyBytes(key), valueBytes(value), options);

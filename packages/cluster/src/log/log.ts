@@ -3,17 +3,20 @@
 export interface LogRecord {
   /** The index in the log: consecutive, from 1. */
   readonly index: number;
-  /** The clock of the log's leader, stored with the record and so the same for every reader. It may go back. */
+  /** The log leader's timestamp. It is the same for every reader, but is not monotonic. */
   readonly time: number;
   readonly data: Uint8Array;
 }
 
 /** The settings of a log, fixed by the node that creates it. */
 export interface LogSettings {
-  /** A random id, so that a later log of the same name is another log. */
+  /** A random id that distinguishes this log from a later one with the same name. */
   readonly id: string;
   readonly copies: number;
-  /** Names the store that is the state before the first record, which then has index 2. Empty for an empty state. */
+  /**
+   * Identifies the store that provides the initial state, in which case the first record has index 2. Empty
+   * if the cluster started without data.
+   */
   readonly founder: string;
   readonly bytesMax: number;
 }
@@ -32,11 +35,11 @@ export interface LogState extends LogSettings {
 export class NotAppended extends Error {}
 
 /**
- * One node's connection. Calls reject with `CLUSTER_CONFIG` if trying again cannot help. A time-out does not run while a
- * slow link is busy with large messages.
+ * A node's connection to the log. Methods reject with `CLUSTER_CONFIG` if the error is not retryable.
+ * Timeouts are suspended while a slow link transfers large messages.
  */
 export interface Log {
-  /** Why the log cannot be reached or used at present, if that is known: such as a refusal of the credentials. */
+  /** The reason the log is currently unavailable, if known, such as rejected credentials. */
   readonly problem?: string | undefined;
   /** The state of the log; undefined if there is no log of this name. */
   state(): Promise<LogState | undefined>;
@@ -50,8 +53,8 @@ export interface Log {
   /** Delivers committed records as they are appended. Some may be missing, repeated or out of order. */
   follow(receive: (record: LogRecord) => void): void;
   /**
-   * A few megabytes of committed records from `index` on, or from the first one, as far as the responding server has them.
-   * `countMax` limits their number.
+   * Reads up to a few megabytes of the committed records that the responding server has, starting at `index`
+   * or at the oldest retained record. `countMax` limits the number of records.
    */
   read(index: number, countMax?: number): Promise<LogRecord[]>;
   /** Removes the records up to `index`, inclusive. */
@@ -62,8 +65,8 @@ export interface Log {
   /** Sends a request and resolves with the first response. Rejects at once if no node serves the subject. */
   ask(subject: string, request: Uint8Array, timeoutMs: number): Promise<Uint8Array>;
   /**
-   * Sends a request to all nodes, and passes each response to `receive`, until that returns true or the time
-   * is up.
+   * Sends a request to all nodes, and calls `receive` with each response until it returns true or the timeout
+   * expires.
    */
   askAll(
     subject: string,
@@ -71,10 +74,13 @@ export interface Log {
     timeoutMs: number,
     receive: (response: Uint8Array) => boolean,
   ): Promise<void>;
-  /** Sends a request to all nodes, and takes no responses. It may be lost. Without this method, `askAll` is called. */
+  /**
+   * Sends a request to all nodes without waiting for responses. Delivery is not guaranteed. If this method is
+   * not implemented, `askAll` is used.
+   */
   broadcast?(subject: string, request: Uint8Array): void;
 
-  /** Changes to another server, since this one may be cut off from the others. */
+  /** Switches to another server, in case the current one is partitioned from the others. */
   reconnect(): void;
   close(): void;
 }

@@ -10,9 +10,7 @@ import { checkInteger } from '@htkv/store/internal';
 import type { LogServers } from '../log/log.ts';
 import type { NatsOptions } from '../log/nats-options.ts';
 
-/**
- * These engine options decide outcomes, or what an entry may hold, and so have to be the same on every node.
- */
+/** Engine options that affect command outcomes or entry limits, and so must be the same on every node. */
 const FIXED_CONFIG = [
   'dataDir',
   'maxSegmentSize',
@@ -72,8 +70,8 @@ export interface ClusterOptions {
    */
   readonly readLeases?: boolean | undefined;
   /**
-   * `memoryBudget` is at least 64 MiB, so that the largest entry fits. `fsyncIntervalMs` is 1,000 by default, since the log has
-   * every write on disk.
+   * Engine options. `memoryBudget` must be at least 64 MiB so that the largest entry fits. `fsyncIntervalMs`
+   * defaults to 1,000, because every write is already durable in the log.
    */
   readonly engine?: Omit<StoreConfig, FixedOption> | undefined;
   /** Aborts `open`, which then rejects with the signal's reason. */

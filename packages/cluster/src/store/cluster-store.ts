@@ -35,12 +35,12 @@ export interface NodeStatus {
 export interface ClusterStats {
   readonly position: number;
   readonly silenceMs: number;
-  /** Records that the log is known to have, and that this node has not applied. */
+  /** The number of known log records that this node has not yet applied. */
   readonly lagRecords: number;
   readonly logBytes: number;
   readonly logBytesMax: number;
   readonly members: number;
-  /** Commits of this node that have no result yet. */
+  /** The number of pending commits on this node. */
   readonly waitingCommits: number;
   readonly valuesElsewhere: number;
   /** The number of values fetched and dropped by rebalancing since startup. */
@@ -48,12 +48,15 @@ export interface ClusterStats {
   readonly valuesDropped: number;
   /** Whether sets are refused with `CLUSTER_NO_SPACE`. */
   readonly isShortOfSpace: boolean;
-  /** Values of its shards that this node lacks, and the sum of that over all running members. */
+  /**
+   * The number of values missing from this node's shards. `copiesMissing` is the total for all running
+   * members.
+   */
   readonly valuesMissing: number;
   readonly copiesMissing: number;
-  /** Members that do not respond. The values of their shards have one copy less. */
+  /** The number of unresponsive members. Each reduces the available copies of its shards' values by one. */
   readonly membersAbsent: number;
-  /** Members whose contents differed from this node's, when they were last compared. */
+  /** The number of members whose data differed from this node's at the last comparison. */
   readonly membersDiffering: number;
   /** The number of keys repaired from other nodes since startup. */
   readonly keysMended: number;
@@ -86,11 +89,12 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
   }
 
   /**
-   * Resolves when this node has caught up, and waits for log servers and other nodes as long as that takes.
-   * Rejects with a `TypeError` or `RangeError` for wrong options, with the errors of opening an engine, and
-   * with `CLUSTER_CONFIG`, `CLUSTER_WRONG_LOG`, `CLUSTER_UNSUPPORTED_STORE`, `CLUSTER_NAME_TAKEN`,
-   * `CLUSTER_REPLICA_CHANGED`, `CLUSTER_DIVERGED` or `CLUSTER_LOG_UNREADABLE`. `environment` is for
-   * simulations.
+   * Opens a cluster node, and resolves when it has caught up. Waits indefinitely for the log servers and
+   * other nodes. `environment` is for simulations.
+   *
+   * Rejects with a `TypeError` or `RangeError` for invalid options, with any error from opening the engine,
+   * or with `CLUSTER_CONFIG`, `CLUSTER_WRONG_LOG`, `CLUSTER_UNSUPPORTED_STORE`, `CLUSTER_NAME_TAKEN`,
+   * `CLUSTER_REPLICA_CHANGED`, `CLUSTER_DIVERGED` or `CLUSTER_LOG_UNREADABLE`.
    */
   static async open(
     options: ClusterOptions,
@@ -133,7 +137,7 @@ export class ClusterStore extends ClusterView implements CommandSubmitter, Repli
     return this.#running.isReady;
   }
 
-  /** The names of all members, sorted, as far as this node has applied the log. */
+  /** The sorted names of all members, as of this node's position in the log. */
   get members(): string[] {
     return [...this.#running.members.list.nodes];
   }

@@ -47,7 +47,7 @@ export interface GetEntriesOptions {
   readonly onBytes?: ((bytes: number) => void) | undefined;
 }
 
-/** What {@link ClusterStore} and its `local` have in common. */
+/** The interface shared by {@link ClusterStore} and its `local` view. */
 export interface ClusterKvStore extends KvStore {
   commit(commands: readonly SingleInput[], options?: ClusterCommitOptions): Promise<Commit<number>>;
   /** Reads the entries of `keys` atomically, like `getMany`, and returns them in the same order. */
@@ -79,7 +79,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
   readonly #context: ClusterViewContext;
   readonly #keys: SyncStore;
 
-  /** `parts` is a {@link ClusterViewContext}. The signature does not say so, because that type is internal. */
+  /** `parts` is a {@link ClusterViewContext}, declared as `object` because that type is internal. */
   constructor(parts: object) {
     super();
     this.#context = parts as ClusterViewContext;
@@ -169,7 +169,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     command: CommandInput,
     options?: DurabilityOption,
   ): Promise<ApplyOutcome | readonly ApplyOutcome[]>;
-  /** Also takes a batch with the digests of ranges, as a `CommandSubmitter` has to. */
+  /** Also accepts batches with range conditions, as `CommandSubmitter` requires. */
   override async submit(
     command: CommandInput,
     options: DurabilityOption = {},
@@ -185,7 +185,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     return (await this.#submit(commandFrom(command) as BatchCommand, undefined, false)).outcomes;
   }
 
-  /** Positions are the same at every node. For one that another node has returned, call `reach` first. */
+  /** Positions are the same on every node. Call `reach` before using a position from another node. */
   watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
   watch(options?: WatchOptions<Position>): StoreWatch;
   watch(options?: WatchOptions<Position>): ExpiryWatch<Position> {
@@ -217,7 +217,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
   /** Does nothing: the node stays open. */
   async close(): Promise<void> {}
 
-  /** The time of the log in milliseconds since the epoch, by which entries expire and from which a `ttl` counts. */
+  /** The log's current time in milliseconds since the epoch, used for expiry and `ttl`. */
   override now(): number {
     return this.#context.running.node.now();
   }

@@ -22,9 +22,9 @@ export interface LeaveOptions {
 }
 
 export interface LeaveReport {
-  /** The cluster's position that the store has. */
+  /** The last cluster position applied to the store. */
   readonly position: number;
-  /** Values that came from the other directories. */
+  /** The number of values restored from the directories in `others`. */
   readonly valuesRestored: number;
   /** The keys that `deleteMissing` has deleted. */
   readonly deletedKeys: readonly Uint8Array[];
@@ -33,10 +33,12 @@ export interface LeaveReport {
 const DELETES_PER_COMMIT = 1_000;
 
 /**
- * Turns a node's directory into a plain store. A store that has ever dropped a value is compacted as a whole.
- * Rejects with `CLUSTER_NOT_A_REPLICA`, `CLUSTER_VALUE_UNAVAILABLE` if values are missing,
- * `CLUSTER_WRONG_LOG` or `CLUSTER_BEHIND` if one of `others` is of another cluster or further ahead, and with
- * the errors of opening an engine. `environment` is for simulations.
+ * Converts a node's directory to a standalone store. If the node ever dropped a value, the store is fully
+ * compacted. `environment` is for simulations.
+ *
+ * Rejects with `CLUSTER_NOT_A_REPLICA`, with `CLUSTER_VALUE_UNAVAILABLE` if values are missing, with
+ * `CLUSTER_WRONG_LOG` if one of `others` belongs to another cluster, with `CLUSTER_BEHIND` if one is further
+ * ahead, or with any error from opening the engine.
  */
 export async function leaveCluster(
   dataDir: string,

@@ -7,9 +7,9 @@ import { MemoryConnection, type MemoryServers } from './memory-connection.ts';
 import { MemoryNetwork, type NetworkFaults, type NetworkTimers } from './memory-network.ts';
 
 export interface MemoryLogOptions {
-  /** Decides which messages the faults hit. */
+  /** The random seed that determines which messages are affected by faults. */
   readonly seed?: string | undefined;
-  /** The size of each log instead of `create.logBytes`, so that a few writes make nodes trim it. */
+  /** Overrides `create.logBytes` for each log, so that a few writes can trigger trimming. */
   readonly logBytes?: number | undefined;
   /** A simulated clock and timers. Default: real time. */
   readonly timers?: NetworkTimers | undefined;
@@ -42,7 +42,7 @@ export class MemoryLog implements LogServers {
     this.#servers.network.faults = faults;
   }
 
-  /** Whether the log has lost its quorum. It then responds to nothing, while nodes still reach each other. */
+  /** Whether the log has lost its quorum. It then stops responding, but nodes can still reach each other. */
   get isDown(): boolean {
     return this.#servers.isDown;
   }
@@ -51,7 +51,7 @@ export class MemoryLog implements LogServers {
     this.#servers.isDown = isDown;
   }
 
-  /** By how much the clock of the log's leader is ahead. */
+  /** How far the log leader's clock is ahead, in milliseconds. */
   get clockAheadMs(): number {
     return this.#servers.clockAheadMs;
   }

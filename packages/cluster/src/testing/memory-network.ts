@@ -8,9 +8,12 @@ export interface NetworkFaults {
   readonly loss?: number | undefined;
   /** The probability that a message arrives twice. */
   readonly duplication?: number | undefined;
-  /** A message takes up to so long, and one in fifty up to a hundred times that. So messages overtake each other. */
+  /**
+   * The maximum normal message delay. One message in fifty is delayed up to 100 times as long. Messages can
+   * arrive out of order.
+   */
   readonly delayMs?: number | undefined;
-  /** The speed of each node's link. A message waits for those before it. */
+  /** The bandwidth of each node's link. Messages are queued in order. */
   readonly bytesPerSecond?: number | undefined;
 }
 

@@ -5,7 +5,7 @@
  * No error of a hasher contains a secret, and none says more about a hash than what is wrong with its form.
  */
 
-/** Makes and verifies hashes of passwords. Can be shared; one hasher per set of parameters is enough. */
+/** Hashes and verifies passwords. An instance can be shared; one per set of parameters is enough. */
 export interface SecretHasher {
   /**
    * Resolves with a hash that contains its own salt and parameters; two hashes of one secret differ.

@@ -14,9 +14,9 @@ export interface WaitingLineOptions {
    */
   readonly atOnceMax?: number;
   /**
-   * How many calls may wait before further ones fail with `CRYPTO_BUSY`. Default 10,000. The last call in a
-   * full queue waits for `waitingMax` / `atOnceMax` hashes, so a server that must respond within seconds sets
-   * it to some dozens.
+   * The maximum number of queued calls; further calls fail with `CRYPTO_BUSY`. The last call in a full queue
+   * waits for `waitingMax` / `atOnceMax` hashes, so use a few dozen if responses are needed within seconds.
+   * Default: 10,000.
    */
   readonly waitingMax?: number;
 }

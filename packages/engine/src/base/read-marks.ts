@@ -59,12 +59,15 @@ export class ReadMarks {
     this.#header[Word.valueBytesMin] = Math.min(bytes, VALUE_BYTES_MAX);
   }
 
-  /** How often {@link countReturn} was called, in any thread. */
+  /** The number of {@link countReturn} calls across all threads. */
   get returns(): number {
     return Atomics.load(this.#header, Word.returns);
   }
 
-  /** Records that an offloaded value is local again. Such a move takes no sequence, so nothing else shows it. */
+  /**
+   * Records that an offloaded value is local again. Such moves do not advance the sequence number, so they
+   * are counted separately.
+   */
   countReturn(): void {
     Atomics.add(this.#header, Word.returns, 1);
   }
@@ -90,7 +93,7 @@ export class ReadMarks {
     return (stamp - first + STAMPS) % STAMPS > (stamp - second + STAMPS) % STAMPS ? first : second;
   }
 
-  /** Forgets the reads that left `stamp`, or all without one. */
+  /** Clears the marks equal to `stamp`, or all marks if it is omitted. */
   forget(stamp?: number): void {
     const bytes = this.#current();
     if (stamp === undefined) bytes.fill(0);

@@ -15,7 +15,7 @@ interface Loss {
 
 /** Writes that were visible and then rolled back, because the device was full. */
 export interface WritesLost {
-  /** Every write up to this sequence is still there. */
+  /** The sequence number up to which all writes were preserved. */
   readonly after: number;
 }
 

@@ -13,7 +13,7 @@ export const HANDLE_KIND = 'htkv engine';
 export interface EngineHandle {
   readonly kind: typeof HANDLE_KIND;
   readonly config: CheckedConfig;
-  /** Whether the engine has a clock of its own, which stays in its thread. */
+  /** Whether the engine uses a custom clock, which other threads cannot call. */
   readonly hasClock: boolean;
   readonly store: StoreHandle;
   /** The shared memory of the engine's read marks. */

@@ -14,7 +14,10 @@ import type { CheckedConfig } from '../config/store-config.ts';
 /** Limit of the index: two tables of 4 GiB, each enough for 429 million keys, and a header. Memory is taken as it grows. */
 const INDEX_BYTES_MAX = 8 * 1024 * 1024 * 1024 + 2048;
 
-/** The system key with which a replica claims its directory: a store that has it opens only as `follower`, or `readOnly`. */
+/**
+ * The system key that marks a directory as a replica. Such a store can be opened only with `follower` or
+ * `readOnly`.
+ */
 export const FOLLOWER_ONLY = { system: 'follower', key: 'only' } as const;
 
 /** Opens or creates the store in `config.dataDir`. Throws what opening throws. */

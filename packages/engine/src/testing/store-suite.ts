@@ -24,7 +24,8 @@ type Part = 'ranges' | 'watch' | 'systemKeys';
 export type RegisterTest = (name: string, body: () => Promise<void>) => void;
 
 /**
- * Registers all tests. `open` makes an empty store; what is below it, such as a directory, is for hooks of the test runner.
+ * Registers the store conformance tests. `open` must return an empty store. Use the test runner's hooks to
+ * manage underlying resources, such as directories.
  *
  * ```ts
  * storeSuite(() => prefixed(engine, 'part/'), test);

@@ -16,7 +16,7 @@ export interface NamespaceConfig {
 
 export interface NamespaceStats {
   readonly keyCount: number;
-  /** Bytes of all values. */
+  /** The total size of all values in bytes. */
   readonly totalSize: number;
 }
 

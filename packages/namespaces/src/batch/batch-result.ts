@@ -1,7 +1,7 @@
 /** What the calls for several keys return. */
 import { ArgumentTypeError } from '@htkv/state';
 
-/** Whether one item that fails makes all of them fail. */
+/** Whether one failed item fails the whole batch. */
 export type BatchMode = 'allOrNothing' | 'bestEffort';
 
 export type BatchOperation = 'set' | 'get' | 'delete' | 'consume';
@@ -26,7 +26,7 @@ export interface BatchResult {
   /** The number of items that were passed. */
   readonly totalProcessed: number;
   readonly isSuccess: boolean;
-  /** The milliseconds that the call took. */
+  /** The duration of the call in milliseconds. */
   readonly duration: number;
 }
 

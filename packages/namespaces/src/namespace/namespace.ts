@@ -58,7 +58,7 @@ export class Namespace {
   /** The store that all callers share: it holds the locks that serialise changes of one key. */
   readonly #limited: LimitedStore;
 
-  /** `context` is a `NamespaceContext`. The signature does not say so, because that type is internal. */
+  /** `context` is a `NamespaceContext`, declared as `object` because that type is internal. */
   constructor(name: string, context: object) {
     this.name = name;
     this.#context = context as NamespaceContext;
@@ -74,7 +74,10 @@ export class Namespace {
     return this.#limited;
   }
 
-  /** The receipt that a commit of {@link store} has left under the system `name`. Receipts do not count against the limits. */
+  /**
+   * Reads a receipt that a commit on {@link store} wrote to the system key space `name`. Receipts do not
+   * count towards the limits.
+   */
   async getReceipt(name: string, key: BytesLike): Promise<Entry | undefined> {
     checkNoOptions(arguments[2], 'getReceipt');
     this.#context.requireOpen();
@@ -86,7 +89,7 @@ export class Namespace {
     return { ...this.#context.config(), shardCount: this.#shardCount };
   }
 
-  /** {@link config}, under its name in RKVS. */
+  /** An RKVS-compatible way to read {@link config}. */
   async getConfig(): Promise<NamespaceConfig> {
     checkNoOptions(arguments[0], 'getConfig');
     this.#context.requireOpen();
@@ -195,15 +198,15 @@ export class Namespace {
   }
 
   /**
-   * Deletes several keys. The result has their previous values. A key that is named twice is missing the
-   * second time.
+   * Deletes several keys and returns their previous values. A duplicate key counts as missing the second
+   * time.
    */
   async deleteMultiple(keys: Iterable<BytesLike>, mode: BatchMode): Promise<BatchResult> {
     checkNoOptions(arguments[2], 'deleteMultiple');
     return this.#writeAll(removalsOf(keys), mode, 'delete');
   }
 
-  /** Deletes several keys and returns their values. A key that is named twice is missing the second time. */
+  /** Deletes several keys and returns their values. A duplicate key counts as missing the second time. */
   async consumeMultiple(keys: Iterable<BytesLike>, mode: BatchMode): Promise<BatchResult> {
     checkNoOptions(arguments[2], 'consumeMultiple');
     return this.#writeAll(removalsOf(keys).map(reading), mode, 'consume');

@@ -1,18 +1,27 @@
 /**
- * What a cold tier and a continuous backup need of an object store: whole objects are written once, parts of them are read, names are removed.
+ * The object storage interface for cold tiers and continuous backups. Objects are written once in full, read
+ * by byte range, and deleted by name.
  *
- * Failures are errors with a code of `TIERING_*`; none of the calls takes longer than `signal` allows. An
- * implementation makes no requests but those of these calls.
+ * Methods must fail with a `TIERING_*` error code, and stop when `signal` aborts. An implementation must make
+ * no requests outside these calls.
  */
 export interface ObjectStore {
-  /** Says where the objects are, without a secret. A store refuses another location, unless its objects are there too. */
+  /**
+   * Identifies the location of the objects, and must not contain secrets. A store rejects a changed location
+   * unless its objects also exist there.
+   */
   readonly location?: string | undefined;
-  /** Resolves when the object is durable. Rejects with `TIERING_PREFIX_TAKEN` if there is another of that name. */
+  /**
+   * Creates an object, and resolves when it is durable. Rejects with `TIERING_PREFIX_TAKEN` if a different
+   * object has that name.
+   */
   put(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void>;
   /**
-   * A part of an object, owned by the caller; shorter if the object ends before. It may be a view of `into`,
-   * the caller's buffer of `length` bytes. Once `onProgress` is called, with the bytes since the last call or
-   * 0 at the start, the deadline only measures the time between two calls.
+   * Reads a byte range, which is truncated at the end of the object. The caller owns the result. It may be a
+   * view of `into`, a caller-supplied buffer of `length` bytes.
+   *
+   * `onProgress` takes the number of bytes received since its last call, or 0 at the start. After its first
+   * call, the timeout applies only to the time between calls.
    */
   read(
     name: string,
@@ -22,11 +31,11 @@ export interface ObjectStore {
     into?: Uint8Array,
     onProgress?: (bytes: number) => void,
   ): Promise<Uint8Array>;
-  /** Resolves also if there is no such object. */
+  /** Deletes an object. Succeeds even if it does not exist. */
   remove(name: string, signal: AbortSignal): Promise<void>;
   /** Writes an object, replacing any of that name, and resolves when it is durable. Only used for `owner`. */
   replace?(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void>;
-  /** Names and lengths of the next objects after the name `after`, in order; none at the end. */
+  /** Lists the next page of object names and sizes after `after`, in name order. Empty at the end. */
   list?(after: string, signal: AbortSignal): Promise<readonly (readonly [name: string, bytes: number])[]>;
   close(): void;
 }

@@ -13,7 +13,7 @@ import { openS3 } from './s3-objects.ts';
 import { S3_OPTION_NAMES, type S3Options } from './s3-options.ts';
 import { ACCESS_VARIABLES, NO_CREDENTIALS, s3OptionsFrom } from './variables.ts';
 
-/** How to reach the bucket of an `s3:` URL. */
+/** Connection settings for an `s3:` URL. */
 export type BucketSettings = Partial<Omit<S3Options, 'bucket' | 'prefix'>>;
 
 const SETTING_NAMES: readonly string[] = S3_OPTION_NAMES.filter(

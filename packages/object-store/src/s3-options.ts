@@ -15,15 +15,18 @@ export interface S3Options {
   readonly region: string;
   readonly bucket: string;
   /**
-   * `'default-chain'` lets the SDK of AWS search its environment variables, its files, and the metadata services that provide
-   * a role. With any other value, nothing is searched.
+   * With `'default-chain'`, the AWS SDK looks for credentials in environment variables, configuration files
+   * and metadata services. No other value triggers that lookup.
    */
   readonly credentials: S3Credentials | (() => Promise<S3Credentials>) | 'default-chain';
   /** The prefix of all object names. Each store needs its own. */
   readonly prefix?: string | undefined;
-  /** Whether the bucket is named in the path or in the host name. `'path'` if `endpoint` is given, else `'virtual-host'`. */
+  /**
+   * Whether the bucket name goes in the path or the host name. Default: `'path'` if `endpoint` is set,
+   * otherwise `'virtual-host'`.
+   */
   readonly addressing?: 'path' | 'virtual-host' | undefined;
-  /** False for servers that refuse `If-None-Match` in uploads. */
+  /** Set to false for servers that reject `If-None-Match` in uploads. */
   readonly conditionalWrites?: boolean | undefined;
   /**
    * Server-side encryption for uploads. Default: `'aws:kms'` with `kmsKeyId`, otherwise the bucket's setting.

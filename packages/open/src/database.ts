@@ -24,8 +24,9 @@ export type Location = string | URL | readonly (string | URL)[];
 /** The options of `openShared` for a directory or `':memory:'`, and those of `HttpStore` for a server. */
 export interface OpenOptions extends Omit<SharedOptions, 'dataDir'>, HttpStoreOptions {
   /**
-   * The continuous backup of a directory: `s3://bucket/prefix`, another directory, or the options of `continuousBackup`. A directory
-   * without a store is restored from it first, and `close()` ships the remaining writes.
+   * The destination for a continuous backup of the database directory: `s3://bucket/prefix`, another
+   * directory, or `continuousBackup` options. If the directory has no store, the backup is restored first.
+   * `close()` ships the remaining writes.
    */
   readonly backup?: string | URL | ContinuousBackupOptions | undefined;
 }
@@ -51,7 +52,9 @@ export interface KeyFilter extends Bounds, Pick<WatchOptions<Position>, 'since' 
   readonly key?: CollectionKey | undefined;
 }
 
-/** The calls that a database and its transactions share. The type argument `Value` is not checked at run time. */
+/**
+ * Methods shared by a database and its transactions. The type argument `Value` is not checked at run time.
+ */
 interface ValueCalls<WriteOptions> {
   get<Value = unknown>(key: CollectionKey): Promise<Value | undefined>;
   /** Rejects with `DOCUMENTS_INVALID` for a value that cannot be stored, such as `undefined` or a class instance. */
@@ -74,9 +77,9 @@ export interface DatabaseTransaction extends ValueCalls<Expiry>, AnyTransaction 
   delete(key: CollectionKey): Promise<boolean>;
 }
 
-/** A handle of a database. Its calls on keys see only plain values, not collections, queues or locks. */
+/** A database handle. Its key-value methods access only plain values, not collections, queues or locks. */
 export interface Database extends ValueCalls<ExpiryOptions>, AsyncDisposable {
-  /** The underlying store of bytes. Closing it closes this handle. */
+  /** The underlying byte store. Closing it closes this handle. */
   readonly store: KvStore;
   getMany<Value = unknown>(keys: Iterable<CollectionKey>): Promise<(Value | undefined)[]>;
   /** Stores all entries or none. */

@@ -34,12 +34,12 @@ export class Layout {
     return new Layout(((serial & SERIAL_MASK) << (2 * BITS)) | (to << BITS) | from);
   }
 
-  /** Counts the layouts of a store, over restarts too; after {@link SERIAL_MASK} comes 0. */
+  /** The layout's serial number. It persists across restarts, and wraps to 0 after {@link SERIAL_MASK}. */
   get serial(): number {
     return this.word >>> (2 * BITS);
   }
 
-  /** Whether a serial belongs to a later layout than `other`, which is not half of all serials away. */
+  /** Whether `serial` is later than `other`, assuming they differ by less than half the serial range. */
   static isLater(serial: number, other: number): boolean {
     const distance = (serial - other) & SERIAL_MASK;
     return distance > 0 && distance <= SERIAL_MASK >> 1;

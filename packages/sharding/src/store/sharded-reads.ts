@@ -81,7 +81,7 @@ export abstract class ShardedReads extends BaseStore {
     return count;
   }
 
-  /** Engines have a clock of their own, by which their entries expire. */
+  /** Uses the engines' clock, which determines when their entries expire. */
   protected override now(): number {
     const { shards, all } = this.#group;
     return shards.areEngines ? all[0]!.engine.readWith(({ timestamp }) => timestamp) : super.now();

@@ -313,7 +313,7 @@ export class ShardedStore extends ShardedReads {
       : super.transaction(body, options);
   }
 
-  /** Resolves when everything so far is on disk. */
+  /** Resolves when all writes so far are on disk. */
   async flush(): Promise<void> {
     this.requireOpen();
     await Promise.all(this.#group.shards.all.map((shard) => shard.whenCommitted('disk')));

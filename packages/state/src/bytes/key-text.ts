@@ -9,7 +9,10 @@ const BYTES_PER_CALL = 4096;
 /** The prefix of a system key's text. No byte maps to it, so system keys sort after all user keys. */
 const SYSTEM = '\u0100';
 
-/** The text of `key`, which differs between a system key and a user key of the same bytes. O(length). */
+/**
+ * Returns `key` as a string. A system key and a user key with the same bytes give different strings.
+ * O(length).
+ */
 export function keyText(key: Uint8Array, system?: true): string {
   if (system === true) return SYSTEM + keyText(key);
   if (key.length <= BYTES_PER_CALL) return Reflect.apply(String.fromCharCode, undefined, key);

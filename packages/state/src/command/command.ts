@@ -116,13 +116,13 @@ export interface BatchCommand {
 
 export type Command = SetCommand | DeleteCommand | BatchCommand;
 
-/** A set with version and timestamp, as logs and the state machine take it. */
+/** A set with the version and timestamp that logs and the state machine require. */
 export interface StampedSet extends SetCommand {
   readonly version: number;
   readonly timestamp: number;
 }
 
-/** A delete with version and timestamp, as logs and the state machine take it. */
+/** A delete with the version and timestamp that logs and the state machine require. */
 export interface StampedDelete extends DeleteCommand {
   readonly version: number;
   readonly timestamp: number;

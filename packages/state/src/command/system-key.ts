@@ -46,7 +46,7 @@ export function systemKey(name: string, key: Uint8Array): Uint8Array {
   return joined;
 }
 
-/** The name and the key that {@link systemKey} has joined. Throws a `TypeError` for other bytes. */
+/** Splits a result of {@link systemKey} into its name and key. Throws a `TypeError` for any other input. */
 export function splitSystemKey(key: Uint8Array): { readonly name: string; readonly key: Uint8Array } {
   const keyOffset = 1 + (key[0] ?? 0);
   const name = String.fromCharCode(...key.subarray(1, keyOffset));

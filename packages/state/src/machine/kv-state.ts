@@ -25,10 +25,10 @@ export class KvState extends StateMachine implements StateView, HeadReader {
   }
 
   /**
-   * Copies `view` into memory; the copy decides every later command alike. O(records).
+   * Copies `view` into memory. Later commands have the same outcomes on the copy. O(records).
    *
-   * Its latest version is the highest one among the copied records. To assign new versions, start from
-   * `view.latestVersion()`, which also counts records that are gone.
+   * The copy's latest version is the highest among the copied records. To assign new versions, start from
+   * `view.latestVersion()`, which also covers removed records.
    */
   static from(view: StateView): KvState {
     const state = new KvState();
@@ -79,8 +79,8 @@ export class KvState extends StateMachine implements StateView, HeadReader {
   }
 
   /**
-   * Stores a record without a decision, replacing that of the key: for installing the entries and tombstones
-   * of a snapshot, system keys included. Bytes are borrowed for the call.
+   * Stores a record unconditionally, replacing any existing one. Used to install a snapshot's entries and
+   * tombstones, including system keys. Bytes are borrowed for the call.
    */
   insertSnapshot(key: Uint8Array, record: Entry | Tombstone, system?: true): void {
     this.#store.commit([mutationOf(key, record, system)]);

@@ -12,11 +12,11 @@ import type { SnapshotPosition, SnapshotSummary } from './snapshot-frame.ts';
 /** The bytes of a snapshot in chunks of any size, as Node streams and web streams give them. */
 export type SnapshotChunks = Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
 
-/** Receives a restored state. A promise that a call returns is awaited before the next call. */
+/** Receives a restored state. If a method returns a promise, it is awaited before the next call. */
 export interface SnapshotSink {
   /** The first call, as soon as the header has been read. */
   begin?(position: SnapshotPosition): void | Promise<void>;
-  /** Takes one record; keys ascend. Both arrays belong to the sink. */
+  /** Receives one record, in ascending key order. The sink owns both arrays. */
   put(key: Uint8Array, record: Entry | Tombstone): void | Promise<void>;
   /**
    * Takes one record of a system key; these come after all user keys. Both arrays belong to the sink. A sink

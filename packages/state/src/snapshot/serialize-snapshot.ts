@@ -50,13 +50,13 @@ const NOTHING = new Uint8Array(0);
 const BLOCK_HEADER_BYTES = snapshotBlockLayout.totalBytes;
 
 /**
- * Yields the snapshot of `view` in chunks of at most 65,544 bytes, which the caller owns, and returns its summary.
- * The view must not change in the meantime. Expired entries are included: their versions still count.
+ * Yields a snapshot of `view` in caller-owned chunks of at most 65,544 bytes, and returns its summary. The
+ * view must not change during iteration. Expired entries are included, because their versions still apply.
  *
- * `position` is what the view itself does not know. Left out: sequence and time 0, and the view's latest version.
+ * `position` defaults to sequence 0, time 0 and the view's latest version.
  *
  * @throws RangeError (`VALIDATION_RANGE`) if a record is newer than the latest version,
- *   `STORAGE_VALUE_OUTSIDE` for an offloaded value in a view that reports none, and what the view throws
+ * `STORAGE_VALUE_OUTSIDE` for an offloaded value in a view that reports none, and any error from the view
  */
 export function* serializeSnapshot(
   view: SnapshotSource,

@@ -23,9 +23,9 @@ export interface StoreIdentity {
 }
 
 export interface CompactionOptions {
-  /** Share of a segment's bytes that has to be garbage before the segment is compacted: 0 to 1. */
+  /** The fraction of garbage at which a segment is compacted, from 0 to 1. */
   readonly garbageRatio: number;
-  /** How long deletes are kept, so that an older write that arrives late does not undo them; milliseconds. */
+  /** How long tombstones are kept, in milliseconds, so that a delayed older write cannot undo a delete. */
   readonly tombstoneGraceMs: number;
   /** How long background compaction keeps writes for readers of the log, in milliseconds. Default: 0. */
   readonly historyMs?: number | undefined;

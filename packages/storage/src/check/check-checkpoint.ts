@@ -77,14 +77,14 @@ export interface CheckpointReading {
   readonly bytes: number;
   readonly header: CheckpointHeader;
   readonly blocks: number;
-  /** Empty if they do not match their checksum. */
+  /** The segment list; empty if its checksum is invalid. */
   readonly segments: readonly CheckpointSegment[];
   readonly damages: readonly CheckpointDamage[];
 }
 
 /**
- * Reads a whole checkpoint file for tools that show it: header, blocks of cells and segments.
- * Throws `STORAGE_CORRUPT` if its header is invalid, or `STORAGE_IO`.
+ * Reads a whole checkpoint file for inspection: its header, cell blocks and segment list. Throws
+ * `STORAGE_CORRUPT` if the header is invalid, or `STORAGE_IO`.
  */
 export function readCheckpoint(
   fileSystem: FileSystem,

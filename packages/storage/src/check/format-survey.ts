@@ -33,7 +33,7 @@ export interface SurveyedFormat {
 }
 
 export interface FormatSurvey {
-  /** The version that this build writes, and the newest that it knows. */
+  /** The format version that this build writes, which is the newest it supports. */
   readonly known: FormatVersion;
   /** The files that make up the store, the manifest first. */
   readonly files: readonly SurveyedFormat[];
@@ -41,7 +41,7 @@ export interface FormatSurvey {
 
 /**
  * Reads the format version of each file. Throws `STORAGE_FORMAT_UNSUPPORTED` for a newer format,
- * `STORAGE_CORRUPT` if a header is invalid, and what {@link surveyStore} throws. O(files).
+ * `STORAGE_CORRUPT` for an invalid header, or any error from {@link surveyStore}. O(files).
  */
 export function surveyFormat(fileSystem: FileSystem, directory: string): FormatSurvey {
   try {

@@ -12,7 +12,9 @@ import { isProcessAlive } from '../fs/lock/node-process-identity.ts';
 
 export interface LockSurvey {
   readonly path: string;
-  /** `unknown`: on another machine, or in a container that is not visible from here. */
+  /**
+   * The lock holder's status; `unknown` if it is on another machine or in a container that is not visible.
+   */
   readonly verdict: LockVerdict;
   readonly pid: number | undefined;
   readonly host: string | undefined;
@@ -23,8 +25,8 @@ export interface LockSurvey {
 }
 
 /**
- * Inspects the lock of a directory; `undefined` if no process holds the lock and none has left its file.
- * Throws `STORAGE_IO`.
+ * Inspects a directory's lock. Returns `undefined` if it is not held and there is no stale lock file. Throws
+ * `STORAGE_IO`.
  */
 export function surveyLock(fileSystem: FileSystem, directory: string): LockSurvey | undefined {
   const found = readLockFile(fileSystem, directory);
@@ -47,7 +49,7 @@ export function surveyLock(fileSystem: FileSystem, directory: string): LockSurve
   };
 }
 
-/** Removes the lock file if it is still the one in `seen`; returns whether it was. Throws `STORAGE_IO`. */
+/** Removes the lock file if it still matches `seen`, and returns whether it did. Throws `STORAGE_IO`. */
 export function removeLock(fileSystem: FileSystem, directory: string, seen: LockSurvey): boolean {
   const current = readLockFile(fileSystem, directory);
   if (current === undefined || current.holder?.token !== seen.token) return false;

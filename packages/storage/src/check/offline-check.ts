@@ -44,7 +44,7 @@ export interface CheckFinding {
   readonly offset: number;
   readonly expected: string;
   readonly actual: string;
-  /** The keys of the damaged records, as far as they can be read. A later write may have replaced such a record. */
+  /** The readable keys of the damaged records. Later writes may have replaced these records. */
   readonly keys?: readonly { readonly key: Uint8Array; readonly system: true | undefined }[];
   /** An upper bound on the number of damaged records whose keys are unreadable, or `Infinity` if unknown. */
   readonly unnamedRecords?: number;
@@ -68,7 +68,7 @@ export interface CheckTotals {
   readonly values: number;
 }
 
-/** Checks a store, one step per file. Throws what {@link surveyStore} throws. O(bytes). */
+/** Checks a store, one file per step. Throws the same errors as {@link surveyStore}. O(bytes). */
 export function* checkStore(
   fileSystem: FileSystem,
   directory: string,

@@ -90,13 +90,13 @@ export class StoreCheck {
     return this.#state;
   }
 
-  /** Checks the next slice, at most a mebibyte; undefined once there is none. Throws `STORAGE_BUSY`. */
+  /** Checks up to 1 MiB more. Returns `undefined` when the check is complete. Throws `STORAGE_BUSY`. */
   step(): VerifyProgress | undefined {
     const { done, value } = this.#steps.next();
     return done === true ? undefined : value;
   }
 
-  /** The findings; undefined until the last slice is checked. */
+  /** The findings; `undefined` until the check is complete. */
   get report(): VerifyReport | undefined {
     return this.#report;
   }
@@ -334,7 +334,7 @@ function lastFrom(ranges: readonly Damage[], address: number): number {
 /** A corrupt part of a file. Offsets and sizes are in bytes. */
 export interface VerifyFinding {
   readonly path: string;
-  /** Where the damage begins. */
+  /** The byte offset at which the damage begins. */
   readonly offset: number;
   readonly expected: string;
   readonly actual: string;
@@ -347,9 +347,9 @@ export interface VerifyFinding {
 export interface VerifyReport {
   readonly filesChecked: number;
   readonly bytesChecked: number;
-  /** In the order in which they were found, at most a thousand. */
+  /** The first 1,000 findings, in order of discovery. */
   readonly findings: readonly VerifyFinding[];
-  /** Number of further findings that `findings` does not hold. */
+  /** The number of findings omitted from `findings`. */
   readonly findingsOmitted: number;
 }
 

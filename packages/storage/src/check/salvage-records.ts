@@ -12,7 +12,7 @@ import type { FileSystem } from '../fs/file-system.ts';
 import { ValueFiles } from '../segment/value-files.ts';
 import { scanOf, surveyStore, type SurveyedFile } from './store-survey.ts';
 
-/** A write that was found. Key and value are owned by the caller. */
+/** A recovered write. The caller owns the key and value. */
 export interface SalvagedWrite {
   readonly key: Uint8Array;
   /** Undefined for a delete. */
@@ -33,13 +33,13 @@ export interface SalvageStep {
   readonly doneBytes: number;
   readonly totalBytes: number;
   readonly writes: Generator<SalvagedWrite, void, undefined>;
-  /** What could not be read; filled while `writes` is consumed. */
+  /** Errors for unreadable data, added as `writes` is consumed. */
   readonly losses: readonly CodedError[];
 }
 
 /**
- * One step for each segment; consume its writes before the next step. The last write of a key wins, whatever its version.
- * Throws what `surveyStore` throws. O(bytes).
+ * Yields one step per segment; consume its writes before the next step. The last write to a key wins,
+ * regardless of version. Throws the same errors as `surveyStore`. O(bytes).
  */
 export function* salvageRecords(
   fileSystem: FileSystem,

@@ -36,10 +36,10 @@ export interface PlacedRecord {
   readonly bytes: number;
   readonly head: RecordHead;
   readonly key: Uint8Array;
-  /** Undefined for a delete, and for a separate value. */
+  /** `undefined` for a delete, or if the value is stored in a separate file. */
   readonly value: Uint8Array | undefined;
   readonly pointer: ValuePointer | undefined;
-  /** Whether it matches its own checksum. */
+  /** Whether the record's checksum is valid. */
   readonly isSound: boolean;
 }
 

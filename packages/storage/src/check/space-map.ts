@@ -9,7 +9,7 @@ import type { FileSystem } from '../fs/file-system.ts';
 import { readSegment, recordsOf } from './segment-reading.ts';
 import { STATE_NAMES, surveyStore } from './store-survey.ts';
 
-/** Bytes of one segment by kind; they add up to the file. */
+/** The space usage of a segment in bytes. The categories add up to the file size. */
 export interface SegmentSpace {
   readonly segmentId: number;
   readonly state: 'active' | 'sealed' | 'cut';
@@ -32,8 +32,8 @@ interface Newest {
 }
 
 /**
- * The space of each segment. `now`, in milliseconds since the epoch, decides what has expired. Throws
- * `STORAGE_CORRUPT` or `STORAGE_IO`. O(log).
+ * Returns the space usage of each segment. Expiry is evaluated at `now`, in milliseconds since the epoch.
+ * Throws `STORAGE_CORRUPT` or `STORAGE_IO`. O(log).
  */
 export function spaceMap(fileSystem: FileSystem, directory: string, now: number): SegmentSpace[] {
   const { manifest } = surveyStore(fileSystem, directory);

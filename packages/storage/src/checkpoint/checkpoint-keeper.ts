@@ -91,8 +91,8 @@ export class CheckpointKeeper {
   }
 
   /**
-   * Publishes the last manifest of a store whose log is all durable. Takes a checkpoint first, unless the log
-   * since the last one can be read as quickly, or the device is full. Throws what publishing throws.
+   * Publishes the final manifest once the whole log is durable. Takes a checkpoint first, unless replaying
+   * the log would be as fast or the device is full. Propagates manifest write errors.
    */
   publishEnd(): void {
     const { catalog, space } = this.#context;

@@ -48,7 +48,7 @@ const RESTARTS_MAX = 3;
 
 export interface CheckpointResult {
   readonly checkpointId: number;
-  /** Number of keys, deleted ones included. */
+  /** The number of keys, including deleted ones. */
   readonly keys: number;
   /** Size of the file. */
   readonly bytes: number;
@@ -93,7 +93,9 @@ export class CheckpointRun {
     return { checkpointId, keys, bytes: checkpointBytes(cellCount, segmentCount) };
   }
 
-  /** Whether file and name are durable, and all that is left is to publish a manifest. */
+  /**
+   * Whether the file and its directory entry are durable, so that only the manifest remains to be published.
+   */
   get isDurable(): boolean {
     return this.#header !== undefined && !this.#isPublished;
   }
@@ -109,18 +111,14 @@ export class CheckpointRun {
   }
 
   /**
-   * Does the next slice; returns true when the run is complete. Throws what creating, writing and syncing
-   * files and committing throw. The file is removed then, and the store stays usable unless the commit or the
-   * manifest failed.
+   * Runs the next step, and returns true when the checkpoint is complete. On a file or commit error, removes
+   * the file and throws. The store stays usable unless the commit or the manifest write failed.
    */
   step(): boolean {
     return this.#isPublished || !this.#task.step();
   }
 
-  /**
-   * Does the next slice with its syncs in the background. If it returns a promise, the next step has to wait
-   * for it.
-   */
+  /** Runs the next step with background syncs. If it returns a promise, await it before the next step. */
   stepSoon(): boolean | Promise<boolean> {
     return this.#task.inBackground(() => this.step());
   }

@@ -34,8 +34,8 @@ const PRELOAD_BYTES_MIN = 32 * 1024 * 1024;
 
 export interface CommitThreadStats {
   /**
-   * `idle` until the first write; `off` if the options of the store
-   * exclude it; `failed` if it cannot run. Without a commit thread, the writing threads commit by themselves.
+   * `idle` until the first write, `off` if disabled by the store's options, or `failed` if it cannot run.
+   * Without a commit thread, each writing thread performs its own commits.
    */
   readonly state: 'off' | 'idle' | 'starting' | 'running' | 'failed';
   /** Why the thread cannot run. */

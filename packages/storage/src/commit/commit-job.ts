@@ -125,7 +125,7 @@ export class CommitJobCell {
     return (this.#state & STATE_BITS) >= DONE;
   }
 
-  /** Whether a job has ended with its group written, and synced if it was to be. */
+  /** Whether the job has finished writing its group, and syncing it if requested. */
   get isWritten(): boolean {
     return (this.#state & STATE_BITS) === DONE && OUTCOMES[this.#words[OUTCOME]!] === 'written';
   }
@@ -185,7 +185,7 @@ export class CommitJobCell {
     return { ...job, group };
   }
 
-  /** For the commit thread: takes the posted job; false if there is none, or it was taken back. */
+  /** Claims the posted job for the commit thread. Returns false if there is none or it was withdrawn. */
   claim(): boolean {
     const posted = this.number | POSTED;
     return Atomics.compareExchange(this.#words, STATE, posted, posted | CLAIMED) === posted;
@@ -199,9 +199,7 @@ export class CommitJobCell {
     Atomics.notify(this.#words, STATE);
   }
 
-  /**
-   * Ends the job with that number; `errno` is why it failed. Does nothing if the job was given up as lost.
-   */
+  /** Completes job `number`, with `errno` as its error code. Does nothing if the job was marked as lost. */
   end(number: number, outcome: CommitOutcome, chain: number, errno: string): void {
     const text = errno.slice(0, ERRNO_LENGTH_MAX);
     this.#words[OUTCOME] = OUTCOMES.indexOf(outcome);
@@ -214,8 +212,8 @@ export class CommitJobCell {
   }
 
   /**
-   * Ends a running job without a result; the thread that applies it does it again. Only after the commit thread has
-   * ended: the one with the id `threadId`, if another may have been started since.
+   * Marks the running job as lost, so that the thread that applies its result retries it. Call only after the
+   * commit thread has exited. Pass its `threadId` if a replacement may have started.
    */
   lose(threadId: number = this.runnerThread): void {
     // The state is read first: a new commit thread stores its id before it claims a job.
@@ -223,7 +221,10 @@ export class CommitJobCell {
     if (this.runnerThread === threadId) this.#finish(state, LOST);
   }
 
-  /** After a time-out: gives up the running job and the commit thread, unless that is alive and has claimed the job. */
+  /**
+   * After a timeout, marks the running job and the commit thread as lost, unless the thread is alive and has
+   * claimed the job.
+   */
   loseIfAbandoned(): void {
     const state = this.#state;
     if ((state & CLAIMED) !== 0 && !isSystemThreadGone(this.runnerSystemThread)) return;
@@ -260,8 +261,8 @@ export class CommitJobCell {
   }
 
   /**
-   * Waits for the end of the job, and gives it up as lost if it is abandoned. The job is still running
-   * afterwards if it stalls for a minute where the system cannot report whether its thread is alive.
+   * Waits for the job to finish, and marks it as lost if it is abandoned. If the system cannot report whether
+   * the thread is alive, returns after one minute with the job still running.
    */
   waitOrLose(): void {
     for (let waitedMs = JOB_PATIENCE_MS; !this.wait(JOB_PATIENCE_MS); waitedMs += JOB_PATIENCE_MS) {
@@ -270,7 +271,7 @@ export class CommitJobCell {
     }
   }
 
-  /** Whether there is a commit thread to do a job that is posted now. */
+  /** Whether a commit thread is available to run jobs. */
   get hasRunner(): boolean {
     return Atomics.load(this.#words, Word.runner) === 1;
   }

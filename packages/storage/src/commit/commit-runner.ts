@@ -2,7 +2,7 @@
 import type { StoreIdentity } from '../base/store-identity.ts';
 import type { StoreMemory } from '../index/store-memory.ts';
 
-/** What the commit thread needs to know. */
+/** The shared memory and settings for the commit thread. */
 export interface CommitMemory extends StoreMemory {
   readonly pageLog2: number;
   /** Directory of the store. */
@@ -10,8 +10,8 @@ export interface CommitMemory extends StoreMemory {
   /** Identifies the store within the process. */
   readonly store: string;
   /**
-   * After how many milliseconds the commit thread syncs a write by itself; if undefined, it leaves that to
-   * the writing threads.
+   * The delay in milliseconds before the commit thread syncs a write. If omitted, the writing threads are
+   * responsible for syncs.
    */
   readonly syncIntervalMs?: number | undefined;
   /** @internal */
@@ -19,7 +19,7 @@ export interface CommitMemory extends StoreMemory {
 }
 
 export interface CommitRunner {
-  /** Whether a job that is posted now will be done. */
+  /** Whether the runner is ready for jobs. */
   readonly isUp: boolean;
   /** Why the runner cannot start; undefined while it runs or is expected to. */
   readonly failure?: string | undefined;
@@ -30,15 +30,15 @@ export interface CommitRunner {
   begin(): void;
   /** Called when this thread no longer waits for a job. */
   rest(): void;
-  /** Waits for the end of the posted job, and gives it up as lost if it is certain that no thread works on it. */
+  /** Waits for the posted job to finish, and marks it as lost if no thread can still be running it. */
   wait(): void;
   /** @internal Waits for a while until the posted job has only its sync left, or has ended. */
   waitForWriting?(): void;
   /** @internal Has the runner preload the pages of the log. Returns whether it is still to finish that. */
   preload?(): boolean;
-  /** Ends the posted job if its result is there. */
+  /** Completes the posted job if its result is available. */
   poll(): void;
-  /** Ends the runner. No job is posted. */
+  /** Stops the runner. No job may be pending. */
   close(): void;
 }
 

@@ -9,18 +9,18 @@ import type { SegmentEvacuation } from './segment-evacuation.ts';
 /** A pass over the log. */
 export interface CompactionPass {
   /**
-   * Does the next step, in a locked section of its own; false once the pass is complete. Throws what
-   * appending throws.
+   * Takes the writer lock and runs the next step. Returns false once the pass is complete. Propagates errors
+   * from appending to the log.
    */
   step(): boolean;
   /**
-   * Does the next step, with manifests becoming durable in the background. If it returns a promise, the next
-   * step has to wait for it.
+   * Runs the next step, syncing manifests in the background. If it returns a promise, await it before the
+   * next step.
    */
   stepSoon(): boolean | Promise<boolean>;
   /** Whether the next step makes the log durable. */
   readonly commitsNext: boolean;
-  /** What was done so far. */
+  /** The results so far. */
   readonly report: CompactionReport;
 }
 
@@ -116,7 +116,7 @@ export class PassState implements CompactionPass {
   }
 }
 
-/** What a pass of compaction has done; plain data. Sizes are in bytes. */
+/** The results of a compaction pass, as plain data. Sizes are in bytes. */
 export interface CompactionReport {
   /** Segments whose files were removed. */
   readonly segmentsRemoved: number;
@@ -128,6 +128,6 @@ export interface CompactionReport {
   readonly bytesRelocated: number;
   /** Deleted or expired keys that were removed from the index. */
   readonly keysDropped: number;
-  /** Why segments could not be compacted: live records in them cannot be read. */
+  /** Errors for segments that could not be compacted because they contain unreadable live records. */
   readonly damages: readonly CodedError[];
 }

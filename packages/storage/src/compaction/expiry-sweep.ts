@@ -48,12 +48,15 @@ export class ExpirySweep {
     return this.#next >= this.#addresses.length;
   }
 
-  /** Entries that were replaced by a delete. */
+  /** The number of entries replaced by tombstones. */
   get keysSwept(): number {
     return this.#keysSwept;
   }
 
-  /** Processes up to `keys` more entries, in a locked section of its own. Throws what appending throws. */
+  /**
+   * Takes the writer lock and processes up to `keys` more entries. Propagates errors from appending to the
+   * log.
+   */
   step(keys: number): void {
     this.#context.guard.append(() => {
       const { control } = this.#context;

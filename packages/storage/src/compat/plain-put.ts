@@ -61,7 +61,7 @@ export class PlainPut {
     this.#writer.end();
   }
 
-  /** Appends a record for the key looked up last; false, with nothing done, if there is no space for it. */
+  /** Appends a record for the last key looked up. Returns false and changes nothing if there is no space. */
   append(value: Uint8Array, version: number, timestamp: number): boolean {
     if (!this.#writer.canAppend({ type: 'set', key: this.#key, value })) return false;
     this.#writer.append(value, version, timestamp);

@@ -38,7 +38,7 @@ import {
 /** Approximate size of the separate values loaded per call. A batch is always loaded whole. */
 const SEPARATED_BYTES = 1024 * 1024;
 
-/** What a reader should return. */
+/** Selects the changes that a reader returns. */
 export interface ChangeQuery {
   /** The last sequence to skip; undefined to read only future writes. */
   readonly since: number | undefined;
@@ -62,7 +62,8 @@ export interface ReaderPlace {
 }
 
 /**
- * What should come next is no longer in the log. Not a `CodedError`: the caller turns it into one that fits.
+ * Thrown when compaction has removed the next change from the log. Callers convert it to an appropriate
+ * `CodedError`.
  */
 export class HistoryCompacted extends Error {
   /** The last sequence that was read or skipped. */
@@ -123,10 +124,7 @@ export class ChangeReader {
     return this.#lastPosition;
   }
 
-  /**
-   * Moves to `place`, a position of another reader, unless that is before this one. Anything in between is
-   * skipped.
-   */
+  /** Skips ahead to another reader's position. Does nothing if `place` is before the current position. */
   moveForward(place: ReaderPlace): void {
     if (!this.#cursor.moveForward(place.cursor)) return;
     this.#position = Math.max(this.#position, place.position);
@@ -137,15 +135,15 @@ export class ChangeReader {
     this.#isInBatch = false;
   }
 
-  /** Whether the last {@link read} reached the end of what was durable. */
+  /** Whether the last {@link read} reached the last durable change. */
   get isAtEnd(): boolean {
     return this.#isAtEnd;
   }
 
   /**
-   * The changes of the next part of the log, in order; may be empty, and always is at the end of the log.
-   * Throws {@link HistoryCompacted}, `STORAGE_CORRUPT`, `STORAGE_IO` or `STORAGE_BUSY`; the reader must not
-   * be used after that, unless file descriptors were short.
+   * Returns the next changes in log order. The result may be empty even before the end of the log. Throws
+   * {@link HistoryCompacted}, `STORAGE_CORRUPT`, `STORAGE_IO` or `STORAGE_BUSY`. After an error the reader is
+   * unusable, unless the cause was file descriptor exhaustion.
    */
   read(): StoredChange[] {
     return this.#read(undefined);

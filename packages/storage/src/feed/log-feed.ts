@@ -48,8 +48,8 @@ export class LogFeed {
   }
 
   /**
-   * A reader for everything after `query.since`, which must not be in the future, or without it after the
-   * last write. Throws `STORAGE_BUSY`.
+   * Opens a reader for the changes after `query.since`, which defaults to the last write and must not be
+   * later than it. Throws `STORAGE_BUSY`.
    */
   open(query: ChangeQuery): ChangeReader {
     return this.#context.session.run(() => {

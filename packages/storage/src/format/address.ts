@@ -8,7 +8,7 @@ import { assert } from '@htkv/base';
 import { ALIGNMENT_LOG2_MAX, SLOT_BYTES, SLOT_LOG2, UNIT_LOG2 } from './geometry.ts';
 
 export class AddressSpace {
-  /** Records begin at multiples of 2 to this power. */
+  /** The base-2 logarithm of the record alignment. */
   readonly alignmentLog2: number;
   /** Segments that can exist at the same time. */
   readonly slotCount: number;

@@ -88,7 +88,7 @@ export interface Manifest {
   readonly identity: FileIdentity;
   readonly generation: number;
   readonly keyHashSeed: number;
-  /** Records begin at multiples of 2 to this power. */
+  /** The base-2 logarithm of the record alignment. */
   readonly alignmentLog2: number;
   readonly pageLog2: number;
   /** The store was closed properly: the log ends exactly where the entries say. */

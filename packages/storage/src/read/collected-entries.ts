@@ -8,7 +8,7 @@ import type { HashIndex } from '../index/hash/hash-index.ts';
 import { Word, type ControlMemory } from '../threads/shared-memory.ts';
 import { Field } from '../threads/store-fields.ts';
 
-/** What is known of an entry besides key and value. */
+/** The metadata of an entry. */
 export interface EntryHead {
   readonly version: number;
   readonly timestamp: number;
@@ -36,7 +36,7 @@ const BLANK: readonly unknown[] = Array.from({ length: 256 * ITEMS }, () => unde
 
 /** Keys and values are owned by the caller. */
 export class CollectedEntries {
-  /** How many of the first bytes the keys lack; see `KeyRange.omitted`. */
+  /** The number of prefix bytes stripped from each key; see `KeyRange.omitted`. */
   omitted = 0;
   /**
    * The last key that was examined, whether or not it has an entry, to continue from there. Undefined at the
@@ -59,7 +59,7 @@ export class CollectedEntries {
   readonly #rollbacks: number;
   readonly #segmentsVersion: number;
 
-  /** For up to `most` entries. Without `canChange`, they belong to a snapshot. */
+  /** Holds up to `most` entries. `canChange` is false if they come from a snapshot. */
   constructor(most: number, canChange: boolean, table: HashIndex, control: ControlMemory) {
     this.#items = BLANK.slice(0, most * ITEMS);
     this.#canChange = canChange;
@@ -75,7 +75,7 @@ export class CollectedEntries {
     return (this.#keys ??= Array.from({ length: this.count }, (_, index) => this.keyAt(index)));
   }
 
-  /** All values, if they were requested and not as text; undefined for a separate value. */
+  /** All values, if requested as bytes. A value stored in a separate file is `undefined`. */
   get values(): (Uint8Array | undefined)[] {
     return (this.#values ??= Array.from(
       { length: this.count },
@@ -99,7 +99,7 @@ export class CollectedEntries {
     return this;
   }
 
-  /** Records the numbers of the entry that is added next. */
+  /** Records the metadata of the next entry to be added. */
   note(
     version: number,
     timestamp: number,
@@ -118,12 +118,15 @@ export class CollectedEntries {
     return typeof key === 'string' ? utf8(key) : key;
   }
 
-  /** The key at `index`: as text if that was requested, and the key is ASCII. */
+  /** The key at `index`. It is a string if strings were requested and the key is ASCII. */
   keyOrTextAt(index: number): Uint8Array | string {
     return this.#items[index * ITEMS + Item.key] as Uint8Array | string;
   }
 
-  /** The value at `index` as it was requested; undefined if it was not, and for a separate value. */
+  /**
+   * The value at `index` in the requested form; `undefined` if values were not requested or it is stored in a
+   * separate file.
+   */
   valueAt(index: number): Uint8Array | string | undefined {
     return this.#items[index * ITEMS + Item.value] as Uint8Array | string | undefined;
   }
@@ -158,7 +161,7 @@ export class CollectedEntries {
     };
   }
 
-  /** Whether a reader would still find the entry at `index` unchanged. May be false although it is. */
+  /** Whether the entry at `index` is still current. False negatives are possible. */
   isCurrent(index: number): boolean {
     const { words, block } = this.#control;
     if (!this.#canChange || Atomics.load(words, Word.flips) === this.#flips) return true;

@@ -106,7 +106,7 @@ export class StoreSnapshot {
     return this.#isReleased;
   }
 
-  /** Lets compaction remove what only this snapshot can see. Idempotent. */
+  /** Releases the snapshot, so that compaction can remove the records it pinned. Idempotent. */
   release(): void {
     this.#isReleased = true;
     this.#release();

@@ -1,4 +1,4 @@
-/** What opening found and did; part of the store's statistics. */
+/** The results of recovery when the store was opened. Part of the store's statistics. */
 export interface RecoveryReport {
   /** Whether the store was closed properly. */
   readonly clean: boolean;
@@ -6,25 +6,31 @@ export interface RecoveryReport {
   /** Bytes read from segments. */
   readonly bytes: number;
   readonly groups: number;
-  /** Sets and deletes read, live or not; with a checkpoint only those after its begin. */
+  /** The number of sets and deletes read, live or not. Excludes those before the start of the checkpoint. */
   readonly records: number;
   /** Time until the index was complete. */
   readonly milliseconds: number;
-  /** The checkpoint with which recovery began, 0 for none; its keys, and the size of its file. */
+  /**
+   * The id of the checkpoint that recovery started from, or 0. `checkpointKeys` and `checkpointBytes` are its
+   * key count and file size.
+   */
   readonly checkpointId: number;
   readonly checkpointKeys: number;
   readonly checkpointBytes: number;
   /** Why the checkpoint that the manifest lists was not used; undefined if it was, or there is none. */
   readonly checkpointRefusal: string | undefined;
-  /** Why the ordered index beside that checkpoint is not used but rebuilt from the log; undefined if it is used, or there is none. */
+  /**
+   * The reason the checkpoint's ordered index was rejected and is rebuilt from the log; `undefined` if it was
+   * accepted or does not exist.
+   */
   readonly orderRefusal?: string | undefined;
-  /** Bytes dropped because a crash cut a write short. */
+  /** The number of bytes discarded from a write that a crash interrupted. */
   readonly tornBytes: number;
   /** Valid groups that were not proven durable, and were rewritten. */
   readonly rewrittenGroups: number;
   /** Leftover files of interrupted operations that were removed. */
   readonly orphans: number;
-  /** The damage in spite of which the store was opened. The members are those of a `VerifyFinding`. */
+  /** Damage that was tolerated when opening the store. See `VerifyFinding` for the properties. */
   readonly findings?: readonly {
     readonly path: string;
     readonly offset: number;
@@ -33,8 +39,8 @@ export interface RecoveryReport {
     readonly affectedKeys: number;
   }[];
   /**
-   * Set if writes are lost with their keys: a key that is absent, or has no higher version, may show an older state.
-   * The store is then read-only.
+   * Set if writes were lost and their keys are unknown. Any key that is absent, or whose version is no higher
+   * than this, may be stale. The store is then read-only.
    */
   readonly uncertainUpToVersion?: number;
 }

@@ -108,7 +108,7 @@ export class StoreSpace {
     };
   }
 
-  /** Space for the files that come and go with a few writes. */
+  /** The space needed for the short-lived files that a few writes create. */
   get roomForFiles(): number {
     return this.#filesBytes + spaceForManifests(this.#context.segments.inOrder.length);
   }
@@ -124,14 +124,14 @@ export class StoreSpace {
   }
 
   /**
-   * Free bytes beyond what the ballast still has to grow by; infinite if the device does not report its free
-   * space. O(segments).
+   * The free bytes that would remain with the ballast at its target size; `Infinity` if the device does not
+   * report free space. O(segments).
    */
   get spareBytes(): number {
     return this.isOut ? 0 : (this.#free ?? Infinity) - Math.max(0, this.#wanted - this.#held);
   }
 
-  /** Whether `bytes` fit beside the ballast, as far as the device reports. */
+  /** Whether the device's reported free space can hold `bytes` in addition to the ballast. */
   hasRoomFor(bytes: number): boolean {
     return !this.isOut && (this.#free ?? Infinity) >= bytes;
   }
@@ -200,10 +200,9 @@ export class StoreSpace {
   }
 
   /**
-   * Checks the free space ahead of time, so that the space for emptying a segment is never used up by writes.
-   * If little is free, the ballast is completed at once, and writes are refused before the last space is
-   * used. `position` is the end of the log, in bytes that only grow, and `openBytes` the part of it that is
-   * not written yet. Called before writes. Never throws.
+   * Checks free space before writes, to preserve enough for compacting a segment. If space is low, grows the
+   * ballast to full size immediately, and rejects writes before the device fills. `position` is the monotonic
+   * byte position of the log's end, and `openBytes` is the amount not yet written. Never throws.
    */
   lookAhead(position: number, openBytes: number): void {
     if (position < this.lookAt || this.isOut) return;
@@ -217,7 +216,7 @@ export class StoreSpace {
     if (left < 4 * quarter) this.#control.set(Field.lookAt, position + Math.max(0, left) / 4);
   }
 
-  /** Records that a write has found no space: from now on, writes are refused. */
+  /** Records that a write failed for lack of space. Subsequent writes are rejected. */
   note(): void {
     this.#control.set(Field.timesFull, this.#control.get(Field.timesFull) + 1);
     if (this.#limit === 0) return;
@@ -236,9 +235,8 @@ export class StoreSpace {
   }
 
   /**
-   * Throws `STORAGE_NO_SPACE` if writes are refused because the device is full, and it still is. Writes that
-   * free space are accepted if `canSpare` allows their number of bytes; by default, deletes for which there
-   * is space.
+   * Throws `STORAGE_NO_SPACE` if the device is still full, unless `canSpare` accepts the size of the writes.
+   * By default, it accepts only deletes that fit in the available space.
    */
   require(
     writes: readonly WriteDraft[],
@@ -251,7 +249,7 @@ export class StoreSpace {
     this.lend(bytes);
   }
 
-  /** Frees space for `bytes` by reducing the ballast, as far as it goes. */
+  /** Shrinks the ballast to make space for `bytes`, or for as much of it as possible. */
   lend(bytes: number): void {
     const held = this.#held;
     const missing = bytes - (this.#free ?? 0);
@@ -262,9 +260,9 @@ export class StoreSpace {
   }
 
   /**
-   * Searches for space: extends the ballast by up to a slice. Once it is complete (`whole`) and there is
-   * space beyond it, writes are accepted again. `more` if there is more to do, `none` if there was no space.
-   * Never throws.
+   * Tries to recover from a full device by growing the ballast one step. Returns `whole` and accepts writes
+   * again once the ballast is complete with space to spare, `more` if further steps are needed, or `none` if
+   * there is no space. Never throws.
    */
   regain(): RegainedRoom {
     if (this.#control.get(Field.noSpaceSince) === 0) return 'whole';
@@ -283,8 +281,8 @@ export class StoreSpace {
   }
 
   /**
-   * Runs a compaction that frees space. Until it ends, {@link regain} also requires space for the copies of a
-   * segment: they would use up the space that was found, and the next write would be refused again.
+   * Runs a compaction to free space. Meanwhile, {@link regain} also requires space for copying a segment, so
+   * that the copy does not fill the device again as soon as writes resume.
    */
   async whileCompacting(compact: () => Promise<unknown>): Promise<void> {
     this.#isCompacting = true;
@@ -295,10 +293,7 @@ export class StoreSpace {
     }
   }
 
-  /**
-   * Extends the ballast by the space that {@link lend} freed and nothing used, before another program takes
-   * it. Never throws.
-   */
+  /** Returns unused space from {@link lend} to the ballast before another program takes it. Never throws. */
   retake(): void {
     let held = this.#held;
     for (let most = BALLAST_SLICE_BYTES; most >= BLOCK_BYTES && held < this.#wanted;) {
@@ -321,8 +316,9 @@ export class StoreSpace {
   }
 
   /**
-   * Repeats `publish`, which has found no space for a manifest, with space from the ballast: a part of it, and all of it if that
-   * does not help. Takes back what is left, since the next opening needs some too. Throws what `publish` throws.
+   * Retries a `publish` that had no space for a manifest, releasing part of the ballast and then, if
+   * necessary, all of it. Unused space returns to the ballast for the next open. Propagates errors from
+   * `publish`.
    */
   retryWithBallast(publish: () => void): void {
     this.lend(this.roomForFiles);
@@ -459,7 +455,7 @@ export function shortageOf(space: StoreSpace): Shortage {
   return space.shortage;
 }
 
-/** Whether and since when writes are refused, and the state of the ballast. Sizes are in bytes. */
+/** Statistics on disk-full conditions and the reserve file (ballast). Sizes are in bytes. */
 export interface SpaceStats {
   /**
    * When writes began to be refused because the device is full, in milliseconds since the epoch; undefined if

@@ -11,21 +11,24 @@ export interface StoreOptions extends ThreadSurroundings {
   readonly directory: string;
   /** Size at which a segment is sealed: 4 KiB to 64 MiB. A larger batch gets a longer segment of its own. */
   readonly maxSegmentSize: number;
-  /** Bytes that the log must be able to have: up to 16,384 times `maxSegmentSize`. Every store has 1,024 times that. */
+  /**
+   * The required log capacity in bytes, up to 16,384 times `maxSegmentSize`. Every store supports at least
+   * 1,024 times `maxSegmentSize`.
+   */
   readonly maxLogSize?: number | undefined;
   /** Memory for pages of the log; at least eight pages are kept. */
   readonly memoryBudget: number;
-  /** Share of used cells at which the hash table is rebuilt, and enlarged if necessary: 0.1 to 0.9. */
+  /** The load factor at which the hash table is rebuilt, and enlarged if necessary, from 0.1 to 0.9. */
   readonly indexLoadFactor: number;
-  /** What compaction selects, and which deletes it may remove. */
+  /** The compaction threshold and tombstone retention. */
   readonly compaction: CompactionOptions;
   /** Entries per block of a sealed segment's sparse index; a lookup reads one block: 8 to 4,096. */
   readonly sparseIndexEvery: number;
-  /** The share of absent keys that a sealed segment's Bloom filter may report as present: 0.001 to 0.5. */
+  /** The false-positive rate of a sealed segment's Bloom filter, from 0.001 to 0.5. */
   readonly bloomFalsePositiveRate: number;
   /**
-   * Maximum number of records of a segment that is sealed as soon as it is full. Larger ones are sealed in
-   * the background by the steps of `LogStore.sealing`, unless keys have to be found through their footers.
+   * A full segment with at most this many records is sealed immediately. `LogStore.sealing` seals larger ones
+   * in the background, unless key lookups depend on their footers.
    */
   readonly recordsSealedAtOnce: number;
   /** Maximum size of the reserve for a full device, in bytes; 0 for none. */
@@ -45,8 +48,8 @@ export interface StoreOptions extends ThreadSurroundings {
   /** Starts the background commit writer. If undefined, the calling thread commits. */
   readonly startCommitRunner: StartCommitRunner | undefined;
   /**
-   * After how many milliseconds the commit thread syncs a write by itself; if undefined, it leaves that to
-   * the writing threads.
+   * The delay in milliseconds before the commit thread syncs a write. If omitted, the writing threads are
+   * responsible for syncs.
    */
   readonly syncIntervalMs?: number;
   /** Opens without the lock and writes nothing. */
@@ -56,7 +59,7 @@ export interface StoreOptions extends ThreadSurroundings {
   readonly createIfMissing: boolean;
   readonly errorIfExists: boolean;
 
-  /** Milliseconds of a monotonic clock; only for measuring. */
+  /** Returns monotonic time in milliseconds. Used only for measurements. */
   readonly monotonicTime: () => number;
 }
 
@@ -69,7 +72,7 @@ export interface ThreadSurroundings {
   readonly randomBytes: (count: number) => Uint8Array;
 }
 
-/** What a thread needs to attach to a store; plain data, which structured cloning shares. */
+/** A handle with which another thread can attach to a store. It supports structured cloning. */
 export interface StoreHandle {
   readonly identity: StoreIdentity;
   readonly memory: StoreMemory;

@@ -20,9 +20,9 @@ export interface SegmentStats {
   /** `cut` is a segment that was closed without a footer, which only an index with a memory budget needs. */
   readonly state: 'active' | 'sealed' | 'cut';
   readonly path: string;
-  /** Header and committed groups. */
+  /** The size of the header and the committed groups. */
   readonly bytes: number;
-  /** Records among them that are no longer the newest of their keys. */
+  /** The part of `bytes` occupied by superseded records. */
   readonly garbageBytes: number;
   /**
    * Whether the segment is obsolete: no longer part of the log, and kept only for readers of an older state.
@@ -36,23 +36,19 @@ export interface SegmentStats {
 /** Statistics of a store with `indexMemoryBudget`. */
 export interface ColdIndexStats {
   readonly budget: number;
-  /**
-   * Approximate number of keys in the index, and of evicted ones, which are found through the footers of
-   * their segments.
-   */
+  /** The approximate number of keys in the index. */
   readonly hotKeys: number;
+  /** The approximate number of evicted keys, which are found through segment footers. */
   readonly coldKeys: number;
-  /** Footers that this thread has cached. */
+  /** The size of the segment footers cached by this thread. */
   readonly footerBytes: number;
-  /**
-   * This thread's searches in segments since it opened the store, and those among them that found nothing
-   * despite the Bloom filter.
-   */
+  /** The number of segment footer lookups by this thread since it opened the store. */
   readonly footerLookups: number;
+  /** The number of those lookups that passed the Bloom filter but found nothing. */
   readonly falsePositives: number;
 }
 
-/** What compaction has done since the store was opened. */
+/** Compaction statistics since the store was opened. */
 export interface CompactionStats {
   readonly segmentsRemoved: number;
   readonly bytesRemoved: number;
@@ -63,20 +59,23 @@ export interface CompactionStats {
 }
 
 export interface StoreStats {
-  /** Keys that are present. Expired ones count until this thread has read their expiry times from the log. */
+  /** The number of keys. Includes expired keys until this thread has read their expiry times from the log. */
   readonly size: number;
-  /** Keys in the index, deleted ones included. */
+  /** The number of keys in the index, including deleted ones. */
   readonly indexedKeys: number;
   readonly indexBytes: number;
-  /** Undefined if the index keeps every key. */
+  /** Index eviction statistics; `undefined` if the index keeps every key in memory. */
   readonly coldIndex: ColdIndexStats | undefined;
-  /** The ordered index; 0 before it is built. */
+  /** The size of the ordered index; 0 before it is built. */
   readonly orderedBytes: number;
-  /** Pages of the log in memory and digests of those on disk, which share `memoryBudget` with the read cache. */
+  /**
+   * Memory used by resident log pages and by digests of pages on disk. These share `memoryBudget` with the
+   * read cache.
+   */
   readonly residentBytes: number;
-  /** Records whose pages have left memory, and that were read since. */
+  /** Statistics of the cache for records that were read after their log pages were evicted. */
   readonly readCache: ReadCacheStats;
-  /** Appended and not yet written to a file. */
+  /** The number of bytes appended but not yet written to a file. */
   readonly openGroupBytes: number;
   readonly logBytes: number;
   /**
@@ -100,10 +99,10 @@ export interface StoreStats {
   readonly commitThread: CommitThreadStats;
   /** Threads that have the store open. */
   readonly threads: number;
-  /** Open snapshots of all threads, and the oldest of them. */
+  /** The number of open snapshots across all threads. */
   readonly openSnapshots: number;
   readonly oldestSnapshot: OldestSnapshot | undefined;
-  /** Reads of this thread that went to a file since it opened the store. */
+  /** The number of reads from disk by this thread since it opened the store. */
   readonly coldReads: number;
   readonly compaction: CompactionStats;
   /** Why writes are refused; undefined if they are accepted. */

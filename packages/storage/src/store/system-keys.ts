@@ -10,7 +10,7 @@ import type { StoreSession } from '../threads/store-session.ts';
 import type { StoreFilling } from '../write/store-filling.ts';
 import type { StoreContext } from './store-context.ts';
 
-/** What readers use of a store, whichever keys they read. */
+/** The read interface shared by user keys and system keys. */
 export interface KeyReads {
   readonly view: RecordView;
   readonly many: ManyReader;

@@ -4,7 +4,7 @@
  * as a failure.
  */
 
-/** See the module comment. */
+/** Thrown by a test hook to simulate a process crash during a call. Code under test must not handle it. */
 export class CrashSignal extends Error {
   constructor(message = 'the simulated process has ended') {
     super(message);

@@ -25,8 +25,8 @@ export interface PendingOperation {
 }
 
 /**
- * What survives: nothing unsynced, everything, a random part in any order, everything up to a random moment
- * with the operation of that moment cut short, or whatever a function decides for each operation.
+ * Which unsynced operations survive a crash: none, all, a random subset, a random prefix whose last operation
+ * is incomplete, or those selected by a function.
  */
 export type CrashKeep = 'none' | 'all' | 'random' | 'prefix' | ((operation: PendingOperation) => boolean);
 
@@ -36,8 +36,8 @@ export interface CrashOptions {
   /** Default: `'random'`. */
   readonly keep?: CrashKeep;
   /**
-   * What a file holds where it grew but its bytes did not arrive. `'mixed'`, a choice for each hole, unless
-   * given.
+   * The contents of regions where a file grew but the data was lost. Default: `'mixed'`, which chooses
+   * separately for each region.
    */
   readonly holes?: 'zeros' | 'noise' | 'stale' | 'mixed';
   /**

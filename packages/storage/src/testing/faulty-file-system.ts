@@ -13,11 +13,11 @@ import type { FileCallKind } from './file-call.ts';
 
 /** A planned fault. */
 export interface Fault {
-  /** Which of the calls of the chosen kinds fails, counted from 1 from the moment the fault is planned. */
+  /** The 1-based number of the matching call that fails, counted from when the fault is planned. */
   readonly at: number;
   /** Which kinds are counted and fail. Default: all. */
   readonly kinds?: readonly FileCallKind[];
-  /** Only calls with such a path are counted and fail. */
+  /** Restricts counting and failures to calls whose path matches. */
   readonly path?: (path: string) => boolean;
   /** The code of the error, as `EIO`, `ENOSPC`, `EDQUOT`, `EMFILE`, `EACCES`. Default: `EIO`. */
   readonly code?: string;
@@ -53,7 +53,7 @@ export interface FaultyFileSystemOptions {
   readonly onFault?: (kind: FileCallKind, path: string) => void;
 }
 
-/** See the module comment. */
+/** Wraps a file system and injects a fault at a chosen call, either once or from then on. */
 export class FaultyFileSystem implements FileSystem {
   readonly room?: AskForRoom = (path) => this.#inner.room?.(path);
   readonly #inner: FileSystem;
@@ -69,7 +69,7 @@ export class FaultyFileSystem implements FileSystem {
     this.#options = options;
   }
 
-  /** Plans a fault in place of the one planned before. The count of its calls begins now. */
+  /** Plans a fault, replacing any previous one, and restarts the count of matching calls. */
   plan(fault: Fault): void {
     if (!Number.isSafeInteger(fault.at) || fault.at < 1) {
       throw new RangeError(`fault.at must be a positive integer, received ${fault.at}`);
@@ -94,9 +94,7 @@ export class FaultyFileSystem implements FileSystem {
     return this.#log;
   }
 
-  /**
-   * How many calls the fault planned last has made fail. 0 at the end of a run means that the sweep is over.
-   */
+  /** The number of calls failed by the last planned fault. 0 after a run means that it was never reached. */
   get strikes(): number {
     return this.#strikes;
   }

@@ -19,7 +19,10 @@ import { SYSTEM_HABITS, type SystemHabits } from './system-habits.ts';
 
 const stalePagesMax = 64;
 
-/** See the module comment. Not shared between threads. */
+/**
+ * An in-memory file system that simulates power failures and process crashes. Paths must be absolute and use
+ * `/`. It cannot be shared between threads.
+ */
 export class MemoryFileSystem implements FileSystem {
   readonly #root: DirectoryNode;
   readonly #machine: Machine;
@@ -28,8 +31,8 @@ export class MemoryFileSystem implements FileSystem {
   #stalePages: Uint8Array[] = [];
 
   /**
-   * Total size of all files, open removed ones included, at which the device is full. Infinite unless set.
-   * Reducing it simulates other programs that use the device.
+   * The device capacity in bytes. Removed files count while they are open. Reduce it to simulate other
+   * programs using the device. Default: `Infinity`.
    */
   capacity: number = Infinity;
 
@@ -40,8 +43,9 @@ export class MemoryFileSystem implements FileSystem {
   readonly #habits: SystemHabits;
 
   /**
-   * Files occupy whole blocks of `blockBytes`. On macOS and Windows, names have no case, and the system adds files to directories.
-   * On Windows, names become durable with the sync of any file, and an open file keeps its name when it is removed.
+   * Files occupy whole blocks of `blockBytes`. On macOS and Windows, names are case-insensitive, and the
+   * system adds its own files to directories. On Windows, syncing any file makes names durable, and a removed
+   * file keeps its name while open.
    */
   constructor(blockBytes = 1, system: 'linux' | 'macos' | 'windows' = 'linux') {
     this.#system = system;
@@ -178,7 +182,10 @@ export class MemoryFileSystem implements FileSystem {
     return directory.endsWith('/') ? directory + name : `${directory}/${name}`;
   }
 
-  /** Ends this instance, whose calls and open files throw `EIO` from now on, and returns {@link crashed}. */
+  /**
+   * Simulates a power failure, and returns the result of {@link crashed}. This instance and its open files
+   * then throw `EIO`.
+   */
   crash(options: CrashOptions): MemoryFileSystem {
     const survivor = this.crashed(options);
     this.#machine.isDown = true;
@@ -186,8 +193,9 @@ export class MemoryFileSystem implements FileSystem {
   }
 
   /**
-   * A new file system as the machine finds it if the power fails now: synced data, and of the rest what
-   * `options` decide, without open files and locks. This instance stays usable. O(files + unsynced bytes).
+   * Returns a copy of the file system as it would be after a power failure: all synced data, the unsynced
+   * data selected by `options`, and no open files or locks. This instance stays usable.
+   * O(files + unsynced bytes).
    */
   crashed(options: CrashOptions): MemoryFileSystem {
     const orders = options.keep === 'prefix' ? this.#pendingOrders() : [];
@@ -211,9 +219,8 @@ export class MemoryFileSystem implements FileSystem {
   }
 
   /**
-   * A new file system as the next process finds it if this process is killed now and the machine runs on: the
-   * cache is intact, unsynced data is still not durable, open files and locks are gone. This instance stays
-   * usable.
+   * Returns a copy of the file system as it would be after this process is killed: the cache is intact,
+   * unsynced data is still not durable, and there are no open files or locks. This instance stays usable.
    */
   killed(): MemoryFileSystem {
     const copies = new Map<FileNode, FileNode>();
@@ -241,7 +248,7 @@ export class MemoryFileSystem implements FileSystem {
     return survivor;
   }
 
-  /** The operations that a crash would decide about now, in order. For tests of all combinations. */
+  /** The unsynced operations that a crash could lose, in order. For exhaustive tests. */
   pendingOperations(): PendingOperation[] {
     const operations: PendingOperation[] = [];
     for (const directory of this.#directories()) {
@@ -259,7 +266,7 @@ export class MemoryFileSystem implements FileSystem {
     return operations.toSorted((left, right) => left.order - right.order);
   }
 
-  /** Bytes of a file as reads see them, or as a crash that keeps nothing leaves them. Owned by the caller. */
+  /** Returns a copy of a file's current (`'cached'`) or synced (`'durable'`) contents. */
   bytesOf(path: string, view: 'cached' | 'durable' = 'cached'): Uint8Array {
     const image = this.#file(path, 'read')[view];
     const bytes = new Uint8Array(image.length);

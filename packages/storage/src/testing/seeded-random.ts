@@ -61,7 +61,7 @@ export class SeededRandom {
     return this.next() < probability;
   }
 
-  /** One element of a non-empty array, each as likely as the other. */
+  /** Returns a uniformly random element of a non-empty array. */
   pick<Item>(items: readonly Item[]): Item {
     if (items.length === 0) throw new RangeError('cannot pick from an empty array');
     return items[this.below(items.length)] as Item;
@@ -74,7 +74,7 @@ export class SeededRandom {
     return new Uint8Array(view.buffer, 0, count);
   }
 
-  /** Puts `items` into a random order, in place, and returns it. */
+  /** Shuffles `items` in place, and returns it. */
   shuffle<Item>(items: Item[]): Item[] {
     for (let index = items.length - 1; index > 0; index -= 1) {
       const other = this.below(index + 1);
@@ -86,9 +86,8 @@ export class SeededRandom {
   }
 
   /**
-   * An independent stream that depends only on this one's seed and on `label`, not on how much of this one
-   * was used: one part of a test may draw more numbers without changing those of the others. The same label
-   * gives the same stream.
+   * Returns an independent stream determined only by this stream's seed and `label`. One part of a test can
+   * then draw more numbers without affecting the others.
    */
   fork(label: number | string): SeededRandom {
     return new SeededRandom(`${this.seed}/${label}`);

@@ -15,13 +15,13 @@ import { errorCode } from '@htkv/base';
 import type { AskForRoom, File, FileSystem, Lock } from '../fs/file-system.ts';
 
 export interface TraceFileSystemOptions {
-  /** Paths are shown relative to this directory, itself as `.`; others as they are. */
+  /** Paths inside this directory are shown relative to it, and the directory itself as `.`. */
   readonly root?: string;
   /** Also record the calls that only read: `list`, `open`, `read`. Default: `false`. */
   readonly withReads?: boolean;
 }
 
-/** See the module comment. */
+/** Wraps a file system and records each modifying call as a line, such as `write 0001.seg 0+64`. */
 export class TraceFileSystem implements FileSystem {
   readonly room?: AskForRoom = (path) => this.#inner.room?.(path);
   readonly #inner: FileSystem;
@@ -40,17 +40,17 @@ export class TraceFileSystem implements FileSystem {
     return this.#lines;
   }
 
-  /** The lines so far as one text, each ended by a line break. */
+  /** Returns the recorded lines as one string, each followed by a newline. */
   transcript(): string {
     return this.#lines.map((line) => `${line}\n`).join('');
   }
 
-  /** Adds a line of the test's own, such as the moment at which a write was acknowledged. */
+  /** Adds a custom line, for example to mark when a write was acknowledged. */
   note(text: string): void {
     this.#lines.push(`# ${text}`);
   }
 
-  /** Forgets the lines so far. */
+  /** Clears the recorded lines. */
   clear(): void {
     this.#lines.length = 0;
   }

@@ -61,7 +61,7 @@ export class LockedWrites {
     this.#guard.publish();
   }
 
-  /** Appends writes, at least one, as one atomic unit. Throws what `LogStore.apply` throws. */
+  /** Appends one or more writes atomically. Throws the same errors as `LogStore.apply`. */
   apply(writes: readonly RecordWrite[]): void {
     const { writer } = this;
     this.append(() => {

@@ -18,11 +18,11 @@ import type { LockedWrites } from './locked-writes.ts';
 const INSTALLING = Field.filling;
 const NONE = InstallState.none;
 
-/** Position of the other store. */
+/** The position of the store from which the snapshot was taken. */
 export interface FilledPosition {
   readonly lastSequence: number;
   readonly highestVersion: number;
-  /** The latest time that the other store has used, in milliseconds since the epoch. */
+  /** The latest time used by the source store, in milliseconds since the epoch. */
   readonly time: number;
 }
 
@@ -44,8 +44,8 @@ export class StoreFilling {
   }
 
   /**
-   * Begins a snapshot install. Throws `STORAGE_NOT_EMPTY`, `STORAGE_INCOMPLETE` if one is already under way,
-   * and what writing throws; then nothing has changed.
+   * Begins a snapshot install. Throws `STORAGE_NOT_EMPTY`, `STORAGE_INCOMPLETE` if one is already in
+   * progress, or a write error. A failure changes nothing.
    */
   begin(): void {
     this.#step(() => {
@@ -64,7 +64,7 @@ export class StoreFilling {
     });
   }
 
-  /** Adds records of new keys. Throws what `apply` of the store throws. */
+  /** Adds records for new keys. Throws the same errors as `LogStore.apply`. */
   apply(writes: readonly RecordWrite[]): void {
     this.#step(() => {
       this.#context.guard.requireWritable();
@@ -73,13 +73,14 @@ export class StoreFilling {
   }
 
   /**
-   * Hands applied records to the system, which frees their memory. Throws what `commit` of the store throws.
+   * Writes applied records to the operating system to free their memory. Throws the same errors as
+   * `LogStore.commit`.
    */
   write(): void {
     this.#step(() => this.#context.guard.commit(false));
   }
 
-  /** Makes everything durable, and the store a normal one. Throws what writing throws. */
+  /** Makes all records durable and returns the store to normal operation. Propagates write errors. */
   finish(position: FilledPosition): void {
     this.#step(() => {
       const { clock, control } = this.#context;

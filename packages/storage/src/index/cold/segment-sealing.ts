@@ -42,15 +42,12 @@ export class SegmentSealing {
     this.#context = context;
   }
 
-  /** Does the next step; false if no segment is left to seal. Throws `STORAGE_BUSY`. */
+  /** Runs the next step. Returns false if no segment is left to seal. Throws `STORAGE_BUSY`. */
   step(): boolean {
     return this.#task.step();
   }
 
-  /**
-   * Does the next step with its syncs in the background. If it returns a promise, the next step has to wait
-   * for it.
-   */
+  /** Runs the next step with background syncs. If it returns a promise, await it before the next step. */
   stepSoon(): boolean | Promise<boolean> {
     const step = this.#task.inBackground(() => this.step());
     if (typeof step === 'boolean') return step;

@@ -4,7 +4,7 @@ import type { SavedOrder } from './order-loader.ts';
 import type { OrderProgress } from './order-progress.ts';
 
 export interface OrderStorage {
-  /** The index that was saved beside a checkpoint; nothing is read yet. */
+  /** Opens the index saved with a checkpoint, without reading it yet. */
   open(checkpointId: number): SavedOrder;
   /**
    * Creates a spill file; undefined if the store writes no files. Throws `STORAGE_NO_SPACE` and `STORAGE_IO`.

@@ -103,10 +103,7 @@ export class OrderedIndex implements SavableOrder {
     return nodes.words.buffer;
   }
 
-  /**
-   * Begins with the index that was saved beside a checkpoint. If that cannot be read, the index is built from
-   * the log.
-   */
+  /** Restores the index saved with a checkpoint. If it is unreadable, the index is rebuilt from the log. */
   restore(checkpointId: number): void {
     if (this.#nodes.words.length > 0) this.#loader.restore(checkpointId);
   }

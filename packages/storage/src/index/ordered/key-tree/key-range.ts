@@ -6,9 +6,9 @@ export interface KeyRange {
   readonly lowerInclusive: boolean;
   readonly upper: Uint8Array | undefined;
   readonly upperInclusive: boolean;
-  /** Whether the range is one of system keys; otherwise of user keys. */
+  /** Selects system keys instead of user keys. */
   readonly system?: true | undefined;
-  /** How many of the first bytes, which all keys of the range share, are left out of each key that is returned. */
+  /** The length in bytes of the common prefix to strip from each returned key. */
   readonly omitted?: number | undefined;
 }
 

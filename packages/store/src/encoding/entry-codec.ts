@@ -36,10 +36,7 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
   readonly #value: Encoding<Value, ValueRead>;
   readonly #hasJsonKeys: boolean;
   readonly #mayReuseKeys: boolean;
-  /**
-   * Parse a key or value from text, for encodings whose bytes are UTF-8. A store returns text faster than
-   * bytes.
-   */
+  /** Parses a key or value from a string, for UTF-8 encodings. Stores return strings faster than bytes. */
   readonly parseKey: ((text: string) => KeyRead) | undefined;
   readonly parseValue: ((text: string) => ValueRead) | undefined;
 
@@ -70,7 +67,7 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
     return typeof prefix === 'string' ? text.slice(0, -1) : text;
   }
 
-  /** The bytes of a prefix whose last tuple part may be just the beginning of a string or of bytes. */
+  /** Encodes a prefix whose last tuple element may be a partial string or byte array. */
   start(start: Key): BytesLike {
     return this.#key.encode === encodeTuple ? encodeTupleStart(start as KeyPart[]) : this.prefix(start);
   }
@@ -115,7 +112,7 @@ export class EntryCodec<Key, KeyRead, Value, ValueRead> {
     return whole(this.#value.encode(value), this.#value, 'value');
   }
 
-  /** Decodes a key. It may be text only if the codec has {@link parseKey}. */
+  /** Decodes a key. `key` may be a string only if the codec has {@link parseKey}. */
   decodeKey(key: BytesLike): KeyRead {
     try {
       return typeof key === 'string' ? this.parseKey!(key) : this.#key.decode(key);

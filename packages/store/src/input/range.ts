@@ -141,7 +141,7 @@ export function isInside(key: Uint8Array, range: KeyRange): boolean {
   return upper === undefined || compareBytes(key, upper) <= (upperInclusive ? 0 : -1);
 }
 
-/** Converts a range of the store to options. Bytes are shared. */
+/** Converts a `KeyRange` to range options without copying the bytes. */
 export function boundsOf({ lower, lowerInclusive, upper, upperInclusive }: KeyRange): KeyBounds {
   return {
     ...(lower === undefined ? {} : { [lowerInclusive ? 'gte' : 'gt']: lower }),

@@ -121,7 +121,7 @@ export type EncodedChange<Key, Value> = {
   | { readonly type: 'delete' }
 );
 
-/** A change of a watch with `expiry`. */
+/** An event from a watch with the `expiry` option. */
 export type EncodedExpiryChange<Key, Value> =
   | EncodedChange<Key, Value>
   | (Omit<ExpireChange<Position>, 'key'> & { readonly key: Key });

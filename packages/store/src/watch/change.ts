@@ -146,9 +146,9 @@ export interface ChangeSource<Item, At = number> {
    * or if the part just read contains no selected change.
    */
   read(): readonly Item[];
-  /** Every requested change up to here was read. */
+  /** The position up to which all matching changes have been read. */
   readonly position: At;
-  /** Whether the last {@link read} reached the end of what is durable. */
+  /** Whether the last {@link read} reached the last durable change. */
   readonly isAtEnd: boolean;
   /** False once the source must not deliver any more changes. */
   readonly isOpen: boolean;

@@ -11,7 +11,7 @@ import { tieringFailure } from '@htkv/object-store/internal';
 
 /** A decoded pointer. */
 export interface Place {
-  /** Names the object: 16 hexadecimal digits. */
+  /** The object's id: 16 hexadecimal digits. */
   readonly objectId: string;
   /** Where the value begins in the object. */
   readonly offset: number;
@@ -65,7 +65,7 @@ export function valueBytesOf(pointer: Uint8Array): number {
   return (pointer[20]! | (pointer[21]! << 8) | (pointer[22]! << 16) | (pointer[23]! << 24)) >>> 0;
 }
 
-/** Throws `TIERING_CORRUPT` if it is not a pointer that this version knows. */
+/** Decodes a tier pointer. Throws `TIERING_CORRUPT` if it is invalid or has an unknown format. */
 export function decodePlace(bytes: Uint8Array): Place {
   if (bytes.length !== POINTER_BYTES || bytes[0] !== POINTER_FORMAT) {
     throw tieringFailure('TIERING_CORRUPT', 'the pointer to an offloaded value is corrupt');

@@ -24,7 +24,10 @@ const OBJECT_ID = /^[0-9a-f]{16}$/;
 export interface GarbageReport {
   readonly objectsRemoved: number;
   readonly bytesRemoved: number;
-  /** Objects whose values were moved to others: they were mostly garbage, were small, or held deleted values. */
+  /**
+   * The number of objects that were rewritten because they were mostly garbage, were small, or contained
+   * deleted values.
+   */
   readonly objectsEmptied: number;
 }
 

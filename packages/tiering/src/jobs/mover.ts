@@ -24,7 +24,7 @@ import { offloadedValues } from './scans.ts';
 import type { TierContext } from './tier-context.ts';
 
 export interface MoveReport {
-  /** Values that are in objects now. */
+  /** The number of values offloaded. */
   readonly values: number;
   readonly bytes: number;
   readonly objects: number;

@@ -25,23 +25,31 @@ export interface TierStatus {
   /** The number of offloaded values, and their total length. */
   readonly values: number;
   readonly valueBytes: number;
-  /** What has moved and returned, and the number of requests, since the tier was opened. */
+  /**
+   * Totals of offloaded values since the tier was opened. `returned` and `requests` cover the same period.
+   */
   readonly moved: MoveReport;
   readonly returned: number;
   readonly requests: number;
-  /** The last failure of a job, until one succeeds; else a lost value, until a verification finds no damage. */
+  /**
+   * The last job error, cleared when a job succeeds. Otherwise, the error for a lost value, cleared when a
+   * verification finds no damage.
+   */
   readonly failure: { readonly code: string | undefined; readonly message: string } | undefined;
 }
 
-/** The figures as of the last job. `values` and `valueBytes` lack the deletes, overwrites and returns since `countedAt`. */
+/**
+ * Statistics as of the last job. `values` and `valueBytes` do not reflect values that were deleted,
+ * overwritten or made local after `countedAt`.
+ */
 export interface TierStats extends TierStatus {
   /** The part of `objectBytes` that is in unused objects. */
   readonly garbageBytes: number;
-  /** When a scan has last counted the values, in milliseconds since the epoch. */
+  /** The time of the last scan that counted the values, in milliseconds since the epoch. */
   readonly countedAt: number | undefined;
   /** When a job that contacts the object store last succeeded. */
   readonly lastSuccessAt: number | undefined;
-  /** Jobs that have failed, and losses that were found, since the tier was opened. */
+  /** The number of failed jobs and detected losses since the tier was opened. */
   readonly failures: number;
 }
 
@@ -66,7 +74,7 @@ export class TierJobs {
   #loss: Error | undefined;
   #failures = 0;
   #lastSuccessAt: number | undefined;
-  /** Values that came back because they were read. */
+  /** The number of offloaded values that became local again because they were read. */
   returned = 0;
 
   /** @internal */
@@ -130,17 +138,18 @@ export class TierJobs {
   }
 
   /**
-   * Brings all values back into the store. Resolves with their number, once they are durable. If some are missing or damaged,
-   * it brings back the others, and rejects with an error that has the `keys` of the first 10,000.
+   * Downloads all offloaded values into the store, and resolves with their number once they are durable. If
+   * some are missing or damaged, downloads the rest and rejects with an error whose `keys` property lists the
+   * first 10,000.
    */
   fetchAll(): Promise<number> {
     return this.#asMover((lost) => this.#fetchAll(lost));
   }
 
   /**
-   * Brings all values back as {@link fetchAll} does, and then removes the tier's system keys from the store, and its claim from
-   * the bucket. The objects stay, for backups. After `runCompactionNow({ whole: true })` of the engine, nothing in the log says
-   * that there was a tier.
+   * Downloads all values as {@link fetchAll} does, then removes the tier's system keys from the store and its
+   * ownership claim from the bucket. The objects are kept for backups. To remove all traces of the tier from
+   * the log, then call the engine's `runCompactionNow({ whole: true })`.
    */
   retire(): Promise<number> {
     return this.#asMover(async (lost) => {
@@ -178,7 +187,7 @@ export class TierJobs {
     this.#loss = error;
   }
 
-  /** What was moved since the tier was opened. */
+  /** Totals of offloaded values since the tier was opened. */
   get moved(): MoveReport {
     return this.#moved;
   }
@@ -188,7 +197,7 @@ export class TierJobs {
     return this.#context.values.requests;
   }
 
-  /** Exact figures, by a scan of all entries. Makes no request. */
+  /** Scans all entries and resolves with exact statistics. Does not contact the object store. */
   async status(): Promise<TierStatus> {
     const { objects, objectBytes } = await this.#context.records.figures();
     const { values, valueBytes } = await new GarbageCollector(this.#context, () => {}).scan(

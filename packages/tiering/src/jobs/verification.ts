@@ -13,7 +13,10 @@ import type { TierContext } from './tier-context.ts';
 export interface TierCheck {
   readonly objects: number;
   readonly values: number;
-  /** What is missing or damaged; empty if all is as written. An error that counts missing values has their `keys`. */
+  /**
+   * Errors for missing or damaged data; empty if everything is intact. An error about missing values lists
+   * them in its `keys` property.
+   */
   readonly damages: readonly Error[];
 }
 

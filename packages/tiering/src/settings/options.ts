@@ -44,11 +44,11 @@ export interface TierSettings {
   readonly onFailure?: ((error: Error) => void) | undefined;
   /** The time in milliseconds since the epoch, for tests. */
   readonly now?: (() => number) | undefined;
-  /** Called before each step that a crash may separate from the next, with its name; for tests. */
+  /** For tests: called with the name of each step before it runs, at the points where a crash can occur. */
   readonly onStep?: ((name: string) => void) | undefined;
 }
 
-/** A bucket of an object store, or an {@link ObjectStore} of yours. */
+/** Tier settings, with either S3 options or a custom {@link ObjectStore}. */
 export type TieringOptions = TierSettings & (S3Options | { readonly objects: ObjectStore });
 
 export interface CheckedSettings {

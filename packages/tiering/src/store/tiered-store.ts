@@ -109,7 +109,10 @@ export class TieredStore extends TieredView {
     return this.#store;
   }
 
-  /** The system keys of a package. Those of namespaces are read through the tier, so their values can move too. */
+  /**
+   * Returns a system key space. Namespace keys are read through the tier, so their values can be offloaded
+   * too.
+   */
   override system(name: string): KvStore {
     const keys = super.system(name);
     if (name !== NAMESPACE_KEYS.system || this.#port !== undefined) return keys;
@@ -118,9 +121,12 @@ export class TieredStore extends TieredView {
   }
 
   /**
-   * A portable snapshot with the offloaded values in it, which needs no bucket when it is restored. Dispose
-   * it when it is read. Reading rejects with a code of `TIERING_*` if a value cannot be fetched; over an
-   * engine, the error's `keys` name a lost one, and `skipDamaged` skips it. Rejects with a `TypeError` unless the tier is over a whole engine or a cluster.
+   * Takes a portable snapshot that includes offloaded values, so it can be restored without the bucket.
+   * Dispose of it after reading. Rejects with a `TypeError` unless the tier wraps a whole engine or a
+   * cluster.
+   *
+   * Reading rejects with a `TIERING_*` code if a value cannot be fetched. With an engine, the error's `keys`
+   * property identifies the lost value, and `skipDamaged` skips it.
    */
   async takeFullSnapshot(options?: SkipDamagedOption): Promise<PortableSnapshot> {
     this.#requireOpen();

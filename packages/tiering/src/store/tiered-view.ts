@@ -95,7 +95,10 @@ export class TieredView extends BaseStore {
     }
   }
 
-  /** What is known without a request about an entry whose value is offloaded; undefined for any other key. */
+  /**
+   * Returns the metadata of an offloaded entry without contacting the object store, or `undefined` if the key
+   * is absent or its value is local.
+   */
   coldHead(key: BytesLike): ColdHead | undefined {
     this.#requireOpen();
     const entry = findStored(this.#local, keyBytes(key))?.entry;

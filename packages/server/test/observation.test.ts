@@ -4,6 +4,7 @@ import { Histogram, Registry } from '@prometheus-io/client';
 import { prefixed } from '@htkv/engine';
 import { DistantStore } from '@htkv/engine/testing';
 import { serveStore } from '@htkv/server';
+import { ShardedStore } from '@htkv/sharding';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { RequestDurations } from '../src/counts/request-durations.ts';
@@ -137,6 +138,24 @@ test('a store without flush() is flushed, and a view is unhealthy when its engin
   const stats = engine.stats();
   vi.spyOn(engine, 'stats').mockReturnValue({ ...stats, readOnlyReason: 'noSpace' });
   expect((await request(`${view.url}/health`)).status).toBe(503);
+});
+
+test('shards are degraded if one refuses writes, and not ready if all do', async () => {
+  await using first = await served();
+  await using second = await served();
+  await using store = await ShardedStore.open([first.engine, second.engine]);
+  await using server = await serveStore({ store, port: 0, logLevel: 'silent' });
+  const responses = [await request(`${server.url}/health`)];
+  for (const { engine } of [first, second]) {
+    const stats = engine.stats();
+    vi.spyOn(engine, 'stats').mockReturnValue({ ...stats, readOnlyReason: 'poisoned' });
+    responses.push(await request(`${server.url}/health`));
+  }
+  expect(responses).toMatchObject([
+    { status: 200, json: { status: 'healthy' } },
+    { status: 200, json: { status: 'degraded', shardsNotWritable: 1 } },
+    { status: 503, json: { code: 'SERVER_NOT_READY' } },
+  ]);
 });
 
 test('a request is a span of the trace that its headers name', async () => {

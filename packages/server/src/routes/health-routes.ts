@@ -40,6 +40,9 @@ const HealthResponse = Type.Object(
         description: 'Set if the store is read-only because writes to unknown keys were lost.',
       }),
     ),
+    shardsNotWritable: Type.Optional(
+      Type.Integer({ description: 'Shards that refuse writes because of a full disk or a failed write.' }),
+    ),
     copiesMissing: Type.Optional(
       Type.Integer({ description: 'Missing copies of values across all running members.' }),
     ),
@@ -101,19 +104,22 @@ export function addHealthRoutes(
           throw new HttpFailure(503, 'SERVER_NOT_READY', reason);
         }
         const stats = await engines.stats();
-        const reasons = stats.map(({ readOnlyReason }) => readOnlyReason);
-        if (reasons.length > 0 && reasons.every((reason) => reason === 'noSpace' || reason === 'poisoned'))
+        const reasons = stats
+          .map(({ readOnlyReason }) => readOnlyReason)
+          .filter((reason) => reason === 'noSpace' || reason === 'poisoned');
+        if (reasons.length > 0 && reasons.length === stats.length)
           throw new HttpFailure(503, 'SERVER_NOT_READY', `the store is not accepting writes: ${reasons[0]}`);
         // Still 200: all servers share the bucket, and they serve everything else while it is down.
         const failure =
           store.tier === undefined
             ? await missingTier(store, engines.extent === 'one' ? stats : [])
             : store.tier.stats().failure;
-        // Likewise: all other keys are served, and a restart mends nothing.
+        // Likewise: all other keys are served, and a restart repairs nothing.
         const damage = findingsOf(stats, namespaces).length;
         const problems = {
           ...(failure !== undefined && { tier: failure.code ?? 'INTERNAL_ERROR' }),
           ...(damage > 0 && { damage }),
+          ...(reasons.length > 0 && { shardsNotWritable: reasons.length }),
           ...(uncertainUpTo({ store, namespaces }) !== undefined && { readOnly: true }),
           ...(cluster !== undefined && problemsOf(cluster.stats())),
         };

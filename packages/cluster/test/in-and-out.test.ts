@@ -88,7 +88,7 @@ test('a plain store that finds an existing cluster is to be kept, and starts one
 test.for<[string, (engine: SingleNodeEngine) => Promise<unknown>]>([
   ['shard', (engine) => engine.system('sharding').put('place', '')],
   [
-    'pointers',
+    'values offloaded by a tier',
     (engine) => engine.submit({ type: 'set', key: 'k', value: 'there', move: 'outside', ifVersion: 7 }),
   ],
   [
@@ -100,7 +100,7 @@ test.for<[string, (engine: SingleNodeEngine) => Promise<unknown>]>([
       await engine.system('tiering').put('object/1', '');
     },
   ],
-  ['versions', (engine) => engine.submit({ type: 'delete', key: 'k', version: Number.MAX_SAFE_INTEGER })],
+  ['version numbers', (engine) => engine.submit({ type: 'delete', key: 'k', version: Number.MAX_SAFE_INTEGER })],
 ])('a plain store is refused for its %s, before a log is created', ([name, write]) =>
   simulate(async (cluster) => {
     const plain = await openPlain(cluster, 'a');

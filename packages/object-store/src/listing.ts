@@ -58,7 +58,7 @@ export async function* listAll(
   }
   throw tieringFailure(
     'TIERING_UNAVAILABLE',
-    'cannot list the objects: the listing neither advances nor ends. Check that the object store, and any proxy, ' +
+    'cannot list the objects: the object store keeps returning pages without new objects. Check that the object store, and any proxy, ' +
       'supports paging; in a versioned bucket, expire old delete markers',
   );
 }

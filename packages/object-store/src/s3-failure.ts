@@ -83,7 +83,7 @@ function adviceFor(action: S3Action, error: ClientError): string | undefined {
     return "this server needs addressing: 'virtual-host', or S3_ADDRESSING=virtual-host";
   }
   if (action === 'read' && error.name === 'AccessDenied' && !error.message.includes('s3:')) {
-    return 'without the permission s3:ListBucket, this is also the response for an absent object';
+    return 'without the permission s3:ListBucket, a missing object also causes this error';
   }
   return undefined;
 }

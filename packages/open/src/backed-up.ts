@@ -39,6 +39,6 @@ function optionsOf(given: unknown): ContinuousBackupOptions {
   const to = hasMembers<URL>(given, 'href') ? given.href : given;
   if (typeof to === 'string' && to !== '') return { to };
   throw new ArgumentTypeError(
-    "the option backup must be 's3://bucket/prefix', a directory, or an object with the property to",
+    "the option backup must be 's3://bucket/prefix', a directory, or an object such as { to: location }",
   );
 }

@@ -61,7 +61,7 @@ export function checkPasswordOptions(
 export function newPasswordBytes(password: unknown, form: PasswordForm): Uint8Array {
   const bytes = passwordBytes(password, form);
   if (bytes !== undefined) return bytes;
-  throw outOfRange(`password must be well-formed and 1 to ${PASSWORD_BYTES_MAX} bytes long`);
+  throw outOfRange(`password must be well-formed Unicode and 1 to ${PASSWORD_BYTES_MAX} bytes long`);
 }
 
 /**

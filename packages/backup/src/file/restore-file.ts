@@ -49,7 +49,7 @@ const SAVED_NAMESPACES =
   'the file was written by saveAll or saveNamespace, so this store has raw records instead of namespaces; restore it with StorageManager.loadAll';
 
 const NO_HIGHEST_VERSION =
-  'this backup is from an older release and lacks the versions of deleted keys, which may be issued again, also as fencing tokens';
+  'this backup is from an older release and lacks the versions of deleted keys, so versions and fencing tokens may be issued again';
 
 /**
  * Restores a backup file into `dataDir`. The directory cannot be opened until it is complete and verified; a

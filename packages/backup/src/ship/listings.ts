@@ -87,8 +87,8 @@ export class Listings {
     this.hasLatentConflict = isUnchanged(head) && afterWrite !== lines;
     if (lines !== this.#reported) {
       const message =
-        `several stores have written to ${bucket.location}, and each may lack writes of the others. A restore has to choose one of the timelines ${lines}; ` +
-        `that of this store is ${line}. Copy what you need from the others, then delete them with htkvctl backups prune --line`;
+        `several stores have written to ${bucket.location}, and each may be missing the others' writes. A restore must choose one of the timelines ${lines}; ` +
+        `this store uses ${line}. Copy what you need from the others, then delete them with htkvctl backups prune --line`;
       onResult('conflict', lines === '' ? undefined : backupFailure('BACKUP_AMBIGUOUS', message, { lines }));
     }
     this.#reported = lines;

@@ -512,7 +512,7 @@ export class Shipper {
     if (port.isReplica && tip !== undefined && tip.sequence > engine.commitLog.durableSequence)
       throw backupFailure(
         'BACKUP_INCOMPLETE',
-        'this node has not yet applied all commits that the previous node shipped',
+        'this node has not yet applied all commits that are already in the backup; wait for it to catch up',
       );
     this.#requireRunning();
     const notice = tip === undefined ? checkDroppedKey(bucket, record.progress.encryptedAt) : undefined;

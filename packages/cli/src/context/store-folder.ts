@@ -58,7 +58,7 @@ export function requireOneStore(path: string): string {
 /** Throws `STORAGE_INCOMPLETE` if a store is missing. */
 export function requireComplete({ path, missing: [first] }: StoreFolder): void {
   if (first === undefined) return;
-  throw new CodedError('STORAGE_INCOMPLETE', `the folder ${path} is incomplete: ${first} has no store`, {
+  throw new CodedError('STORAGE_INCOMPLETE', `the folder ${path} is incomplete: ${first} has no store; put that store back, or restore a backup`, {
     details: { path: first },
   });
 }

@@ -61,7 +61,7 @@ export function userNotFound(): CodedError {
 
 /** The store has no manifest, so only its other files can be inspected. */
 export function noManifest(directory: string): CodedError {
-  return new CodedError('CLI_DAMAGE_FOUND', `the store in ${directory} has no manifest`, {
+  return new CodedError('CLI_DAMAGE_FOUND', `the store in ${directory} has no manifest file; see docs/operate/damage.md`, {
     details: { path: directory },
   });
 }

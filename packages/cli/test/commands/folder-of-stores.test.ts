@@ -73,7 +73,7 @@ test('a store that is missing or damaged is reported', async () => {
   renameSync(join(folder, '0'), join(dirname(folder), 'elsewhere'));
   expect((await runCommand(['check', folder])).stdout).toMatch(/^damage .*0 at byte 0: expected a store/);
   expect((await runCommand(['backup', '-d', folder, '-'])).stderr).toMatch(
-    /0 has no store \(STORAGE_INCOMPLETE\)/,
+    /0 has no store; put that store back, or restore a backup \(STORAGE_INCOMPLETE\)/,
   );
 });
 

@@ -52,7 +52,7 @@ export function natsServers(
       const { nats, diagnose } = await connectToNats(servers, cluster, node, options);
       if (nats.info?.cluster === undefined) {
         warn(
-          'a single log server cannot prove that it syncs each write; check that its /jsz shows sync_always',
+          'cannot verify that a single log server syncs each write to disk; check that its /jsz monitoring page shows sync_always',
         );
       }
       const { streams } = await jetstreamManager(nats, { checkAPI: false, timeout: timeoutFor(0) });

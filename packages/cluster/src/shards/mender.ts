@@ -93,7 +93,7 @@ export class Mender {
     this.#node.requireOpen();
     if (damagedKeysOf(this.#node.replica.engine, [checked]).length === 0) return undefined;
     const remedy =
-      absent.length > 0 ? `start or remove ${absent.join(', ')}` : 'replace the key without a condition';
+      absent.length > 0 ? `start or remove ${absent.join(', ')}` : 'overwrite the key unconditionally';
     return clusterFailure(
       'CLUSTER_VALUE_UNAVAILABLE',
       `a key of this write is damaged on this node, so nothing was written; try another node, or ${remedy}`,

@@ -43,11 +43,11 @@ export async function fill(startup: Startup, log: Log, { copies }: LogState, has
   const attempt = async (): Promise<void> => {
     const sources = await findSources(startup, log);
     if (sources.length === 0) {
-      const reason = "no running node has the data that precedes the log's first record";
+      const reason = 'no running node has the data that this node needs to copy';
       const isDamaged = hasOld && (directory.needsRefill || old?.stats().recovery.findings !== undefined);
       throw new Error(
         isDamaged
-          ? `this replica is damaged, and ${reason}; start another node, or see the manual on damage`
+          ? `this replica is damaged, and ${reason}; start another node, or see docs/operate/damage.md`
           : reason,
       );
     }
@@ -73,7 +73,7 @@ export async function fill(startup: Startup, log: Log, { copies }: LogState, has
       if (!hasOld || !(error instanceof NoSpaceForCopy || errorCode(error) === 'STORAGE_NO_SPACE'))
         throw error;
       tooFewBytes = spareBytes;
-      throw new NoSpaceForCopy('the device has no space for a second copy of the replica');
+      throw new NoSpaceForCopy('the device has no space for a second copy of the replica; free disk space');
     }
   };
   try {

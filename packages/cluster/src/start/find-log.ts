@@ -70,7 +70,7 @@ export async function findLog(startup: Startup, log: Log, replica: Replica | und
   if (options.copies !== undefined && options.copies !== state.copies) {
     throw clusterFailure(
       'CLUSTER_CONFIG',
-      `the log was created with ${state.copies} copies, not ${options.copies}`,
+      `the log was created with ${state.copies} copies, not ${options.copies}; set copies (CLUSTER_COPIES) to ${state.copies}, or omit it`,
     );
   }
   log.bind(state.id);
@@ -106,11 +106,11 @@ async function checkPlainStore({ options, tasks }: Startup, engine: SingleNodeEn
     const advice = `${KEEP}. To create a cluster from it, set CLUSTER_CREATE=from-data or the \`create\` option`;
     throw clusterFailure('CLUSTER_WRONG_LOG', `it holds a plain store; ${advice}`);
   }
-  if (!options.member) refuse('a non-member would hold its only copy; open it with `member: true`');
+  if (!options.member) refuse('the node that holds the data must be a member; open it with `member: true`');
   if (hasRecords(SHARD_KEYS.system))
     refuse('it is a shard; export the sharded store, and import it into the cluster');
   if (engine.latestVersion() > ADOPTED_VERSION_MAX)
-    refuse('its versions are nearly used up; export and import it');
+    refuse('its version numbers are too high for a cluster; export the data, and import it into the cluster');
   if (!engine.stats().hasValuesOutside) return;
   const hasPointers = async (keys: KeySpace): Promise<boolean> => {
     for await (const page of headerPages(keys, () => tasks.nextTurn()))
@@ -118,7 +118,7 @@ async function checkPlainStore({ options, tasks }: Startup, engine: SingleNodeEn
     return false;
   };
   if (!hasRecords(TIER_KEYS.system, TIER_KEYS.objects) && (await hasPointers(engine)))
-    refuse('it has pointers to values outside its own cold tier; fetch those values first');
+    refuse('it has values offloaded by a tier that does not cover the whole store; fetch those values first');
   // A node reads system keys from its replica alone.
   if (await hasPointers(systemKeysOf(engine)))
     refuse(

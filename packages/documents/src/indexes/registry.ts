@@ -93,7 +93,7 @@ export class IndexRegistry {
     for (const { name, unique, standby } of this.layout.definitions.values()) {
       if (!unique || standby || indexes.some((each) => each.name === name)) continue;
       if (this.layout.isStrict || this.#revived.has(name)) {
-        const message = `the unique index ${JSON.stringify(name)} was dropped; reopen the documents, with or without the index`;
+        const message = `the unique index ${JSON.stringify(name)} was dropped; reopen the collection, with or without the index`;
         throw new CodedError('DOCUMENTS_INDEX_UNKNOWN', message);
       }
       if (this.#warned.has(name)) continue;

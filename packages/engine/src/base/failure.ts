@@ -45,7 +45,7 @@ export function enginePoisoned(cause: unknown): CodedError {
 export function commitUnknown(cause: unknown): CodedError {
   return new CodedError(
     'ENGINE_COMMIT_UNKNOWN',
-    'the write may or may not be committed: writing or syncing its commit group failed',
+    'the write may or may not be committed: writing or syncing it to disk failed; reopen the engine, then read the key to find out',
     { cause },
   );
 }

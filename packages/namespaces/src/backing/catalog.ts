@@ -351,7 +351,7 @@ function listedOf(name: string, { value, version }: Pick<Entry, 'value' | 'versi
     const { id, config, stats } = JSON.parse(text.decode(json)) as CatalogEntry;
     return { name, id, config, stats, version, isFirstForm };
   } catch (error) {
-    const message = 'the stored namespace settings are corrupt';
+    const message = 'the stored namespace settings are corrupt; restore the storage from a backup';
     throw new CodedError('NAMESPACES_CATALOG_CORRUPT', message, { cause: error });
   }
 }

@@ -39,7 +39,7 @@ export function closeAtFirstKey(
         // Creating a key rewrites its owner's record. That is the only trace of a key that was also revoked in the gap.
         if (isDeepStrictEqual(seen, userVersions(replica))) return;
         log.warn(
-          'requests now need a token: users changed while this node could not watch for API keys. ' +
+          'requests now need a token: this node missed changes to users, so an API key may have been created. ' +
             'Create a key with htkv-server init --another-key, or restart with --trust-local',
         );
         close();

@@ -63,7 +63,7 @@ test('over HTTP, a transaction waits for a write that its function has not await
   const person = { email: 1, tags: new Set([1]) };
   await store.transaction((tx) => void people.in(tx).put([1], person));
   await expect(store.transaction((tx) => void people.in(tx).put([2], person))).rejects.toThrow(
-    'the same terms',
+    'already has this value in the unique index',
   );
   await store.transaction((tx) =>
     Promise.resolve(people.in(tx).put([3], person)).catch(() => people.in(tx).delete([1])),

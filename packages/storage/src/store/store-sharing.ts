@@ -36,7 +36,7 @@ export class StoreSharing {
     const { identity, memory, isReadOnly, canCommitInBackground, growth } = this.#context;
     const canBeShared = !isReadOnly && memory.ring instanceof SharedArrayBuffer;
     if (!canCommitInBackground || !canBeShared || growth === undefined) {
-      throw notShared('it must be writable, use shared memory and have a commit thread');
+      throw notShared('it must be on disk, and opened without readOnly or workerThreads: 0');
     }
     if (!isMainThread) throw notShared('it must be opened by the main thread');
     requireThreadMessages();

@@ -17,7 +17,7 @@ export function allocateOrRefuse(allocate: Allocate, bytes: number): ArrayBuffer
 }
 
 export function noMemory(bytes: number, cause: RangeError): CodedError {
-  return new CodedError('STORAGE_NO_MEMORY', `cannot allocate ${bytes} bytes of memory`, {
+  return new CodedError('STORAGE_NO_MEMORY', `cannot allocate ${bytes} bytes of memory; make more memory available, or lower memoryBudget`, {
     details: { bytes },
     cause,
   });

@@ -186,7 +186,7 @@ function requireExactIntegers(json: string): void {
     if (!/^-?\d{16,}$/.test(source) || [String(member), exactDigits(member)].includes(source)) return member;
     throw new CodedError(
       'ENGINE_NOT_DECODABLE',
-      'the stored value contains an integer that a number cannot represent exactly',
+      'the stored value contains an integer that a JavaScript number cannot represent exactly',
     );
   });
 }

@@ -137,7 +137,7 @@ export abstract class BaseStore implements KvStore {
     if (checked.type !== 'batch') return this.#outcomeOf(checked, options);
     const { commands, atomic, conditions, ranges, timestamp } = checked;
     if (ranges !== undefined) throw unsupported('range conditions in submit(); use commit()');
-    if (timestamp !== undefined) throw unsupported('a timestamp for the conditions of a batch');
+    if (timestamp !== undefined) throw unsupported('the timestamp property of a batch; omit it');
     return (await this.#trackedCommit(commands, { ...durabilityOf(options), atomic, conditions })).outcomes;
   }
 

@@ -74,7 +74,7 @@ async function requireOwnClaim(context: TierContext, found: PrefixClaim): Promis
   if (own === undefined) throw taken('it belongs to another store, such as the original of this backup');
   const isSame = found.generation === own.generation && found.nonce === own.nonce;
   if (isSame || found.generation < own.generation) return own;
-  throw taken('another copy of this store has used it since this one did');
+  throw taken('another copy of this store has used it more recently');
 }
 
 /**

@@ -88,7 +88,7 @@ export class ClusterBackend implements Backend {
     const isOther = last !== undefined && lastNode !== node;
     // A node knows only its own reads. If nodes took turns, a value would have to be read at all of them to stay.
     if (isOther && this.#port.now() - last.timestamp < turnMs)
-      throw otherMover(`${lastNode} holds the lease`);
+      throw otherMover(`${lastNode} currently runs these jobs`);
     const conditions = [
       { system: LEASE, key: MOVER, version: last?.version },
       // A lease of this node is that of its last process, or one whose release has failed.

@@ -100,7 +100,10 @@ test.for<[string, (engine: SingleNodeEngine) => Promise<unknown>]>([
       await engine.system('tiering').put('object/1', '');
     },
   ],
-  ['version numbers', (engine) => engine.submit({ type: 'delete', key: 'k', version: Number.MAX_SAFE_INTEGER })],
+  [
+    'version numbers',
+    (engine) => engine.submit({ type: 'delete', key: 'k', version: Number.MAX_SAFE_INTEGER }),
+  ],
 ])('a plain store is refused for its %s, before a log is created', ([name, write]) =>
   simulate(async (cluster) => {
     const plain = await openPlain(cluster, 'a');

@@ -128,7 +128,8 @@ export class Requests {
   ): Promise<Result> {
     if (this.#isClosed) throw tierClosed();
     const request = new AbortController();
-    const abort = (): void => request.abort(new DOMException('the request timed out without progress', 'TimeoutError'));
+    const abort = (): void =>
+      request.abort(new DOMException('the request timed out without progress', 'TimeoutError'));
     let timer = timerFor(timeoutMs * Math.max(1, bytes / BYTES_PER_TIMEOUT), abort);
     const restart = (): void => {
       clearTimeout(timer);

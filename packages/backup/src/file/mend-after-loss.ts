@@ -23,7 +23,10 @@ export async function mendAccess(engine: SingleNodeEngine, losses: SkippedKeys):
     ...keyIds.map(
       (keyId) => `the tokens of ${keyId} are no longer valid, because a lost write may have revoked them`,
     ),
-    ...userIds.map((userId) => `${userId} may have lost a password change or a deletion; reset the password, or delete the user again`),
+    ...userIds.map(
+      (userId) =>
+        `${userId} may have lost a password change or a deletion; reset the password, or delete the user again`,
+    ),
     ...(hadUsers === undefined ? [] : [HAD_USERS[hadUsers]]),
     ...(await fenceReplica(engine)),
   ];

@@ -79,7 +79,8 @@ export class ChangePacker implements WriteSink {
       if (write.endsBatch && !this.#isInCommit && isOwnKey(write)) return;
       this.#context.onSystemWrite(write);
     }
-    if (commits.length > COMMIT_BYTES_MAX) throw backupFailure('BACKUP_GAP', 'a commit is too large to back up (limit: 1 GiB)');
+    if (commits.length > COMMIT_BYTES_MAX)
+      throw backupFailure('BACKUP_GAP', 'a commit is too large to back up (limit: 1 GiB)');
     commits.add(write);
     const { timestamp } = write;
     if (timestamp >= this.#from && timestamp <= this.#to && timestamp > this.#time) this.#time = timestamp;

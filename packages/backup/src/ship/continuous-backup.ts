@@ -100,7 +100,10 @@ export async function startBackup(
   if (port.isReplica !== (seat !== undefined)) throw unsupported('a replica outside its cluster');
   if (engine.system(SHARD_KEYS.system).has(SHARD_KEYS.identity)) throw unsupported('shards');
   if (running.has(engine))
-    throw backupFailure('BACKUP_RUNNING', 'a continuous backup of this store is already running; close it first');
+    throw backupFailure(
+      'BACKUP_RUNNING',
+      'a continuous backup of this store is already running; close it first',
+    );
   running.add(engine);
   let bucket: Bucket | undefined;
   try {

@@ -130,5 +130,8 @@ function requireUnneeded(catalog: Catalog, line: string): void {
       `a later timeline depends on ${line}; wait until its store has uploaded a snapshot`,
     );
   if (branches.length < catalog.branches.length && !canRestoreLatest({ ...catalog, branches }))
-    throw backupFailure('BACKUP_IN_USE', `cannot delete the timeline ${line}, because it is needed to restore the latest state`);
+    throw backupFailure(
+      'BACKUP_IN_USE',
+      `cannot delete the timeline ${line}, because it is needed to restore the latest state`,
+    );
 }

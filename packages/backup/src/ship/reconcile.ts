@@ -101,7 +101,10 @@ export function familyIn(
   if (!hasBackup(catalog) || lines.some((line) => parseLine(line).family === family))
     return { family, ofCluster };
   const advice = 'restore that backup first, or give this store a location of its own';
-  throw backupFailure('BACKUP_UNRELATED', `${location} already contains the backup of another store; ${advice}`);
+  throw backupFailure(
+    'BACKUP_UNRELATED',
+    `${location} already contains the backup of another store; ${advice}`,
+  );
 }
 
 /** The progress once `state` is in the bucket. */

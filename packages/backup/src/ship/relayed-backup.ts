@@ -59,7 +59,10 @@ export async function startRelay(
 ): Promise<ContinuousBackup> {
   checkBackupOptions(options);
   if (port.responder !== undefined)
-    throw backupFailure('BACKUP_RUNNING', 'a continuous backup of this store is already running; close it first');
+    throw backupFailure(
+      'BACKUP_RUNNING',
+      'a continuous backup of this store is already running; close it first',
+    );
   const relay = new RelayedBackup(port, options);
   await relay.start();
   return relay;

@@ -91,9 +91,15 @@ export const addBackups: CommandDefinition = (program, context) => {
       else await say(context, `${counted(entries, 'entries')} as of ${at.toISOString()}, ${outcome}`);
       requireNoneLost(damaged, 'missing or damaged');
       if ((restored.damages ?? 0) > 0)
-        throw new CodedError('CLI_DAMAGE_FOUND', 'offloaded values are missing or damaged; check that S3_BUCKET and S3_PREFIX name the cold tier');
+        throw new CodedError(
+          'CLI_DAMAGE_FOUND',
+          'offloaded values are missing or damaged; check that S3_BUCKET and S3_PREFIX name the cold tier',
+        );
       if (lacksTierCheck && tier !== undefined)
-        throw new CodedError('CLI_DAMAGE_FOUND', 'cannot read the offloaded values; check the S3 settings and credentials of the cold tier');
+        throw new CodedError(
+          'CLI_DAMAGE_FOUND',
+          'cannot read the offloaded values; check the S3 settings and credentials of the cold tier',
+        );
     });
 
   addAccessOptions(add('prune'))

@@ -85,7 +85,10 @@ export const addCluster: CommandDefinition = (program, context) => {
       'Convert the directory of a stopped node, or a restored cluster backup, to a plain store. Missing values are ' +
         'copied from the other directories; if any is still missing, the command fails and the directory remains a replica. The conversion cannot be undone.',
     )
-    .argument('<dir>', 'directory of the most up-to-date node; if one of the others is newer, the error names it')
+    .argument(
+      '<dir>',
+      'directory of the most up-to-date node; if one of the others is newer, the error names it',
+    )
     .argument('[others...]', 'directories of other stopped nodes (not modified)')
     .option('--delete-missing', 'delete and print keys whose values are in none of the directories')
     .option('-y, --yes', 'do not ask for confirmation')

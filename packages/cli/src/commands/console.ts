@@ -42,7 +42,11 @@ export const addConsole: CommandDefinition = (program, context) => {
     )
     .argument('[dir]', 'store directory (same as --data-dir)')
     .option('--port <port>', 'the port to listen on (default: a free one)', wholeNumber)
-    .addOption(jsonOption('{"url":"http://...","mode":"joined"}; mode is joined (to a running application), alone or read-only'))
+    .addOption(
+      jsonOption(
+        '{"url":"http://...","mode":"joined"}; mode is joined (to a running application), alone or read-only',
+      ),
+    )
     .action(async (directory: string | undefined, options: ConsoleOptions, command: Command) => {
       const location = storeLocationOf(command, context, directory);
       if (typeof location === 'string')

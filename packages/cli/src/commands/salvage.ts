@@ -105,7 +105,8 @@ async function salvage(
   const warnings = doubt.uncertainUpToVersion === undefined ? [] : [UNCERTAIN];
   if (losses.length > 0) {
     if (writes === 0 || options.strict === true) {
-      const reason = writes === 0 ? 'nothing could be saved' : '--strict is set and some data could not be recovered';
+      const reason =
+        writes === 0 ? 'nothing could be saved' : '--strict is set and some data could not be recovered';
       throw new CodedError(
         'CLI_DAMAGE_FOUND',
         `${reason}, so no store was created; ${counted(losses.length, 'losses')}`,

@@ -58,9 +58,13 @@ export function requireOneStore(path: string): string {
 /** Throws `STORAGE_INCOMPLETE` if a store is missing. */
 export function requireComplete({ path, missing: [first] }: StoreFolder): void {
   if (first === undefined) return;
-  throw new CodedError('STORAGE_INCOMPLETE', `the folder ${path} is incomplete: ${first} has no store; put that store back, or restore a backup`, {
-    details: { path: first },
-  });
+  throw new CodedError(
+    'STORAGE_INCOMPLETE',
+    `the folder ${path} is incomplete: ${first} has no store; put that store back, or restore a backup`,
+    {
+      details: { path: first },
+    },
+  );
 }
 
 /** For a store that the shards or namespaces of its folder need, and that is missing or has nothing of them. */

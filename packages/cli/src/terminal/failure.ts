@@ -61,9 +61,13 @@ export function userNotFound(): CodedError {
 
 /** The store has no manifest, so only its other files can be inspected. */
 export function noManifest(directory: string): CodedError {
-  return new CodedError('CLI_DAMAGE_FOUND', `the store in ${directory} has no manifest file; see docs/operate/damage.md`, {
-    details: { path: directory },
-  });
+  return new CodedError(
+    'CLI_DAMAGE_FOUND',
+    `the store in ${directory} has no manifest file; see docs/operate/damage.md`,
+    {
+      details: { path: directory },
+    },
+  );
 }
 
 /** The requested record, segment or file does not exist. */

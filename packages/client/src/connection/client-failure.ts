@@ -7,7 +7,11 @@ export function clientClosed(): CodedError {
 
 /** The server could not be reached; nothing was changed. */
 export function unreachable(url: string, cause: unknown): CodedError {
-  return new CodedError('CLIENT_UNREACHABLE', `no response from ${url}; check the URL and that the server is running`, { cause });
+  return new CodedError(
+    'CLIENT_UNREACHABLE',
+    `no response from ${url}; check the URL and that the server is running`,
+    { cause },
+  );
 }
 
 /** The connection broke, or the time was over, after a write had been sent. */

@@ -185,7 +185,11 @@ export class HttpStore extends BaseStore {
 
   override versions(range: RangeOptions = {}): StoreRange<[key: Uint8Array, version: number]> {
     return new PagedRange(this.#connection, range, false, ({ key, version }) => {
-      if (version === 0) throw new CodedError('STORAGE_CORRUPT', "a record on the server's disk is damaged; see docs/operate/damage.md");
+      if (version === 0)
+        throw new CodedError(
+          'STORAGE_CORRUPT',
+          "a record on the server's disk is damaged; see docs/operate/damage.md",
+        );
       return [fromBase64(key), version];
     });
   }

@@ -51,7 +51,10 @@ export class ReadLease {
     // If the renewal fails, the lease ends, and the next read reports why.
     if (ageMs >= RENEW_AFTER_MS && !this.#isRequesting) this.#requests.pass(deadline).catch(() => {});
     if (!(await follower.reach(follower.lastIndex, deadline)))
-      throw clusterFailure('CLUSTER_UNAVAILABLE', 'this node cannot catch up with the log; try another node, and check the load and log connection of this one');
+      throw clusterFailure(
+        'CLUSTER_UNAVAILABLE',
+        'this node cannot catch up with the log; try another node, and check the load and log connection of this one',
+      );
     this.reads += 1;
   }
 

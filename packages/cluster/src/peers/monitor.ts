@@ -44,7 +44,10 @@ export class Monitor {
       // With the same outcomes only its mark differs, so the others may still repair their keys from it.
       const code = witness.chain === chain ? 'STORAGE_CORRUPT' : 'CLUSTER_DIVERGED';
       tasks.stop(
-        new NeedsRefill(code, 'this replica may have diverged, because it applied a write using keys that the members had lost'),
+        new NeedsRefill(
+          code,
+          'this replica may have diverged, because it applied a write using keys that the members had lost',
+        ),
       );
     }
     const others = reports

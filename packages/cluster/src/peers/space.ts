@@ -38,6 +38,9 @@ export function shortageOf(reports: readonly Pick<NodeReport, 'node' | 'shortage
   const short = (kind: NodeReport['shortage']): string[] =>
     reports.filter(({ shortage }) => shortage === kind).map(({ node }) => node);
   const [engines, disks] = [short('engine'), short('disk')];
-  if (engines.length > 0) return `the store of ${engines.join(', ')} is near its limit of segments or keys; delete keys`;
-  return disks.length > reports.length / 2 ? `the disk of ${disks.join(', ')} is nearly full; delete keys or add disk space` : undefined;
+  if (engines.length > 0)
+    return `the store of ${engines.join(', ')} is near its limit of segments or keys; delete keys`;
+  return disks.length > reports.length / 2
+    ? `the disk of ${disks.join(', ')} is nearly full; delete keys or add disk space`
+    : undefined;
 }

@@ -52,7 +52,9 @@ export class Trimmer {
       if (index < this.state.first) {
         if (this.state.bytes <= this.state.bytesMax * URGENT_FROM) return;
         const needed = Math.floor(copies / 2) + 1;
-        throw new Error(`it is nearly full, and fewer than ${needed} running nodes have its records; start the stopped nodes`);
+        throw new Error(
+          `it is nearly full, and fewer than ${needed} running nodes have its records; start the stopped nodes`,
+        );
       }
       await log.trim(index);
       await this.#refresh();

@@ -269,7 +269,11 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     // With this code a client tries another node.
     const hasOthers = running.members.list.nodes.some((node) => node !== running.node.name);
     throw hasOthers
-      ? clusterFailure('CLUSTER_VALUE_UNAVAILABLE', 'its copy on this node is damaged; try another node', damage)
+      ? clusterFailure(
+          'CLUSTER_VALUE_UNAVAILABLE',
+          'its copy on this node is damaged; try another node',
+          damage,
+        )
       : damage;
   }
 

@@ -25,7 +25,9 @@ export function parseKey(json: string): unknown {
   return JSON.parse(json, (_name, value: unknown, context?: { readonly source?: string }) => {
     // Otherwise 9007199254740993 and 1.10 would find the documents of other keys.
     if (typeof value === 'number' && String(value) !== (context?.source ?? String(value)))
-      throw new SyntaxError('a number in a key must be in its shortest exact form, such as 1.1 instead of 1.10');
+      throw new SyntaxError(
+        'a number in a key must be in its shortest exact form, such as 1.1 instead of 1.10',
+      );
     const { $bigint, $number, $date, $bytes } = Object(value) as Record<string, unknown>;
     if (typeof $bigint === 'string') return BigInt($bigint);
     if (typeof $number === 'string') return Number($number);

@@ -160,5 +160,8 @@ function isStorable(value: unknown): boolean {
 }
 
 function notDecodable(): Error {
-  return new CodedError('ENGINE_NOT_DECODABLE', 'the stored value is not a collection document; it was written without the collection, so replace or delete it');
+  return new CodedError(
+    'ENGINE_NOT_DECODABLE',
+    'the stored value is not a collection document; it was written without the collection, so replace or delete it',
+  );
 }

@@ -448,5 +448,8 @@ export function isPermanent({ ttl, expiresAt }: Expiry): boolean {
 }
 
 function exists(key: unknown): Error {
-  return withKey(new CodedError('DOCUMENTS_EXISTS', 'a document with this key already exists; use put() to replace it'), key);
+  return withKey(
+    new CodedError('DOCUMENTS_EXISTS', 'a document with this key already exists; use put() to replace it'),
+    key,
+  );
 }

@@ -223,7 +223,9 @@ describe('what is refused', () => {
       const machine = new SimulatedMachine();
       const copy = machine.open();
       const installing = copy.installSnapshot(how === 'failed' ? failing() : chunks);
-      await expect(installing).rejects.toThrow(how === 'failed' ? 'the network is gone' : 'malformed snapshot');
+      await expect(installing).rejects.toThrow(
+        how === 'failed' ? 'the network is gone' : 'malformed snapshot',
+      );
 
       const calls: (() => unknown)[] = [
         () => copy.get('large'),

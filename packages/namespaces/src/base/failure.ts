@@ -21,7 +21,10 @@ export function namespaceNotFound(name: string): CodedError {
 }
 
 export function unnamedNotFound(id: string): CodedError {
-  return new CodedError('NAMESPACES_NOT_FOUND', `${JSON.stringify(id)} is not the id of a namespace that lost its name; see listUnnamedNamespaces() or GET /admin/unnamed-namespaces`);
+  return new CodedError(
+    'NAMESPACES_NOT_FOUND',
+    `${JSON.stringify(id)} is not the id of a namespace that lost its name; see listUnnamedNamespaces() or GET /admin/unnamed-namespaces`,
+  );
 }
 
 /**

@@ -158,7 +158,10 @@ export class Totals {
       if (seen % PAGE === 0) await realTime.nextTurn();
     }
     if (damage !== undefined)
-      warnOfDamage('the reported size of a namespace is too low, because some of its values are damaged', damage);
+      warnOfDamage(
+        'the reported size of a namespace is too low, because some of its values are damaged',
+        damage,
+      );
     return tally;
   }
 

@@ -271,7 +271,9 @@ export function addBackupRoute(server: HttpServer, context: ServerContext): void
         throw invalidRequest('skipDamaged is not supported in a cluster; back up from an undamaged node');
       const isFull = withValues && store.takeFullSnapshot !== undefined;
       if (withValues && !isFull && (await hasTierPointers(context)))
-        throw notSupported('bucket configured, so withValues cannot read offloaded values; configure the cold tier on the server');
+        throw notSupported(
+          'bucket configured, so withValues cannot read offloaded values; configure the cold tier on the server',
+        );
       const snapshot = await (isFull
         ? store.takeFullSnapshot?.({ skipDamaged })
         : store.takeSnapshot?.({ skipDamaged }));

@@ -92,7 +92,10 @@ export const OTHER_WRITER = 'EOTHERWRITER';
 export const STORE_REPLACED = 'EREPLACED';
 
 const LOST_DIRECTORY: ReadonlyMap<string | undefined, string> = new Map([
-  [OTHER_WRITER, 'another process has opened the store for writing, so this one can no longer write; close the store in this process'],
+  [
+    OTHER_WRITER,
+    'another process has opened the store for writing, so this one can no longer write; close the store in this process',
+  ],
   [STORE_REPLACED, 'the data directory was replaced while the store was open; open the store again'],
 ]);
 

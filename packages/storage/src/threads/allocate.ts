@@ -17,10 +17,14 @@ export function allocateOrRefuse(allocate: Allocate, bytes: number): ArrayBuffer
 }
 
 export function noMemory(bytes: number, cause: RangeError): CodedError {
-  return new CodedError('STORAGE_NO_MEMORY', `cannot allocate ${bytes} bytes of memory; make more memory available, or lower memoryBudget`, {
-    details: { bytes },
-    cause,
-  });
+  return new CodedError(
+    'STORAGE_NO_MEMORY',
+    `cannot allocate ${bytes} bytes of memory; make more memory available, or lower memoryBudget`,
+    {
+      details: { bytes },
+      cause,
+    },
+  );
 }
 
 /**

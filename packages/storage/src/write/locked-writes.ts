@@ -283,5 +283,9 @@ function isFreeingWrite(write: WriteDraft): boolean {
 }
 
 function indexFull(keys: number): CodedError {
-  return new CodedError('STORAGE_FULL', 'the index has no space for more keys; delete keys, or divide them among shards', { details: { keys } });
+  return new CodedError(
+    'STORAGE_FULL',
+    'the index has no space for more keys; delete keys, or divide them among shards',
+    { details: { keys } },
+  );
 }

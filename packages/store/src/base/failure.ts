@@ -3,7 +3,10 @@ import { CodedError, errorCode } from '@htkv/state';
 
 /** The transaction has ended. Nothing was done. */
 export function transactionEnded(): CodedError {
-  return new CodedError('ENGINE_TRANSACTION_ENDED', 'the transaction has ended; await every call on it before its callback returns');
+  return new CodedError(
+    'ENGINE_TRANSACTION_ENDED',
+    'the transaction has ended; await every call on it before its callback returns',
+  );
 }
 
 /** The store cannot do what was asked for; `supports` of a store says what it can do. Nothing was done. */

@@ -13,7 +13,10 @@ export type LastStep = () => Promise<VersionCondition | void>;
 /** Throws `ENGINE_UNSUPPORTED` for a synchronous transaction, and for that of a program's own store. */
 export function addLastStep(transaction: object, step: LastStep): void {
   const own = transaction as { readonly store?: object; lastSteps?: LastStep[] };
-  if (own.store === undefined) throw unsupported('lock.check() in a synchronous or custom transaction; use transaction() on a built-in store');
+  if (own.store === undefined)
+    throw unsupported(
+      'lock.check() in a synchronous or custom transaction; use transaction() on a built-in store',
+    );
   (own.lastSteps ??= []).push(step);
 }
 

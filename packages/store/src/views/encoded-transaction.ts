@@ -76,7 +76,9 @@ export function joinTransaction(store: KvStore, transaction: AnyTransaction): St
   const view = store instanceof PrefixedStore ? store.whole : undefined;
   const { store: owner = view?.store ?? store } = whole as { store?: object };
   if (identityOf(owner) !== identityOf(view?.store ?? store))
-    throw new ArgumentTypeError('the transaction belongs to a different store; start the transaction on this store, or on a view of the same one');
+    throw new ArgumentTypeError(
+      'the transaction belongs to a different store; start the transaction on this store, or on a view of the same one',
+    );
   return view === undefined
     ? (whole as StoreTransaction)
     : new PrefixedTransaction(whole as StoreTransaction, view.keys);

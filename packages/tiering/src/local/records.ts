@@ -182,6 +182,10 @@ function parsed(value: Uint8Array, what: string): unknown {
   try {
     return JSON.parse(text.decode(value));
   } catch (error) {
-    throw tieringFailure('TIERING_CORRUPT', `${what} cannot be decoded; restore the store from a backup`, error);
+    throw tieringFailure(
+      'TIERING_CORRUPT',
+      `${what} cannot be decoded; restore the store from a backup`,
+      error,
+    );
   }
 }

@@ -110,7 +110,8 @@ export class CsvEntries implements EntryParser {
       throw incompleteHeader(this.#text, this.#options, names) ?? withoutHeader(this.#options, names);
     }
     const { rows, end, isMalformed, isTooLong } = rowsOf(this.#text, header, isPart, this.#options.valuesMax);
-    if (isTooLong === true) throw malformedInput(`row ${this.#row + 1} or later`, 'too many cells; remove unused columns');
+    if (isTooLong === true)
+      throw malformedInput(`row ${this.#row + 1} or later`, 'too many cells; remove unused columns');
     const location = (): string => `row ${this.#row}`;
     for (const cells of rows) {
       this.#row += 1;

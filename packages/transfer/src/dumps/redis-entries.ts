@@ -130,7 +130,8 @@ function commandAt(
     offset = end;
     const rest = line();
     if (rest === undefined) return undefined;
-    if (rest !== '') throw new EntryFault('the value is longer than its declared length', 'create the dump again');
+    if (rest !== '')
+      throw new EntryFault('the value is longer than its declared length', 'create the dump again');
   }
   return { words, end: offset };
 }

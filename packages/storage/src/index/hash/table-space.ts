@@ -245,5 +245,9 @@ function allocateTables(
 }
 
 export function indexFull(cause?: unknown): CodedError {
-  return new CodedError('STORAGE_FULL', 'the hash index has reached its maximum size; delete keys, or divide them among shards', { cause });
+  return new CodedError(
+    'STORAGE_FULL',
+    'the hash index has reached its maximum size; delete keys, or divide them among shards',
+    { cause },
+  );
 }

@@ -351,7 +351,11 @@ function log2Of(bytes: number): number {
 }
 
 function orderFull(bytes: number): CodedError {
-  return new CodedError('STORAGE_ORDER_FULL', 'the ordered index has reached its maximum size; free disk space, or raise orderMemoryBudget', {
-    details: { bytes },
-  });
+  return new CodedError(
+    'STORAGE_ORDER_FULL',
+    'the ordered index has reached its maximum size; free disk space, or raise orderMemoryBudget',
+    {
+      details: { bytes },
+    },
+  );
 }

@@ -136,3 +136,11 @@ test('commands that only read leave every file as it is', async () => {
   for (const words of READS) expect(await runCommand([...words, '-d', dataDir])).toMatchObject({ code: 0 });
   expect(contents(dataDir)).toEqual(before);
 });
+
+test.runIf(has('ENOTDIR'))('restore explains when to use --from', async () => {
+  const folder = freshDirectory();
+  const [file, target] = [join(folder, 'all.backup'), join(freshDirectory(), 'restored')];
+  writeFileSync(file, '');
+  expect((await runCommand(['restore', folder, target])).stderr).toContain('pass it with --from');
+  expect((await runCommand(['restore', '--from', file, target])).stderr).toContain('omit --from');
+});

@@ -99,7 +99,7 @@ test.for([[['serve']], [['--unknown']], [['init', 'twice']]] as const)('%o is re
   expect(await run(words, {})).toMatchObject({
     code: 2,
     stdout: '',
-    stderr: expect.stringMatching(/^error: /),
+    stderr: expect.stringMatching(/^error: .*htkv-server --help/),
   });
 });
 

@@ -39,7 +39,7 @@ test.runIf(NATS_SERVER !== undefined)(
     expect(await Promise.all([b.stop(), c.stop()])).toEqual([0, 0]);
 
     const env = nodes.env('restored');
-    expect((await htkvctl(['backups', 'list'], { env })).stderr).toMatch(/^1 line, 0 gaps/);
+    expect((await htkvctl(['backups', 'list'], { env })).stderr).toMatch(/^1 timeline, 0 gaps/);
     const empty = await run([], nodes.env('empty', { ...CREATE, CLUSTER_NAME: 'empty' }));
     expect(empty).toMatchObject({ code: 1, stderr: expect.stringContaining('(BACKUP_UNRELATED)') });
     const restore = await htkvctl(['restore', '--from', BACKUP_URL, nodes.path('restored')], { env });
@@ -50,6 +50,6 @@ test.runIf(NATS_SERVER !== undefined)(
     expect(await storeAt(second).fullEntries().toArray()).toEqual(content);
     await second.stop();
     await first.stop();
-    expect((await htkvctl(['backups', 'list'], { env })).stderr).toMatch(/^2 lines, 0 gaps/);
+    expect((await htkvctl(['backups', 'list'], { env })).stderr).toMatch(/^2 timelines, 0 gaps/);
   },
 );

@@ -156,7 +156,7 @@ test('a stop ships the rest, and a range of the server or of a namespace comes b
   }
   await second.stop('SIGTERM');
   expect(second.log()).not.toContain('restored');
-  expect((await htkvctl(['backups', 'list'], { env })).stderr).toMatch(/^1 line, 0 gaps/);
+  expect((await htkvctl(['backups', 'list'], { env })).stderr).toMatch(/^1 timeline, 0 gaps/);
 });
 
 test('an empty or unrelated directory is refused and stays as it is, also if the bucket cannot be read', async () => {

@@ -196,7 +196,7 @@ function byKey<Result>(candidates: readonly BytesLike[][], results: readonly Res
 
 function serialized(value: unknown): string {
   if (typeof value === 'string') return value;
-  throw argumentTypeError(`the value must be serialized to a string by Keyv, received a ${typeof value}`);
+  throw argumentTypeError(`the value must be serialized to a string by Keyv, received type ${typeof value}`);
 }
 
 /** Undefined for a value that never expires. */

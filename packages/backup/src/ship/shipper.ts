@@ -312,7 +312,7 @@ export class Shipper {
     } catch (error) {
       if (!LOST_HISTORY.has(errorCode(error) ?? '')) throw error;
       this.#state = { kind: 'needsSnapshot', line: state.line, head: state.head };
-      const message = `the log no longer has all changes after sequence ${position}, so the backup has a gap until the next snapshot; raise historyBytes to bridge longer outages`;
+      const message = `the log no longer has all changes after sequence ${position}, so the backup has a gap until the next snapshot; raise historyBytes to bridge longer outages, and avoid forced compactions while the backup is behind`;
       onNotice(backupFailure('BACKUP_GAP', message, {}, error));
       return undefined;
     }

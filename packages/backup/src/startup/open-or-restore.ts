@@ -30,7 +30,7 @@ export async function openOrRestore<Store>(
     if (errorCode(error) === 'BACKUP_AMBIGUOUS')
       error.message += `; run \`htkvctl restore --from ${from} --line LINE ${options.dataDir}\`, or delete the others with \`htkvctl backups prune --from ${from} --line OTHER\`, and start again`;
     if (errorCode(error) === 'BACKUP_WRONG_KEY' && options.masterKey !== undefined)
-      error.message += `; if the backup predates encryption, run \`htkvctl restore --from ${from} --allow-unencrypted ${options.dataDir}\`, and start again`;
+      error.message += `; provide the master key that the backup was written with. If it predates encryption, run \`htkvctl restore --from ${from} --allow-unencrypted ${options.dataDir}\`, and start again`;
     if (errorCode(error) !== 'BACKUP_NOT_FOUND') throw error;
     return undefined;
   });

@@ -16,6 +16,8 @@ export async function restoreFile(
   const { file, signal } = options;
   const report = await withMeter(context, signal, (onBytes) => unpackFile(options, onBytes)).catch(
     (error: CodedError) => {
+      if (errorCode(error) === 'EISDIR')
+        error.message = `${file} is a directory; to restore a continuous backup, pass it with --from`;
       const isOfFile = errorCode(error) === 'STORAGE_IO' && error.details['path'] === file;
       throw isOfFile
         ? inputFailure(`cannot read the backup ${file}`, error.cause)

@@ -20,10 +20,11 @@ export interface RestoredState {
 
 export const REPORT_JSON = '"at":1798104600000,"line":"...","entries":7,"damaged":[],"warnings":["..."]';
 
-/** What the library calls its options, in the errors that ask for one. */
+/** The command-line remedies for the library's errors. */
 const HINTS: Readonly<Record<string, string>> = {
   BACKUP_AMBIGUOUS: 'pass one with --line',
   BACKUP_WRONG_KEY: 'see --master-key-file, --old-master-key-file and --allow-unencrypted',
+  TIERING_BUCKET_MISSING: 'check the location, or omit --from to restore a backup file',
 };
 
 /** Runs a call of the library, which Ctrl-C aborts. */

@@ -5,7 +5,7 @@ import { InvalidArgumentError } from 'commander';
 import { masterKeyOption } from '../arguments/master-key.ts';
 import { expiry } from '../arguments/time-argument.ts';
 import { jsonOption, type CommandContext, type JsonOption } from '../context/command-context.ts';
-import { confirmDone } from '../context/say.ts';
+import { confirmDone, say } from '../context/say.ts';
 import { changeUsers, usersLocation } from '../store/auth-store.ts';
 import { shownKey } from '../store/users.ts';
 import { usage } from '../terminal/failure.ts';
@@ -15,6 +15,8 @@ interface UpdateCommandOptions extends JsonOption {
   readonly scope?: string[];
   readonly expires?: number | 'never';
 }
+
+const SERVER_SCOPE = /^(read|write|admin|metrics)($|[:@])/;
 
 export const UPDATE_EXAMPLE = `htkvctl apikey update --data-dir ./kv-data --master-key-file master.key --scope read:orders/ key-0123456789abcdef`;
 /** For the help of each command that takes scopes. */
@@ -43,9 +45,22 @@ export function describeUpdate(command: Command, context: CommandContext): void 
       const changed = await changeUsers(location, false, (auth) =>
         auth.updateApiKey(keyId, { label, scopes, expiresAt }),
       );
+      await warnOfCustomScopes(context, scopes);
       if (options.json === true) await context.stdout.writeJson(shownKey(changed));
       else await confirmDone(context, 'changed, on disk');
     });
+}
+
+/** Applications may define scopes of their own, so a mistyped one cannot be refused. */
+export async function warnOfCustomScopes(
+  context: CommandContext,
+  scopes: readonly string[] = [],
+): Promise<void> {
+  for (const scope of scopes.filter((each) => !SERVER_SCOPE.test(each)))
+    await say(
+      context,
+      `warning: the scope ${JSON.stringify(scope)} grants no access to a server, which uses read, write, admin and metrics`,
+    );
 }
 
 export function gathered(scope: string, before: string[] | undefined): string[] {

@@ -19,7 +19,7 @@ import { changeUsers, readUsersOf, usersLocation } from '../store/auth-store.ts'
 import { reportDamaged, shownKey, userIdOf, type ShownKey } from '../store/users.ts';
 import { apiKeyNotFound } from '../terminal/failure.ts';
 import { withoutControls } from '../terminal/printable.ts';
-import { describeUpdate, gathered, SCOPE_HELP, UPDATE_EXAMPLE } from './apikey-update.ts';
+import { describeUpdate, gathered, SCOPE_HELP, UPDATE_EXAMPLE, warnOfCustomScopes } from './apikey-update.ts';
 
 interface CreateCommandOptions extends JsonOption {
   readonly label?: string;
@@ -80,6 +80,7 @@ function describeCreate(create: Command, context: CommandContext): void {
         const userId = await userIdOf(auth, nameOrId);
         return auth.createApiKey(userId, label, { scopes, expiresAt });
       });
+      await warnOfCustomScopes(context, scopes);
       await printIssued(context, options, issued);
     });
 }

@@ -163,7 +163,7 @@ async function printLines(context: CommandContext, lines: readonly BackupLine[])
     sum(({ objects }) => objects),
     'objects',
   )}, ${readableBytes(sum(({ bytes }) => bytes))}`;
-  await say(context, `${counted(lines.length, 'lines')}, ${counted(gaps, 'gaps')}, ${size}`);
+  await say(context, `${counted(lines.length, 'timelines')}, ${counted(gaps, 'gaps')}, ${size}`);
   for (const { line, status = 'earlier', parent } of lines.length > 1 ? lines : [])
     await say(context, `${line}: ${status}${parent === undefined ? '' : `, forked from ${parent}`}`);
   if (lines.some(({ status }) => status === 'conflicting'))

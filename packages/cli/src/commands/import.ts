@@ -61,7 +61,10 @@ export const addImport: CommandDefinition = (program, context) => {
     )
     .option('--charset <name>', 'text encoding, such as windows-1252 (default: detect UTF-8 or UTF-16)')
     .option('--key <name>', 'field or column to use as the key; without --value, the whole record is stored')
-    .option('--value <name>', 'field or column to use as the value')
+    .option(
+      '--value <name>',
+      'field or column to use as the value (default: "value", or the whole record as JSON if there is none)',
+    )
     .option('--json-values', 'store non-string values, such as numbers and objects, as JSON')
     .addOption(
       new Option('--existing <choice>', 'what to do if a key already exists')

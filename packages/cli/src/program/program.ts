@@ -151,7 +151,7 @@ function explanation(error: CommanderError, commands: string): string {
       return `missing or unknown command; choose one of ${commands}`;
     case 'commander.excessArguments':
       // The rest of the message is dropped: it quotes the arguments, which may be keys or values.
-      return `${/^too many arguments(?: for '[a-z-]+')?/.exec(message)?.[0]}; quote arguments that contain spaces`;
+      return `${/^too many arguments(?: for '[a-z-]+')?/.exec(message)?.[0]}; pass the store directory with --data-dir, quote arguments that contain spaces, or see --help`;
     case 'commander.unknownCommand': {
       const meant = meantBy(/'(.*?)'/.exec(message)?.[1] ?? '');
       return meant === undefined

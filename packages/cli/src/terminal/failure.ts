@@ -128,11 +128,12 @@ export function errorLine(error: unknown): string {
   return `error: ${withoutControls(message)}${adviceFor(error)} (${reportedCode(error)})\n`;
 }
 
-/** The message of a held lock recommends `open`, which does not help every command. */
+/** Command-line remedies for errors whose messages advise a program. */
 function adviceFor(error: unknown): string {
+  if (errorCode(error) === 'SERVER_TOKEN') return '. With htkvctl, set HTKV_TOKEN to a valid token';
   if (errorCode(error) !== 'STORAGE_LOCKED' || !('pid' in ((error as CodedError).details ?? {}))) return '';
   return (
-    '. put, delete, import, queue and console can write concurrently with a program that ' +
-    'uses open(); for other commands, stop the program or use --url'
+    '. With htkvctl, use --url for a server, or stop the program. If the program uses open(), ' +
+    'then put, delete, import, queue and console can write concurrently with it'
   );
 }

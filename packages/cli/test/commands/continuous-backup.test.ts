@@ -83,7 +83,7 @@ test('list shows the times, and verify restores one', async () => {
   const list = await runCommand(['backups', 'list'], { env: { BACKUP_URL: from } });
   const [start, end, line] = list.stdout.trimEnd().split('\t');
   expect([list.code, start, end]).toEqual([0, FIRST, THIRD]);
-  expect(list.stderr).toMatch(/^1 line, 0 gaps, \d+ objects, /);
+  expect(list.stderr).toMatch(/^1 timeline, 0 gaps, \d+ objects, /);
   expect(JSON.parse((await runCommand(['backups', 'list', '--from', from, '--json'])).stdout)).toMatchObject({
     line,
     ranges: [{ from: Date.parse(FIRST), to: Date.parse(THIRD) }],
@@ -251,5 +251,5 @@ test('list shows a dependency, and prune deletes an expired timeline once nothin
     expect((await backups(words)).code).not.toBe(0);
   for (const words of ['prune --dry-run --keep 0s', 'prune -y --keep 0s'])
     expect(await backups(words)).toMatchObject({ code: 0, stdout: `${parent}\n` });
-  expect((await backups('list')).stderr).toMatch(/^1 line, 0 gaps, [^\n]+\n$/);
+  expect((await backups('list')).stderr).toMatch(/^1 timeline, 0 gaps, [^\n]+\n$/);
 });

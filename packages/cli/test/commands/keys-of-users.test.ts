@@ -23,6 +23,16 @@ function shell(): Shell {
   return { directory, run };
 }
 
+test('a scope that servers do not use is stored with a warning', async () => {
+  const { run } = shell();
+  await run(['user', 'add', 'ada'], 'secret\n');
+  const scopes = ['readonly', 'read:orders/', 'write@shop', 'metrics'].flatMap((scope) => ['--scope', scope]);
+  const created = await run(['apikey', 'create', 'ada', ...scopes]);
+  const updated = await run(['apikey', 'update', created.stdout.slice(0, 20), ...scopes]);
+  for (const { code, stderr } of [created, updated])
+    expect([code, stderr.match(/warning: the scope \S+/g)]).toEqual([0, ['warning: the scope "readonly"']]);
+});
+
 test('what an API key may do is shown and changed', async () => {
   const { run } = shell();
   await run(['user', 'add', 'ada'], 'secret\n');

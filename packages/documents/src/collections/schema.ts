@@ -69,7 +69,7 @@ function present(document: unknown): unknown {
   if (document !== undefined && !isPromise(document)) return document;
   // Avoid an unhandled rejection: the caller gets this error instead.
   if (document instanceof Promise) document.catch(() => undefined);
-  const message = `a document is required, received ${document === undefined ? 'undefined' : 'a promise'}`;
+  const message = `a document is required, received ${document === undefined ? 'undefined; a callback must return the document' : 'a promise'}`;
   throw invalid([{ message }], message);
 }
 

@@ -119,8 +119,12 @@ export async function runServer(
     else await serveNode({ ...settings, server }, settings.cluster, masterKey, surroundings);
     return 0;
   } catch (error) {
-    const { message } = error as Error;
     const code = errorCode(error);
+    // Node's advice on positional arguments does not apply to this program.
+    const message =
+      code === 'ERR_PARSE_ARGS_UNKNOWN_OPTION'
+        ? `${(error as Error).message.split('. ')[0]}; most settings are environment variables, such as HTTP_PORT. See htkv-server --help`
+        : (error as Error).message;
     stderr.write(`error: ${message}${code === undefined ? '' : ` (${code})`}\n`);
     return code === 'SERVER_CONFIG' ||
       code === 'CLUSTER_CONFIG' ||

@@ -123,6 +123,7 @@ function problemOf({ instancePath, message, params }: FastifySchemaValidationErr
   const isQuery = part === 'querystring';
   const unknown = params['additionalProperty'];
   const subject = instancePath.slice(1) || (isQuery ? 'the query' : `the ${part}`);
+  if (typeof params['type'] === 'string') return `${subject} must be of type ${params['type']}`;
   if (typeof unknown !== 'string') return `${subject} ${message ?? 'is not valid'}`;
   return isQuery ? `unknown query parameter ${unknown}` : `${subject} has an unknown field ${unknown}`;
 }

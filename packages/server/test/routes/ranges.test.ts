@@ -124,7 +124,7 @@ test.for([
 
 test('a refusal names the parameter', async () => {
   const { json: range } = await request(`${server.url}/entries?limit=many`);
-  expect(range).toMatchObject({ error: 'limit must be integer' });
+  expect(range).toMatchObject({ error: 'limit must be of type integer' });
   const { json: unknown } = await request(`${server.url}/entries?unknown=1`);
   expect(unknown).toMatchObject({ error: 'unknown query parameter unknown' });
 });

@@ -24,9 +24,7 @@ export function checkKnownOptions(
 /** Throws a `TypeError` unless `given` is a function. */
 export function checkFunction(given: unknown, name: string): void {
   if (typeof given === 'function') return;
-  throw new ArgumentTypeError(
-    `${name} must be a function, received ${given === null ? 'null' : `a ${typeof given}`}`,
-  );
+  throw new ArgumentTypeError(`${name} must be a function, received ${kindOf(given)}`);
 }
 
 /** Throws a `TypeError` unless `value` is a number, and a `RangeError` unless it is from `least` to `most`. */

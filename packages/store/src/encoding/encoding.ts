@@ -1,7 +1,7 @@
 /** How a program's own keys and values become bytes, and back. */
 import { ArgumentTypeError, CodedError } from '@htkv/state';
 
-import { shown } from '../base/known-options.ts';
+import { kindOf, shown } from '../base/known-options.ts';
 import { decodeText, type BytesLike } from '../input/key-bytes.ts';
 import { jsonText } from './json-text.ts';
 import { decodeTuple, encodeTuple, type KeyPart, type TuplePart } from './tuple.ts';
@@ -75,7 +75,7 @@ export function textParserOf<Out>(encoding: Encoding<never, Out>): ((text: strin
 
 function encodeText(text: string): string {
   if (typeof text === 'string') return text;
-  throw new ArgumentTypeError(`the 'utf8' encoding requires a string, received a ${typeof text}`);
+  throw new ArgumentTypeError(`the 'utf8' encoding requires a string, received ${kindOf(text)}`);
 }
 
 function encodeJson(value: unknown): string {

@@ -16,6 +16,7 @@ import {
 
 import { isPromise, whenReady, type Awaitable } from '../base/awaitable.ts';
 import { tooManyConflicts } from '../base/failure.ts';
+import { kindOf } from '../base/known-options.ts';
 import { textBytes } from '../input/key-bytes.ts';
 import { changeOf, expiryOf, type ExpiryOptions, type ValueChange } from '../input/write-options.ts';
 
@@ -74,7 +75,7 @@ export function runStep<Result>(
  */
 export function incrementStep(by: number): AtomicStep<number> {
   if (typeof by !== 'number')
-    throw new ArgumentTypeError(`the increment must be a number, received a ${typeof by}`);
+    throw new ArgumentTypeError(`the increment must be a number, received ${kindOf(by)}`);
   if (!Number.isSafeInteger(by))
     throw new ArgumentRangeError(`the increment must be a safe integer, received ${by}`);
   return (key, entry) => {

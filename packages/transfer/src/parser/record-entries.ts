@@ -121,8 +121,13 @@ export class RecordEntries {
       valueName === undefined && !('encoding' in members) && others.some((name) => !ATTRIBUTES.has(name));
     const isRecord =
       value === undefined && (key === undefined ? hasNoValue : valueName === undefined || others.length > 0);
-    if (isRecord) this.#notes.readAs(`whole records, keyed by the ${this.#noun} ${keyName}`);
-    return isRecord;
+    if (!isRecord) return false;
+    const reason =
+      key === undefined
+        ? `: there is no ${this.#noun} "value", so each record is stored as JSON; use ${this.#notes.optionNames.value} to choose one`
+        : '';
+    this.#notes.readAs(`whole records, keyed by the ${this.#noun} ${keyName}${reason}`);
+    return true;
   }
 
   /** The member `name`, as JSON if it is not a string and the options ask for that. */

@@ -58,7 +58,12 @@ test.for<[content: string, options: Options, listing: string, said: RegExp]>([
   ['[{"Key":"a","Value":"1"}]', {}, 'a\t1\n', /^$/],
   ['[{"id":7,"n":1.50}]', { key: 'id' }, '7\t{"id":7,"n":1.50}\n', /^read as whole records/],
   ['[{"id":"1","name":"Ada","x":1}]', { key: 'id', value: 'name' }, '1\tAda\n', /field x/],
-  ['[{"key":"a","name":"Ada"}]', {}, 'a\t{"key":"a","name":"Ada"}\n', /^read as whole records/],
+  [
+    '[{"key":"a","name":"Ada"}]',
+    {},
+    'a\t{"key":"a","name":"Ada"}\n',
+    /^read as whole records.*no field "value"/,
+  ],
   ['ID;Name;\n1;Ada;\n', { key: 'id' }, '1\t{"ID":"1","Name":"Ada"}\n', /^read as whole records/],
   ['id,value\n1,a\n2,b\n1,c\n', { key: 'id' }, '1\ta\n2\tb\n1\tc\n', /^1 entries with a duplicate key/],
   [

@@ -256,7 +256,7 @@ test('a node ends at an entry of a later format, at this start and the next', ()
     await append(cluster, entry.fill(2, 0, 1));
     expect(await a.ended).toMatchObject({
       code: 'CLUSTER_LOG_UNREADABLE',
-      message: expect.stringMatching(/format 1, got 2/),
+      message: expect.stringMatching(/format is 2, but this version reads only format 1/),
     });
     await expect(cluster.open('a')).rejects.toMatchObject({ code: 'CLUSTER_LOG_UNREADABLE' });
   }));

@@ -166,7 +166,8 @@ export async function* receiveSnapshot(
   for (let piece = 1, next = ask(0); ; piece += 1) {
     const response = await next;
     tasks.throwIfStopped();
-    if (response[0] === Status.failed) throw new Error(`the transfer from ${source} was interrupted`);
+    if (response[0] === Status.failed)
+      throw new Error(`the node ${source} stopped sending its data before the copy was complete`);
     if (response[0] === Status.piece) next = ask(piece);
     yield response.subarray(1);
     if (response[0] === Status.lastPiece) return;

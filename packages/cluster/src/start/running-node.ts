@@ -134,7 +134,7 @@ export class RunningNode {
       const mayBeCreator = create !== undefined && (!create.fromData || state.founder !== '');
       if (mayBeCreator || node.replica.hasEntries) return;
       throw new Error(
-        'the log has no entries: the node that created it has not started, or its records are lost',
+        'the log has no entries; either the first node of the cluster has not finished starting, or the log servers have lost their data',
       );
     });
     await monitor.compare();

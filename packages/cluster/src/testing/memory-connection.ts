@@ -69,7 +69,11 @@ export class MemoryConnection implements Log {
           return record.index;
         } catch (error) {
           isRefused ??= true;
-          throw isRefused ? error : new Error('the log has refused a duplicate');
+          throw isRefused
+            ? error
+            : new Error(
+                'the log rejected a retransmitted record; the first transmission may have been appended',
+              );
         }
       },
       data.length,

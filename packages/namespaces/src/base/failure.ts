@@ -23,7 +23,7 @@ export function namespaceNotFound(name: string): CodedError {
 export function unnamedNotFound(id: string): CodedError {
   return new CodedError(
     'NAMESPACES_NOT_FOUND',
-    `${JSON.stringify(id)} is not the id of a namespace that lost its name; see listUnnamedNamespaces() or GET /admin/unnamed-namespaces`,
+    `unknown id ${JSON.stringify(id)}; pass an id returned by listUnnamedNamespaces() or GET /admin/unnamed-namespaces`,
   );
 }
 

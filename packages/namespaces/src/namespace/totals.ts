@@ -223,7 +223,10 @@ export function sum(left: NamespaceStats, right: NamespaceStats, sign: 1 | -1 = 
 }
 
 export function warnOfLostTotals(damage: Error): undefined {
-  warnOfDamage('recounting the keys of a namespace', damage);
+  warnOfDamage(
+    'the stored key count and size of a namespace are unreadable, so they are being recounted',
+    damage,
+  );
 }
 
 function isNothing({ keyCount, totalSize }: NamespaceStats): boolean {

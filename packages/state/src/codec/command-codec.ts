@@ -223,7 +223,7 @@ function readSet(reader: ByteReader, kind: number): SetCommand {
   if (isMove && (set.version ?? set.ifVersion) === set.ifVersion) {
     if (set.move === 'inside' || valueLength <= PLACE_BYTES_MAX) return set;
   }
-  throw malformed(start, 'a move of one version', 'another command');
+  throw malformed(start, 'a valid move (to or from the cold tier)', 'invalid fields');
 }
 
 function readDelete(reader: ByteReader): DeleteCommand {

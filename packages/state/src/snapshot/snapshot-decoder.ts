@@ -136,7 +136,7 @@ export class SnapshotDecoder {
     const payloadAt = this.#at + BLOCK_HEADER_BYTES;
     for (const [key, record, system] of this.#reader!.read(payload, payloadAt)) {
       if (!this.#counter.isInOrder(key, system))
-        throw malformedSnapshot(this.#at, 'keys that ascend', 'another order');
+        throw malformedSnapshot(this.#at, 'keys in ascending order', 'a key out of order');
       this.#counter.count(key, record, system);
       yield [key, record, system];
     }

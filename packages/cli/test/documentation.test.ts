@@ -31,7 +31,7 @@ test('the page of the tool names every command and every exit code', async () =>
   const list = stdout.slice(stdout.indexOf('\nCommands:\n'), stdout.indexOf('\nKeys and values'));
   const commands = Array.from(list.matchAll(/^ {2}([a-z-]+) /gm), ([, name]) => name);
   expect(commands).toContain('completion');
-  const table = page.slice(page.indexOf('| task | commands |'), page.indexOf('## What holds'));
+  const table = page.slice(page.indexOf('| task | commands |'), page.indexOf('## Options and exit codes'));
   const named = Array.from(table.matchAll(/`([a-z-]+)`/g), ([, name]) => name);
   expect(new Set(named)).toEqual(new Set(commands.filter((name) => name !== 'help')));
   const codes = Array.from(page.matchAll(/^\| (\d+) \|/gm), ([, number]) => Number(number));

@@ -99,7 +99,9 @@ test('a command that is locked out says what open() would allow', async () => {
     const { code, stderr } = await runCommand([...line.split(' '), '-d', dataDir]);
     expect([code, stderr]).toEqual([
       4,
-      expect.stringContaining('concurrently with a program that uses open()'),
+      expect.stringContaining(
+        'If the program uses open(), then put, delete, import, queue and console can write',
+      ),
     ]);
   }
 });

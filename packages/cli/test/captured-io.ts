@@ -2,8 +2,7 @@
 import { Buffer } from 'node:buffer';
 import { Writable } from 'node:stream';
 
-import { run } from '../src/program/run.ts';
-import type { Io } from '../src/terminal/io.ts';
+import { run, type Io } from '@htkv/cli';
 
 export interface Surroundings {
   readonly env?: Record<string, string>;

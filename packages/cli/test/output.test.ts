@@ -3,10 +3,10 @@
  * without a word, any other failure is reported, and a broken standard error changes nothing.
  */
 import { Writable } from 'node:stream';
+import { run } from '@htkv/cli';
 
 import { expect, test } from 'vitest';
 
-import { run } from '../src/program/run.ts';
 import { Output } from '../src/terminal/output.ts';
 import { CapturedStream } from './captured-io.ts';
 import { storeOf } from './store-of.ts';

@@ -4,12 +4,12 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { createArgon2AesGcmAuth } from '@htkv/auth';
+import { run } from '@htkv/cli';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { until } from '@htkv/development/real-time';
 import { lockHolderOf, SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
-import { run } from '../../src/program/run.ts';
 import { filledApplication, openApplication } from '../application.ts';
 import { CapturedStream, runCommand } from '../captured-io.ts';
 

@@ -3,10 +3,10 @@
  * bytes are, JSON with a fixed shape, and that a long list goes out in pieces.
  */
 import { Writable } from 'node:stream';
+import { run } from '@htkv/cli';
 
 import { expect, test } from 'vitest';
 
-import { run } from '../../src/program/run.ts';
 import { CapturedStream, runCommand } from '../captured-io.ts';
 import { storeOf } from '../store-of.ts';
 

@@ -1,7 +1,7 @@
 /**
  * Gate: on Node for Windows, under Wine, a clone builds the package, and from its tarball the README's program and both
- * binaries work; then some tests of files, locks, processes and backups. With the argument `all` it runs the tour and the tests of
- * `npx -y pnpm@12 test` instead of those; with parts of paths, nothing but those tests.
+ * binaries work; then some tests of files, locks, processes and backups. With the argument `all` it runs the tour and all tests except
+ * `*.costly.*` instead of those; with parts of paths, nothing but those tests.
  */
 import { globSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

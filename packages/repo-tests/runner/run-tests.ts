@@ -6,18 +6,20 @@ import { spawnSync } from 'node:child_process';
 
 import { NATS_SERVER } from '../development/nats-servers.ts';
 import { root, runCommand, runScript } from './run-command.ts';
+import { SLOW_FILES } from './slow-files.ts';
 
 /** The arguments of vitest for all tests, after a build. */
 function prepareAll(): string[] {
   runCommand('pnpm', ['build']);
   const isFullScale = Number(process.env['HTKV_SCALE']) >= 1;
   if (!isFullScale)
-    console.log('A part of each simulation, and no file named *.costly.*. HTKV_SCALE=1 runs everything.');
+    console.log('Skipping the slowest files and most simulation seeds. Set HTKV_SCALE=1 to run everything.');
   if (NATS_SERVER === undefined)
     console.log(
-      'Without nats-server, a cluster is tested on its log in memory only; DEVELOPERS.md says how to get it.',
+      'nats-server was not found, so the cluster tests use an in-memory log. See DEVELOPERS.md to install it.',
     );
-  return ['--mode=all', ...(isFullScale ? [] : ['--exclude=**/*.costly.*'])];
+  const skipped = isFullScale ? [] : ['**/*.costly.*', ...SLOW_FILES];
+  return ['--mode=all', ...skipped.map((pattern) => `--exclude=${pattern}`)];
 }
 
 await runScript(() => {

@@ -135,10 +135,13 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
     sum.tornBytes += scanned.tornBytes;
     options.index.expectMore(groups.reduce((count, group) => count + group.newKeyCount, 0));
     const isMerged = merged.includes(entry.segmentId);
+    // Compaction removes a value once a manifest proves its group. If that manifest is lost, a missing value is
+    // no evidence of a torn write.
+    const hasManifest = entry.recordCount !== UNCOUNTED;
     for (const group of groups) {
       const isProven = group.end <= scanned.provenBytes;
       const values = separatedValues(image, group);
-      if (!isProven && !values.every((value) => wasWritten(options, value))) {
+      if (hasManifest && !isProven && !values.every((value) => wasWritten(options, value))) {
         // Values are durable before their group is written, so this group was being written when the store
         // stopped.
         sum.tornBytes += groups.at(-1)!.end - group.trailer.groupStart;

@@ -143,4 +143,9 @@ test.runIf(has('ENOTDIR'))('restore explains when to use --from', async () => {
   writeFileSync(file, '');
   expect((await runCommand(['restore', folder, target])).stderr).toContain('pass it with --from');
   expect((await runCommand(['restore', '--from', file, target])).stderr).toContain('omit --from');
+  for (const words of [
+    ['restore', '--from', join(folder, 'absent'), target],
+    ['backups', 'verify', '--from', file],
+  ])
+    expect((await runCommand(words)).stderr).toContain('; check the location (TIERING_BUCKET_MISSING)');
 });

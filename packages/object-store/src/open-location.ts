@@ -80,6 +80,6 @@ function s3OptionsOf(url: string, settings: BucketSettings = {}): S3Options {
   if (found !== undefined) return { ...found, ...location };
   throw new CodedError(
     'TIERING_DENIED',
-    `no credentials for the bucket ${bucket}: give s3.credentials, or set ${NO_CREDENTIALS}`,
+    `no credentials for the bucket ${bucket}; pass the option s3.credentials, or set ${NO_CREDENTIALS}`,
   );
 }

@@ -77,7 +77,7 @@ function adviceFor(action: S3Action, error: ClientError): string | undefined {
     return `the bucket is in the region ${region}`;
   }
   if (action === 'write' && status === 501) {
-    return 'a server without If-None-Match needs conditionalWrites: false, or S3_CONDITIONAL_WRITES=false';
+    return 'if the server does not support If-None-Match, set conditionalWrites: false, or S3_CONDITIONAL_WRITES=false';
   }
   if (error.name.endsWith('DomainForbidden')) {
     return "this server needs addressing: 'virtual-host', or S3_ADDRESSING=virtual-host";

@@ -131,7 +131,7 @@ class S3Objects implements PagedObjectStore {
           const { headers } = result.response as { headers: Record<string, string | undefined> };
           // The client would take the page of a proxy for an empty listing.
           if (headers['content-type']?.includes('html') === true || headers['content-length'] === '0')
-            throw new Error('the response is not a listing');
+            throw new Error('the response is not an S3 object listing; check the endpoint and any proxy');
           time = Date.parse(headers['date'] ?? '') || undefined;
           return result;
         },
@@ -241,7 +241,7 @@ async function bytesOf(
   let end = 0;
   body.on('data', (chunk: Uint8Array) => {
     if (end + chunk.length > bytes.length)
-      body.destroy(new RangeError('the response is longer than the range'));
+      body.destroy(new RangeError('the server sent more bytes than the requested range'));
     else bytes.set(chunk, end);
     end += chunk.length;
     onProgress?.(chunk.length);

@@ -28,11 +28,11 @@ export function backupFailure(
 }
 
 export function objectDamaged(object: string, reason: string): CodedError {
-  return backupFailure('BACKUP_DAMAGED', `the object ${object} is damaged: ${reason}`, { object });
+  return backupFailure('BACKUP_DAMAGED', `the backup object ${object} is damaged: ${reason}`, { object });
 }
 
 export function objectMissing(object: string): CodedError {
-  return backupFailure('BACKUP_DAMAGED', `the object ${object} is missing`, { object });
+  return backupFailure('BACKUP_DAMAGED', `the backup object ${object} is missing`, { object });
 }
 
 /** Whether an object is missing or damaged. */

@@ -6,7 +6,7 @@ const HAD_USERS = {
   certainly:
     'all tokens are invalid, because the secret that verifies them was lost; the server still requires a token, so run htkvctl apikey create',
   perhaps:
-    'users may have been lost: a server with a master key still requires a token, unless it is started with --trust-local',
+    'user records may have been lost, so a server with a master key still requires a token; create a user and an API key with htkvctl, or start the server with --trust-local',
 };
 
 /** Resolves with what the user has to know. */
@@ -25,7 +25,7 @@ export async function mendAccess(engine: SingleNodeEngine, losses: SkippedKeys):
     ),
     ...userIds.map(
       (userId) =>
-        `${userId} may have lost a password change or a deletion; reset the password, or delete the user again`,
+        `a write that deleted the user ${userId} or changed their password may have been lost; reset the password, or delete the user again`,
     ),
     ...(hadUsers === undefined ? [] : [HAD_USERS[hadUsers]]),
     ...(await fenceReplica(engine)),

@@ -54,7 +54,7 @@ export async function mendDerived(engine: SingleNodeEngine, losses: SkippedKeys)
     for (const { prefix, isMarked } of await markIndexes(store, (each) => mayBeLost(each, system))) {
       const fate = isMarked
         ? 'will be rebuilt when they are next opened'
-        : 'may be incomplete, and their catalog is offloaded; raise the version of each index to rebuild it';
+        : 'may be incomplete, and cannot be rebuilt automatically because their metadata is in the cold tier; raise the version of each index to rebuild it';
       lines.add(
         `the indexes of the documents under ${JSON.stringify(Buffer.from(prefix).toString())} ${fate}`,
       );

@@ -208,10 +208,10 @@ export async function* piecesOf(object: string, bytes: Uint8Array): AsyncGenerat
     const start = at;
     const headerBytes = await take(HEADER_START, MAGIC.length + 1);
     if (!MAGIC.equals(buffer.subarray(start, start + MAGIC.length)))
-      throw objectDamaged(object, 'it is not a backup object');
+      throw objectDamaged(object, 'it does not have a valid header');
     const form = buffer[start + MAGIC.length]!;
     if (form !== FORM) {
-      const message = `the object ${object} has format ${form}, but this version only reads format ${FORM}; upgrade to restore it`;
+      const message = `the backup object ${object} has format ${form}, but this version only reads format ${FORM}; upgrade to restore it`;
       throw new CodedError('STATE_RECORD_UNSUPPORTED', message, { details: { record: object, form } });
     }
     const header = JSON.parse(headerBytes.toString()) as StoredHeader;
@@ -230,15 +230,18 @@ export function keyOf({ header }: Piece, keys: readonly Uint8Array[]): Uint8Arra
   if (salt === undefined) return undefined;
   const found = keys.map((key) => deriveKey(key, salt)).find((secret) => secret.check === check);
   if (found !== undefined) return found.key;
-  const reason = keys.length === 0 ? 'but no master key was given' : 'with another master key';
-  throw backupFailure('BACKUP_WRONG_KEY', `the object ${name} is encrypted ${reason}`, { object: name });
+  const reason =
+    keys.length === 0 ? 'but no master key was given' : 'with a different master key than the one given';
+  throw backupFailure('BACKUP_WRONG_KEY', `the backup object ${name} is encrypted ${reason}`, {
+    object: name,
+  });
 }
 
 /** Throws `BACKUP_WRONG_KEY` unless a piece is encrypted with one of `keys`, or there are none and it is not encrypted. */
 export function requireKeys(piece: Piece, keys: readonly Uint8Array[]): void {
   if (keyOf(piece, keys) !== undefined || keys.length === 0) return;
   const { name } = piece.header;
-  const message = `the object ${name} is not encrypted, although a master key was given`;
+  const message = `the backup object ${name} is not encrypted, although a master key was given`;
   throw backupFailure('BACKUP_WRONG_KEY', message, { object: name });
 }
 

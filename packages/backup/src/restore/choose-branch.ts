@@ -21,9 +21,13 @@ export function chooseBranch(
     const [part] = catalog.objects;
     if (line === undefined && part !== undefined && hasBackup(catalog)) {
       const object = missingSnapshot(catalog, part.line, part.to);
-      throw backupFailure('BACKUP_DAMAGED', `no snapshot is complete: the object ${object} is missing`, {
-        object,
-      });
+      throw backupFailure(
+        'BACKUP_DAMAGED',
+        `the backup has no complete snapshot: the object ${object} is missing`,
+        {
+          object,
+        },
+      );
     }
     throw backupFailure(
       'BACKUP_NOT_FOUND',

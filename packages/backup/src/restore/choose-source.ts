@@ -62,7 +62,7 @@ async function isServedPart(range: KvStore): Promise<boolean> {
 function assumeScratchArea(): Scope {
   warnOnce(
     'HTKV_RESTORE_SOURCE',
-    'restorePrefix is copying keys of the whole store into a view or a namespace that had none in the range. ' +
+    "restorePrefix is copying the backup's top-level keys, because the target view or namespace has none with this prefix in the backup. " +
       "Pass source: 'root' if that is intended, or source: 'own' to restore the target's own keys",
   );
   return ROOT;
@@ -95,7 +95,7 @@ function falseOn(code: string): (error: unknown) => false {
 function ambiguousSource(remedy = "Pass source: 'own'"): Error {
   return backupFailure(
     'BACKUP_AMBIGUOUS',
-    `the target is a view or a namespace with keys of its own; nothing was changed. ${remedy} to restore ` +
-      "its own keys, or pass source: 'root' to copy the keys of the backed-up store into it",
+    'cannot tell which keys to restore, because the target is a view or a namespace; nothing was changed. ' +
+      `${remedy} to restore the target's own keys, or pass source: 'root' to copy the backup's top-level keys into it`,
   );
 }

@@ -124,7 +124,7 @@ export class Replay {
     if (this.#at === from.time && to.time > from.time) return;
     // The restore would have begun with the snapshot at the end of the gap, if that were whole.
     if (to.time <= this.#at) throw objectDamaged(name, 'its snapshot cannot be read');
-    const message = `the backup has a gap between ${shownTime(from.time)} and ${shownTime(to.time)}: restore one of these times`;
+    const message = `the backup has a gap between ${shownTime(from.time)} and ${shownTime(to.time)}; choose one of these two times, or a time outside the gap`;
     throw backupFailure('BACKUP_OUT_OF_RANGE', message, { restorableAt: from.time });
   }
 

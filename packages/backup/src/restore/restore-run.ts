@@ -162,7 +162,7 @@ class Restore {
       baseOf(catalog, branch) !== undefined;
     if (isFuture || at < root.time || hasExpired) {
       const ranges = rangesOf(catalog, branch).map(({ from, to }) => `${from.toJSON()} to ${to.toJSON()}`);
-      const message = `${shownTime(at)} is ${isFuture ? 'in the future' : 'too early'}: the timeline ${branch.id} covers ${ranges.join(', ') || 'no time'}`;
+      const message = `cannot restore ${shownTime(at)}, which is ${isFuture ? 'in the future' : 'too early'}: the timeline ${branch.id} covers ${ranges.join(', ') || 'no time'}`;
       throw backupFailure('BACKUP_OUT_OF_RANGE', message);
     }
     if (path === undefined)
@@ -236,7 +236,7 @@ class Restore {
       reading.catch(() => undefined);
       for await (const piece of piecesOf(part.name, bytes)) {
         if (piece.header.name !== part.name)
-          throw objectDamaged(part.name, `it was written as ${piece.header.name}`);
+          throw objectDamaged(part.name, `it contains the data of ${piece.header.name}`);
         yield piece;
       }
     }
@@ -268,7 +268,7 @@ class Restore {
     const piece = await this.#bucket.lastPiece(fork);
     const { done } = await this.#blocksOf(fork.name, piece)[Symbol.asyncIterator]().next();
     if (piece.header.name !== fork.name || done === true)
-      throw objectDamaged(fork.name, 'it does not match its name');
+      throw objectDamaged(fork.name, 'its header does not match its name');
   }
 
   /** In a deployment, the previous store often ships its last writes while its successor is being restored. */
@@ -316,7 +316,7 @@ class Restore {
 export function clockWarnings(time: number, now: number): string[] {
   if (time <= now + CLOCK_SKEW_MS_MAX) return [];
   return [
-    `The restored state is dated ${shownTime(time)}, in the future. New commits get that date too, and cannot be restored by their true time. Check the system clock, and call resetClock() on the store.`,
+    `The restored state is dated ${shownTime(time)}, in the future. New commits will get that date too, so point-in-time restores of them will be inaccurate. Check the system clock, and call resetClock() on the store.`,
   ];
 }
 

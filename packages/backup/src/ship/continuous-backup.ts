@@ -97,7 +97,10 @@ export async function startBackup(
   const { intervalMs = 1000, keepMs = KEEP_MS, prune = false, onFailure } = options;
   const port = new ShippingPort(engine);
   if (port.obstacle !== undefined) throw unsupported(port.obstacle);
-  if (port.isReplica !== (seat !== undefined)) throw unsupported('a replica outside its cluster');
+  if (port.isReplica !== (seat !== undefined))
+    throw unsupported(
+      "a cluster node's directory that is opened as a plain store; back up the cluster instead",
+    );
   if (engine.system(SHARD_KEYS.system).has(SHARD_KEYS.identity)) throw unsupported('shards');
   if (running.has(engine))
     throw backupFailure(

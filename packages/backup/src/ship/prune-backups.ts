@@ -93,7 +93,7 @@ function sparedWarnings(expired: readonly string[], deleted: readonly string[]):
   const spared = expired.filter((line) => !deleted.includes(line));
   if (spared.length === 0) return [];
   return [
-    `These timelines are kept, because a pause in the backup cannot be distinguished from a jump of the system clock: ${spared.join(', ')}. If the clock is correct, delete them by name, or choose a shorter retention period.`,
+    `These timelines appear to have expired, but are kept in case the system clock has jumped forward: ${spared.join(', ')}. If the clock is correct, delete them by name, or choose a shorter retention period.`,
   ];
 }
 
@@ -116,18 +116,21 @@ function requireLatest(catalog: Catalog, location: string): void {
   if (!canRestoreLatest(catalog))
     throw backupFailure(
       'BACKUP_DAMAGED',
-      `objects of the newest timeline ${id} are missing, so the older timelines are kept`,
+      `cannot delete older timelines, because objects of the newest timeline ${id} are missing`,
     );
 }
 
 function requireUnneeded(catalog: Catalog, line: string): void {
   if (!linesOf(catalog).includes(line))
-    throw backupFailure('BACKUP_NOT_FOUND', `the backup has no timeline ${shown(line)}`);
+    throw backupFailure(
+      'BACKUP_NOT_FOUND',
+      `the backup has no timeline ${shown(line)}; see htkvctl backups list`,
+    );
   const branches = catalog.branches.filter((branch) => branch.line !== line);
   if (dependenciesOf(catalog, branches, Infinity).has(line))
     throw backupFailure(
       'BACKUP_IN_USE',
-      `a later timeline depends on ${line}; wait until its store has uploaded a snapshot`,
+      `cannot delete ${line}, because a later timeline depends on it; try again when that timeline has its own snapshot`,
     );
   if (branches.length < catalog.branches.length && !canRestoreLatest({ ...catalog, branches }))
     throw backupFailure(

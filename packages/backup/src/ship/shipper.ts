@@ -238,7 +238,7 @@ export class Shipper {
         if (snapshots++ === SNAPSHOTS_PER_ROUND_MAX)
           throw backupFailure(
             'BACKUP_INCOMPLETE',
-            'each snapshot is lost or outdated as soon as it is uploaded; check the bucket, or raise historyBytes',
+            'the backup keeps starting over with a new snapshot; check that nothing deletes objects from the bucket, or raise historyBytes so that the log keeps the changes made during an upload',
           );
         await this.#shipSnapshot(state);
       } else if (!(await this.#shipChanges(state, target)) && this.#state === state) return state;
@@ -312,7 +312,7 @@ export class Shipper {
     } catch (error) {
       if (!LOST_HISTORY.has(errorCode(error) ?? '')) throw error;
       this.#state = { kind: 'needsSnapshot', line: state.line, head: state.head };
-      const message = `the log no longer has all changes after sequence ${position}, so the backup has a gap until the next snapshot; raise historyBytes to bridge longer outages, and avoid forced compactions while the backup is behind`;
+      const message = `the log no longer has all changes after sequence ${position}, so the backup has a gap until the next snapshot; raise historyBytes to tolerate longer outages, and avoid forced compactions while the backup is behind`;
       onNotice(backupFailure('BACKUP_GAP', message, {}, error));
       return undefined;
     }

@@ -25,7 +25,8 @@ export class SnapshotChecks {
     try {
       for (const part of snapshot.parts)
         for await (const { header } of piecesOf(part.name, await this.#bucket.read(part)))
-          if (header.name !== part.name) throw objectDamaged(part.name, `it was written as ${header.name}`);
+          if (header.name !== part.name)
+            throw objectDamaged(part.name, `it contains the data of ${header.name}`);
       this.#intact.add(snapshot);
     } catch (error) {
       if (!isLoss(error)) throw error;

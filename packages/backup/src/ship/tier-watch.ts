@@ -43,7 +43,7 @@ export class TierWatch {
   objection(neededMs: number): Error | undefined {
     const keptMs = this.#keeps.size === 0 ? KEEP_GARBAGE_MS : Math.min(...this.#keeps.values());
     if (!this.#hasTier || keptMs >= Math.min(neededMs, Number.MAX_VALUE)) return undefined;
-    const message = `the cold tier keeps unused objects for ${keptMs} ms, and restores may need them for ${neededMs} ms: raise its keepGarbageMs, or lower keepMs`;
+    const message = `the cold tier deletes unused objects after ${keptMs} ms, but restores may need them for ${neededMs} ms; raise the tier's keepGarbageMs, or lower the backup's keepMs`;
     return backupFailure('BACKUP_UNSUPPORTED', message);
   }
 

@@ -37,7 +37,7 @@ export async function openSharedDirectory<Store>(
     const { warn, systemTime } = nodeEnvironment();
     if (restored === undefined) {
       warn?.(
-        `the backup location has nothing to restore, so ${dataDir} starts as an empty store. Unless this is its first start, check the option backup`,
+        `the backup location has nothing to restore, so ${dataDir} starts as an empty store. Unless this is its first start, check the location in the backup option`,
         'BACKUP_NOT_FOUND',
       );
       return;
@@ -45,7 +45,7 @@ export async function openSharedDirectory<Store>(
     for (const message of clockWarnings(+restored.at, systemTime()))
       report(backupFailure('BACKUP_OUT_OF_RANGE', message));
     for (const name of restored.damaged)
-      report(objectDamaged(name, 'the restore has used an older snapshot'));
+      report(objectDamaged(name, 'it could not be read, so the restore used an older snapshot instead'));
   };
   const stopHeartbeat = realTime.every(
     HEARTBEAT_MS,

@@ -1,4 +1,6 @@
 /** Restores one state of a continuous backup: into a new directory, or for a trial. */
+import { stat } from 'node:fs/promises';
+
 import type { RestorePoint, RestoreReport } from '@htkv/backup';
 import { errorCode, type SingleNodeEngine } from '@htkv/engine';
 
@@ -24,14 +26,18 @@ export const REPORT_JSON = '"at":1798104600000,"line":"...","entries":7,"damaged
 const HINTS: Readonly<Record<string, string>> = {
   BACKUP_AMBIGUOUS: 'pass one with --line',
   BACKUP_WRONG_KEY: 'see --master-key-file, --old-master-key-file and --allow-unencrypted',
-  TIERING_BUCKET_MISSING: 'check the location, or omit --from to restore a backup file',
+  TIERING_BUCKET_MISSING: 'check the location',
 };
+
+/** For a `--from` that names a file, in the one command that can also restore a file. */
+const FILE_HINTS = { ...HINTS, TIERING_BUCKET_MISSING: 'omit --from to restore a backup file' };
 
 /** Runs a call of the library, which Ctrl-C aborts. */
 export async function withPoint<Result>(
   { io }: CommandContext,
   point: RestorePoint,
   call: (point: RestorePoint) => Promise<Result>,
+  hints = HINTS,
 ): Promise<Result> {
   let done: { readonly result: Result } | undefined;
   try {
@@ -42,7 +48,7 @@ export async function withPoint<Result>(
     // An interruption that came too late has stopped nothing.
     if (done !== undefined) return done.result;
     if ((error as Error).name === 'AbortError') throw interrupted();
-    const hint = HINTS[errorCode(error) ?? ''];
+    const hint = hints[errorCode(error) ?? ''];
     if (hint !== undefined) (error as Error).message += `; ${hint}`;
     throw error;
   }
@@ -58,7 +64,8 @@ export async function restoreState(
   const { dataDir } = target;
   requireOutsideStores(dataDir);
   const { restoreBackup } = await import('@htkv/backup');
-  const report = await withPoint(context, point, (chosen) => restoreBackup({ ...chosen, ...target }));
+  const hints = (await isFile(point.from)) ? FILE_HINTS : HINTS;
+  const report = await withPoint(context, point, (chosen) => restoreBackup({ ...chosen, ...target }), hints);
   for (const warning of report.warnings) await say(context, warning);
   return readStore(dataDir, async (engine) => {
     if (isNodeDirectory(engine))
@@ -92,6 +99,11 @@ export function reportJson({ report, damages }: RestoredState): object {
     warnings,
     ...(damages !== undefined && { objectsSound: damages === 0 }),
   };
+}
+
+async function isFile(from: RestorePoint['from']): Promise<boolean> {
+  const stats = typeof from === 'string' ? await stat(from).catch(() => undefined) : undefined;
+  return stats?.isDirectory() === false;
 }
 
 async function inspect(

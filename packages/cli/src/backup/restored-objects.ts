@@ -17,7 +17,7 @@ export async function checkRestoredObjects(
 ): Promise<number | undefined> {
   const summary = `${values} of the values are in object storage`;
   const notChecked = async (reason: string): Promise<undefined> => {
-    await say(context, `${summary}, and were NOT checked: ${reason}; htkvctl tier verify checks them`);
+    await say(context, `${summary}, and were NOT checked: ${reason}; check them with htkvctl tier verify`);
   };
   if (bucket === undefined) return notChecked('the bucket or its credentials are not set');
   const verify = (engine: SingleNodeEngine): Promise<readonly Damage[]> =>

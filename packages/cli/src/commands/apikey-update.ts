@@ -59,7 +59,7 @@ export async function warnOfCustomScopes(
   for (const scope of scopes.filter((each) => !SERVER_SCOPE.test(each)))
     await say(
       context,
-      `warning: the scope ${JSON.stringify(scope)} grants no access to a server, which uses read, write, admin and metrics`,
+      `warning: the scope ${JSON.stringify(scope)} grants no access to a server; the server's scopes are read, write, admin and metrics`,
     );
 }
 

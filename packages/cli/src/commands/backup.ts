@@ -61,7 +61,7 @@ export const addBackup: CommandDefinition = (program, context) => {
       const withValues = options.withValues === true;
       const readsBucket = withValues && typeof location === 'string';
       if (!readsBucket && hasBucketFlags(command))
-        throw usage('bucket options require --with-values and cannot be used with --url');
+        throw usage('S3 options such as --bucket require --with-values and cannot be used with --url');
       const source = {
         location,
         withValues,

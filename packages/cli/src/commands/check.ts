@@ -115,7 +115,7 @@ function* checkFolder(
     path: each,
     offset: 0,
     expected: 'a store',
-    actual: stores.includes(each) ? 'one without the shard or namespace that belongs there' : 'none',
+    actual: stores.includes(each) ? 'a store without the expected shard or namespace' : 'none',
   }));
   yield { path, doneBytes: 0, totalBytes: 1, findings };
   const sum = { stores: stores.length, files: 0, bytes: 0, groups: 0, records: 0, values: 0 };

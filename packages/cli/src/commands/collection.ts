@@ -135,6 +135,6 @@ async function reportUndecoded(
       `${counted(encrypted, 'documents')} encrypted; only the application has the master key`,
     );
   if (unreadable === 0) return;
-  const message = `${counted(unreadable, 'entries')} unreadable; to remove one, pass the rawKey that collection export prints to htkvctl delete --hex`;
+  const message = `${counted(unreadable, 'entries')} unreadable; to remove one, find its rawKey with htkvctl collection export, then run htkvctl delete --hex RAWKEY`;
   throw new CodedError('ENGINE_NOT_DECODABLE', message);
 }

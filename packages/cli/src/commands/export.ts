@@ -125,7 +125,7 @@ export const addExport: CommandDefinition = (program, context) => {
 async function reportLosses({ stderr }: CommandContext, { lost, skipDamaged }: ExportRun): Promise<void> {
   if (lost.apiKeysEnded > 0) {
     await stderr.write(
-      `API keys exported as invalid because a revocation may have been lost: ${lost.apiKeysEnded}\n`,
+      `API keys disabled in the export, because a lost write may have revoked them: ${lost.apiKeysEnded}\n`,
     );
   }
   if (skipDamaged !== true) lost.requireNone();
@@ -257,7 +257,7 @@ async function withValues(
   if (bucket !== undefined) return withBucket(store, bucket, use);
   throw usage(
     `some values are offloaded to object storage; set ${NO_BUCKET} (and ` +
-      'S3_ENDPOINT if not on AWS), or pass --places',
+      'S3_ENDPOINT if not on AWS), or pass --places to export only their locations',
   );
 }
 

@@ -182,7 +182,10 @@ async function copyBack(
   await confirmOrRefuse(context, `Overwrite the matching keys with their backed-up values${others}?`, yes);
   const { at, line, written, deleted, damaged } = await restoreRange(context, restore);
   if (damaged.length > 0)
-    await say(context, `objects are missing or damaged, and were not needed: ${damaged.join(', ')}`);
+    await say(
+      context,
+      `the restore did not need these missing or damaged backup objects: ${damaged.join(', ')}`,
+    );
   if (options.json === true) return context.stdout.writeJson({ at: +at, line, written, deleted });
   const removal = deleteOthers ? `, ${counted(deleted, 'keys')} deleted` : '';
   await say(context, `${counted(written, 'entries')} written as of ${at.toISOString()}${removal}, on disk`);

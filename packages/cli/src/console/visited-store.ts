@@ -75,7 +75,7 @@ export class VisitedStore extends BaseStore {
     this.#access.source().catch(() => undefined);
     throw new CodedError(
       'ENGINE_UNSUPPORTED',
-      'following changes requires a running application that uses open()',
+      'live updates are only available while an application has the store open with open()',
     );
   }
 

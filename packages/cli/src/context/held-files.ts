@@ -120,7 +120,7 @@ export class HeldFiles {
       if (errorCode(cause) !== 'ENOENT' || !this.#files.has(held)) throw cause;
       throw new CodedError(
         'STORAGE_LOCKED',
-        `the writer deleted ${path} before it was read, and the store has too many files ` +
+        `another process deleted ${path} before it was read, and the store has too many files ` +
           'to keep them all open; raise ulimit -n, or use --url',
         { details: { path }, cause },
       );

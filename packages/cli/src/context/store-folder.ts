@@ -41,7 +41,7 @@ export function partNote(path: string): string | undefined {
   const store = resolve(path);
   const folder = NUMBER.test(basename(store)) ? folderAt(dirname(store)) : undefined;
   if (folder === undefined || folder.stores.length < 2) return undefined;
-  return `this is only one of ${folder.stores.length} stores in ${folder.path}; if they are shards or hold namespaces, back up that folder`;
+  return `this is only one of ${folder.stores.length} stores in ${folder.path}; if they are shards or contain namespaces, back up that whole folder instead`;
 }
 
 /** Returns `path`. Throws `STORAGE_FOREIGN_FILE` if it is a folder of stores. */
@@ -72,7 +72,7 @@ export function storeAbsent(path: string): CodedError {
   const hint = 'use --skip-damaged to back up the remaining stores';
   return new CodedError(
     'STORAGE_INCOMPLETE',
-    `${path} is missing or does not belong to this folder; ${hint}`,
+    `${path} is missing or does not contain the expected shard or namespace; ${hint}`,
     {
       details: { path },
     },

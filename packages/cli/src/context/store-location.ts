@@ -113,9 +113,12 @@ export async function withServer<Result>(
   } finally {
     // As the opening of such a directory warns.
     if (store.supports.uncertainUpToVersion !== undefined)
-      process.emitWarning('the store has lost writes to unknown keys, so some values may be outdated', {
-        code: 'STORAGE_CORRUPT',
-      });
+      process.emitWarning(
+        'the store is damaged and has lost writes to unknown keys, so values may be outdated',
+        {
+          code: 'STORAGE_CORRUPT',
+        },
+      );
     await store.close();
   }
 }

@@ -47,7 +47,7 @@ function warningFor(folder: string): string {
   if (folder.startsWith('queues/')) {
     return (
       `${folder} holds a queue, and raw changes can leave its counts wrong and its jobs stuck. Use "htkvctl queue retry" or ` +
-      '"htkvctl queue discard" instead. After a raw deletion, "htkvctl queue discard NAME ID" frees the id of a job.'
+      '"htkvctl queue discard" instead. After a raw deletion, "htkvctl queue discard NAME ID" makes a job id reusable.'
     );
   }
   const unreadable = 'Delete any entry that "htkvctl collection export" reports as unreadable';

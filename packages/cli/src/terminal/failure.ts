@@ -22,7 +22,10 @@ export function keyNotFound(): CodedError {
 
 /** The condition of a write did not hold. */
 export function conditionFailed(): CodedError {
-  return new CodedError('CLI_CONDITION', 'the condition does not hold; nothing was changed');
+  return new CodedError(
+    'CLI_CONDITION',
+    'the condition (--if-version, --if-absent or --if-present) is not met; nothing was changed',
+  );
 }
 
 /** An import that may replace nothing has found a key of the file in the store. */

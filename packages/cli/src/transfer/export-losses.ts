@@ -55,7 +55,9 @@ export class ExportLosses extends LostValues {
     const reasons = [
       ...(cause === undefined ? [] : [`${message}; first error: ${cause.message}`]),
       ...(missing === 0 ? [] : [`${missing} of the keys were not found`]),
-      ...(this.uncertainUpToVersion === undefined ? [] : ['the store has lost writes to unknown keys']),
+      ...(this.uncertainUpToVersion === undefined
+        ? []
+        : ['the store is damaged and has lost writes to unknown keys']),
     ];
     const code = cause === undefined ? 'STORAGE_CORRUPT' : reportedCode(cause);
     throw Object.assign(new CodedError(code, [...reasons, HINT].join('; '), { cause }), { keys });

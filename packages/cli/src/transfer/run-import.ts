@@ -175,7 +175,7 @@ async function* noted(
       if (isLeftOut === true) continue;
       if (isForeignAuthRecord(key, value)) {
         notes.add(
-          'entries with a key that is reserved for users and API keys; list ' +
+          'entries with a key that is reserved for users and API keys; htkvctl list ' +
             'hides such keys, and a server rejects them',
         );
       }

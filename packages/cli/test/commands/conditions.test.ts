@@ -15,7 +15,9 @@ import { storeOf } from '../store-of.ts';
 const REFUSED = {
   code: 6,
   stdout: '',
-  stderr: 'error: the condition does not hold; nothing was changed (CLI_CONDITION)\n',
+  stderr:
+    'error: the condition (--if-version, --if-absent or --if-present) is not met; ' +
+    'nothing was changed (CLI_CONDITION)\n',
 };
 
 interface Shown {

@@ -2,7 +2,7 @@
 
 /** The maximum number of distinct notes, bounded because member names may come from the data. */
 const KINDS_MAX = 20;
-const OTHERS = 'notes of other kinds';
+const OTHERS = 'other warnings, not shown';
 
 /** Matches names of members or columns that look as if they were meant to change the entry. */
 const MEANINGFUL_NAME = /expir|ttl|base64|encod|compress|delete/i;
@@ -51,7 +51,7 @@ export class ImportNotes {
     const form = isOwnForm && noun === 'field' ? FORM_OF_MEMBER.get(name) : undefined;
     const advice =
       isOwnForm && MEANINGFUL_NAME.test(name)
-        ? '; use expiresAt or encoding to set an expiry or encoding'
+        ? '; use expiresAt for an expiry time, or encoding for hex or base64 data'
         : '';
     const hint = form === undefined ? advice : `; pass ${this.optionNames.formOf(form)} to interpret it`;
     this.add(`entries with the unknown ${noun} ${name}, which was ignored${hint}`);

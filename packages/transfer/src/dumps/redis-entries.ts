@@ -17,6 +17,7 @@ const LINE_FEED = 0x0a;
 const RETURN = 0x0d;
 /** No line of the protocol is longer; a timestamp annotation between commands has 24 bytes. */
 const LINE_BYTES_MAX = 64;
+const INVALID_PROTOCOL = 'invalid Redis protocol data; check the file with redis-check-aof';
 
 export class RedisEntries implements EntryParser {
   readonly #texts: RedisTexts;
@@ -104,7 +105,7 @@ function commandAt(
   const line = (): string | undefined => {
     let end = offset;
     while (end < bytes.length && bytes[end] !== LINE_FEED && bytes[end] !== RETURN) {
-      if (end - offset === LINE_BYTES_MAX) throw new EntryFault('invalid Redis protocol data');
+      if (end - offset === LINE_BYTES_MAX) throw new EntryFault(INVALID_PROTOCOL);
       end += 1;
     }
     if (end + 1 >= bytes.length && bytes[end] !== LINE_FEED) return undefined;
@@ -117,13 +118,13 @@ function commandAt(
   while (header === '' || header?.startsWith('#') === true) header = line();
   if (header === undefined) return undefined;
   const count = /^\*(\d{1,9})$/.exec(header)?.[1];
-  if (count === undefined) throw new EntryFault('invalid Redis protocol data');
+  if (count === undefined) throw new EntryFault(INVALID_PROTOCOL);
   const words: Buffer[] = [];
   while (words.length < Number(count)) {
     const size = line();
     if (size === undefined) return undefined;
     const length = /^\$(\d{1,10})$/.exec(size)?.[1];
-    if (length === undefined) throw new EntryFault('invalid Redis protocol data');
+    if (length === undefined) throw new EntryFault(INVALID_PROTOCOL);
     const end = offset + Number(length);
     if (end >= bytes.length) return undefined;
     words.push(bytes.subarray(offset, end));

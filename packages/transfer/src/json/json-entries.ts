@@ -116,7 +116,8 @@ export class JsonEntries implements EntryParser {
   }
 
   #takeResponse({ members: { kvs = [], more }, line }: JsonRecord): void {
-    if (!Array.isArray(kvs)) throw malformedInput(`line ${line}`, 'kvs must be an array');
+    if (!Array.isArray(kvs))
+      throw malformedInput(`line ${line}`, 'the field "kvs" of an etcd response must be an array');
     if (this.#form === undefined) this.#notes.recognise('etcd');
     this.#form = 'etcd';
     if (more === true)

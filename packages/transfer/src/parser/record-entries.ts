@@ -124,7 +124,7 @@ export class RecordEntries {
     if (!isRecord) return false;
     const reason =
       key === undefined
-        ? `: there is no ${this.#noun} "value", so each record is stored as JSON; use ${this.#notes.optionNames.value} to choose one`
+        ? `: there is no ${this.#noun} "value", so each record is stored as JSON; use ${this.#notes.optionNames.value} to name the ${this.#noun} that contains the value`
         : '';
     this.#notes.readAs(`whole records, keyed by the ${this.#noun} ${keyName}${reason}`);
     return true;

@@ -77,7 +77,7 @@ export function joinTransaction(store: KvStore, transaction: AnyTransaction): St
   const { store: owner = view?.store ?? store } = whole as { store?: object };
   if (identityOf(owner) !== identityOf(view?.store ?? store))
     throw new ArgumentTypeError(
-      'the transaction belongs to a different store; start the transaction on this store, or on a view of the same one',
+      'the transaction belongs to a different store; start it on this store, or on a view of this store',
     );
   return view === undefined
     ? (whole as StoreTransaction)

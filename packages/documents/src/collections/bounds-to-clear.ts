@@ -33,7 +33,8 @@ export async function boundsToClear(
     hasLonger = true;
     if (isCompound(key))
       throw new ArgumentTypeError(
-        `clear() would also delete compound keys whose first part only begins with the prefix; ${TEXT_PREFIX_ADVICE}`,
+        "clear() would delete too many compound keys: a prefix such as 'u1' also selects ['u10', ...]; " +
+          TEXT_PREFIX_ADVICE,
       );
   }
   // Such a key may be written while the others are deleted.

@@ -59,7 +59,8 @@ export function documentFormat(options: FormatOptions): DocumentFormat {
     if (bytes[0] === PLAIN && options.requiresEncryption)
       throw new CodedError(
         'CRYPTO_DECRYPT_FAILED',
-        'the document is not encrypted, but the collection requires encryption',
+        'the document is not encrypted, but the collection requires encryption; ' +
+          'if you trust the unencrypted documents, open it without encryption.required and call reencode()',
       );
     if (bytes[0] === PLAIN) return decodeBody(bytes, 1);
     if (bytes[0] !== ENCRYPTED) throw notDecodable();
@@ -162,6 +163,7 @@ function isStorable(value: unknown): boolean {
 function notDecodable(): Error {
   return new CodedError(
     'ENGINE_NOT_DECODABLE',
-    'the stored value is not a collection document; it was written without the collection, so replace or delete it',
+    'the stored value is not a collection document, and was probably written directly to the store; ' +
+      'replace or delete it',
   );
 }

@@ -109,7 +109,7 @@ export class Maintenance {
     try {
       const document = await this.#current(value, false);
       if (this.#migratedKey(document, { value }, key) === undefined) return undefined;
-      const message = 'migrate has changed its key; call reencode() to move it';
+      const message = "migrate changes the document's key; call reencode() to store it under the new key";
       throw invalid([{ message }], message);
     } catch (error) {
       return this.#codec.about(error, key) as Error;
@@ -164,7 +164,8 @@ export class Maintenance {
 
   #keyTaken(key: Uint8Array): Error {
     const message =
-      "the migration gives a document another document's key; move one of them to a free key, and call reencode() again";
+      "migrate changes a document's key to one that is already in use; " +
+      'move one of the two documents to an unused key, and call reencode() again';
     return this.#codec.about(new CodedError('DOCUMENTS_EXISTS', message), key) as Error;
   }
 

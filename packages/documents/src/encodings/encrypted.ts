@@ -30,7 +30,9 @@ export function encrypted<const Inner extends EncodingOption>(
   checkKnownOptions(options, ['masterKey', 'context'], 'options');
   const { masterKey, context: record = '' } = options;
   if (typeof masterKey !== 'object' || masterKey === null)
-    throw new ArgumentTypeError('masterKey must be a 32-byte Uint8Array or { writing, reading }');
+    throw new ArgumentTypeError(
+      'masterKey must be a 32-byte Uint8Array, or { writing: newKey, reading: [oldKey] }',
+    );
   if (typeof record !== 'string') throw new ArgumentTypeError('context must be a string');
   const encryptor = new AesGcmEncryptor(masterKey);
   const context = { record, field: 'document' };

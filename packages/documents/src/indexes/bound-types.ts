@@ -38,7 +38,7 @@ export class BoundTypes {
 
   /** Warns, in the background, of a string as the prefix of compound terms. */
   checkPrefix(index: Index, range: object): void {
-    void this.#prefixes.check(range, `the terms of the index ${JSON.stringify(index.name)}`, (prefix) =>
+    void this.#prefixes.check(range, `the values in the index ${JSON.stringify(index.name)}`, (prefix) =>
       this.#lastTerms(index, encodeTuple([prefix]).subarray(0, -1)),
     );
   }
@@ -87,11 +87,11 @@ export class BoundTypes {
     if (this.#hasWarned) return;
     this.#hasWarned = true;
     const effect = isDateText
-      ? 'it is compared as a string, which is how JSON stores a Date'
-      : 'it selects everything or nothing';
+      ? 'the bound is compared as a string, which is how JSON stores a Date'
+      : 'the bound matches everything or nothing; convert it to the indexed type';
     process.emitWarning(
       `a query bound is a ${typeOf(part)}, ` +
-        `but the index ${JSON.stringify(name)} contains a ${typeOf(sample)} at that position: ${effect}`,
+        `but the index ${JSON.stringify(name)} contains a ${typeOf(sample)}, so ${effect}`,
       { code: 'HTKV_BOUND_TYPE' },
     );
   }

@@ -93,7 +93,9 @@ export class IndexRegistry {
     for (const { name, unique, standby } of this.layout.definitions.values()) {
       if (!unique || standby || indexes.some((each) => each.name === name)) continue;
       if (this.layout.isStrict || this.#revived.has(name)) {
-        const message = `the unique index ${JSON.stringify(name)} was dropped; reopen the collection, with or without the index`;
+        const message =
+          `the unique index ${JSON.stringify(name)} was dropped; ` +
+          'reopen the collection to rebuild it, or remove it from the indexes option';
         throw new CodedError('DOCUMENTS_INDEX_UNKNOWN', message);
       }
       if (this.#warned.has(name)) continue;
@@ -161,7 +163,8 @@ export class IndexRegistry {
       if (index.standby || !isRetired(catalog, index)) continue;
       this.#revived.add(index.name);
       const remedy =
-        'any writer that does not define it will drop it again. To restore it permanently, raise its version';
+        'this program rebuilds it, but any writer that does not define it will drop it again; ' +
+        'to keep it, raise the version in its definition';
       warn(
         `the index ${JSON.stringify(index.name)} was dropped`,
         new CodedError('DOCUMENTS_INDEX_UNKNOWN', remedy),

@@ -6,7 +6,7 @@ import { warnOnce } from '@htkv/store/internal';
 const CHECKS = 16;
 
 export const TEXT_PREFIX_ADVICE =
-  'use prefix: [text] to match the whole first part, or startsWith: [text] to match its beginning';
+  "use prefix: ['u1'] to match the first element exactly, or startsWith: ['u1'] to match its beginning";
 
 export function textPrefixOf(range: { readonly prefix?: unknown } | undefined): string | undefined {
   const prefix = range?.prefix;
@@ -32,7 +32,8 @@ export class TextPrefixes {
       else if (parts.length > 1)
         warnOnce(
           'HTKV_TEXT_PREFIX',
-          `${what} are compound, so a prefix such as 'u1' also selects ['u10', ...]; ${TEXT_PREFIX_ADVICE}`,
+          `${what} are compound (arrays), so a prefix such as 'u1' also selects ['u10', ...]; ` +
+            TEXT_PREFIX_ADVICE,
         );
     } catch {
       // The query reports failures of the store.

@@ -45,9 +45,8 @@ export function jobEncoding(encoding: Encoding<unknown>, queue: string): Encodin
           warnOnce(
             'HTKV_JOB_ENCODING',
             `queue ${JSON.stringify(queue)}: a job added by version 0.4.0 is ambiguous: ` +
-              'it is decoded as a negative number, but is also valid JSON for a positive number. ' +
-              'If it was added as JSON, the decoded data is wrong; ' +
-              'drain the queue with JSON workers before switching to structured()',
+              'structured() decodes its data as a negative number, which is wrong if it was added as JSON; ' +
+              'finish all JSON jobs before changing the encoding to structured()',
           );
         }
       } catch {
@@ -67,7 +66,7 @@ function isAmbiguous(bytes: Uint8Array): boolean {
 function requirePlain(value: unknown, path: string): void {
   if (typeof value !== 'object' || value === null) return;
   if (typeof (value as { readonly toJSON?: unknown }).toJSON === 'function') {
-    const advice = 'convert it, or open the queue with structured() (switch the workers first)';
+    const advice = 'convert it, or use the structured() encoding, deploying it to the workers first';
     throw new ArgumentTypeError(
       `job data must be plain JSON, received a Date or another object with toJSON at ${path}; ${advice}`,
     );

@@ -83,7 +83,7 @@ export function openQueue<Data = unknown>(
   checkInteger('backoffMs', backoffMs, 0, TIMER_MS_MAX);
   checkInteger('leaseMs', leaseMs, LEASE_MS_MIN, TIMER_MS_MAX);
   if (!store.supports.ranges || !store.supports.watch)
-    throw unsupported('queues, which need ranges and watches');
+    throw unsupported('queues, which require range queries and watch()');
   const ofStore = opened.get(store) ?? new Map<string, WeakRef<QueueParts>>();
   const key = `${attempts} ${backoffMs} ${leaseMs} ${name}`;
   let parts = ofStore.get(key)?.deref();

@@ -61,7 +61,7 @@ export async function wasLoaded({ stores }: Backing, id: string): Promise<boolea
 }
 
 export function warnOfUnnamed(id: string): void {
-  const advice = 'its keys are kept until nameNamespace or deleteUnnamedNamespace is called';
+  const advice = 'call nameNamespace() to recover its keys, or deleteUnnamedNamespace() to delete them';
   process.emitWarning(`the namespace with the id ${id} has no name; ${advice}`, {
     code: 'NAMESPACES_UNNAMED',
   });

@@ -33,12 +33,11 @@ export function unnamedNotFound(id: string): CodedError {
  */
 export function namespaceNotSaved(name: string | undefined, path: string, count: number): CodedError {
   const problem =
-    name === undefined
-      ? 'cannot tell which namespace to load'
-      : `cannot find the namespace ${JSON.stringify(name)}`;
+    name === undefined ? 'no namespace was selected' : `cannot find the namespace ${JSON.stringify(name)}`;
   return new CodedError(
     'NAMESPACES_NOT_FOUND',
-    `${problem} among the ${count} in ${path}; select one with the \`from\` option, or use loadAll`,
+    `${problem} in ${path} (namespaces in the file: ${count}); ` +
+      'select one with the `from` option, or use loadAll',
     { details: { path } },
   );
 }
@@ -106,7 +105,7 @@ export function loadAbandoned(): CodedError {
 export function noSystemKeys(): CodedError {
   return new CodedError(
     'ENGINE_UNSUPPORTED',
-    'namespaces require a store with system keys, such as an engine, a tier or a cluster',
+    'namespaces require a store with system keys, such as a SingleNodeEngine, a tiered store or a cluster',
   );
 }
 
@@ -146,15 +145,24 @@ export function snapshotDamaged(path: string, reason: string, cause?: unknown): 
 
 /** A save has failed. An earlier snapshot of this name is still there. */
 export function saveFailed(path: string, cause: unknown): CodedError {
-  return new CodedError('NAMESPACES_SAVE_FAILED', `cannot write ${path}`, { details: { path }, cause });
+  return new CodedError('NAMESPACES_SAVE_FAILED', `cannot write ${path}; see the error's cause`, {
+    details: { path },
+    cause,
+  });
 }
 
-export function autosaveExists(what: string): CodedError {
-  return new CodedError('NAMESPACES_AUTOSAVE_EXISTS', `the autosave task of ${what} is already running`);
+export function autosaveExists(name: string): CodedError {
+  return new CodedError(
+    'NAMESPACES_AUTOSAVE_EXISTS',
+    `the autosave task for the namespace ${JSON.stringify(name)} is already running`,
+  );
 }
 
-export function autosaveNotFound(what: string): CodedError {
-  return new CodedError('NAMESPACES_AUTOSAVE_NOT_FOUND', `there is no autosave task for ${what}`);
+export function autosaveNotFound(name: string): CodedError {
+  return new CodedError(
+    'NAMESPACES_AUTOSAVE_NOT_FOUND',
+    `there is no autosave task for the namespace ${JSON.stringify(name)}`,
+  );
 }
 
 export function catalogReadOnly(): CodedError {
@@ -179,10 +187,11 @@ export function lostStore(name: string, cause: unknown): CodedError | undefined 
   const { code, message, details } = cause;
   if (code !== 'SHARDING_WRONG_SHARD' && code !== 'SHARDING_SHARD_MISSING') return undefined;
   const advice =
-    'put that store back, restore a backup, or use the other namespaces with engine: { tolerateDamage: true }';
+    'put the shard back, restore a backup, ' +
+    'or pass engine: { tolerateDamage: true } to use the other namespaces';
   return new CodedError(
     code,
-    `a store is missing from the directory of the namespace ${JSON.stringify(name)}: ${message}; ${advice}`,
+    `a shard is missing from the directory of the namespace ${JSON.stringify(name)}: ${message}; ${advice}`,
     { cause, details },
   );
 }

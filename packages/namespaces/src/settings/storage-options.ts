@@ -70,7 +70,7 @@ export function checkStorageOptions(options: StorageOptions): void {
     namespaceAutosave = [],
   } = options;
   if (dataDir !== undefined && store !== undefined)
-    throw new ArgumentTypeError('dataDir cannot be used with store');
+    throw new ArgumentTypeError('the dataDir and store options cannot be used together');
   // An unset environment variable must not turn a durable storage into a volatile one.
   const unset = ['dataDir', 'store'].find((name) => name in options);
   if (isInMemory(options) && unset !== undefined)
@@ -78,14 +78,14 @@ export function checkStorageOptions(options: StorageOptions): void {
       `${unset} is undefined; pass a value, or omit the option to keep the data only in memory`,
     );
   if (engine !== undefined && store !== undefined) {
-    throw new ArgumentTypeError('engine cannot be used with store');
+    throw new ArgumentTypeError('the engine and store options cannot be used together');
   }
   if (isInMemory(options) && 'dataDir' in { ...engine })
-    throw new ArgumentTypeError('dataDir is an option of the storage; move it out of engine');
+    throw new ArgumentTypeError('dataDir is a top-level option of StorageManager; move it out of engine');
   // The engines check their other options; each has a folder of its own in the `dataDir` of the storage.
   checkReleasedOptions(
     { dataDir: (engine as StorageOptions | undefined)?.dataDir },
-    'the engine of a storage',
+    'the engine configuration of StorageManager',
   );
   for (const [name, path] of Object.entries({ dataDir, snapshotDir })) {
     if (path !== undefined && typeof path !== 'string')

@@ -28,7 +28,8 @@ export function apiKeyNotFound(): CodedError {
 /** Warns that a token was issued for an expired API key, and so will be refused. */
 export function warnOfExpiredKey(): void {
   const message =
-    'a token was issued for an API key that has expired; expiresAt is in milliseconds since the epoch';
+    'a token was issued for an API key that has expired; ' +
+    'check that expiresAt is in milliseconds, and extend it with updateApiKey()';
   process.emitWarning(message, { code: 'AUTH_API_KEY_EXPIRED' });
 }
 
@@ -58,17 +59,21 @@ export function busy(waitingMax: number): CodedError {
  * key.
  */
 export function recordCorrupt(record: string, found: string, cause?: unknown): CodedError {
-  return new CodedError('AUTH_RECORD_CORRUPT', `the record of ${record} is corrupt: ${found}`, {
-    details: { record },
-    cause,
-  });
+  return new CodedError(
+    'AUTH_RECORD_CORRUPT',
+    `the stored auth record for ${record} is corrupt (${found}); restore it from a backup`,
+    {
+      details: { record },
+      cause,
+    },
+  );
 }
 
 /** A newer version wrote the record. */
 export function recordUnsupported(record: string, version: number): CodedError {
   return new CodedError(
     'AUTH_RECORD_UNSUPPORTED',
-    `the record of ${record} has unsupported format version ${version}; upgrade to read it`,
+    `the stored auth record for ${record} has unsupported format version ${version}; upgrade to read it`,
     { details: { record, version } },
   );
 }

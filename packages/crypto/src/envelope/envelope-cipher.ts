@@ -146,6 +146,6 @@ export class EnvelopeCipher implements EnvelopeEncryptor {
 function decryptFailed(): CodedError {
   return new CodedError(
     'CRYPTO_DECRYPT_FAILED',
-    'decryption failed: the envelope was modified, or belongs to a different record or field',
+    'decryption failed: the encrypted data was modified, or was encrypted for a different record or field',
   );
 }

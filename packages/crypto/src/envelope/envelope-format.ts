@@ -75,7 +75,7 @@ export function decodeEnvelope(algorithm: number, envelope: Uint8Array): Envelop
 function malformed(expected: string, actual: number | undefined): CodedError {
   return new CodedError(
     'CRYPTO_ENVELOPE_MALFORMED',
-    `malformed envelope: expected ${expected}, found ${actual}`,
+    `the encrypted data is malformed: expected ${expected}, found ${actual}`,
     {
       details: { expected, actual },
     },

@@ -53,7 +53,7 @@ const tagBytesRange = [16, 64] as const;
 export function checkArgon2Costs(options: Partial<Argon2Costs>, memoryKiBMax: number): Argon2Costs {
   const passes = checkInteger('passes', options.passes ?? ARGON2_DEFAULT.passes, 1, passesMax);
   const memoryKiB = checkInteger(
-    `memoryKiB with passes ${passes}`,
+    `memoryKiB (when passes is ${passes})`,
     options.memoryKiB ?? ARGON2_DEFAULT.memoryKiB,
     memoryKiBFloors[passes - 1] ?? memoryKiBFloors.at(-1)!,
     memoryKiBMax,
@@ -61,7 +61,7 @@ export function checkArgon2Costs(options: Partial<Argon2Costs>, memoryKiBMax: nu
   const lanes = checkInteger('lanes', options.lanes ?? ARGON2_DEFAULT.lanes, 1, lanesMax);
   const work = memoryKiB * passes;
   if (work > workMax) {
-    throw new ArgumentRangeError(`memoryKiB times passes must be at most ${workMax}, received ${work}`);
+    throw new ArgumentRangeError(`memoryKiB * passes must be at most ${workMax}, received ${work}`);
   }
   return { memoryKiB, passes, lanes };
 }

@@ -19,7 +19,10 @@ export class MigratingSecretHasher implements RecognizingSecretHasher {
 
   /** `current` makes new hashes; it and `earlier` verify them. Throws a `RangeError` without an earlier one. */
   constructor(current: RecognizingSecretHasher, ...earlier: readonly RecognizingSecretHasher[]) {
-    if (earlier.length === 0) throw new ArgumentRangeError('at least one earlier hasher is required');
+    if (earlier.length === 0)
+      throw new ArgumentRangeError(
+        'MigratingSecretHasher requires at least one hasher for old hashes after the current one',
+      );
     this.#current = current;
     this.#all = [current, ...earlier];
   }

@@ -81,9 +81,13 @@ export function decodeBase64(text: string): Uint8Array {
 }
 
 export function malformedHash(expected: string): CodedError {
-  return new CodedError('CRYPTO_HASH_MALFORMED', `malformed hash: expected ${expected}`, {
-    details: { expected },
-  });
+  return new CodedError(
+    'CRYPTO_HASH_MALFORMED',
+    `the stored hash is malformed or uses another algorithm: expected ${expected}`,
+    {
+      details: { expected },
+    },
+  );
 }
 
 /** The error for a well-formed hash whose parameters are unsafe. */

@@ -42,7 +42,7 @@ export function checkScryptCosts(options: Partial<ScryptCosts>): ScryptCosts {
   const blockSize = checkInteger('blockSize', options.blockSize ?? 8, 8, blockSizeMax);
   const floor = parallelizationFloor[costLog2] ?? 1;
   const parallelization = checkInteger(
-    `parallelization with costLog2 ${costLog2}`,
+    `parallelization (when costLog2 is ${costLog2})`,
     options.parallelization ?? floor,
     floor,
     parallelizationMax,
@@ -50,8 +50,8 @@ export function checkScryptCosts(options: Partial<ScryptCosts>): ScryptCosts {
   const memory = 2 ** costLog2 * blockSize;
   if (memory > memoryMax || memory * parallelization > workMax) {
     throw new ArgumentRangeError(
-      'the scrypt costs must not exceed 1 GiB of memory or 16 times the default work; ' +
-        `these need ${128 * memory} bytes`,
+      `the scrypt parameters need ${128 * memory} bytes, and exceed the limit of 1 GiB of memory ` +
+        'or 16 times the default CPU cost; lower costLog2, blockSize or parallelization',
     );
   }
   return { costLog2, blockSize, parallelization };

@@ -59,7 +59,8 @@ export class KeyRing {
 export function unknownKey(id: string): CodedError {
   return new CodedError(
     'CRYPTO_KEY_UNKNOWN',
-    `unknown key id ${id}; add the key with this id to \`reading\``,
+    `the master key or pepper with id ${id} is missing; ` +
+      'pass it as oldKey in { writing: newKey, reading: [oldKey] }',
     {
       details: { keyId: id },
     },

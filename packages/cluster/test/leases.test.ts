@@ -250,13 +250,13 @@ test('leases wait for the upgrade of every node, and then 0.3.0 refuses the memb
     const expectWarning = async (ending: string): Promise<void> => {
       await time.sleep(10_000);
       await a.has('k');
-      expect(warnings.splice(0)).toEqual([`reads use barriers instead of leases until ${ending}`]);
+      expect(warnings.splice(0)).toEqual([`read leases stay off, so reads are slower, until ${ending}`]);
       expect(records).toEqual([]);
       expect(oldMemberList(a)).toMatchObject({ nodes: ['a', 'old'] });
     };
     await expectWarning('these nodes are upgraded from 0.3.0: old');
     await old.close();
-    await expectWarning('these members, which may run 0.3.0, respond or are removed: old');
+    await expectWarning('these absent members, which may still run 0.3.0, are started or removed: old');
 
     await cluster.open('old');
     await takeLease(cluster, a);
@@ -270,7 +270,7 @@ test('a node that is no member does not switch leases on, and says so', () =>
     const b = await cluster.open('b', { ...LEASES, member: false });
     await cluster.time.sleep(5_000);
     expect(cluster.warnings).toEqual([
-      'reads use barriers instead of leases until a member is started with read leases',
+      'read leases stay off, so reads are slower, until a member is started with CLUSTER_READ_LEASES=true',
     ]);
     await cluster.open('c', LEASES);
     await takeLease(cluster, b);

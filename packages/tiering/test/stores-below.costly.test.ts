@@ -167,7 +167,7 @@ test('another store is refused, with what would work', async () => {
   for (const below of [store, trial.engine.system('records'), {} as KvStore]) {
     await expect(trial.open({}, below)).rejects.toMatchObject({
       code: 'VALIDATION_TYPE',
-      message: expect.stringContaining('an open engine, a prefixed view of one, shards'),
+      message: expect.stringContaining('an open engine, a prefixed view of one, a sharded store'),
     });
   }
 });

@@ -2,17 +2,17 @@
 import { CodedError } from '@htkv/state';
 
 const MESSAGES = {
-  CLUSTER_UNAVAILABLE: 'the log is not available; nothing was written',
-  CLUSTER_OUTCOME_UNKNOWN: 'the log has not confirmed the write, which may still be applied',
+  CLUSTER_UNAVAILABLE: 'the cluster log is not available, so nothing was written',
+  CLUSTER_OUTCOME_UNKNOWN: 'the cluster log has not confirmed the write, which may still be applied',
   CLUSTER_VALUE_UNAVAILABLE: 'no node that holds the value is reachable',
   CLUSTER_COMMIT_TOO_LARGE: 'the commit is too large for one log entry',
   CLUSTER_NO_SPACE: 'the cluster is short of space, and accepts only deletes',
   CLUSTER_CLOSED: 'the node is closed',
   CLUSTER_CONFIG: 'the log servers or the log are misconfigured',
-  CLUSTER_WRONG_LOG: 'the directory does not belong to this log',
+  CLUSTER_WRONG_LOG: 'the data directory does not belong to this cluster',
   CLUSTER_UNSUPPORTED_STORE: 'this store cannot become a cluster',
   CLUSTER_NOT_A_REPLICA: 'the directory is not a replica of a cluster',
-  CLUSTER_REPLICA_CHANGED: 'the directory was written to outside of the cluster',
+  CLUSTER_REPLICA_CHANGED: 'the node directory was modified outside the cluster',
   CLUSTER_NAME_TAKEN: 'another process is using this node name',
   CLUSTER_BEHIND: 'this replica is too far behind',
   CLUSTER_DIVERGED: 'this replica differs from the log or from the other nodes',
@@ -33,8 +33,8 @@ export function clusterFailure(code: keyof typeof MESSAGES, reason?: unknown, ca
 /** The log has lost records that this replica has applied. The node refuses that log from then on. */
 export class LogWentBack extends CodedError {
   constructor(found: string) {
-    const advice = 'treat the log as lost, and keep this directory for `htkvctl cluster leave`';
-    super('CLUSTER_DIVERGED', `${MESSAGES.CLUSTER_DIVERGED}: the log has lost records: ${found}; ${advice}`);
+    const advice = 'keep this directory, and recover the data with `htkvctl cluster leave`';
+    super('CLUSTER_DIVERGED', `the log has lost records, so this node cannot use it: ${found}; ${advice}`);
   }
 }
 

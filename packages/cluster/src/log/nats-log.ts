@@ -52,7 +52,8 @@ export function natsServers(
       const { nats, diagnose } = await connectToNats(servers, cluster, node, options);
       if (nats.info?.cluster === undefined) {
         warn(
-          'cannot verify that a single log server syncs each write to disk; check that its /jsz monitoring page shows sync_always',
+          'the log server is not part of a NATS cluster, so this node cannot ' +
+            'verify that it syncs each write to disk; check that its /jsz monitoring page shows sync_always',
         );
       }
       const { streams } = await jetstreamManager(nats, { checkAPI: false, timeout: timeoutFor(0) });
@@ -101,7 +102,7 @@ class NatsLog implements Log {
       if (error.code === STREAM_NAME_IN_USE) return;
       if (!CANNOT_CREATE.test(error.message)) throw error;
       const needs = `${replicas} servers with ${settings.bytesMax} bytes free, \`sync_interval: always\` and the tag ${SYNC_TAG}`;
-      throw clusterFailure('CLUSTER_CONFIG', `the log needs ${needs} (${error.message})`, error);
+      throw clusterFailure('CLUSTER_CONFIG', `creating the log requires ${needs} (${error.message})`, error);
     }
   }
 

@@ -46,13 +46,13 @@ export function stateOfStream(cluster: string, { config, state }: StreamInfo): L
   const { id = '', copies = '', founder = '' } = config.metadata ?? {};
   const prefix = subjectPrefix(cluster, id);
   const demands = {
-    'the metadata of a cluster': /^\w+$/.test(id) && /^[1-9]$/.test(copies),
-    'its own subject only':
+    'the id and copies metadata': /^\w+$/.test(id) && /^[1-9]$/.test(copies),
+    'only its original subject and no sources':
       config.subjects?.join() === `${prefix}.log` && (config.sources ?? []).length === 0,
-    'republish with data':
+    'its original republish setting':
       config.republish?.dest === `${prefix}.tail` && config.republish.headers_only !== true,
     'file storage': config.storage === 'file' && config.persist_mode !== 'async',
-    'retention by limits': config.retention === 'limits',
+    'retention: limits': config.retention === 'limits',
     'discard: new': config.discard === 'new',
     max_bytes: config.max_bytes > 0,
     'no max_age': config.max_age <= 0,
@@ -66,7 +66,7 @@ export function stateOfStream(cluster: string, { config, state }: StreamInfo): L
     const advice = 'restore these settings, or choose another name for the cluster';
     throw clusterFailure(
       'CLUSTER_CONFIG',
-      `the stream ${config.name} must have ${missing.join(', ')}; ${advice}`,
+      `the NATS stream ${config.name} must have ${missing.join(', ')}; ${advice}`,
     );
   }
   const first = Math.max(state.first_seq, config.first_seq ?? 1, 1);

@@ -166,7 +166,7 @@ export class Follower {
     const state = this.lastIndex > replica.index ? await this.#log.state() : undefined;
     if (state?.id !== replica.mark.id || state.first <= replica.index + 1 || this.#isHeldBack) return;
     const advice =
-      'the log was trimmed past its position; restart the node to copy the data from another node';
+      'the log no longer has the records that it needs; restart the node to copy the data from another node';
     this.#tasks.stop(clusterFailure('CLUSTER_BEHIND', advice));
   }
 

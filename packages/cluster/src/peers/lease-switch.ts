@@ -20,13 +20,13 @@ export function useLeasesWhenAllowed(node: ClusterNode, members: Members, isMemb
     if (obstacle === undefined) return;
     last = { obstacle, checks: obstacle === last.obstacle ? last.checks + 1 : 1 };
     if (last.checks === WARN_AFTER_CHECKS)
-      node.tasks.warn(`reads use barriers instead of leases until ${obstacle}`);
+      node.tasks.warn(`read leases stay off, so reads are slower, until ${obstacle}`);
   });
 }
 
 /** Resolves with what has to happen first, if anything. */
 async function switchOn(node: ClusterNode, members: Members, isMember: boolean): Promise<string | undefined> {
-  if (!isMember) return 'a member is started with read leases';
+  if (!isMember) return 'a member is started with CLUSTER_READ_LEASES=true';
   const { nodes, version } = members.list;
   // Waits for all responses, since a node that was removed may still be serving.
   const reports = await rollCall(node.log, 0);
@@ -34,7 +34,7 @@ async function switchOn(node: ClusterNode, members: Members, isMember: boolean):
   if (outdated.length > 0) return `these nodes are upgraded from 0.3.0: ${outdated.sort().join(', ')}`;
   const absent = nodes.filter((member) => !reports.some((each) => each.node === member));
   if (absent.length > 0)
-    return `these members, which may run 0.3.0, respond or are removed: ${absent.join(', ')}`;
+    return `these absent members, which may still run 0.3.0, are started or removed: ${absent.join(', ')}`;
   await members.allowLeases(version);
   return undefined;
 }

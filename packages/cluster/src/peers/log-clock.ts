@@ -19,7 +19,8 @@ export function watchClock({ replica, tasks }: ClusterNode): void {
     if (isAhead && !hasWarned) {
       const seconds = Math.round(replica.aheadMs / 1_000);
       tasks.warn(
-        `the cluster's time is ${seconds} s ahead of the log's clock, so nothing expires; run \`htkvctl reset-clock --url\``,
+        `the cluster's time is ${seconds} s ahead of the log server's clock, so no keys expire; ` +
+          'run `htkvctl reset-clock --url URL`',
       );
     }
     hasWarned = isAhead;

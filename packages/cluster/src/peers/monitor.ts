@@ -46,7 +46,8 @@ export class Monitor {
       tasks.stop(
         new NeedsRefill(
           code,
-          'this replica may have diverged, because it applied a write using keys that the members had lost',
+          'this replica may have diverged, ' +
+            'because it applied a write that depends on keys that the other nodes had lost to damage',
         ),
       );
     }
@@ -58,7 +59,8 @@ export class Monitor {
       tasks.stop(
         clusterFailure(
           'CLUSTER_DIVERGED',
-          `from ${others.join(', ')} at record ${index}; ${USE_NEW_DIRECTORY}`,
+          `its write results do not match those of ${others.join(', ')} at record ${index}; ` +
+            USE_NEW_DIRECTORY,
         ),
       );
     }

@@ -53,7 +53,8 @@ export class Trimmer {
         if (this.state.bytes <= this.state.bytesMax * URGENT_FROM) return;
         const needed = Math.floor(copies / 2) + 1;
         throw new Error(
-          `it is nearly full, and fewer than ${needed} running nodes have its records; start the stopped nodes`,
+          'the log is nearly full, and its oldest ' +
+            `records cannot be removed until ${needed} running nodes have them; start the stopped nodes`,
         );
       }
       await log.trim(index);
@@ -67,7 +68,7 @@ export class Trimmer {
     const state = await log.state();
     tasks.throwIfStopped();
     if (state?.id !== this.state.id)
-      throw new Error('the log is missing; if it is lost, use `htkvctl cluster leave`');
+      throw new Error('the log is missing; if it is lost, recover the data with `htkvctl cluster leave`');
     this.state = state;
     follower.learnOf(state.last);
   }

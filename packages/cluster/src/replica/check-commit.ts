@@ -45,7 +45,7 @@ export function encodeCommit(batch: BatchCommand, allowsMoves = false): Uint8Arr
     }
     if (command.type === 'delete') continue;
     if (command.move !== undefined && !allowsMoves)
-      throw new ArgumentTypeError('move cannot be used in a cluster, which places values itself');
+      throw new ArgumentTypeError('the move option of a set command is not supported in a cluster');
     payloadBytes += command.value.length;
   }
   // Checked before encoding too, which would allocate all of it.

@@ -171,7 +171,8 @@ export class Balancer {
     const reason = isFull
       ? `the disk has no space for ${this.valuesMissing}`
       : `no running node holds ${missing}`;
-    throw (this.#failure = new Error(`${reason} values of this node's shards`));
+    const remedy = isFull ? 'free disk space' : 'start the stopped nodes';
+    throw (this.#failure = new Error(`${reason} values that this node should store; ${remedy}`));
   }
 
   /** Fetches what `source` has of these values, until it fails to respond or they do not fit. */

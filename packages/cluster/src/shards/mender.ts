@@ -165,9 +165,7 @@ export class Mender {
       }
       await tasks.sleep(pauseMs);
     }
-    tasks.warn(
-      `a write touches keys that are damaged on every node (${keys.length}); their old values are lost`,
-    );
+    tasks.warn(`a write uses ${keys.length} key(s) damaged on every node; their previous values are lost`);
     replica.agreedLoss = { loss, keys };
     // The write may replace the last damaged key of a file.
     this.#attempts = this.#nextAttemptAt = 0;

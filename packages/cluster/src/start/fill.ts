@@ -48,7 +48,7 @@ export async function fill(startup: Startup, log: Log, { copies }: LogState, has
       throw new Error(
         isDamaged
           ? `this replica is damaged, and ${reason}; start another node, or see docs/operate/damage.md`
-          : reason,
+          : `${reason}; start another node`,
       );
     }
     const spareBytes = startup.spareBytes();
@@ -62,7 +62,8 @@ export async function fill(startup: Startup, log: Log, { copies }: LogState, has
       const [problem, remedy] =
         old === undefined ? ['cannot be read', ''] : ['leaves no space for a second copy', 'free space, '];
       throw new Error(
-        `the old replica ${problem}, and may hold the only copy of values; start all other nodes, ${remedy}or ${USE_NEW_DIRECTORY}`,
+        `cannot replace this node's replica: it ${problem}, and may hold the only copy of some values; ` +
+          `start all other nodes, ${remedy}or ${USE_NEW_DIRECTORY}`,
       );
     }
     const { node } = sources[environment.randomBytes(1)[0]! % sources.length]!;

@@ -48,7 +48,8 @@ export async function findLog(startup: Startup, log: Log, replica: Replica | und
   });
   if (ownId !== undefined && ownId !== state.id) {
     const advice =
-      'check the servers and the name; if its log is lost, keep the directory and use `htkvctl cluster leave`';
+      'check the log server URLs and the cluster name; ' +
+      'if the original log is lost, recover the data in this directory with `htkvctl cluster leave`';
     throw clusterFailure(
       'CLUSTER_WRONG_LOG',
       `it is a replica of another cluster, or of an earlier log of ${name}; ${advice}`,
@@ -59,7 +60,7 @@ export async function findLog(startup: Startup, log: Log, replica: Replica | und
     state.first <= replica.index &&
     replica.isTooLate(state.first, state.firstTime)
   )
-    throw new LogWentBack('its first record is later than all that this node has applied');
+    throw new LogWentBack('its first record is later than the last one that this node applied');
   if (isPlain && (state.founder !== founder || state.last > 1)) {
     const advice = `${KEEP}. To serve that data, start all nodes with an unused cluster name and CLUSTER_CREATE=from-data, the others in new directories`;
     throw clusterFailure(
@@ -87,7 +88,7 @@ async function claimName({ options, tasks }: Startup, log: Log): Promise<void> {
   if (response !== undefined) {
     throw clusterFailure(
       'CLUSTER_NAME_TAKEN',
-      `${options.node} is running; stop it, or give this node another name`,
+      `a node named ${options.node} is running; stop it, or give this node another name`,
     );
   }
   log.serve(subject, async () => {
@@ -104,7 +105,7 @@ async function checkPlainStore({ options, tasks }: Startup, engine: SingleNodeEn
     engine.system(system).count({ prefix, limit: 1 }) > 0;
   if (options.create === undefined) {
     const advice = `${KEEP}. To create a cluster from it, set CLUSTER_CREATE=from-data or the \`create\` option`;
-    throw clusterFailure('CLUSTER_WRONG_LOG', `it holds a plain store; ${advice}`);
+    throw clusterFailure('CLUSTER_WRONG_LOG', `it holds a plain store (not a replica); ${advice}`);
   }
   if (!options.member) refuse('the node that holds the data must be a member; open it with `member: true`');
   if (hasRecords(SHARD_KEYS.system))

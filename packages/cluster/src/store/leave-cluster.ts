@@ -50,7 +50,7 @@ export async function leaveCluster(
   const { others = [], deleteMissing = false } = options;
   if (typeof deleteMissing !== 'boolean') throw new ArgumentTypeError('deleteMissing must be a boolean');
   if (!Array.isArray(others)) throw new ArgumentTypeError('others must be an array of directories');
-  for (const other of others) checkPath('each of others', other);
+  for (const other of others) checkPath('each element of others', other);
 
   const opened: Replica[] = [];
   const open = (path: string, readOnly: boolean): Replica => {

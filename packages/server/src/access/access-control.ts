@@ -198,5 +198,5 @@ export class AccessControl {
 function linkHolder(authorization: string | undefined, token: string): Caller {
   const digestOf = (text: string): Uint8Array => hash('sha256', text, 'buffer');
   if (timingSafeEqual(digestOf(authorization ?? ''), digestOf(`Bearer ${token}`))) return LINK_HOLDER;
-  throw unauthenticated('open the link that htkvctl console printed');
+  throw unauthenticated('the token is missing or invalid; open the link that htkvctl console printed');
 }

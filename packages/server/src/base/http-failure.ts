@@ -27,7 +27,11 @@ export function keyNotFound(key: string): HttpFailure {
 }
 
 export function conditionFailed(): HttpFailure {
-  return new HttpFailure(412, 'SERVER_CONDITION', 'the condition does not hold; nothing was changed');
+  return new HttpFailure(
+    412,
+    'SERVER_CONDITION',
+    'the If-Match or If-None-Match condition failed; nothing was changed',
+  );
 }
 
 export function notSupported(what: string): HttpFailure {

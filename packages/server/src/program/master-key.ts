@@ -20,7 +20,7 @@ export function masterKeysOf(
   if (writing !== undefined) return { writing, reading: old === undefined ? [] : [old] };
   if (old === undefined) return undefined;
   throw configFailure(
-    'the old master key also requires the current one; pass --master-key-file or set HTKV_MASTER_KEY',
+    'an old master key was given without the current one; pass --master-key-file or set HTKV_MASTER_KEY',
   );
 }
 

@@ -107,8 +107,11 @@ export function addHealthRoutes(
         const reasons = stats
           .map(({ readOnlyReason }) => readOnlyReason)
           .filter((reason) => reason === 'noSpace' || reason === 'poisoned');
-        if (reasons.length > 0 && reasons.length === stats.length)
-          throw new HttpFailure(503, 'SERVER_NOT_READY', `the store is not accepting writes: ${reasons[0]}`);
+        if (reasons.length > 0 && reasons.length === stats.length) {
+          const cause = reasons[0] === 'noSpace' ? 'the disk is full' : 'an earlier write to disk failed';
+          const message = `the store is not accepting writes: ${reasons[0]} (${cause})`;
+          throw new HttpFailure(503, 'SERVER_NOT_READY', message);
+        }
         // Still 200: all servers share the bucket, and they serve everything else while it is down.
         const failure =
           store.tier === undefined

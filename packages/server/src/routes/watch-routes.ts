@@ -80,7 +80,7 @@ export function addWatchRoutes(
               throw new HttpFailure(
                 413,
                 'SERVER_BODY_TOO_LARGE',
-                'the next changes exceed MAX_BODIES_MB; raise that limit on the server',
+                'the changes to send are larger than the memory limit MAX_BODIES_MB; raise it on the server',
               );
             data.hold(bytes);
           },

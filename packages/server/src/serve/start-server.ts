@@ -44,7 +44,9 @@ export interface ThreadServer extends KvServer {
   readonly respond: RequestListener;
 }
 
-const LOCKED_OUT = 'the store has no API key, but requires a token because it has had users or keys';
+const LOCKED_OUT =
+  'clients cannot authenticate: the store has no API key, ' +
+  'but requires a token because it once had users or keys';
 
 /** How long requests may still run when the server stops. `docker stop` kills after ten seconds, and the store has to close too. */
 const STOP_MS = 5000;
@@ -161,7 +163,8 @@ async function requireSafe(
   const hasKeys = await access.hasKeys().catch((cause: unknown) => {
     if (errorCode(cause) !== 'SERVER_FORBIDDEN') throw cause;
     const message =
-      'cannot serve this HttpStore, because its server hides the API keys; use a reverse proxy instead';
+      'cannot serve this HttpStore, because the remote server does not allow reading its API keys; ' +
+      'put a reverse proxy in front of that server instead';
     throw new CodedError('SERVER_FORBIDDEN', message, { cause });
   });
   if (hasKeys && auth === undefined && !isOpen) throw masterKeyNeeded();

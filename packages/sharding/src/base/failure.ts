@@ -14,15 +14,18 @@ export function batchUnfinished(cause: unknown): CodedError {
 export function shardMissing(expected: number, found: number): CodedError {
   return new CodedError(
     'SHARDING_SHARD_MISSING',
-    `the store has ${expected} shards, received ${found}; pass all of them, or the \`open\` option`,
+    `the store has ${expected} shards, received ${found}; pass all of them, or set the \`open\` option`,
     { details: { expected, found } },
   );
 }
 
 export function wrongShard(index: number, found: string): CodedError {
-  return new CodedError('SHARDING_WRONG_SHARD', `wrong store passed as shard ${index}: it is ${found}`, {
-    details: { index, found },
-  });
+  return new CodedError(
+    'SHARDING_WRONG_SHARD',
+    `wrong store passed as shard ${index}: it is ${found}; ` +
+      'pass the existing shards in their original order, and only empty stores as new shards',
+    { details: { index, found } },
+  );
 }
 
 export function recordCorrupt(what: string, cause?: unknown): CodedError {

@@ -208,7 +208,7 @@ export class ShardGroup implements WatchedShards {
     const leave = (): void => this.board.leave(writer);
     if (writer.layout.width > 1) {
       leave();
-      throw notSupported('a commit with a receipt requires a store with a single shard');
+      throw notSupported('the receipt option is not supported on a store with more than one shard');
     }
     const shard = this.shards.at(0);
     const before = this.positions;

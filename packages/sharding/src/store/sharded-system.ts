@@ -42,7 +42,7 @@ export class ShardedSystem extends ShardedReads {
     const { conditions = [], ranges } = given;
     if ([...given.commands, ...conditions].some(({ system }) => system !== undefined)) {
       throw notSupported(
-        '`system` cannot be set in a commit that is already scoped to the system keys of a sharded store',
+        'commands and conditions passed to system(name).commit() cannot have a `system` property; remove it',
       );
     }
     const system = this.#name;

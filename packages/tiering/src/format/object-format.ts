@@ -89,13 +89,17 @@ export function writeTrailer(target: Uint8Array, start: number, end: number, val
 export function readObject(object: Uint8Array, objectId: string): IndexEntry[] {
   const view = viewOf(object);
   const end = object.length - TRAILER_BYTES;
-  const damaged = (what: string): Error => tieringFailure('TIERING_CORRUPT', `object ${objectId}: ${what}`);
+  const damaged = (what: string): Error =>
+    tieringFailure(
+      'TIERING_CORRUPT',
+      `cannot read bucket object ${objectId}: ${what}; restore it from a copy of the bucket`,
+    );
   if (end < HEADER_BYTES || !hasMagic(object, 0) || !hasMagic(object, end + 20))
     throw damaged('it is not a cold tier object');
   if (view.getUint32(28, true) !== crc32(object.subarray(0, 28))) throw damaged('its header is damaged');
   const version = view.getUint16(8, true);
   if (version !== FORMAT_VERSION || view.getUint32(12, true) !== 0)
-    throw damaged(`format ${version} is not known`);
+    throw damaged(`its format (${version}) is not supported`);
   if (view.getBigUint64(16, true) !== BigInt(`0x${objectId}`))
     throw damaged('its header does not match its name');
   const isWhole =

@@ -46,7 +46,8 @@ function wrongLocation(
   return tieringFailure(
     'TIERING_WRONG_LOCATION',
     `${missing} of the store's ${count} objects are not in ${location ?? 'this object store'}: ` +
-      `use ${known ?? 'the bucket and prefix that it has used so far'}, or copy them first`,
+      `use ${known ?? 'the bucket and prefix that it has used so far'}, ` +
+      'or copy the objects to the new location first',
   );
 }
 

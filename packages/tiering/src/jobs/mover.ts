@@ -161,7 +161,11 @@ class Mover {
     const from = bytes.length - TRAILER_BYTES;
     const end = await objects.read(objectId, from, TRAILER_BYTES + 1);
     if (!equalBytes(end, bytes.subarray(from))) {
-      throw tieringFailure('TIERING_CORRUPT', `object ${objectId}: verification after the upload failed`);
+      throw tieringFailure(
+        'TIERING_CORRUPT',
+        `bucket object ${objectId}: the data read back differs from what was uploaded; ` +
+          'the values stay on disk',
+      );
     }
     packed.release();
     onStep('before the object counts');

@@ -72,7 +72,7 @@ export async function verify(context: TierContext, isQuick: boolean): Promise<Ti
   if (values > 0 && missing.length === values) await requireSameLocation(context, used.size);
   for (const [objectId, entries] of Map.groupBy(missing, ({ pointer }) => pointer.objectId)) {
     const keys = entries.map(({ key }) => key);
-    damages.push(withKeys(new Error(`object ${objectId}: ${keys.length} values are missing`), keys));
+    damages.push(withKeys(new Error(`bucket object ${objectId}: ${keys.length} values are missing`), keys));
   }
   const isDoubtful = ({ pointer }: OffloadedEntry): boolean => doubtful.has(pointer.objectId);
   for (const holder of doubtful.size === 0 ? [] : allHolders(context)) {
@@ -114,5 +114,9 @@ async function offsetsIn(
     return new Set(readObject(object, objectId).map(({ offset }) => offset));
   }
   if ((await objects.read(objectId, bytes - 1, 2)).length === 1) return ANY_OFFSET;
-  throw tieringFailure('TIERING_CORRUPT', `object ${objectId}: its length is not ${bytes} bytes`);
+  throw tieringFailure(
+    'TIERING_CORRUPT',
+    `bucket object ${objectId}: its length is not the expected ${bytes} bytes; ` +
+      'restore it from a copy of the bucket',
+  );
 }

@@ -16,7 +16,7 @@ const LEASE = 'tiering/lease';
 const MOVER = 'mover';
 const RUNNING = 'running';
 const LEASE_MS = 30_000;
-const TAKEN_OVER = 'another node has taken over while this one did not respond';
+const TAKEN_OVER = 'another node took over while this one was unresponsive';
 
 export class ClusterBackend implements Backend {
   readonly local: KvStore;

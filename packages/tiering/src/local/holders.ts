@@ -33,7 +33,8 @@ export function enginesOf(store: KvStore): SingleNodeEngine[] {
   if (isPrefixedView(store)) return enginesOf(store.whole.store);
   if (isShardSet(store)) return [...new Set(store.shards.flatMap(enginesOf))];
   throw new ArgumentTypeError(
-    'a cold tier requires an open engine, a prefixed view of one, shards of these, or a cluster',
+    'this store cannot have a cold tier; ' +
+      'pass an open engine, a prefixed view of one, a sharded store made of either, or a cluster node',
   );
 }
 

@@ -158,7 +158,11 @@ function requireIntact(bytes: Uint8Array, start: number, pointers: readonly Plac
 }
 
 function damaged({ objectId, offset }: Place): Error {
-  return tieringFailure('TIERING_CORRUPT', `object ${objectId}: the value at byte ${offset} is damaged`);
+  return tieringFailure(
+    'TIERING_CORRUPT',
+    `bucket object ${objectId}: the value at byte ${offset} is damaged; ` +
+      'if this recurs, restore the object from a copy of the bucket',
+  );
 }
 
 /** The indexes of the pointers, sorted by object and offset. Those of a range are mostly sorted already. */

@@ -137,7 +137,9 @@ export class TieredStore extends TieredView {
     if (this.#port !== undefined) return this.#port.takeFullSnapshot();
     const [engine] = enginesOf(this.#store);
     if (engine !== this.#store)
-      throw new ArgumentTypeError('takeFullSnapshot requires a tier over a whole engine or a cluster');
+      throw new ArgumentTypeError(
+        'takeFullSnapshot requires an engine or a cluster, not a prefixed view or a sharded store',
+      );
     const snapshot: PortableSnapshot = await engine.takeSnapshot({
       // An engine of 0.3.0 refuses this option.
       ...(skipDamaged === true && { skipDamaged }),

@@ -4,6 +4,7 @@ import { CodedError } from './coded-error.ts';
 export function valueOutside(): CodedError<'STORAGE_VALUE_OUTSIDE'> {
   return new CodedError(
     'STORAGE_VALUE_OUTSIDE',
-    'the value of this key is offloaded; read it through the tier that offloaded it',
+    'the value of this key is offloaded to object storage; ' +
+      'read it through the cold tier, not directly from the engine',
   );
 }

@@ -37,7 +37,7 @@ class OpenDatabase extends PlainValues {
   async collection(name: string, options?: object): Promise<unknown> {
     if (name === PLAIN_VALUES)
       throw new ArgumentRangeError(
-        `the collection name ${name} is reserved for the values of put(); choose another`,
+        `the collection name ${name} is reserved for values stored with db.put(); choose another name`,
       );
     return collection(this.store, name, options);
   }

@@ -89,7 +89,7 @@ test('a damaged checkpoint is shown with offsets, and is only a note of check', 
   const dataDir = await storeWithCheckpoint();
   const path = fileOf(dataDir, 'checkpoint');
   damageAt(path, HEADER_BYTES + 3);
-  const damage = { offset: HEADER_BYTES, expected: 'a block of cells that matches its checksum' };
+  const damage = { offset: HEADER_BYTES, expected: 'a block of index entries that matches its checksum' };
   const inspected = await runCommand(['inspect', 'checkpoint', '--json', dataDir]);
   expect(inspected).toMatchObject({
     code: 5,

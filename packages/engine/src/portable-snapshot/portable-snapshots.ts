@@ -234,9 +234,9 @@ function writeOf(key: Uint8Array, record: Entry | Tombstone, system: true | unde
 function lacksKeys(): CodedError {
   return new CodedError(
     'STORAGE_INCOMPLETE',
-    'the snapshot is incomplete because damaged keys were skipped; ' +
-      'use htkvctl restore to repair the data that depended on them, ' +
-      'or pass skipDamaged to install it unchanged',
+    'the snapshot is incomplete because damaged keys were skipped when it was taken; ' +
+      'use htkvctl restore, which also marks affected indexes and namespace totals for rebuilding, ' +
+      'or pass skipDamaged: true to install it unchanged',
   );
 }
 

@@ -88,7 +88,7 @@ export class ReceiptRecord {
     if (read < text.length)
       throw new ArgumentRangeError(
         'the string that describe() returned is too long: ' +
-          'it must not exceed the one for the largest possible result',
+          'it must fit in the space reserved by the first call, which receives the largest possible result',
       );
     value.fill(SPACE, written);
     return true;

@@ -242,7 +242,7 @@ function readDelete(reader: ByteReader): DeleteCommand {
 function readFlags(reader: ByteReader, allowed: number): number {
   const offset = reader.offset;
   const flags = reader.uint8('flags');
-  if ((flags & ~allowed) !== 0) throw malformed(offset, `no flags but 0x${allowed.toString(16)}`, hex(flags));
+  if ((flags & ~allowed) !== 0) throw malformed(offset, `flags within the mask ${hex(allowed)}`, hex(flags));
   const isContradictory =
     (flags & FLAG_IF_ABSENT) !== 0 && (flags & (FLAG_IF_VERSION | FLAG_IF_PRESENT)) !== 0;
   if (isContradictory) throw malformed(offset, 'ifAbsent as the only condition', hex(flags));
@@ -260,7 +260,7 @@ function readInteger(reader: ByteReader, least: number, name: string): number {
   const offset = reader.offset;
   const integer = reader.uint53(name);
   if (integer >= least) return integer;
-  throw malformed(offset, `${name} from ${least}`, String(integer));
+  throw malformed(offset, `${name} to be at least ${least}`, String(integer));
 }
 
 function hex(flags: number): string {

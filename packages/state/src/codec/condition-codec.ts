@@ -105,7 +105,7 @@ function readKey(reader: ByteReader): KeyCondition {
   const length = reader.uint16('key length');
   const offset = reader.offset;
   const version = (flags & WITH_VERSION) !== 0 ? reader.uint53('version') : undefined;
-  if (version === 0) throw malformed(offset, 'version from 1', '0');
+  if (version === 0) throw malformed(offset, 'version to be at least 1', '0');
   const key = reader.bytes(length, 'key');
   return {
     key,
@@ -120,7 +120,7 @@ function readRange(reader: ByteReader): RangeCondition {
   const isIncludedWithoutBound =
     (flags & (LOWER | LOWER_INCLUDED)) === LOWER_INCLUDED ||
     (flags & (UPPER | UPPER_INCLUDED)) === UPPER_INCLUDED;
-  if (isIncludedWithoutBound) throw malformed(offset, 'a bound that is included', 'none');
+  if (isIncludedWithoutBound) throw malformed(offset, 'a key for the inclusive range bound', 'none');
   const digest = Array.from(reader.bytes(8, 'digest'), (byte) => byte.toString(16).padStart(2, '0')).join('');
   const lower = (flags & LOWER) === 0 ? undefined : readBound(reader);
   const upper = (flags & UPPER) === 0 ? undefined : readBound(reader);

@@ -51,7 +51,9 @@ export function splitSystemKey(key: Uint8Array): { readonly name: string; readon
   const keyOffset = 1 + (key[0] ?? 0);
   const name = String.fromCharCode(...key.subarray(1, keyOffset));
   if (keyOffset > key.length || !NAME.test(name)) {
-    throw new ArgumentTypeError('a system key must begin with the name of its package');
+    throw new ArgumentTypeError(
+      'invalid system key: it has no valid name prefix; create it with systemKey(name, key)',
+    );
   }
   return { name, key: key.subarray(keyOffset) };
 }

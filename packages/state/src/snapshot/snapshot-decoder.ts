@@ -55,7 +55,7 @@ export class SnapshotDecoder {
    */
   *push(chunk: Uint8Array): Generator<MarkedRecord, void, undefined> {
     for (let offset = 0; offset < chunk.length;) {
-      if (this.#totals !== undefined) throw malformedSnapshot(this.#at, 'the end', 'more bytes');
+      if (this.#totals !== undefined) throw malformedSnapshot(this.#at, 'the end of the input', 'more bytes');
       const count = Math.min(chunk.length - offset, this.#needed - this.#filled);
       this.#frame.set(chunk.subarray(offset, offset + count), this.#filled);
       this.#filled += count;
@@ -67,7 +67,7 @@ export class SnapshotDecoder {
   /** A summary of the snapshot, if it is complete. Throws `STATE_MALFORMED_SNAPSHOT`. */
   finish(): SnapshotSummary {
     if (this.#position === undefined || this.#totals === undefined) {
-      throw malformedSnapshot(this.#at + this.#filled, 'the rest of a snapshot', 'the end');
+      throw malformedSnapshot(this.#at + this.#filled, 'more data', 'the end of the input');
     }
     return { ...this.#position, ...this.#totals };
   }
@@ -124,8 +124,8 @@ export class SnapshotDecoder {
       if (totals[total] === counted[total]) continue;
       throw malformedSnapshot(
         this.#at + snapshotTrailerLayout.offsets[total],
-        `${total} as in the blocks`,
-        'another one',
+        `the trailer's ${total} field to match the records`,
+        'a different value',
       );
     }
     this.#totals = counted;

@@ -74,11 +74,11 @@ export function encodeSnapshotHeader(position: SnapshotPosition, features: numbe
 export function decodeSnapshotHeader(bytes: Uint8Array): SnapshotPosition {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (!equalBytes(bytes.subarray(0, SNAPSHOT_MAGIC.length), SNAPSHOT_MAGIC)) {
-    throw malformedSnapshot(0, "the magic 'HTKVSNAP'", 'other bytes');
+    throw malformedSnapshot(0, "the magic number 'HTKVSNAP'", 'other bytes');
   }
   const { checksum } = snapshotHeaderLayout.offsets;
   if (crc32(bytes.subarray(0, checksum)) !== view.getUint32(checksum, true)) {
-    throw malformedSnapshot(checksum, 'the checksum of the header', 'another one');
+    throw malformedSnapshot(checksum, 'a header that matches its checksum', 'another checksum');
   }
   const formatVersion = fieldOf(view, 'formatVersion');
   const features = fieldOf(view, 'features');
@@ -115,7 +115,7 @@ export function decodeSnapshotTrailer(bytes: Uint8Array, chain: number, at: numb
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const { offsets } = snapshotTrailerLayout;
   if (chainedChecksum(bytes, TRAILER_BYTES, chain) !== view.getUint32(offsets.checksum, true)) {
-    throw malformedSnapshot(at + offsets.checksum, 'the checksum of the trailer', 'another one');
+    throw malformedSnapshot(at + offsets.checksum, 'a trailer that matches its checksum', 'another checksum');
   }
   const entries = snapshotTrailerLayout.read(view, 0, 'entries');
   const tombstones = snapshotTrailerLayout.read(view, 0, 'tombstones');

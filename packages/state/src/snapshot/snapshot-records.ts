@@ -118,7 +118,7 @@ export class SnapshotRecordReader {
     const isExpiryTaken = kind !== SnapshotRecordKind.entryWithExpiry && expiresAt !== 0;
     const isValueTaken = kind === SnapshotRecordKind.tombstone && valueBytes !== 0;
     if (isExpiryTaken || isValueTaken || this.#field('reserved', at) !== 0) {
-      throw malformedSnapshot(at, `zeros where kind ${kind} has nothing`, 'other bytes');
+      throw malformedSnapshot(at, `zeros in the unused fields of record kind ${kind}`, 'other bytes');
     }
     const timestamp = this.#field('timestamp', at);
     const key = new GrowingBytes(this.#field('keyBytes', at));

@@ -152,9 +152,9 @@ describe('a defect is reported at its offset', () => {
       'a valid move (to or from the cold tier)',
       'invalid fields',
     ],
-    ['an unknown flag', '01 01 80 0000 00000000', 2, 'no flags but 0x7f', '0x80'],
-    ['an expiry time on a delete', '01 02 04 0000', 2, 'no flags but 0x6b', '0x4'],
-    ['ifAbsent on a delete', '01 02 10 0000', 2, 'no flags but 0x6b', '0x10'],
+    ['an unknown flag', '01 01 80 0000 00000000', 2, 'flags within the mask 0x7f', '0x80'],
+    ['an expiry time on a delete', '01 02 04 0000', 2, 'flags within the mask 0x6b', '0x4'],
+    ['ifAbsent on a delete', '01 02 10 0000', 2, 'flags within the mask 0x6b', '0x10'],
     ['ifAbsent and ifPresent', '01 01 30 0000 00000000', 2, 'ifAbsent as the only condition', '0x30'],
     [
       'ifAbsent and ifVersion',
@@ -173,8 +173,8 @@ describe('a defect is reported at its offset', () => {
       'a value length of at most 268435456',
       '268435457',
     ],
-    ['version 0', '01 02 01 0000 0000000000000000', 5, 'version from 1', '0'],
-    ['ifVersion 0', '01 02 08 0000 0000000000000000', 5, 'ifVersion from 1', '0'],
+    ['version 0', '01 02 01 0000 0000000000000000', 5, 'version to be at least 1', '0'],
+    ['ifVersion 0', '01 02 08 0000 0000000000000000', 5, 'ifVersion to be at least 1', '0'],
     [
       'a version that is no safe integer',
       '01 02 01 0000 0000000000002000',

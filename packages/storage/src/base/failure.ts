@@ -42,8 +42,8 @@ export function isDamage(error: unknown): error is CodedError {
 /** The error of damage that `tolerateDamage` would have got past, with that advice. */
 export function withToleranceAdvice({ code, message, details, cause }: CodedError): CodedError {
   const advice =
-    'restore a backup, or read the undamaged keys with tolerateDamage: true (htkvctl --tolerate-damage, or ' +
-    'TOLERATE_DAMAGE=true for the server); htkvctl salvage copies the records into a new store';
+    'restore a backup, copy the readable records to a new store with htkvctl salvage, or read the undamaged ' +
+    'keys with tolerateDamage: true (htkvctl --tolerate-damage, or TOLERATE_DAMAGE=true for the server)';
   return new CodedError(code, `${message}; ${advice}`, { details, cause });
 }
 
@@ -66,7 +66,8 @@ export function isNoSpace(error: unknown): boolean {
 
 /** A write was refused for lack of space; none of it is committed. */
 export function noSpace(path: string, cause: unknown): CodedError {
-  return new CodedError('STORAGE_NO_SPACE', `no space left for ${path}: the write is not committed`, {
+  const message = `no space left for ${path}: the write is not committed; free disk space, and retry`;
+  return new CodedError('STORAGE_NO_SPACE', message, {
     details: { path },
     cause,
   });

@@ -140,7 +140,7 @@ function* checkGroups(
     yield end - start;
   }
   if (!check.isDamaged && check.chain !== seen.chain) {
-    file.damaged(seen.bytes, 'a log that ends with the recorded checksum chain', 'another chain');
+    file.damaged(seen.bytes, 'the checksum recorded for the segment', 'another checksum');
   }
   return check.groups;
 }

@@ -34,7 +34,7 @@ export class StoreChecks {
     if (!isDamage(error)) return undefined;
     const isUnreadable = error.code === 'STORAGE_IO';
     const damage = damageOf(error, this.#context.directory);
-    return isUnreadable ? { ...damage, actual: 'one that cannot be read: EIO' } : damage;
+    return isUnreadable ? { ...damage, actual: 'an unreadable file: EIO' } : damage;
   }
 
   /** Whether the file exists, or is a segment of the log and so has to. */

@@ -28,7 +28,7 @@ export function readCheckpointHeader(
   const header = bytes && file.decoded(() => decodeCheckpointHeader(bytes, file.size()))?.header;
   if (header === undefined) return undefined;
   if (header.checkpointId === checkpointId && equalBytes(header.identity.storeId, storeId)) return header;
-  file.damaged(0, 'a checkpoint of this store and name', 'another one');
+  file.damaged(0, 'a header that matches this store and file name', 'a different header');
   return undefined;
 }
 
@@ -48,7 +48,7 @@ export function* readCheckpointBlocks(
     const bytes = file.read(buffer.subarray(0, length), offset);
     if (bytes?.length === length && checkCheckpointBlock(bytes, seed, block)) onBlock?.(words, cells, offset);
     else if (bytes !== undefined)
-      file.damaged(offset, 'a block of cells that matches its checksum', 'another checksum');
+      file.damaged(offset, 'a block of index entries that matches its checksum', 'another checksum');
     yield length;
   }
 }
@@ -67,7 +67,7 @@ export function* readCheckpointSegments(
   const seed = checkpointSeed(header.identity, header.checkpointId);
   const segments = decodeCheckpointSegments(bytes, seed, header.segmentsChecksum);
   if (segments?.length !== header.segmentCount) {
-    file.damaged(offset, 'segments that match their checksum', 'another checksum');
+    file.damaged(offset, 'a segment list that matches its checksum', 'another checksum');
   }
   yield bytes.length;
   return segments;

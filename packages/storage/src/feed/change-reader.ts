@@ -298,7 +298,8 @@ export class ChangeReader {
       if (trailer === undefined) throw damaged(slice, at, 'a trailer that does not match its checksum');
     }
     const stated = view.getUint32(at + commitTrailerLayout.fields.recordCount.offset, true);
-    if (stated !== records) throw damaged(slice, at, `the trailer of ${stated} records after ${records}`);
+    if (stated !== records)
+      throw damaged(slice, at, `${records} records, but their trailer counts ${stated}`);
     this.#groupRecords = 0;
   }
 }
@@ -316,5 +317,5 @@ function isWanted(
 }
 
 function damaged({ segment, offset }: LogSlice, at: number, actual: string): Error {
-  return corrupt(segment.path, offset + at, 'the log as it was written', actual);
+  return corrupt(segment.path, offset + at, 'valid log data', actual);
 }

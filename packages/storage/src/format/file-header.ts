@@ -127,7 +127,7 @@ export function decodeFileHeader(
   }
   const view = new LayoutView(fileHeaderLayout, source);
   if (MAGIC.some((byte, index) => source[index] !== byte)) {
-    return { kind: 'damaged', expected: 'the magic of an htkv file', actual: 'other bytes' };
+    return { kind: 'damaged', expected: 'the magic number of an htkv file', actual: 'other bytes' };
   }
   const stated = view.get('headerBytes');
   const known = view.get('formatMajor') === FORMAT_MAJOR && stated === headerBytes;

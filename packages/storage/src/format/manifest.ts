@@ -165,7 +165,7 @@ export function decodeManifest(bytes: Uint8Array): ManifestReading {
   }
   // 0 in manifests of versions that did not write it.
   if (entriesChecksum !== 0 && entriesChecksum !== checksumOfEntries(bytes)) {
-    return { kind: 'damaged', expected: 'the entries that the header was written with', actual: 'others' };
+    return { kind: 'damaged', expected: 'entries that match the header', actual: 'other entries' };
   }
   refuseGeometry(numbers.alignmentLog2, numbers.pageLog2, slotLog2);
   const segments = Array.from({ length: segmentCount }, (_, index) => entryView(bytes, index).numbers);

@@ -65,7 +65,8 @@ export function loadCheckpoint(
       if (areInLog(words, cells, limits)) index.addCells(words, cells);
       else if (isRemainder) index.addCells(words, keepInLog(words, cells, limits));
       else if (isCompactedSince) throw outdated(path, 'a segment is gone');
-      else throw corrupt(path, offset, 'cells that point into the log', 'one that points past its end');
+      else
+        throw corrupt(path, offset, 'index entries that point into the log', 'one that points past its end');
     };
     finished(readCheckpointBlocks(file, header, addCells));
     return {
@@ -101,10 +102,13 @@ function requireSameLog(
       if (entry.segmentId <= end.segmentId) throw refuse('one that omits a segment');
       continue;
     }
-    if (segment.slot !== entry.slot || segment.bytes > entry.bytes) throw refuse('another segment');
-    if (entry.segmentId < begin.segmentId && !isUnchanged(segment, entry)) throw refuse('another segment');
-    if (entry.segmentId === begin.segmentId && begin.bytes > entry.bytes) throw refuse('a longer segment');
-    if (entry.segmentId === end.segmentId && end.bytes > entry.bytes) throw refuse('a longer log');
+    if (segment.slot !== entry.slot || segment.bytes > entry.bytes)
+      throw refuse('one for different segments');
+    if (entry.segmentId < begin.segmentId && !isUnchanged(segment, entry))
+      throw refuse('one for different segments');
+    if (entry.segmentId === begin.segmentId && begin.bytes > entry.bytes)
+      throw refuse('one for a longer segment');
+    if (entry.segmentId === end.segmentId && end.bytes > entry.bytes) throw refuse('one for a longer log');
   }
 }
 

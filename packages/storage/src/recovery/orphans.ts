@@ -90,7 +90,7 @@ function validateUnlistedSegment(search: OrphanSearch, manifest: Manifest, segme
   }
   const { header } = reading;
   if (!equalBytes(header.identity.storeId, manifest.identity.storeId)) {
-    throw foreignFile(path, 'it is a segment of another store');
+    throw foreignFile(path, 'it is a segment of another store; move it out of the directory');
   }
   if (isObsolete) return;
   const trailers = findTrailers(bytes, segmentSeed(header), SEGMENT_HEADER_BYTES);
@@ -118,6 +118,6 @@ function validateUnused(
   );
   if (reading.kind === 'damaged') return;
   if (!equalBytes(reading.identity.storeId, manifest.identity.storeId)) {
-    throw foreignFile(path, `it is a ${kind} of another store`);
+    throw foreignFile(path, `it is a ${kind} file of another store; move it out of the directory`);
   }
 }

@@ -161,15 +161,18 @@ function fromCheckpoint(
   const refuse = (reason: string): Error => new CodedError('STORAGE_CORRUPT', `${path} ${reason}`);
   const isPartial = header.isPartial === 1;
   if (isPartial && context.index.cold === undefined)
-    throw refuse('lacks the keys that were evicted, and the store is opened without indexMemoryBudget');
+    throw refuse(
+      'lacks the keys that were evicted from the in-memory index, so it requires indexMemoryBudget',
+    );
   // A damaged segment may hide any evicted key, and so fail the lookups of all.
   if (isPartial && context.identity.tolerateDamage === true)
-    throw refuse('lacks evicted keys, which tolerateDamage needs');
-  if (isRemainder && context.index.cold !== undefined) throw refuse('cannot be used with indexMemoryBudget');
+    throw refuse('contains only part of the index, so it cannot be used with tolerateDamage');
+  if (isRemainder && context.index.cold !== undefined)
+    throw refuse('is outdated, so it cannot be used with indexMemoryBudget');
   const recovered = scanSegments(source, index, checkpoint, isRemainder);
   const areKeysCounted = index.countUnread() && !isRemainder;
   if (!areKeysCounted && context.index.cold !== undefined)
-    throw refuse('cannot account for evicted keys in a damaged log');
+    throw refuse('cannot be used with indexMemoryBudget, because the log is damaged');
   return {
     recovered,
     checkpointId,

@@ -118,7 +118,7 @@ export class CheckedFile {
       if (reading.kind === 'ok') return reading;
       this.damaged(0, reading.expected, reading.actual);
     } catch {
-      this.damaged(0, 'a header of the format that the file was written in', 'another format');
+      this.damaged(0, 'a header in a supported format', 'another format');
     }
     return undefined;
   }
@@ -135,7 +135,7 @@ export class CheckedFile {
 }
 
 function reasonFor(code = 'an unknown failure'): string {
-  return code === 'ENOENT' ? 'no file' : `one that cannot be read: ${code}`;
+  return code === 'ENOENT' ? 'no file' : `an unreadable file: ${code}`;
 }
 
 /** Damage as found, before the affected keys are known. */

@@ -125,8 +125,9 @@ function compareGroup(
   chain: number,
   recordCount: number,
 ): string | undefined {
-  if (trailer.groupStart !== start || trailer.groupBytes !== offset - start) return 'another extent';
-  if (trailer.previousChain !== chain) return 'a trailer that continues another chain';
+  if (trailer.groupStart !== start || trailer.groupBytes !== offset - start)
+    return 'a different offset or length';
+  if (trailer.previousChain !== chain) return 'a trailer that does not match the preceding group';
   if (trailer.recordCount !== recordCount) return 'another number of records';
   if (crc32(bytes.subarray(start, offset), chain) !== trailer.chain) return 'another checksum';
   return undefined;

@@ -22,7 +22,8 @@ import { Segment } from './segment.ts';
 export const SlotReserve = { background: 40, newKeys: 32, overwrites: 16, compaction: 4 } as const;
 
 export const HOW_TO_ENLARGE =
-  'raise maxSegmentSize if it is below 64 MiB; or, to move to a larger store, run htkvctl backup, and then htkvctl restore with --max-log-gb of up to 1024';
+  'raise maxSegmentSize if it is below 64 MiB, or copy the data to a larger store: ' +
+  'run htkvctl backup, then htkvctl restore with --max-log-gb (at most 1024)';
 
 export function segmentsFull({ inOrder, addresses: { slotCount } }: SegmentTable): CodedError {
   const segments = inOrder.length;

@@ -210,7 +210,7 @@ export class ValueFiles {
     try {
       return this.#fileSystem.open(path, 'read');
     } catch (error) {
-      if (errorCode(error) === 'ENOENT') throw corrupt(path, 0, 'the file of a value', 'no file', error);
+      if (errorCode(error) === 'ENOENT') throw corrupt(path, 0, 'a value file', 'no file', error);
       throw wrapFailure(path, 'open', error);
     }
   }

@@ -24,7 +24,7 @@ const MAIN_THREAD = 0;
  * `STORAGE_NOT_SHARED`, `STORAGE_TOO_MANY_THREADS` or `STORAGE_ENDED`.
  */
 export function attachStore(handle: StoreHandle, surroundings: ThreadSurroundings): LogStore {
-  if (isMainThread) throw notShared('only a worker thread can attach to it');
+  if (isMainThread) throw notShared('attach() must be called in a worker thread');
   // A copy: closing this store drops its memory, and the handle may be used to attach again.
   const memory = { ...handle.memory };
   const { identity, report } = handle;

@@ -107,7 +107,7 @@ function busy(): CodedError {
   return new CodedError(
     'STORAGE_BUSY',
     `timed out after ${PATIENCE_MS} ms waiting for another thread to release the writer lock; ` +
-      'nothing was changed',
+      'nothing was changed; check whether that thread is suspended or waiting for the disk',
     { details: { patienceMs: PATIENCE_MS } },
   );
 }

@@ -329,7 +329,7 @@ function explain({ holder, verdict, self }: LockFinding, lockFile: string): stri
   const isProven = holder.kernelLock !== undefined || holder.lockedFile !== undefined;
   if (verdict === 'held' && isProven) return `is in use by ${who}`;
   const doubt = verdict === 'unknown' ? ', which cannot be checked from here' : '';
-  return `is in use by ${who}${doubt}; if you are sure that this process has exited, ${lockFile} may be removed`;
+  return `is in use by ${who}${doubt}; if you are sure that the process has exited, ${lockFile} may be removed`;
 }
 
 /**

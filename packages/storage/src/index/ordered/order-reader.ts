@@ -67,7 +67,7 @@ export class OrderReader implements SavedOrder {
         const reading = decodeFileHeader(bytes, FileKind.order, ORDER_HEADER_BYTES);
         if (reading.kind === 'damaged') throw corrupt(this.path, 0, reading.expected, reading.actual);
         if (hasExactKeys(bytes)) return undefined;
-        return `${this.path} may have wrong keys: an earlier version saved it`;
+        return `${this.path} may have wrong keys because an earlier release saved it, so it is rebuilt`;
       });
     } catch (error) {
       if (!(error instanceof CodedError)) throw error;

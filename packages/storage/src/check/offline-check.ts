@@ -29,7 +29,7 @@ import {
   type SegmentCheckContext,
   type SegmentExtentSeen,
 } from './check-segment.ts';
-import { MissingValues } from './missing-values.ts';
+import { MissingValues } from '../damage/missing-values.ts';
 import { readSegment } from './segment-reading.ts';
 import { scanOf, surveyStore, type SurveyedFile } from './store-survey.ts';
 
@@ -98,7 +98,8 @@ export function* checkStore(
     return totals;
   }
   for (const { kind, path } of files) {
-    if (kind === 'foreign') reportAs('damage')(damageAt(path, 0, 'files of this store only', 'another one'));
+    if (kind === 'foreign')
+      reportAs('damage')(damageAt(path, 0, 'files of this store only', 'an unrelated file'));
   }
   yield step(manifestPath ?? directory, 0);
 

@@ -6,7 +6,7 @@
  * With a checkpoint, it starts where the checkpoint began. Of earlier segments, it only checks header and
  * length; their records are verified when they are read. So are footers, which a lookup can do without.
  */
-import { assert, equalBytes, errorCode } from '@htkv/base';
+import { equalBytes, errorCode } from '@htkv/base';
 import { Buffer } from 'node:buffer';
 
 import { corrupt, foreignFile, isDamage, wrapFailure } from '../base/failure.ts';
@@ -15,13 +15,6 @@ import type { CheckpointHeader } from '../format/checkpoint.ts';
 import { requireValid } from '../format/file-header.ts';
 import { SegmentState, type Manifest, type ManifestEntry } from '../format/manifest.ts';
 import { imageOf, type LogImage } from '../format/page-walk.ts';
-import {
-  decodeRecordHeader,
-  flagsAt,
-  RecordFlag,
-  recordPointer,
-  type ValuePointer,
-} from '../format/record.ts';
 import { chainStart, decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../format/segment-header.ts';
 import { pathOf } from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
@@ -34,9 +27,9 @@ import {
 } from '../segment/group-scanner.ts';
 import type { SegmentContext } from '../segment/segment-context.ts';
 import type { Segment } from '../segment/segment.ts';
-import { refuseStaleFile } from '../segment/stale-cache.ts';
 import { rereadEnd } from '../segment/preallocation.ts';
 import type { IndexBuilder } from './index-builder.ts';
+import { RecoveredValues } from './recovered-values.ts';
 import { MERGED_SEGMENTS_MIN } from './short-tail.ts';
 import type { RecoveredGroup, ScannedSegment, ToleratedDamage } from './tolerated-damage.ts';
 
@@ -108,8 +101,7 @@ export interface RecoverOptions {
 export function recoverSegments(options: RecoverOptions): RecoveredSegments {
   const { manifest, checkpoint } = options;
   const unproven: UnprovenGroup[] = [];
-  const missingValues: MissingValue[] = [];
-  const valueIds = new Set<number>();
+  const values = new RecoveredValues(options.context, options.valueIds, options.tolerated);
   const sum = { bytes: 0, groups: 0, records: 0, tornBytes: 0 };
   const progress = new CheckpointProgress(options.index, options.isRemainder ? undefined : checkpoint);
   const unreferenced = options.mergeable.filter((segmentId) => segmentId > (checkpoint?.end.segmentId ?? 0));
@@ -135,33 +127,20 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
     sum.tornBytes += scanned.tornBytes;
     options.index.expectMore(groups.reduce((count, group) => count + group.newKeyCount, 0));
     const isMerged = merged.includes(entry.segmentId);
-    // Compaction removes a value once a manifest proves its group. If that manifest is lost, a missing value is
-    // no evidence of a torn write.
-    const hasManifest = entry.recordCount !== UNCOUNTED;
-    for (const group of groups) {
+    // In a rebuilt manifest, earlier segments can be open-ended too, and a later one may replace their values.
+    const isRebuilt = entry.recordCount === UNCOUNTED;
+    const complete = isRebuilt ? groups.length : values.countComplete(scanned);
+    if (complete < groups.length) sum.tornBytes += groups.at(-1)!.end - groups[complete]!.trailer.groupStart;
+    for (const group of groups.slice(0, complete)) {
       const isProven = group.end <= scanned.provenBytes;
-      const values = separatedValues(image, group);
-      if (hasManifest && !isProven && !values.every((value) => wasWritten(options, value))) {
-        // Values are durable before their group is written, so this group was being written when the store
-        // stopped.
-        sum.tornBytes += groups.at(-1)!.end - group.trailer.groupStart;
-        break;
-      }
-      for (const value of values) {
-        if (!hasValueFile(options, value)) {
-          missingValues.push({
-            ...value,
-            address: options.context.segments.addresses.addressOf(segment.slot, value.offset),
-          });
-        }
-        valueIds.add(value.pointer.valueId);
-      }
+      // A read-only store accepts unproven groups without rewriting them.
+      const isRewritten = isMerged || (!isProven && !options.context.isReadOnly);
+      values.take(segment, image, group, isRewritten);
       sum.groups += 1;
       sum.records += group.records.length;
       highestVersion = Math.max(highestVersion, group.trailer.highestVersion);
       lastSequence = Math.max(lastSequence, group.trailer.lastSequence);
-      // A read-only store accepts unproven groups without rewriting them.
-      if (isMerged || (!isProven && !options.context.isReadOnly)) {
+      if (isRewritten) {
         const { firstSequence } = group.trailer;
         unproven.push({ bytes, records: group.records, firstSequence });
         buffer.keep();
@@ -176,7 +155,7 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
     else options.onSegment(segment, entry, bytes, verifiedFrom);
   }
   progress.finish();
-  requireNewestValues(options, missingValues);
+  values.requireNewest(options.index);
   const valuesKeptBelow = checkpoint?.nextValueId ?? 0;
   return {
     ...sum,
@@ -184,7 +163,7 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
     merged,
     highestVersion,
     lastSequence,
-    valueIds,
+    valueIds: values.ids,
     valuesKeptBelow,
     tolerated: options.tolerated,
   };
@@ -224,7 +203,7 @@ class CheckpointProgress {
   }
 
   finish(): void {
-    if (this.#isMoving) throw this.#mismatch('', 'the log ends before');
+    if (this.#isMoving) throw this.#mismatch('', 'a shorter log');
   }
 
   #isAtEnd({ segmentId, bytes }: Segment): boolean {
@@ -240,7 +219,7 @@ class CheckpointProgress {
     this.#isMoving = false;
     this.#index.endMoving();
     const found = this.#index.counts.keys;
-    if (found !== keys) throw this.#mismatch(path, `${found} keys of ${keys}`);
+    if (found !== keys) throw this.#mismatch(path, `${found} keys instead of ${keys}`);
   }
 
   #mismatch(path: string, actual: string): Error {
@@ -350,71 +329,6 @@ function accept(segment: Segment, group: RecoveredGroup): void {
     recordCount: segment.recordCount + group.records.length,
     deleteCount: segment.deleteCount + group.deleteCount,
   });
-}
-
-interface SeparatedValue {
-  readonly pointer: ValuePointer;
-  readonly bytes: number;
-  readonly keyHash: number;
-  /** Offset of its record in the segment. */
-  readonly offset: number;
-}
-
-const NO_VALUES: readonly SeparatedValue[] = [];
-
-interface MissingValue extends SeparatedValue {
-  readonly address: number;
-}
-
-function separatedValues(
-  { words, view }: LogImage,
-  { records, hasSeparated }: RecoveredGroup,
-): readonly SeparatedValue[] {
-  if (!hasSeparated) return NO_VALUES;
-  const values: SeparatedValue[] = [];
-  for (const offset of records) {
-    if ((flagsAt(words, offset >>> 2) & RecordFlag.separated) === 0) continue;
-    const header = decodeRecordHeader(view, offset);
-    assert(header !== undefined, 'a valid record has a header');
-    const { keyHash, valueBytes } = header;
-    values.push({ pointer: recordPointer(view, offset, header), bytes: valueBytes, keyHash, offset });
-  }
-  return values;
-}
-
-/** Whether the value of an unproven group was written. A bad sector in its file says nothing against that. */
-function wasWritten({ context, tolerated }: RecoverOptions, { pointer, bytes }: SeparatedValue): boolean {
-  refuseStaleFile(context.fileSystem, context.values.path(pointer.valueId), context.identity.claim);
-  try {
-    return context.values.exists(pointer, bytes);
-  } catch (error) {
-    if (tolerated === undefined || !isDamage(error)) throw error;
-    return true;
-  }
-}
-
-/**
- * Whether a value's file exists. Also finds files that a writer has created since the directory was listed.
- */
-function hasValueFile({ context, valueIds }: RecoverOptions, { pointer, bytes }: SeparatedValue): boolean {
-  return valueIds.has(pointer.valueId) || context.values.exists(pointer, bytes);
-}
-
-/**
- * Throws if the newest record of a key has a missing value. Compaction removes obsolete values, while the
- * replaced records that refer to them may remain.
- */
-function requireNewestValues(options: RecoverOptions, missing: readonly MissingValue[]): void {
-  for (const { keyHash, address, pointer } of missing) {
-    if (!options.index.holds(keyHash, address)) continue;
-    const [path, expected, actual] = [
-      options.context.values.path(pointer.valueId),
-      'the file of a value',
-      'no file',
-    ];
-    if (options.tolerated === undefined) throw corrupt(path, 0, expected, actual);
-    options.tolerated.loseValue({ path, offset: 0, expected, actual });
-  }
 }
 
 interface PartialRead {

@@ -2,7 +2,7 @@
  * Collects values whose files are missing, by key. Compaction removes obsolete values, while the replaced
  * record may stay: only a missing value of the newest record of a key is a loss.
  */
-import { nameOf } from '../damage/loss-ledger.ts';
+import { nameOf } from './loss-ledger.ts';
 
 /** `Failure` describes a missing value. */
 export class MissingValues<Failure> {
@@ -15,7 +15,11 @@ export class MissingValues<Failure> {
 
   /** Records that there is another record of `key` in the log. */
   replace(key: Uint8Array, system: true | undefined): void {
-    if (this.#failures.size > 0) this.#failures.delete(nameOf(key, system));
+    if (!this.isEmpty) this.#failures.delete(nameOf(key, system));
+  }
+
+  get isEmpty(): boolean {
+    return this.#failures.size === 0;
   }
 
   /** The missing values, once all records were seen. */

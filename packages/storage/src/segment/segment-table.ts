@@ -21,7 +21,7 @@ import { Segment } from './segment.ts';
  */
 export const SlotReserve = { background: 40, newKeys: 32, overwrites: 16, compaction: 4 } as const;
 
-export const HOW_TO_ENLARGE =
+export const HOW_TO_ENLARGE: string =
   'raise maxSegmentSize if it is below 64 MiB, or copy the data to a larger store: ' +
   'run htkvctl backup, then htkvctl restore with --max-log-gb (at most 1024)';
 

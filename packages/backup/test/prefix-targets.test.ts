@@ -4,7 +4,7 @@ import { prefixed, type KvStore } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 import { TieredStore } from '@htkv/tiering';
 import { MemoryObjects } from '@htkv/tiering/testing';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 import { Trial } from './trial.ts';
 
@@ -150,4 +150,24 @@ test('a view neither restores nor deletes the API keys of the store below', asyn
   await target.put('apikey/key-new', '');
   await shop.restoreInto(target, { prefix: 'apikey/' });
   expect(target.hasMany(['apikey/key-revoked', 'apikey/key-new'])).toEqual([false, true]);
+});
+
+test.each<[Partial<PrefixOptions>, string[]]>([
+  [{ prefix: '' }, []],
+  [{ prefix: 'collections/users/' }, []],
+  [{ prefix: '', deleteOthers: false }, ['collections/users/', 'queues/mail/']],
+  [{ prefix: 'collections/users/d/' }, ['collections/users/']],
+  [{ prefix: 'collections/same/', deleteOthers: false }, []],
+])('%j warns about the collections and queues that it restores in part', async (options, folders) => {
+  await using shop = new Shop();
+  const keys = ['collections/same/d/1', 'collections/users/d/1', 'queues/mail/pending/1'];
+  await shop.engine.putMany(keys.map((key) => [key, ''] as const));
+  await shop.backUp();
+  await shop.engine.put('collections/users/i/city/Rome', '');
+  await shop.engine.put('queues/mail/pending/2', '');
+  using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  await shop.restoreInto(shop.engine, options);
+  expect(warn.mock.calls).toEqual(
+    folders.map((folder) => [expect.stringContaining(folder), { code: 'HTKV_RESTORE_PARTIAL' }]),
+  );
 });

@@ -3,7 +3,13 @@ import { Buffer } from 'node:buffer';
 import type { KvStore, SingleInput } from '@htkv/engine';
 import { firstForm, joinBytes } from '@htkv/state';
 import type { BytesLike } from '@htkv/store';
-import { AUTH_KEY_RANGES, clockOf, MEDIA_TYPE_KEYS } from '@htkv/store/internal';
+import {
+  AUTH_KEY_RANGES,
+  clockOf,
+  emitWarning,
+  managedFolderOf,
+  MEDIA_TYPE_KEYS,
+} from '@htkv/store/internal';
 
 import { scopeOf } from './scope.ts';
 
@@ -21,6 +27,8 @@ export interface CopyOptions {
   readonly signal?: AbortSignal | undefined;
   /** Stores entries durably, instead of a commit to the target. */
   readonly put?: ((entries: readonly CopiedEntry[]) => Promise<unknown>) | undefined;
+  /** Default: a process warning. */
+  readonly warn?: ((message: string) => unknown) | undefined;
 }
 
 const ENTRIES_PER_COMMIT = 500;
@@ -34,8 +42,11 @@ const AUTH_RANGES = AUTH_KEY_RANGES.map(({ gte, lt }) => [Buffer.from(gte), Buff
 export async function copyRange(
   source: KvStore,
   target: KvStore,
-  { prefix, deleteOthers, signal, put = (group) => putEntries(target, group) }: CopyOptions,
+  options: CopyOptions,
 ): Promise<{ readonly written: number; readonly deleted: number }> {
+  const { prefix, deleteOthers, signal, put = (group) => putEntries(target, group) } = options;
+  const { warn = (message) => emitWarning('HTKV_RESTORE_PARTIAL', message) } = options;
+  const folders = new Set<string | undefined>();
   const now = clockOf(target);
   const isOfAuth = authKeysOf(target);
   const types = source.system(MEDIA_TYPE_KEYS.system);
@@ -44,6 +55,7 @@ export async function copyRange(
   async function* entries(): AsyncGenerator<CopiedEntry> {
     for await (const [key, entry] of source.fullEntries({ prefix })) {
       if (!isLive(entry) || isOfAuth(key)) continue;
+      folders.add(managedFolderOf(key));
       const type = key.length > MEDIA_TYPE_KEYS.keyBytesMax ? undefined : await types.getEntry(key);
       const bytes =
         type?.version === entry.version + 1 ? firstForm(type.value, 'the media type of a value') : undefined;
@@ -64,7 +76,26 @@ export async function copyRange(
   const deleted = await inGroups(others(), signal, (deletes) =>
     target.commit(deletes, { durability: 'disk' }),
   );
+  for (const folder of folders) {
+    if (folder === undefined || (await isRestoredWhole(source, target, prefix, folder))) continue;
+    const derived = folder.startsWith('queues/') ? 'its counts' : 'any indexes';
+    await warn(
+      `${folder} now has both restored and newer keys, so ${derived} can be wrong; ` +
+        'restore that whole prefix with deleteOthers (--delete-others)',
+    );
+  }
   return { written, deleted };
+}
+
+/** Whether a collection or queue of `target` has exactly the keys that were copied. */
+async function isRestoredWhole(
+  source: KvStore,
+  target: KvStore,
+  prefix: BytesLike,
+  folder: string,
+): Promise<boolean> {
+  if (Buffer.byteLength(prefix) > Buffer.byteLength(folder)) return false;
+  return (await target.count({ prefix: folder })) <= (await source.count({ prefix: folder }));
 }
 
 /** Recognises the records of users and API keys of `target`, and of each store of which it is a view. */

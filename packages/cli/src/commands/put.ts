@@ -1,5 +1,6 @@
 /** `put`: sets a key. Returns when the write is on disk and the store is closed. */
 import { Option, type Command } from 'commander';
+import { managedFolderOf } from '@htkv/store/internal';
 
 import { keyArgument } from '../arguments/key-argument.ts';
 import { wholeNumber } from '../arguments/range-options.ts';
@@ -17,7 +18,7 @@ import {
 } from '../context/command-context.ts';
 import { confirmDone, say } from '../context/say.ts';
 import { changeStoreAt } from '../context/store-location.ts';
-import { managedFolderOf, warnOfRawWrites } from '../store/raw-writes.ts';
+import { warnOfRawWrites } from '../store/raw-writes.ts';
 import { conditionFailed } from '../terminal/failure.ts';
 
 interface PutOptions extends EncodingOptions, JsonOption {

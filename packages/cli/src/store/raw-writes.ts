@@ -2,18 +2,10 @@
 import { Buffer } from 'node:buffer';
 
 import { errorCode, type KvStore, type RangeOptions } from '@htkv/engine';
+import { managedFolderOf } from '@htkv/store/internal';
 
 import type { CommandContext } from '../context/command-context.ts';
 import { say } from '../context/say.ts';
-
-const MANAGED =
-  /^(?:collections\/[^/]*\/(?=d#?\/)|queues\/[^/]+\/(?=(?:pending|running|dead|data|counts|due|ids|next)\/))/;
-const FIRST_BYTES: ReadonlySet<number | undefined> = new Set(Buffer.from('cq'));
-
-/** The folder of the collection or queue that maintains `key`, such as `collections/users/`. */
-export function managedFolderOf(key: Uint8Array): string | undefined {
-  return FIRST_BYTES.has(key[0]) ? MANAGED.exec(Buffer.from(key).toString())?.[0] : undefined;
-}
 
 /** The collections and queues of which `range` has some keys but not all. Those can only be at its two ends. */
 export async function foldersCutBy(store: KvStore, range: RangeOptions): Promise<string[]> {

@@ -1,8 +1,9 @@
 /** Tracks the collections and queues that an import writes to. Only a whole one that the store did not have needs no warning. */
 import type { KvStore } from '@htkv/engine';
+import { managedFolderOf } from '@htkv/store/internal';
 import type { TransferEntry } from '@htkv/transfer/internal';
 
-import { managedFolderOf, unlessForbidden } from '../store/raw-writes.ts';
+import { unlessForbidden } from '../store/raw-writes.ts';
 
 type Batches = AsyncIterable<readonly TransferEntry[]>;
 

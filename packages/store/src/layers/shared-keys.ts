@@ -1,5 +1,5 @@
 /** The names and keys that one layer writes and another reads. All are stored, so none can change; `docs/internals/format.md` has their values. */
-import { firstForm, startsWith } from '@htkv/state';
+import { firstForm, startsWith, utf8 } from '@htkv/state';
 
 /** The system keys of a cold tier. */
 export const TIER_KEYS = {
@@ -98,6 +98,15 @@ export const AUTH_KEY_RANGES: readonly { readonly gte: string; readonly lt: stri
     startingWith(`${AUTH_FOLDERS.userMetadata}usr-`),
   ].map((range) => Object.freeze(range)),
 );
+
+const MANAGED =
+  /^(?:collections\/[^/]*\/(?=d#?\/)|queues\/[^/]+\/(?=(?:pending|running|dead|data|counts|due|ids|next)\/))/;
+const FIRST_BYTES: ReadonlySet<number | undefined> = new Set(utf8('cq'));
+
+/** The folder of the collection or queue that maintains `key`, such as `collections/users/`. */
+export function managedFolderOf(key: Uint8Array): string | undefined {
+  return FIRST_BYTES.has(key[0]) ? MANAGED.exec(new TextDecoder().decode(key))?.[0] : undefined;
+}
 
 function startingWith(prefix: string): { gte: string; lt: string } {
   const next = String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);

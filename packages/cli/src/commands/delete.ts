@@ -1,8 +1,10 @@
 /** `delete`: removes a key. Returns when the removal is on disk and the store is closed. */
+import { Buffer } from 'node:buffer';
+
 import type { Command } from 'commander';
 import type { KvStore, RangeOptions } from '@htkv/engine';
 import { catchDamage } from '@htkv/engine/internal';
-import { definedBounds } from '@htkv/store/internal';
+import { AUTH_KEYS, definedBounds, managedFolderOf } from '@htkv/store/internal';
 
 import { keyArgument } from '../arguments/key-argument.ts';
 import { addBoundOptions, rangeOf, wholeNumber, type BoundOptions } from '../arguments/range-options.ts';
@@ -21,7 +23,7 @@ import { confirmOrRefuse } from '../context/prompts.ts';
 import { confirmDone, say } from '../context/say.ts';
 import { changeStoreAt, directoryOf, readStoreAt, type StoreLocation } from '../context/store-location.ts';
 import { grouped } from '../print/plain-table.ts';
-import { foldersCutBy, managedFolderOf, warnOfRawWrites } from '../store/raw-writes.ts';
+import { foldersCutBy, warnOfRawWrites } from '../store/raw-writes.ts';
 import { allOption, hiddenIn, partsOf, showsAll, type AllOption } from '../store/visible-keys.ts';
 import { counted } from '../terminal/counted.ts';
 import { conditionFailed, keyNotFound, usage } from '../terminal/failure.ts';
@@ -47,9 +49,8 @@ export const addDelete: CommandDefinition = (program, context) => {
     .usage('[options] <key> | --prefix <prefix>')
     .description(
       'Delete KEY, or all keys in a range. Deleting a range asks for confirmation. A server keeps its ' +
-        'users and API keys in the store, under auth/. If a range matches both these and your own keys, only ' +
-        'your keys are deleted; pass --all to delete both. A range that matches only users and API keys ' +
-        'deletes them.\n\nExit code 3 if ' +
+        'users and API keys in the store, under auth/. A range deletes them only with --all, or if it lies ' +
+        'within auth/ and matches nothing else.\n\nExit code 3 if ' +
         'the key does not exist, 6 if --if-version does not match.',
     )
     .argument('[key]', 'the key, as text or encoded with --hex or --base64')
@@ -104,10 +105,11 @@ async function deleteRange(
     return { count, cut, hidden: directoryOf(location) === undefined ? 0 : await hiddenIn(store, range) };
   });
   if (found.count === 0 && options.ignoreMissing !== true) throw keyNotFound();
-  // A range that holds nothing but records of users and API keys can only mean these.
-  const spared = !isAll && found.hidden < found.count ? found.hidden : 0;
+  // A wider range, such as --prefix a, may hold only these records because the user's own keys are gone.
+  const meansRecords = found.hidden === found.count && isWithinAuth(range);
+  const spared = isAll || meansRecords ? 0 : found.hidden;
   const records = found.hidden - spared;
-  if (found.count > 0) {
+  if (found.count > spared) {
     const hidden = records === 0 ? '' : ` (user and API key records: ${grouped(records)})`;
     const question = `Delete ${counted(grouped(found.count - spared), 'keys')}${hidden}? This cannot be undone.`;
     await warnOfRawWrites(context, found.cut);
@@ -115,12 +117,19 @@ async function deleteRange(
   }
   const parts = spared > 0 ? partsOf(range) : [range];
   const removed =
-    found.count === 0 ? 0 : await changeStoreAt(location, false, (store) => clearAll(store, parts));
+    found.count === spared ? 0 : await changeStoreAt(location, false, (store) => clearAll(store, parts));
   if (options.json === true) await context.stdout.writeJson({ outcome: 'removed', count: removed });
   else await say(context, counted(removed, 'keys removed, on disk'));
   if (spared > 0)
     await say(context, `user and API key records kept: ${spared}; use --all to delete them too`);
   if (records > 0) await say(context, `user and API key records deleted: ${records}`);
+}
+
+function isWithinAuth({ prefix, gt, gte, lt, lte }: RangeOptions): boolean {
+  const textOf = (bound: RangeOptions['prefix']): string => Buffer.from(bound ?? '').toString();
+  const isInside = (bound: RangeOptions['prefix']): boolean => textOf(bound).startsWith(AUTH_KEYS.prefix);
+  const endsInside = isInside(lt) || isInside(lte) || textOf(lt) === 'auth0';
+  return isInside(prefix) || ((isInside(gt) || isInside(gte)) && endsInside);
 }
 
 async function clearAll(store: KvStore, ranges: readonly RangeOptions[]): Promise<number> {

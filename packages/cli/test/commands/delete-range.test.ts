@@ -38,3 +38,21 @@ test.for<[words: string[], left: string[], said: RegExp]>([
   expect((await runCommand(['delete', '-d', dataDir, '--yes', ...words])).stderr).toMatch(said);
   expect((await runCommand(['keys', '-d', dataDir, '--all'])).stdout).toBe(`${left.join('\n')}\n`);
 });
+
+test.for<[words: string[], left: string[]]>([
+  [['--prefix', 'a'], RECORDS],
+  [['--prefix', ''], RECORDS],
+  [['--gte', 'auth/'], RECORDS],
+  [['--prefix', 'a', '--all'], []],
+  [['--prefix', 'auth/'], []],
+  [['--gte', 'auth/a', '--lt', 'auth/z'], []],
+  [['--gte', 'auth/', '--lt', 'auth0'], []],
+])('if only records of users are left, a range must name them: %j', async ([words, left]) => {
+  const dataDir = await storeOf(RECORDS.map((key) => [key, '1'] as const));
+  expect(await runCommand(['delete', '-d', dataDir, '--yes', ...words])).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining(left.length > 0 ? 'records kept: 2' : 'records deleted: 2'),
+  });
+  const { stdout } = await runCommand(['keys', '-d', dataDir, '--all']);
+  expect(stdout).toBe(left.map((key) => `${key}\n`).join(''));
+});

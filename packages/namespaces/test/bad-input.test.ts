@@ -34,6 +34,24 @@ test.for([
   await expect(StorageManager.open(options as never)).rejects.toMatchObject({ code });
 });
 
+test('a handle in place of its store', async () => {
+  await using store = await SingleNodeEngine.open({ dataDir: freshDirectory(), memoryBudget: 2 ** 22 });
+  await expect(StorageManager.open({ store: { store } as never })).rejects.toMatchObject({
+    code: 'VALIDATION_TYPE',
+    message: expect.stringContaining('db.store'),
+  });
+});
+
+test('a second storage on one dataDir is not advised to use open', async () => {
+  const options = { dataDir: freshDirectory() };
+  await using _first = await StorageManager.open(options);
+  await expect(StorageManager.open(options)).rejects.toMatchObject({
+    code: 'STORAGE_LOCKED',
+    message: expect.stringMatching(/this process \([^)]*\)\. Close the other StorageManager/),
+    details: { pid: process.pid },
+  });
+});
+
 test('wrong namespaces', async () => {
   const storage = await storageOf();
   for (const [name, config, code] of [

@@ -58,7 +58,10 @@ test('one storage at a time uses an autosave file, and versions increase from on
   const { store } = await first.createNamespace('app');
   for (let count = 0; count < 20; count += 1) await store.put('a', '');
   const { version } = (await store.getEntry('a'))!;
-  await expect(StorageManager.open(options)).rejects.toMatchObject({ code: 'STORAGE_LOCKED' });
+  await expect(StorageManager.open(options)).rejects.toMatchObject({
+    code: 'STORAGE_LOCKED',
+    message: expect.stringContaining('Close the other StorageManager'),
+  });
   await first.stopManagerAutosave();
   await first.close();
 

@@ -16,6 +16,16 @@ export function directoryOfStore(path: string): CodedError {
   );
 }
 
+/** Replaces the advice of `STORAGE_LOCKED` to use `open`, which cannot open the directories of a storage. */
+export function withLockAdvice(error: unknown): unknown {
+  if (!(error instanceof CodedError) || error.code !== 'STORAGE_LOCKED') return error;
+  const message = error.message.replace(
+    /To share a directory, .*$/,
+    'Close the other StorageManager first. To share namespaces between processes, keep them in a shared store: StorageManager.open({ store: db.store })',
+  );
+  return new CodedError('STORAGE_LOCKED', message, { details: error.details, cause: error.cause });
+}
+
 export function namespaceNotFound(name: string): CodedError {
   return new CodedError('NAMESPACES_NOT_FOUND', `the namespace ${JSON.stringify(name)} does not exist`);
 }

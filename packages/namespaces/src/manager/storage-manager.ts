@@ -35,6 +35,7 @@ import {
   tooManyNamespaces,
   uncertainSnapshot,
   unnamedNotFound,
+  withLockAdvice,
 } from '../base/failure.ts';
 import {
   checkCount,
@@ -98,7 +99,9 @@ export class StorageManager {
 
   static async open(options: StorageOptions = {}): Promise<StorageManager> {
     checkStorageOptions(options);
-    const backing = await openBacking(options);
+    const backing = await openBacking(options).catch((error: unknown) => {
+      throw withLockAdvice(error);
+    });
     const storage = new StorageManager(backing, options) satisfies EngineOwner;
     try {
       await storage.#load();
@@ -109,7 +112,7 @@ export class StorageManager {
       storage.#onlyCopy?.release();
       backing.catalog.close();
       await backing.close();
-      throw error;
+      throw withLockAdvice(error);
     }
     await storage.#files.removeAbandoned(Date.now());
     await storage.startMissingAutosaveTasks();

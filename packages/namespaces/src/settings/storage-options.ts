@@ -2,7 +2,7 @@
 import { checkKnownOptions, checkReleasedOptions } from '@htkv/engine/store';
 import type { KvStore } from '@htkv/engine';
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
-import { TIMER_MS_MAX } from '@htkv/store/internal';
+import { checkStore, TIMER_MS_MAX } from '@htkv/store/internal';
 
 import type { EngineOptions } from '../backing/engine-folder.ts';
 import { checkCount } from '../base/namespace-config.ts';
@@ -71,6 +71,7 @@ export function checkStorageOptions(options: StorageOptions): void {
   } = options;
   if (dataDir !== undefined && store !== undefined)
     throw new ArgumentTypeError('the dataDir and store options cannot be used together');
+  if (store !== undefined) checkStore(store);
   // An unset environment variable must not turn a durable storage into a volatile one.
   const unset = ['dataDir', 'store'].find((name) => name in options);
   if (isInMemory(options) && unset !== undefined)

@@ -170,6 +170,10 @@ export interface SyncStore extends KvReader, Omit<KvStore, keyof KvReader> {
 /** Throws a `TypeError` unless `store` is a store. The usual cause is a missing `await` before `open`. */
 export function checkStore(store: unknown): void {
   if (typeof (store as Partial<KvStore> | undefined)?.commit === 'function') return;
+  if (typeof (store as { store?: Partial<KvStore> } | undefined)?.store?.commit === 'function')
+    throw new ArgumentTypeError(
+      'store must be an open store, received a handle; pass its store property, as in db.store',
+    );
   const found = store instanceof Promise ? 'a promise' : kindOf(store);
   throw new ArgumentTypeError(`store must be an open store, received ${found}`);
 }

@@ -165,6 +165,16 @@ test('a store that is open elsewhere is left alone', async () => {
   expect(await first.code).toBe(0);
 });
 
+test('a port in use names its setting', async () => {
+  await using taken = createServer().listen(0, '127.0.0.1');
+  await once(taken, 'listening');
+  const env = { DATA_DIR: freshDirectory(), HTTP_PORT: String((taken.address() as AddressInfo).port) };
+  expect(await run([], env)).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/set HTTP_PORT.*\(EADDRINUSE\)/),
+  });
+});
+
 test('a bucket that does not respond is reported at the start, and the store is served', async () => {
   const free = createServer().listen(0, '127.0.0.1');
   await once(free, 'listening');

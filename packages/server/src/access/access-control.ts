@@ -170,8 +170,13 @@ export class AccessControl {
     const token = /^Bearer +(\S+)$/i.exec(authorization)?.[1];
     const position = this.#options.cluster?.position;
     const record = token === undefined ? undefined : await this.#options.auth?.authenticateApiKey(token);
-    if (record === undefined)
-      throw unauthenticated('the token is invalid, expired or revoked', 'error="invalid_token"');
+    if (record === undefined) {
+      const problem =
+        token === undefined
+          ? 'the Authorization header must have the form "Bearer <token>"'
+          : 'the token is invalid, expired or revoked';
+      throw unauthenticated(problem, 'error="invalid_token"');
+    }
     this.close();
     const { scopes, keyId, ownerId } = record;
     return new Caller(scopes, keyId, position === undefined ? undefined : { ownerId, position });

@@ -47,7 +47,8 @@ export type HttpServer = FastifyInstance<
 
 /** Text of a query stands for the number or boolean that the schema asks for; a body has types of its own. */
 const forText = new Ajv({ coerceTypes: true });
-const forBodies = new Ajv({ discriminator: true });
+/** `verbose` adds the schema to each error, so that a message can name what is allowed. */
+const forBodies = new Ajv({ discriminator: true, verbose: true });
 
 export const compileCheck: FastifySchemaCompiler<Type.TSchema> = ({ schema, httpPart }) =>
   (httpPart === 'body' ? forBodies : forText).compile(schema);

@@ -46,7 +46,8 @@ Options:
                           run (default: the key in HTKV_OLD_MASTER_KEY)
   --another-key           with init, create an additional admin API key, for
                           example if all tokens are lost
-  --open                  allow anyone to read and write without an API key
+  --open                  allow anyone to read and write without an API key;
+                          administration still needs a token
   --trust-local           if no API key is left, give clients on this machine
                           full access without a token until you create one
   -h, --help              print help
@@ -124,7 +125,9 @@ export async function runServer(
     const message =
       code === 'ERR_PARSE_ARGS_UNKNOWN_OPTION'
         ? `${(error as Error).message.split('. ')[0]}; most settings are environment variables, such as HTTP_PORT. See htkv-server --help`
-        : (error as Error).message;
+        : code === 'EADDRINUSE'
+          ? `${(error as Error).message}; stop the program that uses this port, or set HTTP_PORT to another`
+          : (error as Error).message;
     stderr.write(`error: ${message}${code === undefined ? '' : ` (${code})`}\n`);
     return code === 'SERVER_CONFIG' ||
       code === 'CLUSTER_CONFIG' ||

@@ -163,6 +163,12 @@ export function addTransferRoutes(
       // The reader knows gzip by its first bytes.
       if (!/^(?:identity|(?:x-)?gzip)$/i.test(headers['content-encoding'] ?? 'identity'))
         throw encodingRefused('gzip');
+      // Without a boundary the type is only a wrong label, and the body is the file.
+      if (/^multipart\/.*\bboundary=/i.test(headers['content-type'] ?? '')) {
+        throw invalidRequest(
+          'multipart uploads are not supported; send the file as the request body, as with curl --data-binary @FILE',
+        );
+      }
       const condition = writeCondition(headers);
       if (condition?.ifVersion !== undefined) throw invalidRequest('If-Match must be * for an import');
       const expiresAt = expiryOf(clock, ttl, expires, 'expires');

@@ -54,6 +54,7 @@ export const PARAMETER_NAMES: OptionNames = {
   value: '?value',
   charset: '?charset',
   jsonValues: '?jsonValues=true',
+  lineBreakAdvice: 'curl -d removes line breaks, so use --data-binary @FILE or -X POST -T FILE',
 };
 
 /** Throws `SERVER_REQUEST_INVALID` at the first entry that is wrong, and says where it is. */

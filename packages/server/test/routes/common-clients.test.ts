@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { bytesOfText, encodingFor } from '../../src/wire/byte-text.ts';
 import { request, sendJson } from '../request.ts';
 import { served } from '../served.ts';
+import { servedWithKeys } from '../with-keys.ts';
 
 const invalid = { status: 400, json: { code: 'SERVER_REQUEST_INVALID' } };
 
@@ -49,4 +50,41 @@ test('hex and base64 are checked at any length, and a value too long for text is
   for (const text of ['A', 'AAAA=', 'A=A=', 'AA===', '='])
     expect(() => bytesOfText(text, 'base64'), text).toThrow('base64');
   expect(encodingFor('utf8', new Uint8Array(100_000_000))).toBe('base64');
+});
+
+test('common mistakes are answered with what to send', async () => {
+  await using server = await servedWithKeys();
+  const { admin } = server;
+  for (const [line, body, error] of [
+    [
+      'PUT /ns/x',
+      undefined,
+      'the body must be a JSON object, such as {}; its optional fields are maxKeys, maxValueSize, maxTotalSize',
+    ],
+    ['POST /batch', { commands: [{ type: 'put', key: 'k' }] }, 'commands/0/type must be one of set, delete'],
+    ['PUT /values/k?ttl=1h', 'v', 'ttl must be a number of seconds'],
+    ['PUT /kv/k', { value: 'v', ttl: '1h' }, 'ttl must be a whole number of seconds'],
+  ] as const)
+    expect(await admin.send(line, body)).toMatchObject({ status: 400, json: { ...invalid.json, error } });
+  const authorization = admin.headers.authorization.replace('Bearer ', '');
+  expect(await admin.send('GET /kv/k', undefined, { authorization })).toMatchObject({
+    status: 401,
+    json: { code: 'SERVER_TOKEN', error: expect.stringContaining('"Bearer <token>"') },
+  });
+});
+
+test('an import explains lost line breaks and a multipart upload', async () => {
+  await using server = await served();
+  const post = (body: string | FormData): Promise<unknown> =>
+    request(`${server.url}/import`, { method: 'POST', body });
+  expect(await post('key,valuea,1b,2')).toMatchObject({
+    json: { imported: 0, notes: [expect.stringMatching(/a header but no rows.*--data-binary/)] },
+  });
+  const form = new FormData();
+  form.set('file', new Blob(['key,value\na,1\n']));
+  expect(await post(form)).toMatchObject({
+    status: 400,
+    json: { ...invalid.json, error: expect.stringContaining('multipart uploads are not supported') },
+  });
+  expect(server.engine.count()).toBe(0);
 });

@@ -25,6 +25,8 @@ export interface OptionNames {
   readonly value: string;
   readonly charset: string;
   readonly jsonValues: string;
+  /** How to send a file with its line breaks, if a client may have removed them. */
+  readonly lineBreakAdvice?: string;
 }
 
 export class ImportNotes {

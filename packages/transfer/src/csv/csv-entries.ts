@@ -90,6 +90,9 @@ export class CsvEntries implements EntryParser {
   end(entries: TransferEntry[]): void {
     this.#text += this.#decoded();
     this.#parse(entries, false);
+    if (this.#row !== this.#header?.rows) return;
+    const advice = this.#notes.optionNames.lineBreakAdvice;
+    this.#notes.readAs(`CSV with a header but no rows${advice === undefined ? '' : `; ${advice}`}`);
   }
 
   #decoded(chunk?: Uint8Array): string {

@@ -89,6 +89,8 @@ describe('a store that another process has open', () => {
       expect({ code, stdout }).toEqual({ code: 4, stdout: '' });
       expect(stderr).toMatch(/^error: [^\n]+ \(STORAGE_LOCKED\)\n$/);
       expect(stderr).toContain(`process ${holder.pid} `);
+      expect(stderr).toContain('. Stop that process, use --url if it is a server');
+      expect(stderr).not.toContain('open(path)');
     }
     const before = contents(dataDir);
     expect(await runCommand(['get', '-d', dataDir, 'key:2'])).toMatchObject({ code: 0, stdout: 'value:2' });
@@ -142,10 +144,21 @@ test.runIf(has('ENOTDIR'))('restore explains when to use --from', async () => {
   const [file, target] = [join(folder, 'all.backup'), join(freshDirectory(), 'restored')];
   writeFileSync(file, '');
   expect((await runCommand(['restore', folder, target])).stderr).toContain('pass it with --from');
+  expect((await runCommand(['restore', folder, file])).stderr).toContain('restore FILE DIR (CLI_INPUT)');
+  expect((await runCommand(['check', file])).stderr).toContain(
+    'restore it into a new directory (STORAGE_IO)',
+  );
   expect((await runCommand(['restore', '--from', file, target])).stderr).toContain('omit --from');
   for (const words of [
     ['restore', '--from', join(folder, 'absent'), target],
     ['backups', 'verify', '--from', file],
   ])
     expect((await runCommand(words)).stderr).toContain('; check the location (TIERING_BUCKET_MISSING)');
+});
+
+test('backup --prefix points to export for a range of keys', async () => {
+  expect(await runCommand(['backup', '-d', freshDirectory(), '--prefix', 'big/', '-'])).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('use export --prefix') as unknown,
+  });
 });

@@ -32,6 +32,12 @@ export function addBucketOptions(command: Command, use: BucketUse = 'read'): Com
   return command;
 }
 
+/** Replaces the help of `--prefix`, for a command in which it could be taken for a prefix of keys. */
+export function describePrefix(command: Command, description: string): Command {
+  command.options.find(({ long }) => long === '--prefix')!.description = description;
+  return command;
+}
+
 /** Adds the options that say how any bucket is reached. */
 export function addAccessOptions(command: Command): Command {
   for (const variable of variablesFor('read'))

@@ -29,7 +29,7 @@ export function pointOptions(): Option[] {
     ).argParser(instant),
     new Option(
       '--line <line>',
-      'timeline to restore, as shown by backups list; required if timelines conflict',
+      'id of the timeline to restore, as printed by backups list; required if timelines conflict',
     ),
     masterKeyOption(),
     oldMasterKeyOption(),

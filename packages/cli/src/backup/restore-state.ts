@@ -1,6 +1,4 @@
 /** Restores one state of a continuous backup: into a new directory, or for a trial. */
-import { stat } from 'node:fs/promises';
-
 import type { RestorePoint, RestoreReport } from '@htkv/backup';
 import { errorCode, type SingleNodeEngine } from '@htkv/engine';
 
@@ -10,6 +8,7 @@ import { readStore } from '../context/open-store.ts';
 import { say } from '../context/say.ts';
 import { isNodeDirectory } from '../store/node-directory.ts';
 import { interrupted } from '../terminal/failure.ts';
+import { isFile } from '../terminal/file-argument.ts';
 import { interruptible } from '../terminal/interruption.ts';
 import { requireOutsideStores } from '../terminal/output-path.ts';
 import { checkRestoredObjects } from './restored-objects.ts';
@@ -25,7 +24,6 @@ export const REPORT_JSON = '"at":1798104600000,"line":"...","entries":7,"damaged
 /** The command-line remedies for the library's errors. */
 const HINTS: Readonly<Record<string, string>> = {
   BACKUP_AMBIGUOUS: 'pass one with --line',
-  BACKUP_WRONG_KEY: 'see --master-key-file, --old-master-key-file and --allow-unencrypted',
   TIERING_BUCKET_MISSING: 'check the location',
 };
 
@@ -48,11 +46,21 @@ export async function withPoint<Result>(
     // An interruption that came too late has stopped nothing.
     if (done !== undefined) return done.result;
     if ((error as Error).name === 'AbortError') throw interrupted();
+    if (errorCode(error) === 'BACKUP_WRONG_KEY') (error as Error).message = keyProblem(error as Error, point);
     const hint = hints[errorCode(error) ?? ''];
     if (hint !== undefined) (error as Error).message += `; ${hint}`;
     throw error;
   }
   return done!.result;
+}
+
+function keyProblem({ message }: Error, { masterKey }: RestorePoint): string {
+  if (masterKey === undefined)
+    return 'the backup is encrypted; pass --master-key-file FILE or set HTKV_MASTER_KEY';
+  // This object may have been planted, so its name matters.
+  if (message.includes(' is not encrypted'))
+    return `${message}; if that is expected, pass --allow-unencrypted`;
+  return 'the backup is encrypted with a different master key; check the key, or after a rotation add --old-master-key-file';
 }
 
 export async function restoreState(
@@ -64,7 +72,7 @@ export async function restoreState(
   const { dataDir } = target;
   requireOutsideStores(dataDir);
   const { restoreBackup } = await import('@htkv/backup');
-  const hints = (await isFile(point.from)) ? FILE_HINTS : HINTS;
+  const hints = typeof point.from === 'string' && isFile(point.from) ? FILE_HINTS : HINTS;
   const report = await withPoint(context, point, (chosen) => restoreBackup({ ...chosen, ...target }), hints);
   for (const warning of report.warnings) await say(context, warning);
   return readStore(dataDir, async (engine) => {
@@ -99,11 +107,6 @@ export function reportJson({ report, damages }: RestoredState): object {
     warnings,
     ...(damages !== undefined && { objectsSound: damages === 0 }),
   };
-}
-
-async function isFile(from: RestorePoint['from']): Promise<boolean> {
-  const stats = typeof from === 'string' ? await stat(from).catch(() => undefined) : undefined;
-  return stats?.isDirectory() === false;
 }
 
 async function inspect(

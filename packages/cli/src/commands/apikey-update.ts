@@ -21,7 +21,7 @@ const SERVER_SCOPE = /^(read|write|admin|metrics)($|[:@])/;
 export const UPDATE_EXAMPLE = `htkvctl apikey update --data-dir ./kv-data --master-key-file master.key --scope read:orders/ key-0123456789abcdef`;
 /** For the help of each command that takes scopes. */
 export const SCOPE_HELP: string =
-  'Scopes control access through a server: read, write or admin. A scope can be limited ' +
+  'Scopes control access through a server: read, write, admin, or metrics (only /metrics). The first three can be limited ' +
   'to a key prefix (read:orders/) or a namespace (write@shop). A key without scopes grants no access.';
 
 export function describeUpdate(command: Command, context: CommandContext): void {

@@ -14,7 +14,7 @@ import {
   type WrittenFile,
 } from '@htkv/engine/internal';
 
-import { addBucketOptions, findBucket, hasBucketFlags } from '../arguments/bucket.ts';
+import { addBucketOptions, describePrefix, findBucket, hasBucketFlags } from '../arguments/bucket.ts';
 import { withBackupOf, type BackupSource, type BackupStream } from '../backup/backup-source.ts';
 import { withMeter } from '../backup/meter.ts';
 import {
@@ -35,6 +35,7 @@ import { printSkipped, skippedCounts } from '../terminal/lost-keys.ts';
 import { requireOutsideStores } from '../terminal/output-path.ts';
 
 interface BackupCommandOptions extends JsonOption {
+  readonly prefix?: string;
   readonly withValues?: boolean;
   readonly skipDamaged?: boolean;
 }
@@ -43,14 +44,18 @@ const EXAMPLE = `htkvctl backup --data-dir ./kv-data kv-2026-11-28.backup
 htkvctl restore kv-2026-11-28.backup ./kv-restored`;
 
 export const addBackup: CommandDefinition = (program, context) => {
-  addBucketOptions(addAnyStoreCommand(program, 'backup', EXAMPLE))
+  const backup = addBucketOptions(addAnyStoreCommand(program, 'backup', EXAMPLE));
+  describePrefix(
+    backup,
+    "with --with-values: prefix of the cold tier's object names, not of keys (S3_PREFIX)",
+  )
     .summary('back up a store to a file')
     .description(
       'Write a point-in-time backup of the store to FILE, including versions and timestamps. Other ' +
         'programs can keep writing to the store. FILE appears only after it has been synced to disk and ' +
         'verified.\n\nBy default, values offloaded to a cold tier are saved as references to the bucket. ' +
-        'A folder of namespaces or shards is backed up as a whole, which requires a brief pause in ' +
-        'writes.',
+        'A folder of namespaces or shards is backed up as a whole, at a moment when none of its stores is being ' +
+        'written. The command does not pause writers; if there is no such moment, it exits with code 4.',
     )
     .argument('<file>', "file to create, or '-' for standard output (not verified)")
     .option('--with-values', 'also save the offloaded values, so that a restore needs no bucket')
@@ -60,6 +65,11 @@ export const addBackup: CommandDefinition = (program, context) => {
       const location = storeOrFolderOf(command, context);
       const withValues = options.withValues === true;
       const readsBucket = withValues && typeof location === 'string';
+      if (!withValues && options.prefix !== undefined)
+        throw usage(
+          "--prefix is the prefix of the cold tier's object names, and requires --with-values; " +
+            'a backup contains the whole store, so for a range of keys use export --prefix',
+        );
       if (!readsBucket && hasBucketFlags(command))
         throw usage('S3 options such as --bucket require --with-values and cannot be used with --url');
       const source = {

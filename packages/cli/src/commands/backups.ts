@@ -110,7 +110,10 @@ export const addBackups: CommandDefinition = (program, context) => {
         'those that it depends on are kept.',
     )
     .option('--keep <time>', 'retention period, such as 30d (default: BACKUP_KEEP, or 7d)')
-    .option('--line <line>', 'delete this timeline instead, for example to resolve a conflict')
+    .option(
+      '--line <line>',
+      'delete the timeline with this id (as printed by backups list) instead, for example to resolve a conflict',
+    )
     .option('--dry-run', 'only print what would be deleted')
     .option('-y, --yes', 'do not ask for confirmation')
     .addOption(jsonOption('{"lines":["..."],"objects":9,"bytes":900,"warnings":[]}'))

@@ -12,6 +12,7 @@ import type { LatencySummary } from '../bench/latencies.ts';
 import {
   addStoreCommand,
   directoryOrFolderOf,
+  ignoreTolerance,
   jsonOption,
   type CommandContext,
   type CommandDefinition,
@@ -37,7 +38,7 @@ const EXAMPLE = `htkvctl bench ./kv-data
 htkvctl bench --milliseconds 5000 --value-bytes 1000 --json ./kv-data`;
 
 export const addBench: CommandDefinition = (program, context) => {
-  addStoreCommand(program, 'bench', EXAMPLE)
+  ignoreTolerance(addStoreCommand(program, 'bench', EXAMPLE))
     .summary('run a quick benchmark')
     .description(
       'Benchmark a temporary store in a subdirectory of DIR. An existing store in DIR is not affected. ' +

@@ -11,6 +11,7 @@ import { checkFilesIn, publicKey } from '@htkv/engine/internal';
 import {
   addStoreCommand,
   directoryOrFolderOf,
+  ignoreTolerance,
   jsonOption,
   type CommandContext,
   type CommandDefinition,
@@ -24,6 +25,7 @@ import { grouped, readableBytes } from '../print/plain-table.ts';
 import { jsonEntry } from '../print/json-entry.ts';
 import { shownKey } from '../terminal/lost-keys.ts';
 import { damageFound } from '../terminal/failure.ts';
+import { isFile } from '../terminal/file-argument.ts';
 import { interruptible } from '../terminal/interruption.ts';
 import { jsonLine, withoutControls } from '../terminal/printable.ts';
 
@@ -31,7 +33,7 @@ const EXAMPLE = `htkvctl check ./kv-data
 htkvctl check --json ./kv-data | jq 'select(.severity == "damage")'`;
 
 export const addCheck: CommandDefinition = (program, context) => {
-  addStoreCommand(program, 'check', EXAMPLE)
+  ignoreTolerance(addStoreCommand(program, 'check', EXAMPLE))
     .summary('check a store for damage')
     .description(
       'Verify every checksum in the store, and report each problem with its file and byte offset. The ' +
@@ -53,7 +55,11 @@ export const addCheck: CommandDefinition = (program, context) => {
             signal,
           );
         }),
-      );
+      ).catch((error: unknown) => {
+        if (error instanceof CodedError && isFile(dataDir))
+          error.message = `${dataDir} is a file, not a store directory; to check a backup file, restore it into a new directory`;
+        throw error;
+      });
       if (damages > 0) throw damageFound(damages);
     });
 };

@@ -44,7 +44,8 @@ export const addConsole: CommandDefinition = (program, context) => {
     .option('--port <port>', 'the port to listen on (default: a free one)', wholeNumber)
     .addOption(
       jsonOption(
-        '{"url":"http://...","mode":"joined"}; mode is joined (to a running application), alone or read-only',
+        '{"url":"http://...","mode":"joined"}; mode is joined (to a running application), alone (no program has ' +
+          'the store open), read-only (a program has it open and does not share it) or server (with --url)',
       ),
     )
     .action(async (directory: string | undefined, options: ConsoleOptions, command: Command) => {

@@ -87,7 +87,7 @@ export const addExport: CommandDefinition = (program, context) => {
       'file to create, gzipped if its name ends in .gz (default: standard output)',
     )
     .option('--resume', 'continue an interrupted export to the same file')
-    .option('--places', 'export the locations of offloaded values instead of downloading them (JSON only)')
+    .option('--places', 'write where each offloaded value is stored, instead of the value (JSON only)')
     .option('--skip-damaged', 'succeed even if some keys are unreadable; they are still listed')
     .addOption(jsonOption('{"entries":7} after writing the --output file'))
     .action(async (options: ExportCommandOptions, command: Command) => {

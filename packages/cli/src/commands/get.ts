@@ -1,5 +1,6 @@
 /** `get`: prints the value of a key, byte for byte. */
 import type { Command } from 'commander';
+import type { KvStore } from '@htkv/engine';
 
 import { keyArgument } from '../arguments/key-argument.ts';
 import {
@@ -21,6 +22,8 @@ import { shownPieces } from '../terminal/printable.ts';
 const EXAMPLE = `htkvctl get --data-dir ./kv-data greeting
 htkvctl get --data-dir ./kv-data photo > photo.jpg`;
 const LINE_FEED = 0x0a;
+const PLAIN_VALUES_HINT =
+  'get reads raw keys, so for a value written with db.put(), use htkvctl collection get htkv.values KEY';
 
 export const addGet: CommandDefinition = (program, context) => {
   addEncodingOptions(addAnyStoreCommand(program, 'get', EXAMPLE), 'KEY and the printed value')
@@ -36,8 +39,11 @@ export const addGet: CommandDefinition = (program, context) => {
       const encoding = encodingOf(options);
       const key = keyArgument(keyText, encoding);
       const location = storeLocationOf(command, context);
-      const entry = await readValues(context.io, location, async (store) => store.getEntry(key));
-      if (entry === undefined) throw keyNotFound();
+      const entry = await readValues(context.io, location, async (store) => {
+        const found = await store.getEntry(key);
+        if (found !== undefined) return found;
+        throw keyNotFound((await hasPlainValues(store)) ? PLAIN_VALUES_HINT : undefined);
+      });
       const { value, version, timestamp, expiresAt } = entry;
       if (options.json === true) {
         const shown = { ...jsonEntry(key, value, encoding), version, timestamp, expiresAt };
@@ -51,3 +57,12 @@ export const addGet: CommandDefinition = (program, context) => {
       if (stdout.isTerminal && !endsLine) await stdout.write('\n');
     });
 };
+
+/** Only decides on a hint, so a failure, such as that of a token with a narrow scope, must not replace the result. */
+async function hasPlainValues(store: KvStore): Promise<boolean> {
+  try {
+    return (await store.count({ prefix: 'collections/htkv.values/', limit: 1 })) > 0;
+  } catch {
+    return false;
+  }
+}

@@ -25,7 +25,7 @@ import { dryRun, runImport, type ImportRequest, type ImportResult } from '../tra
 
 interface ImportCommandOptions extends JsonOption {
   readonly from?: SourceForm;
-  readonly format?: 'jsonl' | 'cbor';
+  readonly format?: 'jsonl' | SourceForm;
   readonly charset?: string;
   readonly key?: string;
   readonly value?: string;
@@ -55,15 +55,16 @@ export const addImport: CommandDefinition = (program, context) => {
     .argument('[file]', "file, LevelDB directory or redis://HOST:PORT (default: '-', standard input)")
     .addOption(new Option('--from <form>', 'input format, overriding detection').choices(SOURCE_FORMS))
     .addOption(
-      new Option('-f, --format <format>', 'accepted for symmetry with export; prefer --from')
-        .choices(['jsonl', 'cbor'])
+      new Option('-f, --format <format>', 'same as --from, except that jsonl leaves the format to detection')
+        .choices(['jsonl', ...SOURCE_FORMS])
         .conflicts('from'),
     )
     .option('--charset <name>', 'text encoding, such as windows-1252 (default: detect UTF-8 or UTF-16)')
-    .option('--key <name>', 'field or column to use as the key; without --value, the whole record is stored')
+    .option('--key <name>', 'field or column to use as the key (default: "key")')
     .option(
       '--value <name>',
-      'field or column to use as the value (default: "value", or the whole record as JSON if there is none)',
+      'field or column to use as the value (default: "value"; the whole record is stored as JSON if ' +
+        'it has no "value", or if --key is given and it has further fields)',
     )
     .option('--json-values', 'store non-string values, such as numbers and objects, as JSON')
     .addOption(
@@ -78,7 +79,12 @@ export const addImport: CommandDefinition = (program, context) => {
       '--keep-versions',
       "keep the file's versions and timestamps; newer entries in the store are not replaced",
     )
-    .addOption(jsonOption('{"entries":7,"skipped":0,"stale":0}, plus "existing" if existing keys were kept'))
+    .addOption(
+      jsonOption(
+        '{"entries":7,"skipped":0,"stale":0}, plus "existing" if existing keys were kept; ' +
+          '"stale" counts the entries that were not applied because the store has a newer version',
+      ),
+    )
     .action(async (file: string | undefined, options: ImportCommandOptions, command: Command) => {
       const location = storeLocationOf(command, context);
       if (options.skip !== undefined && options.resume !== undefined) {

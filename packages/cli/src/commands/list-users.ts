@@ -31,9 +31,10 @@ export const addListUsers: CommandDefinition = (program, context) => {
 
 /** Defines `command` as one that lists users. */
 export function describeListUsers(command: Command, context: CommandContext): void {
+  const alias = command.name() === 'list-users' ? ' (same as user list)' : '';
   command
-    .summary('list users')
-    .description('List users by name. Prints a table on a terminal, and plain lines otherwise.')
+    .summary(`list users${alias}`)
+    .description(`List users by name${alias}. Prints a table on a terminal, and plain lines otherwise.`)
     .argument('[dir]', 'store directory (same as --data-dir)')
     .addOption(new Option('--table', 'always print a table').conflicts(['plain', 'json']))
     .addOption(new Option('--plain', 'always print plain lines').conflicts('json'))

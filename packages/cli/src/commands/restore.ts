@@ -3,9 +3,9 @@ import { createReadStream, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { Option, type Command } from 'commander';
-import { CodedError } from '@htkv/engine';
+import { CodedError, errorCode } from '@htkv/engine';
 
-import { addBucketOptions, findBucket, findTier, type Bucket } from '../arguments/bucket.ts';
+import { addBucketOptions, describePrefix, findBucket, findTier, type Bucket } from '../arguments/bucket.ts';
 import { keyArgument } from '../arguments/key-argument.ts';
 import { fromOption, pointOf, pointOptions, type PointOptions } from '../arguments/restore-point.ts';
 import { restoreFile } from '../backup/restore-file.ts';
@@ -32,7 +32,7 @@ import { buildDirectory } from '../store/build-directory.ts';
 import { logSizeOf, logSizeOption, type LogSizeOption } from '../store/log-size.ts';
 import { counted } from '../terminal/counted.ts';
 import { usage } from '../terminal/failure.ts';
-import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
+import { isFile, pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
 import { interruptible, untilAborted } from '../terminal/interruption.ts';
 import type { InputStream } from '../terminal/io.ts';
 import { printSkipped, skippedCounts } from '../terminal/lost-keys.ts';
@@ -51,7 +51,7 @@ const EXAMPLE = `htkvctl restore kv-2026-11-28.backup ./kv-restored
 htkvctl restore --from s3://backups/shop --at 2026-12-24T09:30:00Z ./kv-restored
 htkvctl restore --from s3://backups/shop --at 2026-12-24T09:30:00Z --key-prefix order/ --url http://127.0.0.1:8080`;
 
-const OF_RANGE = ['--namespace', '--delete-others', '--yes', '--hex', '--base64', '--data-dir', '--token'];
+const OF_RANGE = ['--namespace', '--delete-others', '--yes', '--hex', '--base64', '--token'];
 
 export const addRestore: CommandDefinition = (program, context) => {
   const restore = addCommand(program, 'restore', EXAMPLE)
@@ -62,14 +62,17 @@ export const addRestore: CommandDefinition = (program, context) => {
         'The result is verified, and cannot be opened until it is complete. With --bucket, also check that ' +
         'offloaded values exist; if any are missing, restore the rest and exit with code 5.\n\n' +
         'With --from and --key-prefix, restore only the keys with that prefix into the existing store at --data-dir ' +
-        'or --url, after confirmation. Users and API keys are not changed. This is not atomic: if it fails, run it again.',
+        'or --url, after confirmation. Users and API keys are not changed. This is not atomic: if it fails, run it again. ' +
+        "To restore a collection's prefix, add --delete-others; otherwise newer documents and index entries remain.",
     )
     .argument('[file]', "backup file, or '-' for standard input")
     .argument('[dir]', 'new or empty directory')
     .addOption(fromOption());
   for (const option of pointOptions()) restore.addOption(option);
-  addBucketOptions(restore).options.find(({ long }) => long === '--prefix')!.description =
-    'alias of --key-prefix if --from is given, and of --s3-prefix otherwise';
+  describePrefix(
+    addBucketOptions(restore),
+    'alias of --key-prefix if --from is given, and of --s3-prefix otherwise',
+  );
   restore.option('--s3-prefix <prefix>', "prefix of the cold tier's object names (S3_PREFIX)");
   addEncodingOptions(addServerOptions(restore.addOption(dataDirOption())), 'the key prefix')
     .option('--key-prefix <prefix>', 'with --from: restore only the keys that start with PREFIX')
@@ -96,6 +99,12 @@ export const addRestore: CommandDefinition = (program, context) => {
         throw usage(
           '--url requires --from and --key-prefix; a whole store can only be restored into a directory',
         );
+      const form = options.from === undefined ? 'FILE' : '--from URL';
+      refuseGiven(
+        restore,
+        ['--data-dir'],
+        `requires --from and --key-prefix; to restore a whole store, use restore ${form} DIR`,
+      );
       refuseGiven(restore, OF_RANGE, 'requires --from and --key-prefix');
       if (options.from !== undefined) return fromContinuous(context, restore, required(first, 'dir'));
       refuseGiven(restore, ['--key-prefix', ...pointOptions().map(({ long }) => long!)], 'requires --from');
@@ -115,6 +124,11 @@ async function fromFile(
   const { env, stdin } = context.io;
   const target = pathOf(directory, env);
   const maxLogSize = logSizeOf(options);
+  if (options.prefix !== undefined && options.s3Prefix === undefined && findTier(env, command) === undefined)
+    throw usage(
+      "without --from, --prefix is the prefix of the cold tier's object names, and requires a bucket and credentials; " +
+        'a backup file is restored whole, and restoring a range of keys requires --from and --key-prefix',
+    );
   const bucket = findBucket(env, command);
   const {
     entries,
@@ -131,7 +145,11 @@ async function fromFile(
         throw error;
       });
     }),
-  );
+  ).catch((error: unknown) => {
+    if (errorCode(error) !== 'CLI_INPUT' || !isFile(target)) throw error;
+    const message = `${target} is a file, not a new or empty directory; the order is restore FILE DIR`;
+    throw new CodedError('CLI_INPUT', message, { cause: error });
+  });
   await printSkipped(context.stderr, skipped);
   const damages =
     valuesOutside === 0 ? undefined : await checkRestoredObjects(context, target, valuesOutside, bucket);

@@ -139,7 +139,8 @@ export const addTier: CommandDefinition = (program, context) => {
   add('status', 'read', status)
     .summary('show cold tier statistics')
     .description(
-      'Show the number and size of offloaded values, without contacting the bucket. With ' +
+      'Show the number and size of offloaded values. The bucket is not contacted, but a store with a cold tier ' +
+        'still requires its settings. With ' +
         "--url, also show the results of the server's tier jobs.",
     )
     .addOption(jsonOption('{"objects":1,"objectBytes":48530,"values":12,"valueBytes":48211}'));
@@ -223,12 +224,7 @@ async function verifyOnServer(location: ServerLocation, quick: boolean): Promise
 async function status(run: Run): Promise<void> {
   const { context, location } = run;
   const found: Status =
-    typeof location === 'string'
-      ? await read(run, location, async ({ tier }) => {
-          const { objects, objectBytes, values, valueBytes } = await tier.status();
-          return { objects, objectBytes, values, valueBytes };
-        })
-      : await askTier(location, 'GET', '');
+    typeof location === 'string' ? await statusIn(run, location) : await askTier(location, 'GET', '');
   const { garbageBytes = 0, lastSuccessAt, failures, failure } = found;
   const facts: [string, string][] = [
     ['values outside', grouped(found.values)],
@@ -245,6 +241,21 @@ async function status(run: Run): Promise<void> {
   }
   if (failure !== undefined) facts.push(['failing', withoutControls(`${failure.message} (${failure.code})`)]);
   await print(run, found, factsOf(facts, context.style));
+}
+
+function statusIn({ context, command }: Run, dataDir: string): Promise<Status> {
+  const bucket = findBucket(context.io.env, command);
+  return readStore(dataDir, async (engine) => {
+    requireNoNode(engine);
+    if (bucket === undefined) {
+      if (engine.stats().hasValuesOutside) throw noBucket();
+      return { objects: 0, objectBytes: 0, values: 0, valueBytes: 0 };
+    }
+    const { objects, objectBytes, values, valueBytes } = await withBucket(engine, bucket, ({ tier }) =>
+      tier.status(),
+    );
+    return { objects, objectBytes, values, valueBytes };
+  });
 }
 
 async function print({ context: { stdout }, options }: Run, json: object, text: string): Promise<void> {

@@ -9,6 +9,7 @@ import { CodedError, type LockSurvey } from '@htkv/engine';
 import {
   addStoreCommand,
   dataDirOf,
+  ignoreTolerance,
   jsonOption,
   type CommandDefinition,
   type JsonOption,
@@ -20,7 +21,7 @@ import { withoutControls } from '../terminal/printable.ts';
 const EXAMPLE = `htkvctl unlock ./kv-data`;
 
 export const addUnlock: CommandDefinition = (program, context) => {
-  addStoreCommand(program, 'unlock', EXAMPLE)
+  ignoreTolerance(addStoreCommand(program, 'unlock', EXAMPLE))
     .summary('show the lock holder, or remove a stale lock')
     .description(
       "Show which process holds the store's write lock. The lock of a running process is never " +

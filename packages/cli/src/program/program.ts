@@ -57,6 +57,7 @@ export async function runProgram(
       await context.stderr.flush();
       throw new AlreadyReported(ExitCode.usage);
     }
+    if (argv[0] === 'help' && ['help', '--help', '-h'].includes(argv[1] ?? '')) program.help();
     // The parser only uses one word after `help`.
     if (argv[0] === 'help' && argv.length > 2) commandAt(program, argv.slice(1)).help();
     await program.parseAsync(argv, { from: 'user' });

@@ -7,13 +7,21 @@ import type { ShownKey, ShownUser, Users } from './users.ts';
 type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
 /** Requests `path` below `/admin/`. Throws the server's error, with its code. */
-export function askServer(
+export async function askServer(
   location: ServerLocation,
   method: Method,
   path: string,
   body?: object,
 ): Promise<Response> {
-  return sendOnce(location, method, `/admin/${path}`, body);
+  try {
+    return await sendOnce(location, method, `/admin/${path}`, body);
+  } catch (error) {
+    if (errorCode(error) !== 'SERVER_ROUTE_NOT_FOUND' || !/^(?:users|keys|rewrap)\b/.test(path)) throw error;
+    throw new CodedError(
+      'SERVER_ROUTE_NOT_FOUND',
+      `the server at ${location.url} does not manage users or API keys; start it with a master key, or check --url`,
+    );
+  }
 }
 
 /** Requests `path` below `/cluster`. Throws the server's error, with its code. */

@@ -16,8 +16,8 @@ export function needsDirectory(what: string): CodedError {
   return usage(`${what} requires --data-dir and cannot be used with --url`);
 }
 
-export function keyNotFound(): CodedError {
-  return new CodedError('CLI_KEY_NOT_FOUND', 'there is no such key');
+export function keyNotFound(hint?: string): CodedError {
+  return new CodedError('CLI_KEY_NOT_FOUND', `there is no such key${hint === undefined ? '' : `; ${hint}`}`);
 }
 
 /** The condition of a write did not hold. */
@@ -127,16 +127,24 @@ export function reportedCode(error: unknown): string {
 
 /** The line that is printed for an error, with its line end. */
 export function errorLine(error: unknown): string {
-  const message = error instanceof Error ? error.message : String(error);
-  return `error: ${withoutControls(message)}${adviceFor(error)} (${reportedCode(error)})\n`;
+  return `error: ${withoutControls(messageOf(error))} (${reportedCode(error)})\n`;
 }
 
-/** Command-line remedies for errors whose messages advise a program. */
-function adviceFor(error: unknown): string {
-  if (errorCode(error) === 'SERVER_TOKEN') return '. With htkvctl, set HTKV_TOKEN to a valid token';
-  if (errorCode(error) !== 'STORAGE_LOCKED' || !('pid' in ((error as CodedError).details ?? {}))) return '';
-  return (
-    '. With htkvctl, use --url for a server, or stop the program. If the program uses open(), ' +
-    'then put, delete, import, queue and console can write concurrently with it'
-  );
+/** The message, with a command-line remedy where the library's advises a program. */
+function messageOf(error: unknown): string {
+  const message = error instanceof Error ? error.message : String(error);
+  const code = errorCode(error);
+  if (code === 'SERVER_TOKEN') return `${message}. With htkvctl, set HTKV_TOKEN to a valid token`;
+  if (code === 'STORAGE_LOCKED')
+    return message.replace(
+      /\. To share a directory, .*$/,
+      '. Stop that process, use --url if it is a server, or have it use open(), ' +
+        'which lets put, delete, import and queue write concurrently',
+    );
+  if (code === 'CRYPTO_KEY_UNKNOWN' && 'keyId' in ((error as CodedError).details ?? {}))
+    return (
+      'wrong master key: the users in this store were written with a different key; ' +
+      'check --master-key-file or HTKV_MASTER_KEY (for rewrap, --old-master-key-file)'
+    );
+  return message;
 }

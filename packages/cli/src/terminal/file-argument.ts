@@ -2,7 +2,7 @@
  * Paths as arguments and settings. `~` is the home directory also where no shell has replaced it, as in
  * `--data-dir=~/kv` and in the configuration file.
  */
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { Io } from './io.ts';
@@ -16,4 +16,9 @@ export function pathOf(text: string, env: Io['env']): string {
   if (home === undefined || home === '' || !/^~(?:[/\\]|$)/.test(text)) return text;
   const path = join(home, text.slice(1));
   return existsSync(text) && !existsSync(path) ? text : path;
+}
+
+/** Whether `path` exists and is not a directory. */
+export function isFile(path: string): boolean {
+  return existsSync(path) && !statSync(path).isDirectory();
 }

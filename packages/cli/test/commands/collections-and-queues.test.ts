@@ -38,6 +38,10 @@ describe.for(['--data-dir', '--url'])('with %s', (option) => {
     expect((await run('collection get htkv.values settings --json')).stdout).toBe(
       '{"key":"settings","value":{"since":{"$date":"1970-01-01T00:00:00.000Z"}}}\n',
     );
+    expect(await run('get settings')).toMatchObject({
+      code: 3,
+      stderr: expect.stringContaining('use htkvctl collection get htkv.values KEY') as unknown,
+    });
     expect((await run('collection export users')).stdout).toBe(
       [1, 2].map((id) => `{"key":${id},"value":{"id":${id},"email":"${id}@example.com"}}\n`).join(''),
     );
@@ -95,13 +99,11 @@ test('numbers that look alike in JSON and in CBOR are printed as they were added
 test('a command that is locked out says what open() would allow', async () => {
   const dataDir = freshDirectory();
   await using _ = await SingleNodeEngine.open({ dataDir, memoryBudget: 2 ** 24 });
-  for (const line of ['queue retry mails --all', 'compact', 'unlock']) {
+  for (const line of ['queue retry mails --all', 'compact']) {
     const { code, stderr } = await runCommand([...line.split(' '), '-d', dataDir]);
     expect([code, stderr]).toEqual([
       4,
-      expect.stringContaining(
-        'If the program uses open(), then put, delete, import, queue and console can write',
-      ),
+      expect.stringContaining('use open(), which lets put, delete, import and queue write'),
     ]);
   }
 });

@@ -130,8 +130,12 @@ test('an encrypted backup needs its master key, which may be an earlier one', as
   const other = { HTKV_MASTER_KEY: '08'.repeat(32) };
   const verify = async (env: Record<string, string>, ...words: string[]): Promise<string> =>
     (await runCommand(['backups', 'verify', '--from', from, ...words], { env })).stderr;
-  expect(await verify({})).toMatch(/--master-key-file.*\(BACKUP_WRONG_KEY\)/);
-  expect(await verify(other)).toContain('(BACKUP_WRONG_KEY)');
+  expect(await verify({})).toMatch(
+    /^error: the backup is encrypted; pass --master-key-file.*\(BACKUP_WRONG_KEY\)/,
+  );
+  expect(await verify(other)).toMatch(
+    /^error: the backup is encrypted with a different .*\(BACKUP_WRONG_KEY\)/,
+  );
   expect(await verify(other, '--master-key-file', file)).toContain('restored and checked');
   expect(await verify(other, '--old-master-key-file', file)).toContain('restored and checked');
   expect(await verify({ ...other, HTKV_OLD_MASTER_KEY: KEY })).toContain('restored and checked');
@@ -178,6 +182,8 @@ test.for([
   [['file', '--key-prefix', 'a', 'dir'], '--key-prefix requires --from'],
   [['file', '--prefix', 'a', '--s3-prefix', 'b', 'dir'], '--prefix cannot be combined with --s3-prefix'],
   [['file', '--s3-prefix', 'b', 'dir'], 'S3_BUCKET'],
+  [['file', '--prefix', 'a', 'dir'], 'a backup file is restored whole'],
+  [['file', '-d', 'dir'], 'use restore FILE DIR'],
   [['file', '--yes', 'dir'], '--yes requires --from and --key-prefix'],
   [['--from', 'backup', '--delete-others', 'dir'], '--delete-others requires --from and --key-prefix'],
   [['--from', 'backup', 'file', 'dir'], 'FILE cannot be combined with --from'],
@@ -245,7 +251,7 @@ test('list shows a dependency, and prune deletes an expired timeline once nothin
   expect(await backups('prune -y', { BACKUP_KEEP: 'never' })).toMatchObject({ code: 0, stdout: '' });
   expect(await backups('prune -y')).toMatchObject({
     stdout: '',
-    stderr: expect.stringContaining('jump of the system clock'),
+    stderr: expect.stringContaining('system clock'),
   });
   for (const words of ['prune --keep 0s', 'prune -y --keep 7', `prune -y --keep 7d --line ${parent}`])
     expect((await backups(words)).code).not.toBe(0);

@@ -123,3 +123,9 @@ test('a file named .json has lines, and the export says how to get an array', as
   expect(stderr).toMatch(/--format json for a single array/);
   expect(readFileSync(file, 'utf8')).toMatch(/^\{"key":"a".*\}\n$/);
 });
+
+test('--format names an input format as --from does', async () => {
+  const dataDir = await storeOf([]);
+  await runCommand(['import', '-d', dataDir, '--format', 'csv'], { stdin: ['key,value\na,b\n'] });
+  expect((await runCommand(['get', '-d', dataDir, 'a'])).stdout).toBe('b');
+});

@@ -88,7 +88,10 @@ test('a store is re-encrypted with another master key, also after the loss of th
     code: 0,
     stdout: '{"examined":3,"rewrapped":1,"discarded":0,"failures":[]}\n',
   });
-  expect(await run(['apikey', 'create', 'ada'])).toMatchObject({ code: 1 });
+  expect(await run(['apikey', 'create', 'ada'])).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/^error: wrong master key: .*\(CRYPTO_KEY_UNKNOWN\)/) as unknown,
+  });
   expect(await run(['apikey', 'create', 'ada', '--master-key-file', newKey])).toMatchObject({ code: 0 });
 
   const lost = ['rewrap', '--discard-lost', '--master-key-file', oldKey];

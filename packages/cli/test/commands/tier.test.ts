@@ -31,6 +31,13 @@ test('a bucket and its credentials have to be given', async () => {
   expect((await runCommand(['tier', 'fetch', ...bucket, dataDir], { env })).stderr).toContain('--all');
 });
 
+test('the status of a store without a tier needs no bucket', async () => {
+  expect(await runCommand(['tier', 'status', '--json', await storeOf([['k', 'v']])])).toMatchObject({
+    code: 0,
+    stdout: '{"objects":0,"objectBytes":0,"values":0,"valueBytes":0}\n',
+  });
+});
+
 test('a bucket that does not respond leaves the store as it is', async () => {
   const dataDir = await storeOf([['k', 'v'.repeat(1000)]]);
   const bucket = await closedBucket();

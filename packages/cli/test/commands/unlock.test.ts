@@ -39,7 +39,9 @@ test('unlock names who holds the store, and frees only what no process can hold 
   const holder = await holdStore(dataDir, 1);
   const held = await unlock('--yes');
   expect(held).toMatchObject({ code: 4, stdout: '' });
-  expect(held.stderr).toMatch(new RegExp(`in use by process ${holder.pid} .* \\(STORAGE_LOCKED\\)\\n$`));
+  expect(held.stderr).toMatch(
+    new RegExp(`in use by process ${holder.pid} .* process first \\(STORAGE_LOCKED\\)\\n$`),
+  );
   expect(existsSync(lock)).toBe(true);
   if (process.platform !== 'linux') return;
   // The file is only a name for the holder; the kernel knows that there is one.

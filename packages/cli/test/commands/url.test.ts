@@ -2,9 +2,12 @@
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 
-import { expect, test } from 'vitest';
+import { SingleNodeEngine } from '@htkv/engine';
+import { serveStore } from '@htkv/server';
+import { expect, onTestFinished, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
+import { storeOf } from '../store-of.ts';
 
 const ADDRESS = 'http://127.0.0.1:8080';
 
@@ -89,4 +92,20 @@ test('a backup that the server breaks off says so', async () => {
     code: 1,
     stderr: expect.stringMatching(/sent an incomplete backup.*CLIENT_UNREACHABLE/),
   });
+});
+
+test('a server without a master key is said not to manage users', async () => {
+  const store = await SingleNodeEngine.open({ dataDir: await storeOf([]) });
+  const server = await serveStore({ store, port: 0, logLevel: 'silent' });
+  onTestFinished(async () => {
+    await server.close();
+    await store.close();
+  });
+  for (const words of [
+    ['user', 'list'],
+    ['apikey', 'create', 'ada'],
+  ])
+    expect((await runCommand([...words, '--url', server.url])).stderr).toMatch(
+      /start it with a master key.*\(SERVER_ROUTE_NOT_FOUND\)/,
+    );
 });

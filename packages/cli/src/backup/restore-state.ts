@@ -35,7 +35,7 @@ export async function withPoint<Result>(
   { io }: CommandContext,
   point: RestorePoint,
   call: (point: RestorePoint) => Promise<Result>,
-  hints = HINTS,
+  hints: Readonly<Record<string, string>> = HINTS,
 ): Promise<Result> {
   let done: { readonly result: Result } | undefined;
   try {

@@ -251,7 +251,7 @@ test('list shows a dependency, and prune deletes an expired timeline once nothin
   expect(await backups('prune -y', { BACKUP_KEEP: 'never' })).toMatchObject({ code: 0, stdout: '' });
   expect(await backups('prune -y')).toMatchObject({
     stdout: '',
-    stderr: expect.stringContaining('system clock'),
+    stderr: expect.stringContaining('in case the system clock has jumped forward'),
   });
   for (const words of ['prune --keep 0s', 'prune -y --keep 7', `prune -y --keep 7d --line ${parent}`])
     expect((await backups(words)).code).not.toBe(0);

@@ -44,7 +44,7 @@ test('a handle in place of its store', async () => {
 
 test('a second storage on one dataDir is not advised to use open', async () => {
   const options = { dataDir: freshDirectory() };
-  await using _first = await StorageManager.open(options);
+  await using _ = await StorageManager.open(options);
   await expect(StorageManager.open(options)).rejects.toMatchObject({
     code: 'STORAGE_LOCKED',
     message: expect.stringMatching(/this process \([^)]*\)\. Close the other StorageManager/),

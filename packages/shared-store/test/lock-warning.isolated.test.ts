@@ -19,7 +19,7 @@ afterEach(() => void vi.restoreAllMocks());
 test('a wait for an engine that does not share warns once', async () => {
   const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
   const options = { dataDir: freshDirectory(), ...CONFIG };
-  await using _engine = await SingleNodeEngine.open(options);
+  await using _ = await SingleNodeEngine.open(options);
   await expect(openShared(options)).rejects.toMatchObject({ code: 'STORAGE_LOCKED' });
   expect(warn.mock.calls).toEqual([
     [expect.stringMatching(/30 seconds.* this process .*open\(url\)/), { code: 'HTKV_WAITING_FOR_LOCK' }],

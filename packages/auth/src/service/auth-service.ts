@@ -284,7 +284,9 @@ export class AuthService {
     key: Pick<ApiKeyRecord, 'keyId' | 'metadata'>,
   ): Promise<Uint8Array | undefined> {
     if (typeof key?.keyId !== 'string' || !isKeyId(key.keyId))
-      throw wrongType('the argument must be an API key record');
+      throw wrongType(
+        'decryptApiKeyMetadata requires an API key record, as returned by authenticateApiKey()',
+      );
     return openMetadata(this.#context.encryptor, apiKeyRecordName(key.keyId), key.metadata);
   }
 

@@ -68,7 +68,9 @@ export class Trimmer {
     const state = await log.state();
     tasks.throwIfStopped();
     if (state?.id !== this.state.id)
-      throw new Error('the log is missing; if it is lost, recover the data with `htkvctl cluster leave`');
+      throw new Error(
+        'the log is missing from the log servers; if they have lost it, stop this node and turn its directory into a plain store with `htkvctl cluster leave`',
+      );
     this.state = state;
     follower.learnOf(state.last);
   }

@@ -67,7 +67,9 @@ export function* commitAcross(
   batch: ShardedBatch,
 ): Steps<CrossShardResult> {
   if (batch.commands.some((command) => command.type === 'set' && command.move !== undefined)) {
-    throw notSupported('move is not supported in a cross-shard batch; move the value in its own shard');
+    throw notSupported(
+      'a set command with the move option is not supported in a cross-shard batch; commit it separately',
+    );
   }
   const shares = sharesOf(batch, home);
   const draft: Draft = { outcomes: [], existed: [], versions: batch.commands.map(() => undefined) };

@@ -11,6 +11,6 @@ export function malformed(
   expected: string,
   found: string,
 ): CodedError<'STATE_MALFORMED_COMMAND'> {
-  const message = `malformed command at offset ${offset}: expected ${expected}, found ${found}`;
+  const message = `malformed command at offset ${offset}: expected ${expected}, found ${found}; the data is damaged, or was written by a newer version`;
   return new CodedError('STATE_MALFORMED_COMMAND', message, { details: { offset, expected, found } });
 }

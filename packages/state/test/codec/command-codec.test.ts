@@ -196,7 +196,7 @@ describe('a defect is reported at its offset', () => {
       expect.objectContaining({
         name: 'CodedError',
         code: 'STATE_MALFORMED_COMMAND',
-        message: `malformed command at offset ${offset}: expected ${expected}, found ${found}`,
+        message: `malformed command at offset ${offset}: expected ${expected}, found ${found}; the data is damaged, or was written by a newer version`,
         details: { offset, expected, found },
       }),
     );

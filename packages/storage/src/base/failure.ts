@@ -115,10 +115,17 @@ export function isShortage(error: unknown): boolean {
   return errorCode(error) === 'EMFILE' || errorCode(error) === 'ENFILE';
 }
 
+const EXPLAINED_CODES: ReadonlyMap<string | undefined, string> = new Map([
+  ['EACCES', 'permission denied (EACCES); check the owner and mode of the file and its directory'],
+  ['EBADF', 'the file is already closed (EBADF)'],
+  ['EMFILE', 'too many open files (EMFILE); close some, or raise the limit with ulimit -n'],
+  ['EROFS', 'the file system is read-only (EROFS)'],
+]);
+
 /** The operating system failed to read, write or sync. */
 export function ioFailure(path: string, operation: string, cause: unknown): CodedError {
   const code = errorCode(cause);
-  const reason = LOST_DIRECTORY.get(code) ?? code ?? String(cause);
+  const reason = LOST_DIRECTORY.get(code) ?? EXPLAINED_CODES.get(code) ?? code ?? String(cause);
   return new CodedError('STORAGE_IO', `cannot ${operation} ${path}: ${reason}`, {
     details: { path, operation },
     cause,

@@ -93,7 +93,8 @@ function requireSameLog(
   manifest: Manifest,
 ): void {
   const known = new Map(segments.map((segment) => [segment.segmentId, segment]));
-  const refuse = (actual: string): Error => corrupt(path, 0, 'a checkpoint of this log', actual);
+  const refuse = (actual: string): Error =>
+    corrupt(path, 0, 'a checkpoint that matches the segment files', actual);
   const isOrdered = begin.segmentId < end.segmentId || begin.bytes <= end.bytes;
   if (begin.segmentId > end.segmentId || !isOrdered) throw refuse('one that ends before it begins');
   for (const entry of manifest.segments) {

@@ -25,6 +25,11 @@ test.for([
   });
 });
 
+test.each(['EACCES', 'EBADF', 'EMFILE', 'EROFS'])('the message explains %s', (code) => {
+  const { message } = wrapFailure('/store/file', 'open', nodeError(code, -1));
+  expect(message).toMatch(new RegExp(`^cannot open /store/file: [a-z -]+ \\(${code}\\)`));
+});
+
 test('any other error of the system is a failure to do what was asked', () => {
   const error = nodeError('EIO', -5);
   expect(isNoSpace(error)).toBe(false);

@@ -173,9 +173,13 @@ function exactText(bytes: Uint8Array, name: string): string {
   try {
     return strictDecoder.decode(bytes);
   } catch (cause) {
-    throw new CodedError('ENGINE_NOT_DECODABLE', `the stored ${name} is not valid UTF-8; read it as bytes`, {
-      cause,
-    });
+    throw new CodedError(
+      'ENGINE_NOT_DECODABLE',
+      `the stored ${name} is not valid UTF-8, so it cannot be returned as a string; access it through a store without a text encoding`,
+      {
+        cause,
+      },
+    );
   }
 }
 

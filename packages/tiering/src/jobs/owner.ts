@@ -57,7 +57,8 @@ export async function takePrefix(context: TierContext): Promise<void> {
  */
 export async function requireOwnership(context: TierContext): Promise<void> {
   const found = await readMarker(context);
-  if (found === undefined) throw taken(`its object ${MARKER} was deleted`);
+  if (found === undefined)
+    throw taken(`the marker object "${MARKER}", which names the owning store, was deleted`);
   await requireOwnClaim(context, found);
 }
 

@@ -138,7 +138,7 @@ export class TieredStore extends TieredView {
     const [engine] = enginesOf(this.#store);
     if (engine !== this.#store)
       throw new ArgumentTypeError(
-        'takeFullSnapshot requires an engine or a cluster, not a prefixed view or a sharded store',
+        'takeFullSnapshot is not supported on a tier over a prefixed view or a sharded store; copy its entries with entries() instead',
       );
     const snapshot: PortableSnapshot = await engine.takeSnapshot({
       // An engine of 0.3.0 refuses this option.

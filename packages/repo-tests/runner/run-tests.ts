@@ -13,7 +13,7 @@ function prepareAll(): string[] {
   runCommand('pnpm', ['build']);
   const isFullScale = Number(process.env['HTKV_SCALE']) >= 1;
   if (!isFullScale)
-    console.log('Skipping the slowest files and most simulation seeds. Set HTKV_SCALE=1 to run everything.');
+    console.log('Skipping the slow files and most simulation seeds. Set HTKV_SCALE=1 to run everything.');
   if (NATS_SERVER === undefined)
     console.log(
       'nats-server was not found, so the cluster tests use an in-memory log. See DEVELOPERS.md to install it.',

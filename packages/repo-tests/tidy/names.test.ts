@@ -4,7 +4,8 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { listFiles, read, workspacePackages } from './repository.ts';
+import { SLOW_FILES } from '../runner/slow-files.ts';
+import { exists, listFiles, read, workspacePackages } from './repository.ts';
 
 const drawers = /^(utils?|helpers?|common|misc|shared|types?|constants?|stuff|lib)$/;
 const kebabCase = /^[a-z0-9]+(-[a-z0-9]+)*$/;
@@ -77,4 +78,8 @@ describe('a bad name is noticed', () => {
     expect(besidesReexports("export * from './a.ts';")).not.toBe('');
     expect(besidesReexports('export const a = 1;')).not.toBe('');
   });
+});
+
+test('the list of slow test files names only files that exist', () => {
+  expect(SLOW_FILES.filter((path) => !exists(path))).toEqual([]);
 });

@@ -5,6 +5,8 @@
  * nothing became visible and the record's page was not evicted, the copy is valid; otherwise it reads again.
  * Pending records are skipped by following their `previous` links; so are records after the requested
  * sequence, when a snapshot reads.
+ *
+ * A rollback erases records that a reader may hold, so an error is validated like a result before it is thrown.
  */
 import { copyBytes, valueOutside } from '@htkv/base';
 
@@ -81,7 +83,7 @@ export class RecordView {
     for (;;) {
       const version = this.#seqlock.version;
       const look = this.#look(key, version, upTo);
-      const header = look === Look.found ? this.#reader.tryHead() : undefined;
+      const header = look === Look.found ? this.#tryHead(version) : undefined;
       if (!this.#isValid(look, version)) continue;
       return header === undefined ? undefined : storedHeader(header);
     }
@@ -213,7 +215,7 @@ export class RecordView {
     for (;;) {
       const version = this.#seqlock.version;
       const look = this.#look(key, version, upTo);
-      const header = look === Look.found ? this.#reader.tryHead() : undefined;
+      const header = look === Look.found ? this.#tryHead(version) : undefined;
       const value = header === undefined || header.separated ? EMPTY : this.#reader.copyValue(header);
       const pointer = header?.separated === true ? this.#reader.pointer(header) : undefined;
       if (!this.#isValid(look, version)) continue;
@@ -266,19 +268,34 @@ export class RecordView {
   #look(key: Uint8Array, version: number, upTo: number, directWord?: number): Look {
     const word = directWord ?? this.#index.findDirectly(key, this.system);
     if (word === DirectResult.unknown) this.#reader.cache.tryAddPage();
-    if (this.#index.findAfter(word, key) === 0) return Look.absent;
-    const isPending = (version & 1) === 1;
-    return isPending || upTo !== NEWEST ? this.#skipInvisible(isPending, upTo) : Look.found;
+    try {
+      if (this.#index.findAfter(word, key) === 0) return Look.absent;
+      return (version & 1) === 1 || upTo !== NEWEST ? this.#skipInvisible(version, upTo) : Look.found;
+    } catch (error) {
+      if (this.#seqlock.isAt(version)) throw error;
+      return Look.again;
+    }
+  }
+
+  /** The header of the record that was found; undefined if the read is no longer valid. */
+  #tryHead(version: number): RecordHead | undefined {
+    try {
+      return this.#reader.tryHead();
+    } catch (error) {
+      if (this.#seqlock.isAt(version)) throw error;
+      return undefined;
+    }
   }
 
   /** Goes back to the newest record that is neither pending nor after `upTo`. */
-  #skipInvisible(isPending: boolean, upTo: number): Look {
+  #skipInvisible(version: number, upTo: number): Look {
+    const isPending = (version & 1) === 1;
     const reader = this.#reader;
     for (;;) {
       const { sequence } = reader;
       if (sequence <= upTo && !(isPending && this.#seqlock.hides(sequence))) return Look.found;
       const { previous } = reader;
-      if (!reader.isIntact) return Look.again;
+      if (!this.#isValid(Look.found, version)) return Look.again;
       if (previous === 0) return Look.absent;
       reader.open(previous);
     }

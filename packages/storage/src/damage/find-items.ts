@@ -52,6 +52,8 @@ export function findItems(
   const { records, trailers, gaps } = found;
   /** Undefined after a gap, until a write is found. */
   let nextSequence: number | undefined = firstSequence;
+  /** Where the last item ends that its checksum proves. Padding has none, so it proves nothing. */
+  let provenEnd = isHeaderValid ? SEGMENT_HEADER_BYTES : 0;
 
   // Each of these returns the length of the item at `at`, or 0 if it is not of its kind.
   const takeRecord = (at: number): number => {
@@ -73,8 +75,7 @@ export function findItems(
   // A sector that was written to the wrong offset has records too, whose keys are not the lost ones.
   const belongsAt = ({ head: header }: NamedRecord, at: number): boolean => {
     if (header.relocated !== true && nextSequence !== undefined) return header.sequence === nextSequence;
-    const isAfterValid = at === SEGMENT_HEADER_BYTES ? isHeaderValid : gaps.at(-1)?.end !== at;
-    return isAfterValid && sharesSectorWithItemBefore(at);
+    return (gaps.at(-1)?.end ?? 0) < provenEnd && sharesSector(provenEnd, at);
   };
   const takeDamaged = (at: number): number => {
     const source = { bytes: bytes.subarray(at), offset: at, seed };
@@ -91,7 +92,9 @@ export function findItems(
   // Inside a gap it is unknown where items begin, so only a checksum identifies one.
   let open: Gap | undefined;
   for (let at = SEGMENT_HEADER_BYTES; at + UNIT_BYTES <= bytes.length;) {
-    const length = takeValid(at) || (open === undefined ? padBytes(view, at) || takeDamaged(at) : 0);
+    const valid = takeValid(at);
+    if (valid > 0) provenEnd = at + valid;
+    const length = valid || (open === undefined ? padBytes(view, at) || takeDamaged(at) : 0);
     if (length > 0) open = undefined;
     else if (open !== undefined) open.end += UNIT_BYTES;
     else {
@@ -110,6 +113,7 @@ function padBytes(view: DataView, at: number): number {
     : 0;
 }
 
-function sharesSectorWithItemBefore(at: number): boolean {
-  return at % SECTOR_BYTES !== 0 && (at % SECTOR_BYTES) + HASHED_HEADER_BYTES <= SECTOR_BYTES;
+/** Whether the header of the record at `at` is in the same sector as the last byte before `end`. */
+function sharesSector(end: number, at: number): boolean {
+  return Math.ceil(end / SECTOR_BYTES) === Math.ceil((at + HASHED_HEADER_BYTES) / SECTOR_BYTES);
 }

@@ -95,6 +95,18 @@ describe.for([
   });
 });
 
+test('the check for removed files names the second writer that has replaced the only segment', async () => {
+  const dataDir = freshDirectory();
+  const first = open({ dataDir, workerThreads: 0 });
+  await first.put('first', '');
+  const [segment] = globSync('segment-*', { cwd: dataDir });
+  rmSync(join(dataDir, 'LOCK'));
+  await open({ dataDir }).put('second', '');
+  await until(() => !existsSync(join(dataDir, segment!)));
+  // Closing makes the check that otherwise runs in the background.
+  expect(await reasonOf(first.close())).toMatch(STOPPED);
+});
+
 test('a write is not acknowledged if the second writer has come before its sync ended', async () => {
   const dataDir = freshDirectory();
   let onSync = (): void => undefined;

@@ -197,6 +197,12 @@ export class LogGuard {
       if (errorCode(error) !== 'ENOENT') return undefined;
       cause = error;
     }
+    try {
+      // If the directory is lost, that is the reason: another writer may have compacted the segment.
+      fileSystem.requireOwner?.();
+    } catch (error) {
+      cause = error;
+    }
     const failure = ioFailure(active.path, 'find', cause);
     poison.set(failure);
     return failure;

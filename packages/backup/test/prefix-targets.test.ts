@@ -162,7 +162,9 @@ test.each<[Partial<PrefixOptions>, string[]]>([
   await using shop = new Shop();
   const keys = ['collections/same/d/1', 'collections/users/d/1', 'queues/mail/pending/1'];
   await shop.engine.putMany(keys.map((key) => [key, ''] as const));
+  await shop.engine.put('collections/htkv.values/d/1', '');
   await shop.backUp();
+  await shop.engine.put('collections/htkv.values/d/2', '');
   await shop.engine.put('collections/users/i/city/Rome', '');
   await shop.engine.put('queues/mail/pending/2', '');
   using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});

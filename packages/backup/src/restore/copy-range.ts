@@ -9,6 +9,7 @@ import {
   emitWarning,
   managedFolderOf,
   MEDIA_TYPE_KEYS,
+  PLAIN_VALUES_FOLDER,
 } from '@htkv/store/internal';
 
 import { scopeOf } from './scope.ts';
@@ -76,6 +77,7 @@ export async function copyRange(
   const deleted = await inGroups(others(), signal, (deletes) =>
     target.commit(deletes, { durability: 'disk' }),
   );
+  folders.delete(PLAIN_VALUES_FOLDER);
   for (const folder of folders) {
     if (folder === undefined || (await isRestoredWhole(source, target, prefix, folder))) continue;
     const derived = folder.startsWith('queues/') ? 'its counts' : 'any indexes';

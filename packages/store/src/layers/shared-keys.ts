@@ -99,13 +99,17 @@ export const AUTH_KEY_RANGES: readonly { readonly gte: string; readonly lt: stri
   ].map((range) => Object.freeze(range)),
 );
 
+/** The folder of the values written with `db.put()`: a collection that never has indexes. */
+export const PLAIN_VALUES_FOLDER = 'collections/htkv.values/';
+
 const MANAGED =
   /^(?:collections\/[^/]*\/(?=d#?\/)|queues\/[^/]+\/(?=(?:pending|running|dead|data|counts|due|ids|next)\/))/;
 const FIRST_BYTES: ReadonlySet<number | undefined> = new Set(utf8('cq'));
+const decoder = new TextDecoder();
 
 /** The folder of the collection or queue that maintains `key`, such as `collections/users/`. */
 export function managedFolderOf(key: Uint8Array): string | undefined {
-  return FIRST_BYTES.has(key[0]) ? MANAGED.exec(new TextDecoder().decode(key))?.[0] : undefined;
+  return FIRST_BYTES.has(key[0]) ? MANAGED.exec(decoder.decode(key))?.[0] : undefined;
 }
 
 function startingWith(prefix: string): { gte: string; lt: string } {

@@ -73,7 +73,8 @@ export function recordCorrupt(record: string, found: string, cause?: unknown): C
 export function recordUnsupported(record: string, version: number): CodedError {
   return new CodedError(
     'AUTH_RECORD_UNSUPPORTED',
-    `the stored auth record for ${record} has unsupported format version ${version}; upgrade to read it`,
+    `the stored auth record for ${record} has unsupported format version ${version}; ` +
+      'upgrade htkv to read it',
     { details: { record, version } },
   );
 }

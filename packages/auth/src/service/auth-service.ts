@@ -272,7 +272,7 @@ export class AuthService {
    */
   async decryptUserMetadata(user: Pick<UserRecord, 'userId' | 'metadata'>): Promise<Uint8Array | undefined> {
     if (typeof user?.userId !== 'string' || !isUserId(user.userId))
-      throw wrongType('the argument must be a user record');
+      throw wrongType('decryptUserMetadata requires a user record with a valid userId');
     return openMetadata(this.#context.encryptor, userRecordName(user.userId), user.metadata);
   }
 

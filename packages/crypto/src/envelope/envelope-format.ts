@@ -75,7 +75,8 @@ export function decodeEnvelope(algorithm: number, envelope: Uint8Array): Envelop
 function malformed(expected: string, actual: number | undefined): CodedError {
   return new CodedError(
     'CRYPTO_ENVELOPE_MALFORMED',
-    `the encrypted data is malformed: expected ${expected}, found ${actual}`,
+    `the data to decrypt is truncated, corrupt or in another format (expected ${expected}, ` +
+      `found ${actual}); pass the unmodified output of encrypt(), or restore it from a backup`,
     {
       details: { expected, actual },
     },

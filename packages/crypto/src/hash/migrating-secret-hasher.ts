@@ -21,7 +21,7 @@ export class MigratingSecretHasher implements RecognizingSecretHasher {
   constructor(current: RecognizingSecretHasher, ...earlier: readonly RecognizingSecretHasher[]) {
     if (earlier.length === 0)
       throw new ArgumentRangeError(
-        'MigratingSecretHasher requires at least one hasher for old hashes after the current one',
+        'MigratingSecretHasher requires at least two hashers: one for new hashes, then those for old hashes',
       );
     this.#current = current;
     this.#all = [current, ...earlier];

@@ -83,7 +83,8 @@ export function decodeBase64(text: string): Uint8Array {
 export function malformedHash(expected: string): CodedError {
   return new CodedError(
     'CRYPTO_HASH_MALFORMED',
-    `the stored hash is malformed or uses another algorithm: expected ${expected}`,
+    `the stored password hash is malformed or uses another algorithm (expected ${expected}); ` +
+      'check that it was stored intact, or use MigratingSecretHasher with a hasher for its algorithm',
     {
       details: { expected },
     },
@@ -94,7 +95,8 @@ export function malformedHash(expected: string): CodedError {
 export function refusedHash(what: string, expected: string, actual: number | string): CodedError {
   return new CodedError(
     'CRYPTO_HASH_REFUSED',
-    `unsupported hash parameters: ${what} must be ${expected}, found ${actual}`,
+    `the stored password hash has unsupported parameters (${what} must be ${expected}, found ${actual}); ` +
+      'check where the hash came from, or reset the password',
     {
       details: { what, expected, actual },
     },

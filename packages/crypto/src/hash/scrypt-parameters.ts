@@ -50,8 +50,8 @@ export function checkScryptCosts(options: Partial<ScryptCosts>): ScryptCosts {
   const memory = 2 ** costLog2 * blockSize;
   if (memory > memoryMax || memory * parallelization > workMax) {
     throw new ArgumentRangeError(
-      `the scrypt parameters need ${128 * memory} bytes, and exceed the limit of 1 GiB of memory ` +
-        'or 16 times the default CPU cost; lower costLog2, blockSize or parallelization',
+      `the scrypt parameters exceed the limit on memory (1 GiB; they need ${128 * memory} bytes) ` +
+        'or on CPU cost (16 times the default); lower costLog2, blockSize or parallelization',
     );
   }
   return { costLog2, blockSize, parallelization };

@@ -59,8 +59,8 @@ export class KeyRing {
 export function unknownKey(id: string): CodedError {
   return new CodedError(
     'CRYPTO_KEY_UNKNOWN',
-    `the master key or pepper with id ${id} is missing; ` +
-      'pass it as oldKey in { writing: newKey, reading: [oldKey] }',
+    `the data was written with a master key or password pepper (id ${id}) that is not configured; ` +
+      'pass that key as oldKey in { writing: newKey, reading: [oldKey] }',
     {
       details: { keyId: id },
     },

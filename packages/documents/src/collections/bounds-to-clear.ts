@@ -33,7 +33,8 @@ export async function boundsToClear(
     hasLonger = true;
     if (isCompound(key))
       throw new ArgumentTypeError(
-        "clear() would delete too many compound keys: a prefix such as 'u1' also selects ['u10', ...]; " +
+        'clear() refuses a string prefix on compound (array) keys, ' +
+          "because a prefix such as 'u1' would also delete ['u10', ...]; " +
           TEXT_PREFIX_ADVICE,
       );
   }

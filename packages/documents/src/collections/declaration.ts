@@ -110,7 +110,8 @@ export function checkDeclaration(
   checkInteger('version', version, migrate === undefined ? 0 : 1, VERSION_MAX);
   if (version > 0 && migrate === undefined)
     throw new ArgumentTypeError(
-      'a version above 0 requires migrate; pass (old) => old to keep older documents unchanged',
+      'a collection with a version above 0 requires a migrate function; ' +
+        'pass migrate: (old) => old to keep older documents unchanged',
     );
   if (ttl !== undefined) checkInteger('ttl', ttl, 1, Number.MAX_SAFE_INTEGER);
   if (typeof compression !== 'boolean')

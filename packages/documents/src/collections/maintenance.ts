@@ -109,7 +109,8 @@ export class Maintenance {
     try {
       const document = await this.#current(value, false);
       if (this.#migratedKey(document, { value }, key) === undefined) return undefined;
-      const message = "migrate changes the document's key; call reencode() to store it under the new key";
+      const message =
+        "the migrate function changes the document's key; call reencode() to store it under the new key";
       throw invalid([{ message }], message);
     } catch (error) {
       return this.#codec.about(error, key) as Error;
@@ -164,7 +165,7 @@ export class Maintenance {
 
   #keyTaken(key: Uint8Array): Error {
     const message =
-      "migrate changes a document's key to one that is already in use; " +
+      "the migrate function changes a document's key to one that is already in use; " +
       'move one of the two documents to an unused key, and call reencode() again';
     return this.#codec.about(new CodedError('DOCUMENTS_EXISTS', message), key) as Error;
   }

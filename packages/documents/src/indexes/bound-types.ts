@@ -87,7 +87,7 @@ export class BoundTypes {
     if (this.#hasWarned) return;
     this.#hasWarned = true;
     const effect = isDateText
-      ? 'the bound is compared as a string, which is how JSON stores a Date'
+      ? 'the bound was converted to an ISO date string; pass date.toISOString() to avoid this warning'
       : 'the bound matches everything or nothing; convert it to the indexed type';
     process.emitWarning(
       `a query bound is a ${typeOf(part)}, ` +

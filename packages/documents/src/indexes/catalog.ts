@@ -46,7 +46,11 @@ export function catalogOf(value: Uint8Array | undefined): IndexCatalog {
     const catalog = JSON.parse(text) as IndexCatalog;
     return { ...catalog, indexes: [...catalog.indexes], obsolete: [...catalog.obsolete] };
   } catch {
-    throw new CodedError('ENGINE_NOT_DECODABLE', 'the stored index catalog cannot be decoded');
+    throw new CodedError(
+      'ENGINE_NOT_DECODABLE',
+      'the stored list of indexes (the index catalog) cannot be decoded; ' +
+        'another program may have overwritten its key, so restore it from a backup',
+    );
   }
 }
 

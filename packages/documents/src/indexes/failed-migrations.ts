@@ -30,7 +30,9 @@ export class SkipWarnings {
     if (this.#reported.size === 0) this.#since = performance.now();
     this.#reported.add(keyText(key));
     const reason = (cause as Partial<Error> | undefined)?.message ?? 'unknown reason';
-    const message = `queries skip a document in ${new TextDecoder().decode(this.#prefix)} that failed to migrate (${reason}). Call verify() for its key, then correct or delete it`;
+    const message =
+      `queries skip a document in ${new TextDecoder().decode(this.#prefix)} that failed to migrate ` +
+      `(${reason}). Call verify() to find its key, then correct or delete it`;
     const warning = new CodedError('HTKV_DOCUMENT_SKIPPED', message, { cause });
     warning.name = 'Warning';
     process.emitWarning(Object.defineProperty(warning, 'key', { value: this.#decodeKey(key) }));

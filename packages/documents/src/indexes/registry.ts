@@ -100,7 +100,10 @@ export class IndexRegistry {
       }
       if (this.#warned.has(name)) continue;
       this.#warned.add(name);
-      const cause = new CodedError('DOCUMENTS_INDEX_UNKNOWN', 'it was dropped');
+      const cause = new CodedError(
+        'DOCUMENTS_INDEX_UNKNOWN',
+        'the index was dropped; restart this program to rebuild it, or remove its definition',
+      );
       warn(`the unique index ${JSON.stringify(name)} no longer prevents duplicates`, cause);
     }
     this.#accepted = known;
@@ -163,8 +166,8 @@ export class IndexRegistry {
       if (index.standby || !isRetired(catalog, index)) continue;
       this.#revived.add(index.name);
       const remedy =
-        'this program rebuilds it, but any writer that does not define it will drop it again; ' +
-        'to keep it, raise the version in its definition';
+        'this program still defines the index and rebuilds it, but programs that do not define it will ' +
+        'drop it again when they write; remove its definition, or raise its version to keep the index';
       warn(
         `the index ${JSON.stringify(index.name)} was dropped`,
         new CodedError('DOCUMENTS_INDEX_UNKNOWN', remedy),

@@ -67,11 +67,13 @@ export class MdbDumpEntries extends LineEntries {
       if (this.#isPrint && line !== words)
         throw new EntryFault('the line has trailing spaces', 'import the unmodified output of mdb_dump');
     } else if (words === 'DATA=END') {
-      if (this.#key !== undefined) throw new EntryFault('the last key has no value');
+      if (this.#key !== undefined)
+        throw new EntryFault('the last key in the dump has no value', 'create the dump again');
       this.#isEnded = true;
     } else if (line.startsWith(' '))
       this.#takeBytes(this.#isPrint ? fromPrintFormat(line.slice(1)) : fromHex(words));
-    else throw new EntryFault('a data line must begin with a space');
+    else
+      throw new EntryFault('a data line must begin with a space', 'import the unmodified output of mdb_dump');
   }
 
   #takeBytes(bytes: Uint8Array): void {

@@ -189,14 +189,14 @@ export class RedisTexts {
 }
 
 function textOf(word: Buffer | undefined): string {
-  if (word === undefined) throw new EntryFault('the command is missing an argument');
+  if (word === undefined) throw new EntryFault('the Redis command is missing an argument');
   return word.toString('latin1');
 }
 
 function numberOf(word: Buffer | undefined): number {
   const count = Number(word?.toString('latin1') || Number.NaN);
   if (Number.isSafeInteger(count)) return count;
-  throw new EntryFault('the command requires an integer argument');
+  throw new EntryFault('the Redis command requires an integer argument');
 }
 
 /** Buffers that {@link appended} has allocated with spare capacity, so that many appends take linear time. */

@@ -32,7 +32,7 @@ export interface KeyvItem {
 
 const OPTION_RULES = {
   known: ['durability', 'namespace'],
-  refused: { ttl: 'pass it to Keyv', prefix: 'use namespace', base: 'use namespace' },
+  refused: { ttl: 'pass ttl to new Keyv() instead', prefix: 'use namespace', base: 'use namespace' },
   insteadOfValue: 'pass { namespace }',
 };
 

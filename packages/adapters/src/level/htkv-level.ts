@@ -149,7 +149,10 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
 
   _snapshot(options: SnapshotOptions): LevelSnapshot {
     if (hasSnapshots(this.#store)) return new LevelSnapshot(this.#store, options);
-    throw new CodedError('LEVEL_NOT_SUPPORTED', 'this store does not support snapshots; use an engine');
+    throw new CodedError(
+      'LEVEL_NOT_SUPPORTED',
+      'this store does not support snapshots; give HtkvLevel a directory path or a SingleNodeEngine',
+    );
   }
 
   #get(key: BytesLike, options: ReadOptions): Awaitable<BytesLike | undefined> {

@@ -13,7 +13,10 @@ const PLUGIN_OPTIONS = ['ttl', 'expiresAt'];
  */
 const TOLERATED_WITH_KEYS = [...PLUGIN_OPTIONS, ...RANGE, 'start', 'end'];
 /** The bounds of earlier versions of Level. */
-const OLD_BOUNDS = { start: 'use gte, or lte in reverse', end: 'use lte, or gte in reverse' };
+const OLD_BOUNDS = {
+  start: 'use gte instead (lte with reverse: true)',
+  end: 'use lte instead (gte with reverse: true)',
+};
 
 /** `fillCache` and the high-water marks are hints to `classic-level`, which libraries pass by themselves. */
 const READ = [...ENCODINGS, 'snapshot', 'fillCache'];
@@ -37,7 +40,7 @@ let checkedLast: object | undefined;
 /** Throws a `TypeError` for an option that `call` refuses. */
 export function checkCallOptions(options: object, call: Call): void {
   if (options === checkedLast) return;
-  checkReleasedOptions(options, `${call} of HtkvLevel`, RULES[call]);
+  checkReleasedOptions(options, `an HtkvLevel ${call} call`, RULES[call]);
   checkedLast = options;
 }
 
@@ -54,7 +57,7 @@ export interface Conditions {
  */
 export function checkUnconditional({ ifAbsent, ifPresent, ifVersion }: Conditions): void {
   if (ifAbsent === undefined && ifPresent === undefined && ifVersion === undefined) return;
-  checkReleasedOptions({ ifAbsent, ifPresent, ifVersion }, 'a batch of HtkvLevel');
+  checkReleasedOptions({ ifAbsent, ifPresent, ifVersion }, 'an HtkvLevel batch operation');
 }
 
 /** Throws a `TypeError` for an option that the constructor or `open` refuses. */

@@ -23,7 +23,11 @@ export async function openEngine(dataDir: string, options: OpenOptions): Promise
   } catch (error) {
     const code = errorCode(error) ?? '';
     if (code === 'STORAGE_LOCKED') {
-      throw new CodedError('LEVEL_LOCKED', `the database is open elsewhere: ${dataDir}`, { cause: error });
+      throw new CodedError(
+        'LEVEL_LOCKED',
+        `the database ${dataDir} is already open in this or another process; close it there first`,
+        { cause: error },
+      );
     }
     const message = MESSAGES[code];
     if (message === undefined) throw error;

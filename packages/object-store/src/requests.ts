@@ -129,7 +129,12 @@ export class Requests {
     if (this.#isClosed) throw tierClosed();
     const request = new AbortController();
     const abort = (): void =>
-      request.abort(new DOMException('the request timed out without progress', 'TimeoutError'));
+      request.abort(
+        new DOMException(
+          'the request to the object store timed out; check the network and the service',
+          'TimeoutError',
+        ),
+      );
     let timer = timerFor(timeoutMs * Math.max(1, bytes / BYTES_PER_TIMEOUT), abort);
     const restart = (): void => {
       clearTimeout(timer);

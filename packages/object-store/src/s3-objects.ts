@@ -241,7 +241,12 @@ async function bytesOf(
   let end = 0;
   body.on('data', (chunk: Uint8Array) => {
     if (end + chunk.length > bytes.length)
-      body.destroy(new RangeError('the server sent more bytes than the requested range'));
+      body.destroy(
+        new RangeError(
+          'the S3 server sent more bytes than requested; ' +
+            'check that the server and any proxy support Range requests',
+        ),
+      );
     else bytes.set(chunk, end);
     end += chunk.length;
     onProgress?.(chunk.length);

@@ -214,7 +214,11 @@ export class NamespaceCatalog {
     const abandoned = new Set<string>();
     for (const [id, entry] of await this.#entriesBelow(UNNAMED)) {
       if (isUnreadableKey(entry)) {
-        warnOfDamage('the keys of a namespace that was being loaded or deleted are kept', entry);
+        warnOfDamage(
+          'the leftover keys of a namespace that was being loaded or deleted are kept on disk, ' +
+            'because its status record is damaged',
+          entry,
+        );
         continue;
       }
       let state = text.decode(entry.value);

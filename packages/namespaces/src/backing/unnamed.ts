@@ -62,7 +62,10 @@ export async function wasLoaded({ stores }: Backing, id: string): Promise<boolea
 
 export function warnOfUnnamed(id: string): void {
   const advice = 'call nameNamespace() to recover its keys, or deleteUnnamedNamespace() to delete them';
-  process.emitWarning(`the namespace with the id ${id} has no name; ${advice}`, {
-    code: 'NAMESPACES_UNNAMED',
-  });
+  process.emitWarning(
+    `the namespace with the id ${id} has no name, because its name record is missing or damaged; ${advice}`,
+    {
+      code: 'NAMESPACES_UNNAMED',
+    },
+  );
 }

@@ -43,10 +43,12 @@ export function unnamedNotFound(id: string): CodedError {
  */
 export function namespaceNotSaved(name: string | undefined, path: string, count: number): CodedError {
   const problem =
-    name === undefined ? 'no namespace was selected' : `cannot find the namespace ${JSON.stringify(name)}`;
+    name === undefined
+      ? 'cannot determine which namespace to load from'
+      : `cannot find the namespace ${JSON.stringify(name)} in`;
   return new CodedError(
     'NAMESPACES_NOT_FOUND',
-    `${problem} in ${path} (namespaces in the file: ${count}); ` +
+    `${problem} the snapshot ${path} (namespaces in the file: ${count}); ` +
       'select one with the `from` option, or use loadAll',
     { details: { path } },
   );
@@ -155,10 +157,14 @@ export function snapshotDamaged(path: string, reason: string, cause?: unknown): 
 
 /** A save has failed. An earlier snapshot of this name is still there. */
 export function saveFailed(path: string, cause: unknown): CodedError {
-  return new CodedError('NAMESPACES_SAVE_FAILED', `cannot write ${path}; see the error's cause`, {
-    details: { path },
-    cause,
-  });
+  return new CodedError(
+    'NAMESPACES_SAVE_FAILED',
+    `cannot write the snapshot ${path}; see the error's cause`,
+    {
+      details: { path },
+      cause,
+    },
+  );
 }
 
 export function autosaveExists(name: string): CodedError {
@@ -201,7 +207,8 @@ export function lostStore(name: string, cause: unknown): CodedError | undefined 
     'or pass engine: { tolerateDamage: true } to use the other namespaces';
   return new CodedError(
     code,
-    `a shard is missing from the directory of the namespace ${JSON.stringify(name)}: ${message}; ${advice}`,
+    `a shard of the namespace ${JSON.stringify(name)} is missing from the data directory or was replaced ` +
+      `(${message.split(';')[0]}); ${advice}`,
     { cause, details },
   );
 }

@@ -35,6 +35,10 @@ export function checkSaved(
   try {
     return checkNamespaceConfig(config, defaults);
   } catch (error) {
-    throw snapshotDamaged(path, `its settings are invalid (${errorCode(error)})`, error);
+    throw snapshotDamaged(
+      path,
+      `the namespace settings saved in it are invalid (${errorCode(error)}); see the error's cause`,
+      error,
+    );
   }
 }

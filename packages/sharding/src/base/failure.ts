@@ -14,7 +14,8 @@ export function batchUnfinished(cause: unknown): CodedError {
 export function shardMissing(expected: number, found: number): CodedError {
   return new CodedError(
     'SHARDING_SHARD_MISSING',
-    `the store has ${expected} shards, received ${found}; pass all of them, or set the \`open\` option`,
+    `the store has ${expected} shards, but was opened with only ${found}; ` +
+      'pass all of them, or set the `open` option to a function that opens the others',
     { details: { expected, found } },
   );
 }

@@ -86,17 +86,17 @@ export function encodeBatchRecord(
 export function decodeBatchRecord(bytes: Uint8Array): BatchRecord {
   firstForm(bytes, 'the record of a batch');
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  if (bytes.length < HEADER_BYTES) throw recordCorrupt('the record of a batch');
+  if (bytes.length < HEADER_BYTES) throw recordCorrupt('the record of a cross-shard batch');
   const parts = new Map<number, Uint8Array>();
   let at = HEADER_BYTES;
   for (let left = view.getUint16(SHARDS); left > 0; left -= 1) {
-    if (at + PART_HEADER_BYTES > bytes.length) throw recordCorrupt('the record of a batch');
+    if (at + PART_HEADER_BYTES > bytes.length) throw recordCorrupt('the record of a cross-shard batch');
     const end = at + PART_HEADER_BYTES + view.getUint32(at + 2);
-    if (end > bytes.length) throw recordCorrupt('the record of a batch');
+    if (end > bytes.length) throw recordCorrupt('the record of a cross-shard batch');
     parts.set(view.getUint16(at), bytes.subarray(at + PART_HEADER_BYTES, end));
     at = end;
   }
-  if (at !== bytes.length) throw recordCorrupt('the record of a batch');
+  if (at !== bytes.length) throw recordCorrupt('the record of a cross-shard batch');
   const word = view.getUint32(LAYOUT);
   const isMove = word >= MOVE_BIT;
   const layout = new Layout(isMove ? word - MOVE_BIT : word);

@@ -32,7 +32,10 @@ export class Shards {
     const shard = isKeySpace(base) ? new EngineShard(index, location, base) : new StoreShard(index, location);
     if (index === 0) this.areEngines = shard.isImmediate;
     if (shard.isImmediate !== this.areEngines) {
-      throw new ArgumentTypeError('the shards cannot be a mix of engines and other stores');
+      throw new ArgumentTypeError(
+        'the shards must be of one kind: ' +
+          'either all SingleNodeEngine instances (or prefixed views of them), or none',
+      );
     }
     this.#shards.push(shard);
   }
@@ -91,7 +94,10 @@ export function isStore(given: unknown): given is KvStore {
 /** Throws a `TypeError` for anything but a store, and `ENGINE_UNSUPPORTED` for one that cannot be a shard. */
 export function checkShardStore(store: KvStore): void {
   if (!isStore(store)) throw new ArgumentTypeError('each shard must be an open store');
-  if (!store.supports.systemKeys) throw notSupported('each shard must support system keys');
+  if (!store.supports.systemKeys)
+    throw notSupported(
+      'each shard must be a store that supports system keys (internal metadata), such as a SingleNodeEngine',
+    );
   // Batches over several shards are kept apart by gates in this process.
   if (store.supports.replicated === true) throw notSupported('a cluster node cannot be used as a shard');
 }

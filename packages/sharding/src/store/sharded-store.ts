@@ -147,7 +147,10 @@ export class ShardedStore extends ShardedReads {
     this.requireOpen();
     const { shards, board } = this.#group;
     if (!shards.areWholeEngines || !this.#isOpener) {
-      throw notSupported('share() requires shards that are engines opened in this thread');
+      throw notSupported(
+        'share() requires every shard to be a SingleNodeEngine, ' +
+          'and must be called in the thread that opened the store',
+      );
     }
     shards.isShared = true;
     this.#handles ??= new ShardedHandles(shards, board.memory);
@@ -191,7 +194,10 @@ export class ShardedStore extends ShardedReads {
   snapshot(): ShardedSnapshot {
     this.requireOpen();
     const group = this.#group;
-    if (!group.shards.areEngines) throw notSupported('snapshots require shards that are engines');
+    if (!group.shards.areEngines)
+      throw notSupported(
+        'snapshot() requires every shard to be a SingleNodeEngine or a prefixed view of one',
+      );
     const take = (layout: Layout): ShardedSnapshot => {
       const views = group.shards.all.map((shard) => (shard as EngineShard).snapshot());
       return new ShardedSnapshot(views, layout);
@@ -328,7 +334,8 @@ export class ShardedStore extends ShardedReads {
   watch(options: Partial<ExpiryWatchOptions<Position>> = {}): ExpiryWatch<Position> {
     this.requireOpen();
     const group = this.#group;
-    if (!group.shards.areWatched) throw notSupported('watching requires shards that are engines');
+    if (!group.shards.areWatched)
+      throw notSupported('watch() requires every shard to be a SingleNodeEngine or a prefixed view of one');
     const keys = checkFollow(options);
     const { since, signal, persistent, expiry, ...filter } = options;
     // Between two batches, so that none is seen in part.

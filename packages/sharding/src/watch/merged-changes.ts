@@ -155,8 +155,8 @@ function compareBatches(left: BatchRecord | undefined, right: BatchRecord): numb
 function shardsGone(expected: number, found: number): CodedError {
   return new CodedError(
     'ENGINE_SEQUENCE_COMPACTED',
-    `the watch position covers ${expected} shards, but the store has ${found}; ` +
-      'read the current state and start a new watch',
+    `cannot resume the watch: its position was taken with ${expected} shards, ` +
+      `but the store now has ${found}; read the current state and start a new watch`,
     { details: { expected, found } },
   );
 }

@@ -68,7 +68,11 @@ export function valueBytesOf(pointer: Uint8Array): number {
 /** Decodes a tier pointer. Throws `TIERING_CORRUPT` if it is invalid or has an unknown format. */
 export function decodePlace(bytes: Uint8Array): Place {
   if (bytes.length !== POINTER_BYTES || bytes[0] !== POINTER_FORMAT) {
-    throw tieringFailure('TIERING_CORRUPT', 'the pointer to an offloaded value is corrupt');
+    throw tieringFailure(
+      'TIERING_CORRUPT',
+      'cannot read an offloaded value, because the local record of its location in the bucket ' +
+        'is corrupt; restore the store from a backup',
+    );
   }
   scratch.set(bytes);
   const low = scratchView.getUint32(8, true);

@@ -186,7 +186,9 @@ function doubtOfScan({ backend }: TierContext): Error | undefined {
     );
   if (finding === undefined) return undefined;
   const { path, offset } = finding;
-  const message = `cannot remove unused objects while ${path} is damaged, because a damaged key may refer to them; repair and verify the store`;
+  const message =
+    `cannot remove unused objects from the cold tier's bucket while ${path} is damaged, ` +
+    'because a damaged key may refer to them; repair and verify the store';
   return new CodedError('STORAGE_CORRUPT', message, { details: { path, offset } });
 }
 

@@ -45,8 +45,9 @@ function wrongLocation(
 ): Error {
   return tieringFailure(
     'TIERING_WRONG_LOCATION',
-    `${missing} of the store's ${count} objects are not in ${location ?? 'this object store'}: ` +
-      `use ${known ?? 'the bucket and prefix that it has used so far'}, ` +
+    "the cold tier's location appears to be wrong, because " +
+      `${missing} of the store's ${count} objects are not in ${location ?? 'this object store'}: ` +
+      `use ${known ?? 'the previous bucket and prefix'}, ` +
       'or copy the objects to the new location first',
   );
 }

@@ -163,8 +163,9 @@ class Mover {
     if (!equalBytes(end, bytes.subarray(from))) {
       throw tieringFailure(
         'TIERING_CORRUPT',
-        `bucket object ${objectId}: the data read back differs from what was uploaded; ` +
-          'the values stay on disk',
+        `the upload of bucket object ${objectId} failed verification, ` +
+          'because the bucket returned different data; ' +
+          'the values remain on local disk. If this recurs, check the object store and any proxy',
       );
     }
     packed.release();

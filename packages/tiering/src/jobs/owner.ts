@@ -45,7 +45,10 @@ export async function takePrefix(context: TierContext): Promise<void> {
   const loss = await findLoss(context);
   // The present owner may have rewritten these values, and its objects would become garbage.
   if (loss !== undefined) {
-    loss.message = `cannot take over the cold tier, because ${loss.message}. If no other store has them, delete or overwrite these keys first`;
+    loss.message =
+      `cannot take over the cold tier, because ${loss.message}. ` +
+      'List the affected keys with `htkvctl tier verify`; ' +
+      'if no other store has their values, delete or overwrite them and retry';
     throw loss;
   }
   await context.objects.replace(MARKER, await record(context, newClaim(context)));
@@ -72,10 +75,11 @@ export async function releasePrefix(context: TierContext): Promise<void> {
 /** This store's latest claim with the name of `found`. */
 async function requireOwnClaim(context: TierContext, found: PrefixClaim): Promise<PrefixClaim> {
   const own = (await ownClaims(context)).find(({ name }) => name === found.name);
-  if (own === undefined) throw taken('it belongs to another store, such as the original of this backup');
+  if (own === undefined)
+    throw taken('another store owns the prefix, possibly the one that this store was restored from');
   const isSame = found.generation === own.generation && found.nonce === own.nonce;
   if (isSame || found.generation < own.generation) return own;
-  throw taken('another copy of this store has used it more recently');
+  throw taken('another copy of this store has used the prefix more recently');
 }
 
 /**

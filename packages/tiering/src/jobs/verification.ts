@@ -72,7 +72,10 @@ export async function verify(context: TierContext, isQuick: boolean): Promise<Ti
   if (values > 0 && missing.length === values) await requireSameLocation(context, used.size);
   for (const [objectId, entries] of Map.groupBy(missing, ({ pointer }) => pointer.objectId)) {
     const keys = entries.map(({ key }) => key);
-    damages.push(withKeys(new Error(`bucket object ${objectId}: ${keys.length} values are missing`), keys));
+    const message =
+      `${keys.length} values are missing from bucket object ${objectId}; ` +
+      'restore the object from a copy of the bucket, or overwrite or delete their keys';
+    damages.push(withKeys(new Error(message), keys));
   }
   const isDoubtful = ({ pointer }: OffloadedEntry): boolean => doubtful.has(pointer.objectId);
   for (const holder of doubtful.size === 0 ? [] : allHolders(context)) {

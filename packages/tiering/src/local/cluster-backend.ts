@@ -16,7 +16,7 @@ const LEASE = 'tiering/lease';
 const MOVER = 'mover';
 const RUNNING = 'running';
 const LEASE_MS = 30_000;
-const TAKEN_OVER = 'another node took over while this one was unresponsive';
+const TAKEN_OVER = 'another node took over the job while this node was unresponsive; try again later';
 
 export class ClusterBackend implements Backend {
   readonly local: KvStore;
@@ -88,7 +88,7 @@ export class ClusterBackend implements Backend {
     const isOther = last !== undefined && lastNode !== node;
     // A node knows only its own reads. If nodes took turns, a value would have to be read at all of them to stay.
     if (isOther && this.#port.now() - last.timestamp < turnMs)
-      throw otherMover(`${lastNode} currently runs these jobs`);
+      throw otherMover(`${lastNode} currently runs these jobs; run the job on that node`);
     const conditions = [
       { system: LEASE, key: MOVER, version: last?.version },
       // A lease of this node is that of its last process, or one whose release has failed.

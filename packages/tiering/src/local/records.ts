@@ -184,7 +184,7 @@ function parsed(value: Uint8Array, what: string): unknown {
   } catch (error) {
     throw tieringFailure(
       'TIERING_CORRUPT',
-      `${what} cannot be decoded; restore the store from a backup`,
+      `the cold tier's metadata is corrupt: cannot decode ${what}; restore the store from a backup`,
       error,
     );
   }

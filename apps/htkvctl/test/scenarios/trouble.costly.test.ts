@@ -79,7 +79,9 @@ test.runIf(has('unix tools') && IS_FULL_SCALE)(
     const checked = await both(['check', dataDir], 5);
     for (const said of [checked.piped, checked.shown]) {
       expect(said).toMatch(/damage \S+segment-\d+ at byte 128: expected/);
-      expect(said).toMatch(/error: the store is damaged in 1 place \(CLI_DAMAGE_FOUND\)/);
+      expect(said).toMatch(
+        'error: the store is damaged in 1 place; to recover, see docs/operate/damage.md (CLI_DAMAGE_FOUND)',
+      );
     }
     const findings = (await runBinary(['check', '--json', dataDir])).stdout.trimEnd().split('\n');
     expect(JSON.parse(findings[0]!)).toMatchObject({ severity: 'damage', path: segment, offset: 128 });

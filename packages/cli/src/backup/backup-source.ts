@@ -62,7 +62,9 @@ export async function withBackupOf<Result>(
     for (const index of await absentStores(engines)) {
       const path = join(location, String(index));
       if (!source.skipDamaged) throw storeAbsent(path);
-      const warning = `the keys of ${path} are lost, and the shards or namespaces that need it will not open`;
+      const warning =
+        `the store ${path} is missing or lacks its shard or namespace, so its keys are lost; ` +
+        'after a restore, the shards or namespaces that need that store will not open';
       await context.stderr.write(`warning: ${withoutControls(warning)}\n`);
     }
     return use({

@@ -80,7 +80,11 @@ async function inNamespace<Result>(
   const storage = await StorageManager.open({ store });
   try {
     if (at !== undefined && !storage.listNamespaces().includes(name))
-      throw new CodedError('NAMESPACES_NOT_FOUND', `the namespace did not exist at ${at.toISOString()}`);
+      throw new CodedError(
+        'NAMESPACES_NOT_FOUND',
+        `the namespace did not exist at ${at.toISOString()}; ` +
+          'check --namespace, or choose another time with --at',
+      );
     return await use(storage.namespace(name).store);
   } finally {
     await storage.close();

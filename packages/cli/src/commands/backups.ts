@@ -60,7 +60,10 @@ export const addBackups: CommandDefinition = (program, context) => {
       const source = sourceOf(command, context);
       const lines = await listBackups(source);
       if (lines.length === 0)
-        throw new CodedError('BACKUP_NOT_FOUND', `${source.from as string} has no backup`);
+        throw new CodedError(
+          'BACKUP_NOT_FOUND',
+          `${source.from as string} has no backup; check --from or BACKUP_URL`,
+        );
       if (options.json === true) for (const line of lines) await context.stdout.writeJson(lineJson(line));
       else await printLines(context, lines);
       requireNoneLost(
@@ -176,9 +179,17 @@ async function printLines(context: CommandContext, lines: readonly BackupLine[])
     );
   for (const { line, dependsOn } of lines)
     if (dependsOn !== undefined)
-      await say(context, `${line} has no snapshot of its own, and depends on ${dependsOn}`);
+      await say(
+        context,
+        `timeline ${line} has no snapshot of its own, so restoring it depends on ${dependsOn}`,
+      );
 }
 
 function requireNoneLost(names: readonly string[], state: string): void {
-  if (names.length > 0) throw new CodedError('BACKUP_DAMAGED', `objects are ${state}: ${names.join(', ')}`);
+  if (names.length > 0)
+    throw new CodedError(
+      'BACKUP_DAMAGED',
+      `backup objects are ${state}: ${names.join(', ')}; ` +
+        'restores that need them will fail, so put them back from a copy, or take a new backup',
+    );
 }

@@ -220,7 +220,10 @@ async function begunExport(
       options.skipDamaged,
     );
     if (!isSame)
-      throw targetTaken(path, '--resume cannot continue it because it was not exported from this store');
+      throw targetTaken(
+        path,
+        '--resume cannot continue it because it was not exported from this store; choose a new file name',
+      );
     const done = { ...range, lte: begun.lastKey };
     await holdStoreAt(
       location,

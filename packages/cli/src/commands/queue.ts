@@ -148,7 +148,10 @@ function addChange(group: Command, context: CommandContext, action: Action): Com
             await say(context, counted(count, action === 'retry' ? 'jobs queued again' : 'jobs discarded'));
           if (all && count === 0 && !signal.aborted) await sayNoDeadJobs(context, name);
           if (missing.length > 0)
-            throw notInStore(`dead job for ${missing.length} of the ids; see htkvctl queue dead`);
+            throw notInStore(
+              `dead (permanently failed) job for ${missing.length} of the given ids; ` +
+                'list the dead jobs with htkvctl queue dead',
+            );
         });
       },
     );

@@ -52,7 +52,11 @@ export const addRewrap: CommandDefinition = (program, context) => {
       if (options.json === true) await context.stdout.writeJson({ examined, rewrapped, discarded, failures });
       else await say(context, `${examined} records, ${rewrapped} re-encrypted, ${discarded} discarded`);
       const errors = failures.map(
-        ({ record, code }) => new CodedError(code, `${record} could not be re-encrypted`),
+        ({ record, code }) =>
+          new CodedError(
+            code,
+            `${record} could not be re-encrypted: it is damaged, or its master key was not provided`,
+          ),
       );
       await reportDamaged(context, errors);
     });

@@ -109,7 +109,8 @@ async function salvage(
         writes === 0 ? 'nothing could be saved' : '--strict is set and some data could not be recovered';
       throw new CodedError(
         'CLI_DAMAGE_FOUND',
-        `${reason}, so no store was created; ${counted(losses.length, 'losses')}`,
+        `${reason} (${counted(losses.length, 'losses')}), so no store was created; ` +
+          (writes === 0 ? 'restore a backup instead' : 'omit --strict to keep the recoverable data'),
       );
     }
     const keys = losses.flatMap((loss) => loss.keys.filter(({ fate }) => fate !== 'split'));

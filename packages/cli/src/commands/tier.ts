@@ -277,8 +277,8 @@ function asOwner<Result>(run: Run, job: (store: TieredStore) => Promise<Result>)
   return change(run, location, (store, engine) => {
     if (!engine.system(SHARD_KEYS.system).has(SHARD_KEYS.identity)) return job(store);
     throw usage(
-      'this store is a shard, and other shards may need its objects; run ' +
-        'the job in the program that opens all shards',
+      'this store is a shard, and the command could delete bucket objects that other shards need; ' +
+        'run this operation from the application that opens all shards',
     );
   });
 }

@@ -57,7 +57,8 @@ export class DirectoryAccess {
   }
 
   async source(): Promise<Source> {
-    if (this.#isClosed) throw new CodedError('ENGINE_CLOSED', 'the console has stopped');
+    if (this.#isClosed)
+      throw new CodedError('ENGINE_CLOSED', 'the console has stopped; run htkvctl console again');
     if (this.#source !== undefined && realTime.now() < this.#expiresAt) return this.#source;
     return (this.#renewal ??= this.#renew().finally(() => (this.#renewal = undefined)));
   }

@@ -29,7 +29,9 @@ export async function askTier<Result>(
       `unexpected response with HTTP status ${response.status}; check that --url points to an htkv server`,
     );
   if (body === undefined) {
-    const message = `the server at ${location.url} did not send a result; the job may still be running`;
+    const message =
+      `the server at ${location.url} did not send the result of the tier command, ` +
+      'which may still be running; see the server log';
     throw new CodedError('CLIENT_UNREACHABLE', message);
   }
   return body as Result;

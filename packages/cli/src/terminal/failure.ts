@@ -46,7 +46,8 @@ export function interrupted(): CodedError {
 export function damageFound(count: number): CodedError {
   return new CodedError(
     'CLI_DAMAGE_FOUND',
-    `the store is damaged in ${count} ${count === 1 ? 'place' : 'places'}`,
+    `the store is damaged in ${count} ${count === 1 ? 'place' : 'places'}; ` +
+      'to recover, see docs/operate/damage.md',
   );
 }
 

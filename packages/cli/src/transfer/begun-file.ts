@@ -52,7 +52,8 @@ export async function readBegunFile(
       if (!isStamped || !isNext || !isWithin(range, entry.key)) {
         throw targetTaken(
           path,
-          '--resume cannot continue it because it is not an export of the same key range',
+          '--resume cannot continue it because it is not an export of the same key range; ' +
+            'use the original range options, or choose a new file name',
         );
       }
       last[entries % LAST_ENTRIES] = entry;
@@ -60,7 +61,11 @@ export async function readBegunFile(
     }
   } catch (error) {
     if (reportedCode(error) === 'CLI_INPUT')
-      throw targetTaken(path, '--resume cannot continue it because it is not an export in this format');
+      throw targetTaken(
+        path,
+        '--resume cannot continue it because it is not an export in this format; ' +
+          'check --format, or choose a new file name',
+      );
     if (error instanceof CodedError) throw error;
     if (errorCode(error) !== 'ENOENT') throw inputFailure(`cannot read ${path}`, error);
   }

@@ -47,6 +47,6 @@ export async function* readWrittenCbor(
   yield* written(entries);
   const start = Buffer.from(rest.subarray(0, ENTRY_START_BYTES)).toString('latin1');
   if (!ENTRY_STARTS.some((expected) => expected.startsWith(start))) {
-    throw malformedInput(`byte ${parser.completeBytes}`, 'not an exported entry');
+    throw malformedInput(`byte ${parser.completeBytes}`, 'not an entry written by htkvctl export');
   }
 }

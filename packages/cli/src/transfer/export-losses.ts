@@ -54,7 +54,7 @@ export class ExportLosses extends LostValues {
     if (this.skipped === undefined) return;
     const reasons = [
       ...(cause === undefined ? [] : [`${message}; first error: ${cause.message}`]),
-      ...(missing === 0 ? [] : [`${missing} of the keys were not found`]),
+      ...(missing === 0 ? [] : [`the store is damaged: ${missing} of its keys could not be listed`]),
       ...(this.uncertainUpToVersion === undefined
         ? []
         : ['the store is damaged and has lost writes to unknown keys']),

@@ -41,7 +41,7 @@ export async function* readWrittenLines(
     const location = `line ${line}`;
     const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('utf8');
     if (bytes.at(-1) !== LINE_FEED) {
-      if (!beginsLine(text)) throw malformedInput(location, 'not an exported entry');
+      if (!beginsLine(text)) throw malformedInput(location, 'not an entry written by htkvctl export');
       return;
     }
     end += bytes.length;
@@ -59,7 +59,7 @@ function parsed(text: string, location: string): Readonly<Record<string, unknown
   try {
     return { ...(JSON.parse(text) as object) };
   } catch {
-    throw malformedInput(location, 'not an exported entry');
+    throw malformedInput(location, 'not an entry written by htkvctl export');
   }
 }
 

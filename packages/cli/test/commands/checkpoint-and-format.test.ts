@@ -93,7 +93,8 @@ test('a damaged checkpoint is shown with offsets, and is only a note of check', 
   const inspected = await runCommand(['inspect', 'checkpoint', '--json', dataDir]);
   expect(inspected).toMatchObject({
     code: 5,
-    stderr: 'error: the store is damaged in 1 place (CLI_DAMAGE_FOUND)\n',
+    stderr:
+      'error: the store is damaged in 1 place; to recover, see docs/operate/damage.md (CLI_DAMAGE_FOUND)\n',
   });
   expect(JSON.parse(inspected.stdout)).toMatchObject({ keys: 2, damages: [damage] });
   expect((await runCommand(['inspect', 'checkpoint', dataDir])).stdout).toContain(

@@ -85,7 +85,11 @@ test('what compact could not read is reported with file and byte, and is exit co
   // Without one, an opening reads the whole log and refuses the store.
   await runCommand(['checkpoint', dataDir]);
   const path = damage(dataDir, 'settled-value');
-  const failed = { code: 5, stderr: 'error: the store is damaged in 1 place (CLI_DAMAGE_FOUND)\n' };
+  const failed = {
+    code: 5,
+    stderr:
+      'error: the store is damaged in 1 place; to recover, see docs/operate/damage.md (CLI_DAMAGE_FOUND)\n',
+  };
   const json = await runCommand(['compact', '--json', dataDir]);
   expect(json).toMatchObject(failed);
   const { damages, ...rest } = JSON.parse(json.stdout) as typeof NOTHING_DONE;

@@ -250,13 +250,15 @@ test('leases wait for the upgrade of every node, and then 0.3.0 refuses the memb
     const expectWarning = async (ending: string): Promise<void> => {
       await time.sleep(10_000);
       await a.has('k');
-      expect(warnings.splice(0)).toEqual([`read leases stay off, so reads are slower, until ${ending}`]);
+      expect(warnings.splice(0)).toEqual([
+        `read leases cannot be enabled yet, so reads are slower; ${ending}`,
+      ]);
       expect(records).toEqual([]);
       expect(oldMemberList(a)).toMatchObject({ nodes: ['a', 'old'] });
     };
-    await expectWarning('these nodes are upgraded from 0.3.0: old');
+    await expectWarning('upgrade these nodes, which run version 0.3.0: old');
     await old.close();
-    await expectWarning('these absent members, which may still run 0.3.0, are started or removed: old');
+    await expectWarning('start or remove these absent members, which may still run version 0.3.0: old');
 
     await cluster.open('old');
     await takeLease(cluster, a);
@@ -270,7 +272,8 @@ test('a node that is no member does not switch leases on, and says so', () =>
     const b = await cluster.open('b', { ...LEASES, member: false });
     await cluster.time.sleep(5_000);
     expect(cluster.warnings).toEqual([
-      'read leases stay off, so reads are slower, until a member is started with CLUSTER_READ_LEASES=true',
+      'read leases cannot be enabled yet, so reads are slower; ' +
+        'start a member node with CLUSTER_READ_LEASES=true',
     ]);
     await cluster.open('c', LEASES);
     await takeLease(cluster, b);

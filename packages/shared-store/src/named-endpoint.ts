@@ -21,7 +21,8 @@ export class NamedEndpoint {
 
   /** A new endpoint, unless `bytes` are given. Throws if they are incomplete, as while they are written. */
   constructor(bytes: Buffer = randomBytes(3 * PART_BYTES)) {
-    if (bytes.length !== 3 * PART_BYTES) throw new Error('the owner has not published its endpoint yet');
+    if (bytes.length !== 3 * PART_BYTES)
+      throw new Error('the process that owns the store is not accepting connections yet');
     this.bytes = bytes;
   }
 
@@ -56,7 +57,12 @@ function expectSecret(socket: Socket, secret: Buffer): Promise<void> {
     const cancelTimer = realTime.whenever(GREETING_MS, () => socket.destroy());
     const onClose = (): void => {
       cancelTimer();
-      reject(new Error("the peer did not authenticate with the directory's secret"));
+      reject(
+        new Error(
+          'closed a connection to the shared store: ' +
+            'the other process did not authenticate with the secret in the data directory',
+        ),
+      );
     };
     const onReadable = (): void => {
       const sent = socket.read(secret.length) as Buffer | null;

@@ -10,7 +10,7 @@ const MESSAGES = {
   CLUSTER_CLOSED: 'the node is closed',
   CLUSTER_CONFIG: 'the log servers or the log are misconfigured',
   CLUSTER_WRONG_LOG: 'the data directory does not belong to this cluster',
-  CLUSTER_UNSUPPORTED_STORE: 'this store cannot become a cluster',
+  CLUSTER_UNSUPPORTED_STORE: 'cannot create a cluster from this store',
   CLUSTER_NOT_A_REPLICA: 'the directory is not a replica of a cluster',
   CLUSTER_REPLICA_CHANGED: 'the node directory was modified outside the cluster',
   CLUSTER_NAME_TAKEN: 'another process is using this node name',
@@ -34,7 +34,7 @@ export function clusterFailure(code: keyof typeof MESSAGES, reason?: unknown, ca
 export class LogWentBack extends CodedError {
   constructor(found: string) {
     const advice = 'keep this directory, and recover the data with `htkvctl cluster leave`';
-    super('CLUSTER_DIVERGED', `the log has lost records, so this node cannot use it: ${found}; ${advice}`);
+    super('CLUSTER_DIVERGED', `the log has lost records, so this node cannot continue (${found}); ${advice}`);
   }
 }
 

@@ -97,14 +97,18 @@ export function decodeEntry(data: Uint8Array): (WriterEntry & { readonly checksu
   const bytes = Buffer.from(data.buffer, data.byteOffset, data.length);
   let offset = 0;
   const skip = (length: number): number => {
-    if (offset + length > bytes.length) throw clusterFailure('CLUSTER_LOG_UNREADABLE', 'it is truncated');
+    if (offset + length > bytes.length)
+      throw clusterFailure('CLUSTER_LOG_UNREADABLE', 'it is truncated; check the disks of the log servers');
     offset += length;
     return offset - length;
   };
   skip(HEADER_BYTES);
   const checksum = bytes.readUInt32LE(CHECKSUM);
   if (checksum !== crc32(bytes.subarray(EPOCH)))
-    throw clusterFailure('CLUSTER_LOG_UNREADABLE', 'wrong checksum');
+    throw clusterFailure(
+      'CLUSTER_LOG_UNREADABLE',
+      'its checksum is wrong; check the disks of the log servers',
+    );
   const node = bytes.toString('latin1', skip(bytes[NODE_LENGTH]!), offset);
   const commits: EncodedCommit[] = [];
   while (offset < bytes.length) {

@@ -210,7 +210,9 @@ class NatsLog implements Log {
     const sentAt = performance.now();
     const response = await this.#request('log', data, timeoutMs).catch((error: unknown) => {
       const isUndelivered = error instanceof RequestError && error.isNoResponders();
-      throw isUndelivered ? new NotAppended('the log has no leader') : error;
+      throw isUndelivered
+        ? new NotAppended('the log has no leader; check that a majority of the log servers are running')
+        : error;
     });
     const { seq, error } = response.json<Acknowledgement>();
     if (error === undefined) {

@@ -109,7 +109,7 @@ export class Follower {
       this.learnOf(index);
       // The time for which a slow link has delayed the acknowledgement does not count.
       if (await this.reach(index, deadline + Math.max(0, tasks.now() - dueAt))) return index;
-      throw new Error(`this node is ${index - this.#replica.index} records behind`);
+      throw new Error(`timed out while this node was ${index - this.#replica.index} records behind the log`);
     }
     if (failure === undefined) throw new NotAppended('the request timed out before it was sent');
     throw failure as Error;
@@ -248,6 +248,6 @@ export class Follower {
 
 function logWentBack(index: number, applied: number): Error {
   return new LogWentBack(
-    `it has just appended record ${index}, but this node has already applied ${applied} records`,
+    `the log numbered a new record ${index}, but this node has already applied records up to ${applied}`,
   );
 }

@@ -180,7 +180,7 @@ export class LogWriter {
   #nameTaken(): Error {
     return clusterFailure(
       'CLUSTER_NAME_TAKEN',
-      `${this.#node} has started elsewhere; give each node its own name`,
+      `a second node named ${this.#node} has started and replaced this one; give each node its own name`,
     );
   }
 }

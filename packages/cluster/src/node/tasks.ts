@@ -84,7 +84,9 @@ export class Tasks {
           failures += 1;
           if (error instanceof InvariantError) this.stop(error);
           if (failures === FAILURES_REPORTED && this.#reason === undefined) {
-            this.warn(`${name} keeps failing: ${messageOf(error)}`);
+            this.warn(
+              `the background task "${name}" keeps failing, and will be retried: ${messageOf(error)}`,
+            );
           }
         }
       }

@@ -20,21 +20,22 @@ export function useLeasesWhenAllowed(node: ClusterNode, members: Members, isMemb
     if (obstacle === undefined) return;
     last = { obstacle, checks: obstacle === last.obstacle ? last.checks + 1 : 1 };
     if (last.checks === WARN_AFTER_CHECKS)
-      node.tasks.warn(`read leases stay off, so reads are slower, until ${obstacle}`);
+      node.tasks.warn(`read leases cannot be enabled yet, so reads are slower; ${obstacle}`);
   });
 }
 
 /** Resolves with what has to happen first, if anything. */
 async function switchOn(node: ClusterNode, members: Members, isMember: boolean): Promise<string | undefined> {
-  if (!isMember) return 'a member is started with CLUSTER_READ_LEASES=true';
+  if (!isMember) return 'start a member node with CLUSTER_READ_LEASES=true';
   const { nodes, version } = members.list;
   // Waits for all responses, since a node that was removed may still be serving.
   const reports = await rollCall(node.log, 0);
   const outdated = reports.filter(({ knowsLeases }) => knowsLeases !== true).map((each) => each.node);
-  if (outdated.length > 0) return `these nodes are upgraded from 0.3.0: ${outdated.sort().join(', ')}`;
+  if (outdated.length > 0)
+    return `upgrade these nodes, which run version 0.3.0: ${outdated.sort().join(', ')}`;
   const absent = nodes.filter((member) => !reports.some((each) => each.node === member));
   if (absent.length > 0)
-    return `these absent members, which may still run 0.3.0, are started or removed: ${absent.join(', ')}`;
+    return `start or remove these absent members, which may still run version 0.3.0: ${absent.join(', ')}`;
   await members.allowLeases(version);
   return undefined;
 }

@@ -41,7 +41,8 @@ export async function resetClock(node: ClusterNode, members: Members): Promise<n
   if (unable.length > 0)
     throw clusterFailure(
       'CLUSTER_CONFIG',
-      `to reset the clock, first start, upgrade or remove ${unable.join(', ')}`,
+      'cannot reset the clock while members are stopped or run an older version; ' +
+        `start, upgrade or remove ${unable.join(', ')}`,
     );
   await follower.append(CLOCK_RESET, tasks.now() + timeoutMs).catch((cause: unknown) => {
     throw clusterFailure('CLUSTER_OUTCOME_UNKNOWN', cause);

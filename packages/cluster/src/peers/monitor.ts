@@ -46,8 +46,8 @@ export class Monitor {
       tasks.stop(
         new NeedsRefill(
           code,
-          'this replica may have diverged, ' +
-            'because it applied a write that depends on keys that the other nodes had lost to damage',
+          'this replica may be inconsistent with the other nodes: ' +
+            'it applied a write using keys that are damaged on those nodes',
         ),
       );
     }
@@ -94,7 +94,10 @@ export class Monitor {
       if (digest === undefined || digest.checksum === own.checksum) this.differing.delete(node);
       else if (digest.index === own.index && !this.differing.has(node)) {
         this.differing.add(node);
-        tasks.warn(`the contents of this replica differ from those of ${node} at record ${own.index}`);
+        tasks.warn(
+          `the contents of this replica differ from those of node ${node} at log record ${own.index}; ` +
+            'a node that disagrees with the majority will stop, and must then be restarted',
+        );
       }
     }
     const compared = reports.filter(({ digest }) => digest?.index === own.index);

@@ -192,7 +192,8 @@ export class Replica {
     if (this.engine.stats().openSnapshots > 0)
       throw clusterFailure(
         'CLUSTER_BEHIND',
-        'it cannot reset its clock while a snapshot is open; restart the node',
+        "it could not apply the cluster's clock reset, because a snapshot or backup was open; " +
+          'restart the node',
       );
     rewindTime(this.engine, this.time, GRACE_MS);
   }

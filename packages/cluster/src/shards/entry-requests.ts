@@ -62,14 +62,18 @@ export function serveOldEntries(
   // A subscription cannot be ended, and a request whose handler rejects gets no response from it.
   const requireReader = (): ReplicaReader => {
     const read = reader();
-    if (read === undefined) throw new Error('the old replica is closed');
+    if (read === undefined)
+      throw new Error('this node is replacing its replica, and no longer serves the old one');
     return read;
   };
   serve(log, name, async () => (key, system) => requireReader()(key, system));
   log.serve(WAITING, async (request) => {
     requireReader();
     const { before = Infinity } = decodeJson(request) as { readonly before?: number };
-    if (index >= before) throw new Error('the old replica has applied that record');
+    if (index >= before)
+      throw new Error(
+        'this node cannot supply earlier values, because it has already applied the requested log record',
+      );
     return encodeJson(name);
   });
 }

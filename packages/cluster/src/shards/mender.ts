@@ -165,7 +165,10 @@ export class Mender {
       }
       await tasks.sleep(pauseMs);
     }
-    tasks.warn(`a write uses ${keys.length} key(s) damaged on every node; their previous values are lost`);
+    tasks.warn(
+      `a write uses ${keys.length} key(s) damaged on every node, so their previous values are lost; ` +
+        'write them again, or restore them from a backup',
+    );
     replica.agreedLoss = { loss, keys };
     // The write may replace the last damaged key of a file.
     this.#attempts = this.#nextAttemptAt = 0;

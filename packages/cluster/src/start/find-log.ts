@@ -60,7 +60,10 @@ export async function findLog(startup: Startup, log: Log, replica: Replica | und
     state.first <= replica.index &&
     replica.isTooLate(state.first, state.firstTime)
   )
-    throw new LogWentBack('its first record is later than the last one that this node applied');
+    throw new LogWentBack(
+      'its first record is later in time than the last one that this node applied, ' +
+        'so the log was probably recreated',
+    );
   if (isPlain && (state.founder !== founder || state.last > 1)) {
     const advice = `${KEEP}. To serve that data, start all nodes with an unused cluster name and CLUSTER_CREATE=from-data, the others in new directories`;
     throw clusterFailure(
@@ -119,7 +122,10 @@ async function checkPlainStore({ options, tasks }: Startup, engine: SingleNodeEn
     return false;
   };
   if (!hasRecords(TIER_KEYS.system, TIER_KEYS.objects) && (await hasPointers(engine)))
-    refuse('it has values offloaded by a tier that does not cover the whole store; fetch those values first');
+    refuse(
+      'it has values offloaded by a tier that covers only part of the store; ' +
+        'move them back to local disk first',
+    );
   // A node reads system keys from its replica alone.
   if (await hasPointers(systemKeysOf(engine)))
     refuse(

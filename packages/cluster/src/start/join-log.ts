@@ -27,7 +27,8 @@ export async function joinLog(startup: Startup, hasSkippedDamage = false): Promi
   try {
     directory.discardStaging();
     if (replica?.hasMark === false) [directory.logWentBack, directory.logId] = [false, undefined];
-    if (directory.logWentBack) throw new LogWentBack(`a previous run recorded this in ${LOG_WENT_BACK}`);
+    if (directory.logWentBack)
+      throw new LogWentBack(`a previous run recorded the loss in the file ${LOG_WENT_BACK}`);
     const hasGap = replica !== undefined && (await hasLostWrites(replica));
     log = await connect(startup);
     const state = await findLog(startup, log, replica);
@@ -94,7 +95,10 @@ async function skipDamage(startup: Startup): Promise<void> {
     );
     try {
       if (engine.supports.uncertainUpToVersion !== undefined) return;
-      tasks.warn('no other node is running to copy from; starting with the undamaged keys');
+      tasks.warn(
+        'this replica is damaged, and no other node is running to copy from; ' +
+          'starting with the undamaged keys only',
+      );
       await engine.checkpoint();
     } finally {
       await engine.close();

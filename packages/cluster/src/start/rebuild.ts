@@ -26,7 +26,7 @@ export async function hasLostWrites(replica: Replica): Promise<boolean> {
 /** Leaves the copy closed, in `directory.staging`. */
 export async function rebuild(startup: Startup, old: Replica): Promise<void> {
   const { tasks } = startup;
-  startup.report('rebuilding the store, which has lost writes on a full device');
+  startup.report("rebuilding this node's replica, because it lost writes when the disk was full");
   const snapshot = await old.engine.takeSnapshot({
     valueOf: (_, entry) => {
       tasks.throwIfStopped();

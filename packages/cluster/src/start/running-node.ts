@@ -134,7 +134,8 @@ export class RunningNode {
       const mayBeCreator = create !== undefined && (!create.fromData || state.founder !== '');
       if (mayBeCreator || node.replica.hasEntries) return;
       throw new Error(
-        'the log has no entries; either the first node of the cluster has not finished starting, or the log servers have lost their data',
+        'the log has no entries; wait for the first node of the cluster to finish starting, ' +
+          'or, if the cluster has run before, check whether the log servers have lost their data',
       );
     });
     await monitor.compare();

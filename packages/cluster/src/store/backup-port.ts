@@ -39,7 +39,10 @@ export class NodeBackupPort implements BackupPort {
       takeSnapshot: () => backups.take(),
       requireTurn: () => {
         if (this.#isCutOff || this.#shipper?.node !== node.name)
-          throw clusterFailure('CLUSTER_UNAVAILABLE', 'another node may have taken over the backup');
+          throw clusterFailure(
+            'CLUSTER_UNAVAILABLE',
+            'this node has stopped uploading, because another node may have taken over the backup',
+          );
       },
     };
   }

@@ -70,7 +70,10 @@ export async function leaveCluster(
       if (mark.id !== id)
         throw clusterFailure('CLUSTER_WRONG_LOG', `${path} is a replica of another cluster`);
       if (mark.position <= position) return engine;
-      throw clusterFailure('CLUSTER_BEHIND', `${path} has later writes; list that directory first`);
+      throw clusterFailure(
+        'CLUSTER_BEHIND',
+        `${path} has later writes than ${dataDir}; run the command again with ${path} as the first directory`,
+      );
     });
     const pause = (): Promise<void> => new Promise(environment.soon);
     const { copied, missing } = await copyValues(replica, sources, pause);

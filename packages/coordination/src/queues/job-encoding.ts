@@ -44,8 +44,8 @@ export function jobEncoding(encoding: Encoding<unknown>, queue: string): Encodin
           if (!isAmbiguous(bytes)) return data;
           warnOnce(
             'HTKV_JOB_ENCODING',
-            `queue ${JSON.stringify(queue)}: a job added by version 0.4.0 is ambiguous: ` +
-              'structured() decodes its data as a negative number, which is wrong if it was added as JSON; ' +
+            `queue ${JSON.stringify(queue)}: a job added by version 0.4.0 may run with the wrong data: ` +
+              'if it was added as a JSON number, the structured() encoding reads it as a different number; ' +
               'finish all JSON jobs before changing the encoding to structured()',
           );
         }

@@ -39,7 +39,7 @@ export function shortageOf(reports: readonly Pick<NodeReport, 'node' | 'shortage
     reports.filter(({ shortage }) => shortage === kind).map(({ node }) => node);
   const [engines, disks] = [short('engine'), short('disk')];
   if (engines.length > 0)
-    return `the store on ${engines.join(', ')} is near its limit of keys or data files; delete keys`;
+    return `the store of ${engines.join(', ')} is near its limit of keys or data files; delete keys`;
   return disks.length > reports.length / 2
     ? `the disk of ${disks.join(', ')} is nearly full; delete keys or add disk space`
     : undefined;

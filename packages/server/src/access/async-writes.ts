@@ -80,8 +80,11 @@ export class AsyncWrites {
         if (reply.statusCode !== 202) return;
         this.#counts.add('asyncLost', 1);
         if (error instanceof NeedsBarrier)
-          request.log.error('an asynchronous write was dropped because its API key changed');
-        else request.log.error({ err: error }, 'an asynchronous write may be lost');
+          request.log.error(
+            'a write accepted with status 202 was dropped because its API key was changed or revoked',
+          );
+        else
+          request.log.error({ err: error }, 'a write accepted with status 202 failed later, and may be lost');
       })
       .finally(() => {
         this.#writes -= 1;

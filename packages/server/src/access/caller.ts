@@ -51,7 +51,7 @@ export class Caller {
   /** Throws `SERVER_FORBIDDEN` unless the caller may read at least a part of the namespace. */
   requireSomeKeys(namespace: string): void {
     if (this.#rank > 0 || this.prefixesFor('read', namespace).length > 0) return;
-    throw new HttpFailure(403, 'SERVER_FORBIDDEN', 'not permitted to use this namespace');
+    throw new HttpFailure(403, 'SERVER_FORBIDDEN', 'the scopes of the API key do not cover this namespace');
   }
 
   /** Whether the scopes allow `role` on the key. Hidden keys are not checked here. */

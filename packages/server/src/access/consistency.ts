@@ -19,7 +19,9 @@ const CONTACT_MS = 1_000;
  */
 const LOCAL_ROUTES: ReadonlySet<string> = new Set(['/metrics', '/cluster']);
 
-export const CUT_OFF: string = `this node has not heard from the log for ${SILENCE_MS_MAX / 1000} seconds`;
+export const CUT_OFF: string =
+  "this node has had no contact with the cluster's log servers (NATS) " +
+  `for ${SILENCE_MS_MAX / 1000} seconds`;
 
 export function isCutOff(cluster: ClusterStore): boolean {
   return cluster.silenceMs > SILENCE_MS_MAX;
@@ -77,7 +79,7 @@ export async function requireReached(cluster: ClusterStore, { headers }: Fastify
 /** Ends a long request, such as a watch, that would miss changes and revocations without having asked for local reads. */
 export function requireContact(cluster: ClusterStore, { headers }: FastifyRequest): void {
   if (headers['htkv-consistency'] !== 'local' && isCutOff(cluster))
-    throw new HttpFailure(503, 'CLUSTER_UNAVAILABLE', CUT_OFF);
+    throw new HttpFailure(503, 'CLUSTER_UNAVAILABLE', `${CUT_OFF}; try another node`);
 }
 
 /**

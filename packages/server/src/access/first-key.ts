@@ -39,7 +39,8 @@ export function closeAtFirstKey(
         // Creating a key rewrites its owner's record. That is the only trace of a key that was also revoked in the gap.
         if (isDeepStrictEqual(seen, userVersions(replica))) return;
         log.warn(
-          'requests now need a token: this node missed changes to users, so an API key may have been created. ' +
+          'requests now need a token, because user accounts changed while this node was out of sync with ' +
+            'the cluster, and an API key may have been created. ' +
             'Create a key with htkv-server init --another-key, or restart with --trust-local',
         );
         close();

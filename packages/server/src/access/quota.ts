@@ -35,7 +35,7 @@ export class Quota {
     if (counts.sum(name) > this.most) {
       counts.add(name, -amount);
       const what = name === 'bodyBytes' ? 'large requests' : name;
-      throw new HttpFailure(503, 'SERVER_BUSY', `the server has too many ${what}; try again`, {
+      throw new HttpFailure(503, 'SERVER_BUSY', `the server has too many ${what} in progress; try again`, {
         'retry-after': '1',
       });
     }

@@ -52,5 +52,10 @@ function requireScopeForBody(request: FastifyRequest, needs: 'read' | 'write' | 
           keyOf(request, encoding === 'hex' || encoding === 'base64' ? encoding : 'utf8'),
         )
       : caller.prefixesFor(role, namespace).length > 0;
-  if (!isAllowed) throw new HttpFailure(403, 'SERVER_FORBIDDEN', `not permitted to ${role} these keys`);
+  if (!isAllowed)
+    throw new HttpFailure(
+      403,
+      'SERVER_FORBIDDEN',
+      `not permitted to ${role} the requested keys; use an API key whose scopes cover them`,
+    );
 }

@@ -35,7 +35,11 @@ export function conditionFailed(): HttpFailure {
 }
 
 export function notSupported(what: string): HttpFailure {
-  return new HttpFailure(501, 'SERVER_NOT_SUPPORTED', `this store has no ${what}`);
+  return new HttpFailure(
+    501,
+    'SERVER_NOT_SUPPORTED',
+    `the store behind this server does not support ${what}`,
+  );
 }
 
 export function inProgressElsewhere(): HttpFailure {

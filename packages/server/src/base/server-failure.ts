@@ -48,7 +48,8 @@ const STATUS_OF_STORE: Readonly<Record<string, number>> = {
 const PUBLIC_MESSAGES: Readonly<Record<string, string>> = {
   STORAGE_NO_SPACE: "the server's disk is full; the write was not applied",
   STORAGE_READ_ONLY: 'the store is read-only',
-  STORAGE_NOT_OPENER: 'only the thread that opened the store can do this',
+  STORAGE_NOT_OPENER:
+    'this operation is not available, because the server does not run in the thread that opened the store',
   STORAGE_BUSY: 'the store is busy; try again',
   ENGINE_POISONED: 'the store is read-only after a failed write; see the server log',
   ENGINE_COMMIT_UNKNOWN: 'the write failed, but may have been applied; see the server log',
@@ -102,8 +103,8 @@ function remarkOnTokens(error: unknown): string {
   const haveEnded = (error as Partial<CodedError>).details?.['haveTokensEnded'];
   if (haveEnded === undefined) return '';
   return haveEnded === true
-    ? '. The tokens were invalidated despite this error'
-    : '. The tokens may still be valid';
+    ? '. The tokens were invalidated despite this error, so the affected API keys no longer work'
+    : '. The tokens may still be valid; fix the cause, then repeat the request to revoke them';
 }
 
 export function sendFailure(error: unknown, request: FastifyRequest, reply: FastifyReply): FastifyReply {

@@ -45,11 +45,11 @@ class CounterStore extends BaseStore {
   }
 
   fullEntries(): never {
-    throw notSupported('ranges');
+    throw notSupported('range reads in a counter update');
   }
 
   watch(): never {
-    throw notSupported('watch');
+    throw notSupported('watches in a counter update');
   }
 
   async close(): Promise<void> {}

@@ -29,7 +29,7 @@ export function checkStamps(commands: readonly KeyCommand[], reach: Reach, lates
   // The same commands without versions would raise the counter as far.
   const most = Math.max(allowed, latestVersion + commands.length);
   for (const { version = 0, timestamp = 0 } of commands) {
-    if (version > most) throw invalidRequest(`version must be at most ${most}`);
+    if (version > most) throw invalidRequest(`an entry's version must be at most ${most}; lower or omit it`);
     if (reach !== 'admin' && timestamp > now + AHEAD_MS_MAX) {
       throw invalidRequest('timestamp must be Unix time in milliseconds, at most one day in the future');
     }

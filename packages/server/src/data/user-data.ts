@@ -384,8 +384,8 @@ function ignoreCoded(error: unknown): void {
   if (errorCode(error) === undefined) throw error;
 }
 
-function forbidden(access: Access, reason = ''): HttpFailure {
-  return new HttpFailure(403, 'SERVER_FORBIDDEN', `not permitted to ${access} these keys${reason}`);
+function forbidden(access: Access, reason = '; use an API key whose scopes cover them'): HttpFailure {
+  return new HttpFailure(403, 'SERVER_FORBIDDEN', `not permitted to ${access} the requested keys${reason}`);
 }
 
 function bytesOf(key: Uint8Array | string): Uint8Array {

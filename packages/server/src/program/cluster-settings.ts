@@ -76,7 +76,7 @@ export function unusedClusterVariables(
 ): (readonly [string, string])[] {
   if (cluster === undefined)
     return [...OF_NODE, ...OF_NEW_LOG].map((name) => [name, 'it requires CLUSTER_SERVERS']);
-  const reason = 'it applies only when init or CLUSTER_CREATE creates the log';
+  const reason = 'it applies only when a new cluster is created, by htkv-server init or CLUSTER_CREATE';
   const known = new Set(['CLUSTER_SERVERS', ...OF_NODE, ...OF_NEW_LOG]);
   const unknown = Object.keys(env).filter((name) => name.startsWith('CLUSTER_') && !known.has(name));
   return [

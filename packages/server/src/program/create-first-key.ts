@@ -42,8 +42,8 @@ async function createInCluster(
   const create = isAnother || (await hasData(ofNode)) ? undefined : settings.create;
   if (create === undefined && !isAnother)
     surroundings.stderr.write(
-      `${ofNode} already contains data, so init joins an existing cluster log instead of ` +
-        'creating one; see docs/operate/cluster-operations.md\n',
+      `${ofNode} already contains data, so init connects to the existing cluster instead of ` +
+        'creating a new one; see docs/operate/cluster-operations.md\n',
     );
   const dataDir = await mkdtemp(join(tmpdir(), 'htkv-init-'));
   try {

@@ -82,7 +82,8 @@ function warningsOf(dataDir: string, from: string, report: RestoreReport | undef
   if (report === undefined)
     return [`${dataDir} has no store and ${from} has no backup, so an empty store is created`];
   const ofTier =
-    'offloading to the cold tier is paused; once the original store is no longer in use, run `htkvctl tier take-over`';
+    'the restored store does not offload values to the cold tier, because the original store still owns ' +
+    'the bucket; once the original is no longer in use, run `htkvctl tier take-over`';
   return [
     `${dataDir} had no store, and is restored from ${from} as of ${report.at.toISOString()}`,
     ...report.warnings,

@@ -18,8 +18,8 @@ export async function openAtAnySize<Store>(
   } catch (error) {
     if (errorCode(error) !== 'STORAGE_TOO_SMALL') throw error;
     warn(
-      'the store may fill up before it reaches DISK_MAX_SIZE_GB, because its log cannot grow to ' +
-        `twice that size: ${(error as Error).message}`,
+      'the store may fill up before it reaches DISK_MAX_SIZE_GB, because it was created with a ' +
+        `log size limit below the required 2 x DISK_MAX_SIZE_GB: ${(error as Error).message}`,
     );
     return open({ ...config, maxLogSize: undefined });
   }

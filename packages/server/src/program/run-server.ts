@@ -111,7 +111,10 @@ export async function runServer(
       return 0;
     }
     if (settings.threads > 1 && program === undefined) {
-      throw configFailure('HTTP_THREADS above 1 requires the program argument of runServer()');
+      throw configFailure(
+        'HTTP_THREADS above 1 requires a module for the worker threads to load; ' +
+          'pass new URL(import.meta.url) as the fourth argument of runServer()',
+      );
     }
     const isOpen = values.open === true;
     const server = { ...settings.server, isOpen, trustsLocal: values['trust-local'], version };

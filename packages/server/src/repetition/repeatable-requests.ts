@@ -67,8 +67,7 @@ export class RepeatableRequests {
     const begin = callbackify(async (request: FastifyRequest, reply: FastifyReply, name: string) => {
       if (name.length === 0 || name.length > 255)
         throw invalidRequest('Idempotency-Key must be 1 to 255 characters long');
-      if (!this.#parts.store.supports.systemKeys)
-        throw notSupported('support for Idempotency-Key; omit the header');
+      if (!this.#parts.store.supports.systemKeys) throw notSupported('Idempotency-Key; omit the header');
       await this.#awaitTurn(request, markKeyOf(request, name));
       this.#writers.set(request, await this.#writerOf(request, reply, name));
     });

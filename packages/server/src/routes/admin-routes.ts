@@ -75,7 +75,7 @@ export function addAdminRoutes(server: HttpServer, { store }: ServerContext): vo
       response: { 200: CompactResponse, '5xx': FailureSchema },
     },
     handler: async () => {
-      const report = (await store.runCompactionNow?.()) ?? refuse('log to compact');
+      const report = (await store.runCompactionNow?.()) ?? refuse('compaction');
       return { ...report, damages: report.damages.map(({ code, message }) => ({ code, error: message })) };
     },
   });

@@ -100,7 +100,9 @@ export function addHealthRoutes(
           throw new HttpFailure(503, 'SERVER_NOT_READY', logProblem ? `${CUT_OFF}: ${logProblem}` : CUT_OFF);
         }
         if (cluster?.isReady === false) {
-          const reason = `this node still has to fetch ${cluster.stats().valuesMissing} values for its shards`;
+          const reason =
+            `this node is not ready: it still has to copy ` +
+            `${cluster.stats().valuesMissing} values from other nodes`;
           throw new HttpFailure(503, 'SERVER_NOT_READY', reason);
         }
         const stats = await engines.stats();

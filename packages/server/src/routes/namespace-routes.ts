@@ -139,7 +139,8 @@ export async function logUnnamed(
   log: Pick<FastifyBaseLogger, 'warn'>,
 ): Promise<void> {
   const message =
-    'a namespace has no name; its keys are kept until it is named or deleted at /admin/unnamed-namespaces';
+    'the name of a namespace is lost or damaged, but its keys are kept; ' +
+    'give it a new name or delete it at /admin/unnamed-namespaces';
   // Opening the storage has warned of them, and the route reports the failure.
   const unnamed = await storage.listUnnamedNamespaces().catch(() => []);
   for (const { id, keyCount } of unnamed) log.warn({ id, keyCount, code: 'NAMESPACES_UNNAMED' }, message);

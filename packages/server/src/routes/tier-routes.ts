@@ -70,7 +70,7 @@ export function addTierRoutes(server: HttpServer, { store, access }: ServerConte
     reply: Reply,
     job: (tier: TierJobs) => Promise<object>,
   ): Promise<Reply> => {
-    if (store.tier === undefined) throw notSupported('cold tier');
+    if (store.tier === undefined) throw notSupported('cold tier operations, because no bucket is configured');
     const { request, raw } = reply;
     // Keep checking the permission while the job runs, because the result may name keys.
     access.follow(request, {

@@ -278,7 +278,8 @@ export function addBackupRoute(server: HttpServer, context: ServerContext): void
       const isFull = withValues && store.takeFullSnapshot !== undefined;
       if (withValues && !isFull && (await hasTierPointers(context)))
         throw notSupported(
-          'bucket configured, so withValues cannot read offloaded values; configure the cold tier on the server',
+          'withValues, because some values were offloaded to a bucket that is not configured; ' +
+            'configure the cold tier on the server',
         );
       const snapshot = await (isFull
         ? store.takeFullSnapshot?.({ skipDamaged })

@@ -140,7 +140,8 @@ async function resolved(options: ServerOptions): Promise<ResolvedOptions> {
       return { ...options, store, engines: await storeEngines(store), cluster: undefined };
     throw new CodedError(
       'SERVER_CONFIG',
-      'the tiered option requires a ClusterStore; without a cluster, pass the TieredStore as store',
+      'the option "tiered" is only valid when "store" is a ClusterStore; ' +
+        'without a cluster, pass the TieredStore as store',
     );
   }
   const node = Object.assign(new NodeStore(store), tiered && tierCallsOf(tiered));

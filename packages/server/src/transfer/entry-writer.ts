@@ -20,7 +20,9 @@ export const MEDIA_TYPES: Readonly<Record<TransferFormat, string>> = {
 /** Written at a time, so that small entries do not take a packet each. */
 const PIECE_BYTES = 64 * 1024;
 const UNCERTAIN = {
-  error: 'the store has lost writes to unknown keys, so entries may be outdated or missing',
+  error:
+    'the store is damaged and has lost some writes, so any exported entry may be outdated, and some may ' +
+    'be missing; see docs/operate/damage.md',
   code: 'STORAGE_CORRUPT',
 };
 const LINE_FEED = Buffer.from('\n');

@@ -52,7 +52,7 @@ export async function keyOfCursor(
   throw new HttpFailure(
     410,
     'SERVER_CURSOR_GONE',
-    'the cursor refers to a long key that has been deleted; start again ' +
+    'the cursor is no longer valid, because the last key of the previous page was deleted; start again ' +
       'with POST /entries, whose cursors stay valid',
   );
 }

@@ -70,8 +70,8 @@ function unnamedForm({ id, keyCount, firstKeys }: Unnamed, onChange: () => Promi
     element(
       'p',
       { className: 'danger' },
-      `A namespace with ${shownCount(keyCount)} has lost its name. Its ` +
-        `first keys are: ${firstKeys.join(', ')}`,
+      `The name of a namespace with ${shownCount(keyCount)} is lost or damaged. Assign a new name to use ` +
+        `it again. Its first keys are: ${firstKeys.join(', ')}`,
     ),
     element(
       'div',

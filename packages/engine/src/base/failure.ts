@@ -18,7 +18,7 @@ export function snapshotDisposed(): CodedError {
 export function engineFollower(): CodedError {
   return new CodedError(
     'ENGINE_FOLLOWER',
-    'the engine was opened as a follower, so it accepts writes only from its replication log',
+    'cannot write directly to a replica (opened with follower: true); write to the cluster or source store',
   );
 }
 

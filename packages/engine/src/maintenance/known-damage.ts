@@ -162,7 +162,9 @@ export class KnownDamage {
   #warn({ path, offset, expected, actual, foundBy }: DamageFinding): void {
     // A tool that only reads gets the error or the report, and prints it in its own way.
     if (this.#isReadOnly && foundBy !== 'opening') return;
-    const message = `${path} is damaged at byte ${offset}: expected ${expected}, found ${actual}`;
+    const message =
+      `${path} is damaged at byte ${offset}: expected ${expected}, found ${actual}; ` +
+      'run htkvctl check to see what is affected, and restore a backup if data is lost';
     this.#environment.warn?.(message, 'STORAGE_CORRUPT');
   }
 }

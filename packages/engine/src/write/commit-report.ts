@@ -87,8 +87,8 @@ export class ReceiptRecord {
     const { read, written } = encoder.encodeInto(text, value);
     if (read < text.length)
       throw new ArgumentRangeError(
-        'the string that describe() returned is too long: ' +
-          'it must fit in the space reserved by the first call, which receives the largest possible result',
+        'receipt.describe() returned a longer string for the actual commit result than for the ' +
+          'worst-case result of its first call; return the longest string from the first call',
       );
     value.fill(SPACE, written);
     return true;

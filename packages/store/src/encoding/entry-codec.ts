@@ -175,7 +175,8 @@ function exactText(bytes: Uint8Array, name: string): string {
   } catch (cause) {
     throw new CodedError(
       'ENGINE_NOT_DECODABLE',
-      `the stored ${name} is not valid UTF-8, so it cannot be returned as a string; access it through a store without a text encoding`,
+      `the stored ${name} is not valid UTF-8, so it cannot be returned as a string; ` +
+        'read it as bytes, without a text encoding',
       {
         cause,
       },
@@ -190,7 +191,8 @@ function requireExactIntegers(json: string): void {
     if (!/^-?\d{16,}$/.test(source) || [String(member), exactDigits(member)].includes(source)) return member;
     throw new CodedError(
       'ENGINE_NOT_DECODABLE',
-      'the stored value contains an integer that a JavaScript number cannot represent exactly',
+      'the stored JSON value contains an integer that a JavaScript number cannot represent exactly; ' +
+        'read it as text or bytes to keep all digits',
     );
   });
 }

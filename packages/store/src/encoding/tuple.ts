@@ -116,7 +116,9 @@ function addPart(bytes: TupleBytes, part: KeyPart, index: number): void {
 }
 
 function refuse(index: number, expected: string, actual: string): never {
-  throw new ArgumentTypeError(`part ${index} of a tuple must be ${expected}, received ${actual}`);
+  throw new ArgumentTypeError(
+    `element ${index} of a tuple (array key) must be ${expected}, received ${actual}`,
+  );
 }
 
 /** Neither check relies on `instanceof`, which fails for objects of another realm, such as those of a test in Jest. */

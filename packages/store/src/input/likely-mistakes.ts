@@ -36,7 +36,8 @@ export const JSON_WARNING: { toJSON(): object } = {
   toJSON() {
     warnOnce(
       'HTKV_RANGE_AS_JSON',
-      'JSON.stringify() of a range contains no items; pass it the result of await range.toArray()',
+      'JSON.stringify() of a range returns {}, because ranges are read lazily; ' +
+        'use JSON.stringify(await range.toArray())',
     );
     return {};
   },

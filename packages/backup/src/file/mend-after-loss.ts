@@ -21,7 +21,9 @@ export async function mendAccess(engine: SingleNodeEngine, losses: SkippedKeys):
   const { keyIds, userIds, hadUsers } = await endDoubtfulAccess(engine, losses);
   return [
     ...keyIds.map(
-      (keyId) => `the tokens of ${keyId} are no longer valid, because a lost write may have revoked them`,
+      (keyId) =>
+        `the tokens of ${keyId} are no longer valid, because a lost write may have revoked them; ` +
+        'create a new API key with htkvctl apikey create',
     ),
     ...userIds.map(
       (userId) =>

@@ -46,10 +46,12 @@ interface Run extends FileRestoreOptions {
 const LOG_BYTES_MAX = 2 ** 40;
 
 const SAVED_NAMESPACES =
-  'the file was written by saveAll or saveNamespace, so this store has raw records instead of namespaces; restore it with StorageManager.loadAll';
+  'the file was written by saveAll or saveNamespace, so its namespaces were restored as plain keys; ' +
+  'to get the namespaces back, load the file with StorageManager.loadAll';
 
 const NO_HIGHEST_VERSION =
-  'this backup is from an older release and lacks the versions of deleted keys, so versions and fencing tokens may be issued again';
+  'this backup is from an older release and lacks the versions of deleted keys, ' +
+  'so the restored store may reuse version numbers and lock fencing tokens';
 
 /**
  * Restores a backup file into `dataDir`. The directory cannot be opened until it is complete and verified; a

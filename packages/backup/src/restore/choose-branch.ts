@@ -23,7 +23,8 @@ export function chooseBranch(
       const object = missingSnapshot(catalog, part.line, part.to);
       throw backupFailure(
         'BACKUP_DAMAGED',
-        `the backup has no complete snapshot: the object ${object} is missing`,
+        `cannot restore, because the backup has no complete snapshot: the object ${object} is missing; ` +
+          'recover that object, or use another backup',
         {
           object,
         },
@@ -63,7 +64,8 @@ function requireNoDeletedSuccessor({ links, branches }: Catalog, { line, tip }: 
   if (deleted !== undefined)
     throw backupFailure(
       'BACKUP_OUT_OF_RANGE',
-      `${shownTime(at)} belongs to the timeline ${deleted.other}, which was deleted; choose another time`,
+      `cannot restore to ${shownTime(at)}, because that part of the backup (timeline ${deleted.other}) ` +
+        'was deleted; choose a time that htkvctl backups list shows',
     );
 }
 

@@ -62,7 +62,8 @@ async function isServedPart(range: KvStore): Promise<boolean> {
 function assumeScratchArea(): Scope {
   warnOnce(
     'HTKV_RESTORE_SOURCE',
-    "restorePrefix is copying the backup's top-level keys, because the target view or namespace has none with this prefix in the backup. " +
+    'the backup has no keys with this prefix in the target view or namespace, so restorePrefix copies ' +
+      "the backup's top-level keys instead. " +
       "Pass source: 'root' if that is intended, or source: 'own' to restore the target's own keys",
   );
   return ROOT;

@@ -123,7 +123,8 @@ export class Replay {
   #refuseGap({ from, to, name }: Step): void {
     if (this.#at === from.time && to.time > from.time) return;
     // The restore would have begun with the snapshot at the end of the gap, if that were whole.
-    if (to.time <= this.#at) throw objectDamaged(name, 'its snapshot cannot be read');
+    if (to.time <= this.#at)
+      throw objectDamaged(name, 'the snapshot needed to restore this time cannot be read');
     const message = `the backup has a gap between ${shownTime(from.time)} and ${shownTime(to.time)}; choose one of these two times, or a time outside the gap`;
     throw backupFailure('BACKUP_OUT_OF_RANGE', message, { restorableAt: from.time });
   }
@@ -160,5 +161,5 @@ export class Replay {
 }
 
 function mismatch({ name }: Step): Error {
-  return objectDamaged(name, 'its contents do not match its name');
+  return objectDamaged(name, 'it holds the wrong changes (its contents do not match its name)');
 }

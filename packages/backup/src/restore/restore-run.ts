@@ -236,7 +236,7 @@ class Restore {
       reading.catch(() => undefined);
       for await (const piece of piecesOf(part.name, bytes)) {
         if (piece.header.name !== part.name)
-          throw objectDamaged(part.name, `it contains the data of ${piece.header.name}`);
+          throw objectDamaged(part.name, `it contains the data of another object, ${piece.header.name}`);
         yield piece;
       }
     }

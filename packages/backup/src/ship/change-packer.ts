@@ -80,7 +80,10 @@ export class ChangePacker implements WriteSink {
       this.#context.onSystemWrite(write);
     }
     if (commits.length > COMMIT_BYTES_MAX)
-      throw backupFailure('BACKUP_GAP', 'a commit is too large to back up (limit: 1 GiB)');
+      throw backupFailure(
+        'BACKUP_GAP',
+        'a commit is too large to back up (limit: 1 GiB); split large writes into smaller commits',
+      );
     commits.add(write);
     const { timestamp } = write;
     if (timestamp >= this.#from && timestamp <= this.#to && timestamp > this.#time) this.#time = timestamp;

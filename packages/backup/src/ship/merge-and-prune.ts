@@ -118,6 +118,7 @@ async function verified(bucket: Objects, step: Step): Promise<Uint8Array> {
     const span = parseName(header.name);
     reached = span?.from.id === reached ? span?.to.id : undefined;
   }
-  if (reached !== step.to.id) throw objectDamaged(step.name, 'its contents do not match its name');
+  if (reached !== step.to.id)
+    throw objectDamaged(step.name, 'it holds the wrong changes (its contents do not match its name)');
   return bytes;
 }

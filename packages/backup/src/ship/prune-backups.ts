@@ -116,7 +116,8 @@ function requireLatest(catalog: Catalog, location: string): void {
   if (!canRestoreLatest(catalog))
     throw backupFailure(
       'BACKUP_DAMAGED',
-      `cannot delete older timelines, because objects of the newest timeline ${id} are missing`,
+      `cannot prune the backup, because objects of its newest timeline ${id} are missing and older ` +
+        'timelines may be the only restorable copy; try again after the next snapshot is uploaded',
     );
 }
 

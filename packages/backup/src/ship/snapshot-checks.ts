@@ -26,11 +26,13 @@ export class SnapshotChecks {
       for (const part of snapshot.parts)
         for await (const { header } of piecesOf(part.name, await this.#bucket.read(part)))
           if (header.name !== part.name)
-            throw objectDamaged(part.name, `it contains the data of ${header.name}`);
+            throw objectDamaged(part.name, `it contains the data of another object, ${header.name}`);
       this.#intact.add(snapshot);
     } catch (error) {
       if (!isLoss(error)) throw error;
-      const message = `${error.message}; older objects are kept until a later snapshot replaces this one`;
+      const message =
+        `${error.message}; this snapshot cannot be restored, ` +
+        'so older backup objects are kept until the next snapshot is uploaded';
       this.#damaged.set(snapshot.name, backupFailure('BACKUP_DAMAGED', message, error.details));
     }
     return this.#damaged.get(snapshot.name);

@@ -69,7 +69,7 @@ async function prepareLocation(backup: ContinuousBackupOptions, dataDir: string)
   if (!existsSync(parent))
     throw new CodedError(
       'TIERING_BUCKET_MISSING',
-      `the backup requires the directory ${parent}; mount or create it`,
+      `the parent directory of the backup location, ${parent}, does not exist; mount or create it`,
     );
   (await openBucket(backup.to, backup, dataDir)).close();
 }

@@ -1,6 +1,7 @@
 /** `get`: prints the value of a key, byte for byte. */
 import type { Command } from 'commander';
 import type { KvStore } from '@htkv/engine';
+import { PLAIN_VALUES_FOLDER } from '@htkv/store/internal';
 
 import { keyArgument } from '../arguments/key-argument.ts';
 import {
@@ -61,7 +62,7 @@ export const addGet: CommandDefinition = (program, context) => {
 /** Only decides on a hint, so a failure, such as that of a token with a narrow scope, must not replace the result. */
 async function hasPlainValues(store: KvStore): Promise<boolean> {
   try {
-    return (await store.count({ prefix: 'collections/htkv.values/', limit: 1 })) > 0;
+    return (await store.count({ prefix: PLAIN_VALUES_FOLDER, limit: 1 })) > 0;
   } catch {
     return false;
   }

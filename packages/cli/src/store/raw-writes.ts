@@ -2,7 +2,7 @@
 import { Buffer } from 'node:buffer';
 
 import { errorCode, type KvStore, type RangeOptions } from '@htkv/engine';
-import { managedFolderOf } from '@htkv/store/internal';
+import { managedFolderOf, PLAIN_VALUES_FOLDER } from '@htkv/store/internal';
 
 import type { CommandContext } from '../context/command-context.ts';
 import { say } from '../context/say.ts';
@@ -43,7 +43,7 @@ function warningFor(folder: string): string {
     );
   }
   const unreadable = 'Delete any entry that "htkvctl collection export" reports as unreadable';
-  if (folder === 'collections/htkv.values/')
+  if (folder === PLAIN_VALUES_FOLDER)
     return `${folder} holds the values written with db.put(), and a raw value can make reads fail. ${unreadable}.`;
   return (
     `${folder} holds a collection, and raw changes bypass its indexes, so queries can fail or be wrong. ` +

@@ -19,7 +19,7 @@ export function checkBatchConditions(fields: Readonly<Record<string, unknown>>):
   if (timestamp === undefined) return;
   checkTimestamp(timestamp);
   if (isConditional(fields as unknown as BatchCommand)) return;
-  throw new ArgumentTypeError('a batch timestamp requires conditions or ranges');
+  throw new ArgumentTypeError('timestamp can be set only on a batch that has conditions or ranges');
 }
 
 function checkRangeCondition(range: Readonly<Record<string, unknown>>, path: string): void {

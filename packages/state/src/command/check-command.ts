@@ -115,7 +115,9 @@ function checkMove({ move, value, version, ifVersion, expiresAt }: Fields, path:
     );
   }
   if (version !== undefined && version !== ifVersion) {
-    throw new ArgumentTypeError(`${path}version must equal ifVersion in a move`);
+    throw new ArgumentTypeError(
+      `${path}version must equal ifVersion when move is set, because a move keeps the version`,
+    );
   }
   const { length } = value as Uint8Array;
   if (move === 'outside' && length > PLACE_BYTES_MAX) {

@@ -11,7 +11,9 @@ export function malformedSnapshot(
   expected: string,
   found: string,
 ): CodedError<'STATE_MALFORMED_SNAPSHOT'> {
-  const message = `malformed snapshot at offset ${offset}: expected ${expected}, found ${found}`;
+  const message =
+    `malformed snapshot at offset ${offset}: expected ${expected}, found ${found}; ` +
+    'the data is damaged, incomplete or not a snapshot, so use another copy';
   return new CodedError('STATE_MALFORMED_SNAPSHOT', message, { details: { offset, expected, found } });
 }
 

@@ -278,7 +278,7 @@ class PageCheck {
       this.#found({
         offset: this.#groupStart,
         end: offset,
-        expected: 'a group that matches its trailer',
+        expected: 'records that match their commit trailer',
         actual: 'another checksum',
       });
     }

@@ -51,7 +51,7 @@ export class AttachedRunner implements CommitRunner {
   }
 
   get failure(): string | undefined {
-    return this.#isLost ? 'the commit thread that this thread attached to has exited' : undefined;
+    return this.#isLost ? 'the background thread that wrote commits for this worker has exited' : undefined;
   }
 
   begin(): void {

@@ -41,13 +41,13 @@ export function recoverManifest(
   const ids = [...scan.segments].sort((one, other) => one - other);
   const headers = new Map(ids.map((segmentId) => [segmentId, readHeader(store, segmentId)]));
   const path = pathOf(store, 'manifest', Math.max(1, ...scan.manifests));
-  const damage = { path, offset: 0, expected: 'a valid manifest of the whole log' };
+  const damage = { path, offset: 0, expected: 'a valid manifest (the list of all log files)' };
   if (manifest !== undefined && isCurrent(store, manifest, headers)) {
     const flipped = corrected.has(path) ? { ...damage, actual: 'a flipped bit' } : undefined;
     return { manifest, readOnlyFeatures, hasIdentity: true, damage: flipped };
   }
   const header = [...headers.values()].find((each) => each !== undefined);
-  const actual = `${manifest ? 'an outdated one' : 'none'}: it is unknown whether writes are missing`;
+  const actual = `${manifest ? 'an outdated one' : 'none'}, so it is unknown whether writes are missing`;
   return {
     manifest: rebuildManifest(store, headers, header ?? manifest, manifest),
     readOnlyFeatures,

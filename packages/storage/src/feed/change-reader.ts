@@ -209,9 +209,9 @@ export class ChangeReader {
         } else if (type === RecordType.commit) {
           this.#endGroup(slice, at);
         } else if (!walk.isFiller) {
-          throw damaged(slice, at, `an item of type ${type}`);
+          throw damaged(slice, at, `a record of unknown type ${type}`);
         } else if (slice.isCold && walk.isDamagedPad) {
-          throw damaged(slice, at, 'padding that is not empty');
+          throw damaged(slice, at, 'damaged padding between records');
         }
       }
     } catch (error) {
@@ -299,7 +299,7 @@ export class ChangeReader {
     }
     const stated = view.getUint32(at + commitTrailerLayout.fields.recordCount.offset, true);
     if (stated !== records)
-      throw damaged(slice, at, `${records} records, but their trailer counts ${stated}`);
+      throw damaged(slice, at, `${records} records in a commit that should have ${stated}`);
     this.#groupRecords = 0;
   }
 }

@@ -54,7 +54,7 @@ export function loadCheckpoint(
     const isCompactedSince = segments.some(({ segmentId }) => !present.has(segmentId));
     if (!isRemainder) requireNeededSegments(path, header, segments, manifest);
     else if (!isCompactedSince)
-      throw corrupt(path, 0, 'an outdated checkpoint', 'one that was refused for another reason');
+      throw corrupt(path, 0, 'a checkpoint that is intact, although outdated', 'an unusable one');
     const covered = (isRemainder ? segmentsBefore(header.begin, segments) : segments).filter(
       ({ segmentId }) => present.has(segmentId),
     );
@@ -96,7 +96,8 @@ function requireSameLog(
   const refuse = (actual: string): Error =>
     corrupt(path, 0, 'a checkpoint that matches the segment files', actual);
   const isOrdered = begin.segmentId < end.segmentId || begin.bytes <= end.bytes;
-  if (begin.segmentId > end.segmentId || !isOrdered) throw refuse('one that ends before it begins');
+  if (begin.segmentId > end.segmentId || !isOrdered)
+    throw refuse('a checkpoint whose end position is before its start');
   for (const entry of manifest.segments) {
     const segment = known.get(entry.segmentId);
     if (segment === undefined) {
@@ -108,8 +109,9 @@ function requireSameLog(
     if (entry.segmentId < begin.segmentId && !isUnchanged(segment, entry))
       throw refuse('one for different segments');
     if (entry.segmentId === begin.segmentId && begin.bytes > entry.bytes)
-      throw refuse('one for a longer segment');
-    if (entry.segmentId === end.segmentId && end.bytes > entry.bytes) throw refuse('one for a longer log');
+      throw refuse('a checkpoint of a longer segment');
+    if (entry.segmentId === end.segmentId && end.bytes > entry.bytes)
+      throw refuse('a checkpoint of a longer log');
   }
 }
 
@@ -135,7 +137,10 @@ function requireNeededSegments(
 
 /** The refusal of a checkpoint that is valid, but older than a compaction. It only reaches the report of recovery. */
 function outdated(path: string, reason: string): CodedError {
-  return new CodedError('STORAGE_CORRUPT', `${path} is older than the last compaction: ${reason}`);
+  return new CodedError(
+    'STORAGE_CORRUPT',
+    `the checkpoint ${path} is not used, because ${reason} after a compaction; no action is needed`,
+  );
 }
 
 function isUnchanged(segment: CheckpointSegment, entry: ManifestEntry): boolean {

@@ -95,7 +95,13 @@ function validateUnlistedSegment(search: OrphanSearch, manifest: Manifest, segme
   if (isObsolete) return;
   const trailers = findTrailers(bytes, segmentSeed(header), SEGMENT_HEADER_BYTES);
   if (trailers.some((trailer) => !trailer.rewritten)) {
-    throw corrupt(path, 0, 'a manifest that lists this segment', 'no valid one', damaged);
+    throw corrupt(
+      path,
+      0,
+      'this log file to be listed in the manifest',
+      'no valid manifest that lists it',
+      damaged,
+    );
   }
 }
 

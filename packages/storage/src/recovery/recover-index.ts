@@ -6,7 +6,7 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { isDamage, isShortage } from '../base/failure.ts';
+import { isDamage, isShortage, withoutRemedy } from '../base/failure.ts';
 import { CHECKPOINT_LOG_BYTES_MIN } from '../checkpoint/checkpoint-keeper.ts';
 import type { AddressSpace } from '../format/address.ts';
 import type { LogPosition } from '../format/checkpoint.ts';
@@ -166,9 +166,9 @@ function fromCheckpoint(
     );
   // A damaged segment may hide any evicted key, and so fail the lookups of all.
   if (isPartial && context.identity.tolerateDamage === true)
-    throw refuse('contains only part of the index, so it cannot be used with tolerateDamage');
+    throw refuse('contains only part of the index, so this checkpoint is skipped when tolerateDamage is set');
   if (isRemainder && context.index.cold !== undefined)
-    throw refuse('is outdated, so it cannot be used with indexMemoryBudget');
+    throw refuse('is an outdated checkpoint, which is skipped when indexMemoryBudget is set');
   const recovered = scanSegments(source, index, checkpoint, isRemainder);
   const areKeysCounted = index.countUnread() && !isRemainder;
   if (!areKeysCounted && context.index.cold !== undefined)
@@ -221,7 +221,8 @@ const REFUSALS: ReadonlySet<string> = new Set([
 
 /** Why a checkpoint was not used. If the log itself is damaged, reading it will report that again. */
 function refusalOf(error: unknown): string {
-  if (error instanceof CodedError && REFUSALS.has(error.code) && !isShortage(error)) return error.message;
+  if (error instanceof CodedError && REFUSALS.has(error.code) && !isShortage(error))
+    return withoutRemedy(error.message);
   throw error;
 }
 

@@ -214,7 +214,7 @@ class CheckpointProgress {
   #end({ segmentId, bytes, chain, path }: Segment): void {
     const { end, keys } = this.#checkpoint!;
     if (segmentId !== end.segmentId || bytes !== end.bytes || chain !== end.chain) {
-      throw this.#mismatch(path, 'other groups');
+      throw this.#mismatch(path, 'different writes');
     }
     this.#isMoving = false;
     this.#index.endMoving();
@@ -291,7 +291,7 @@ function openSegment(
   const { bytes } = read;
   const { header } = requireValid(path, decodeSegmentHeader(bytes));
   if (!equalBytes(header.identity.storeId, manifest.identity.storeId)) {
-    throw foreignFile(path, 'it is a segment of another store');
+    throw foreignFile(path, 'it is a segment of another store; restore the original file from a backup');
   }
   // Its predecessor may have been removed by compaction since.
   const follows =
@@ -299,14 +299,14 @@ function openSegment(
       ? header.predecessorBytes === predecessor.bytes && header.predecessorChain === predecessor.chain
       : !manifest.segments.some((other) => other.segmentId === header.predecessorId);
   if (header.segmentId !== entry.segmentId || header.slot !== entry.slot || !follows) {
-    throw corrupt(path, 0, 'the segment that the manifest lists at this position', 'another one');
+    throw corrupt(path, 0, 'the log segment that the manifest lists', 'a different segment');
   }
   const segment = options.context.segments.add(header, chainStart(bytes));
   segment.end(entry.state);
   // A file that is cut before the checkpoint hides whether groups followed.
   const isOpenEnded = entry.state === SegmentState.active && !manifest.clean;
   if (read.fileBytes < (from === undefined ? entry.bytes : isOpenEnded ? from : 0))
-    throw corrupt(path, 0, `${entry.bytes} bytes of a segment`, 'a shorter file');
+    throw corrupt(path, 0, `a file of at least ${entry.bytes} bytes`, 'a shorter file');
   return { segment, image: imageOf(bytes), bytesRead: read.bytesRead };
 }
 
@@ -317,7 +317,12 @@ function requireWhole(segment: Segment, entry: ManifestEntry, bytes: Uint8Array,
   }
   const excess = bytes.length - entry.bytes;
   if (entry.state === SegmentState.active && excess > 0) {
-    throw corrupt(segment.path, entry.bytes, 'the end of a log that was closed', `${excess} more bytes`);
+    throw corrupt(
+      segment.path,
+      entry.bytes,
+      'the file to end where it did when the store was closed',
+      `${excess} more bytes`,
+    );
   }
 }
 

@@ -65,7 +65,7 @@ export function scanGroups(
       if (trailer === undefined)
         return stop('bad', 'a commit trailer', 'one that does not match its checksum');
       const mismatch = compareGroup(bytes, trailer, end, offset, chain, found.offsets.length);
-      if (mismatch !== undefined) return stop('bad', 'a group that matches its trailer', mismatch);
+      if (mismatch !== undefined) return stop('bad', 'records that match their commit trailer', mismatch);
       end = offset + COMMIT_TRAILER_BYTES;
       chain = trailer.chain;
       onGroup(groupOf(trailer, found, end));
@@ -82,7 +82,7 @@ export function scanGroups(
     return stop('bad', `${length} bytes of a record`, 'the end of the file');
   }
   if (walk.at !== end) return stop('bad', 'a commit trailer', 'the end of the file');
-  return stop('complete', 'more of the log', 'the end of the file');
+  return stop('complete', 'more log records', 'the end of the file');
 }
 
 /**
@@ -127,8 +127,8 @@ function compareGroup(
 ): string | undefined {
   if (trailer.groupStart !== start || trailer.groupBytes !== offset - start)
     return 'a different offset or length';
-  if (trailer.previousChain !== chain) return 'a trailer that does not match the preceding group';
-  if (trailer.recordCount !== recordCount) return 'another number of records';
+  if (trailer.previousChain !== chain) return 'a trailer that does not follow from the previous commit';
+  if (trailer.recordCount !== recordCount) return 'a different number of records';
   if (crc32(bytes.subarray(start, offset), chain) !== trailer.chain) return 'another checksum';
   return undefined;
 }

@@ -98,7 +98,10 @@ function newestManifest(
     } else if (manifest === undefined) {
       ({ manifest, readOnlyFeatures } = reading);
     } else if (!equalBytes(manifest.identity.storeId, reading.manifest.identity.storeId)) {
-      throw foreignFile(path, 'it is the manifest of another store');
+      throw foreignFile(
+        path,
+        'it is the manifest of another store; do not mix the files of two stores in one directory',
+      );
     }
   }
   return { manifest, readOnlyFeatures, damaged };

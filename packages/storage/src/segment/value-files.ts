@@ -51,7 +51,7 @@ export function validateValueHeader(
     header.valueChecksum === pointer.checksum &&
     equalBytes(header.identity.storeId, storeId) &&
     file.size() === VALUE_HEADER_BYTES + valueBytes;
-  if (!isOwn) file.damaged(0, 'the value that its record describes', 'another value');
+  if (!isOwn) file.damaged(0, 'the value that the log refers to', 'a different value');
   return isOwn;
 }
 

@@ -222,8 +222,7 @@ function refuseRemains(fileSystem: FileSystem, directory: string, scan: Director
 function noManifest(fileSystem: FileSystem, directory: string, damaged?: CodedError): CodedError {
   const path = fileSystem.join(directory, storeFileName('manifest', 1));
   return (
-    damaged ??
-    corrupt(path, 0, 'a manifest', "none among the store's files, which suggests an interrupted copy")
+    damaged ?? corrupt(path, 0, 'a manifest', 'no manifest file (the directory may be an incomplete copy)')
   );
 }
 

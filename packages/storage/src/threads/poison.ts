@@ -42,7 +42,13 @@ export class Poison {
 
   /** Ends writing because of an error outside of any write, such as a failed assertion. */
   setByCause(cause: unknown): void {
-    this.set(new CodedError('STORAGE_POISONED', `a background task failed: ${String(cause)}`, { cause }));
+    this.set(
+      new CodedError(
+        'STORAGE_POISONED',
+        `a background task failed: ${String(cause)}; writes are disabled until the store is reopened`,
+        { cause },
+      ),
+    );
   }
 
   #read(): CodedError {

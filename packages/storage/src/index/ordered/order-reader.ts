@@ -2,7 +2,7 @@
 import { CodedError, equalBytes } from '@htkv/base';
 
 import { crc32 } from '../../base/crc32.ts';
-import { corrupt, wrapFailure } from '../../base/failure.ts';
+import { corrupt, withoutRemedy, wrapFailure } from '../../base/failure.ts';
 import { decodeFileHeader, FileKind } from '../../format/file-header.ts';
 import { storeFileName } from '../../format/file-names.ts';
 import {
@@ -71,7 +71,7 @@ export class OrderReader implements SavedOrder {
       });
     } catch (error) {
       if (!(error instanceof CodedError)) throw error;
-      return error.message;
+      return withoutRemedy(error.message);
     }
   }
 
@@ -131,13 +131,18 @@ export class OrderReader implements SavedOrder {
     const { header } = reading;
     const { identity, fileBytes, directoryBytes } = header;
     if (header.checkpointId !== this.checkpointId || !equalBytes(identity.storeId, this.#store.storeId)) {
-      throw corrupt(this.path, 0, 'the ordered index of this checkpoint', 'another one');
+      throw corrupt(
+        this.path,
+        0,
+        'the ordered index of this checkpoint',
+        'that of another checkpoint or store',
+      );
     }
     const directory = new Uint8Array(directoryBytes);
     const at = fileBytes - directoryBytes;
     file.read(directory, at);
     if (crc32(directory, orderSeed(identity)) !== header.directoryChecksum) {
-      throw corrupt(this.path, at, 'a directory that matches its checksum', 'another checksum');
+      throw corrupt(this.path, at, 'a block list that matches its checksum', 'another checksum');
     }
     let offset = ORDER_HEADER_BYTES;
     const blocks = decodeOrderDirectory(directory).map((block) => {

@@ -215,7 +215,7 @@ export class LogWalk {
       const { path } = segments.at(page.slot);
       if (path === this.#omittedIn) return;
       this.#omittedIn = path;
-      const actual = 'one or more whose keys cannot be read: ranges omit them, and verify() counts them';
+      const actual = 'records with unreadable keys, which range queries skip';
       this.onOmitted?.(corrupt(path, from + page.shift, 'records that match their checksums', actual));
     }
   }

@@ -82,7 +82,7 @@ export function checkKeys(given: BackupKeys | undefined): Uint8Array[] {
   return (isSet ? [given.writing, ...(given.reading ?? [])] : [given]).map((key) => {
     if (key instanceof Uint8Array && key.length === KEY_BYTES) return Uint8Array.from(key);
     throw new ArgumentTypeError(
-      `masterKey must be a Uint8Array of ${KEY_BYTES} bytes, or { writing, reading } with such keys`,
+      `masterKey must be a Uint8Array of ${KEY_BYTES} bytes, or { writing: key, reading: [older keys] }`,
     );
   });
 }

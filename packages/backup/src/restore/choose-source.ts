@@ -96,7 +96,9 @@ function falseOn(code: string): (error: unknown) => false {
 function ambiguousSource(remedy = "Pass source: 'own'"): Error {
   return backupFailure(
     'BACKUP_AMBIGUOUS',
-    'cannot tell which keys to restore, because the target is a view or a namespace; nothing was changed. ' +
-      `${remedy} to restore the target's own keys, or pass source: 'root' to copy the backup's top-level keys into it`,
+    'nothing was restored: the target is only a part of a store (a prefixed view or a namespace), ' +
+      'and it is ambiguous which keys of the backup to use. ' +
+      `${remedy} to roll back that part to its backed-up state, ` +
+      "or pass source: 'root' to copy keys from the top level of the backed-up store into that part",
   );
 }

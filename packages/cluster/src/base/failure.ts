@@ -8,7 +8,7 @@ const MESSAGES = {
   CLUSTER_COMMIT_TOO_LARGE: 'the commit is too large for one log entry',
   CLUSTER_NO_SPACE: 'the cluster is short of space, and accepts only deletes',
   CLUSTER_CLOSED: 'the node is closed',
-  CLUSTER_CONFIG: 'the log servers or the log are misconfigured',
+  CLUSTER_CONFIG: "the cluster's log or its NATS servers are misconfigured",
   CLUSTER_WRONG_LOG: 'the data directory does not belong to this cluster',
   CLUSTER_UNSUPPORTED_STORE: 'cannot create a cluster from this store',
   CLUSTER_NOT_A_REPLICA: 'the directory is not a replica of a cluster',

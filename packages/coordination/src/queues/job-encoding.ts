@@ -66,7 +66,7 @@ function isAmbiguous(bytes: Uint8Array): boolean {
 function requirePlain(value: unknown, path: string): void {
   if (typeof value !== 'object' || value === null) return;
   if (typeof (value as { readonly toJSON?: unknown }).toJSON === 'function') {
-    const advice = 'convert it, or use the structured() encoding, deploying it to the workers first';
+    const advice = 'convert it, or set the structured() encoding on the queue, in the workers first';
     throw new ArgumentTypeError(
       `job data must be plain JSON, received a Date or another object with toJSON at ${path}; ${advice}`,
     );

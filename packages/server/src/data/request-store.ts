@@ -53,7 +53,7 @@ export class RequestStore extends BaseStore {
   }
 
   async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
-    if (!this.supports.writes) throw unsupported('writes in a read request');
+    if (!this.supports.writes) throw unsupported('writes during a read-only HTTP request');
     return this.#data.commit(commitCommand(commands, options).commands, { durability: 'disk', ...options });
   }
 

@@ -84,7 +84,7 @@ export function malformedHash(expected: string): CodedError {
   return new CodedError(
     'CRYPTO_HASH_MALFORMED',
     `the stored password hash is malformed or uses another algorithm (expected ${expected}); ` +
-      'check that it was stored intact, or use MigratingSecretHasher with a hasher for its algorithm',
+      'for the latter, use MigratingSecretHasher',
     {
       details: { expected },
     },
@@ -96,7 +96,7 @@ export function refusedHash(what: string, expected: string, actual: number | str
   return new CodedError(
     'CRYPTO_HASH_REFUSED',
     `the stored password hash has unsupported parameters (${what} must be ${expected}, found ${actual}); ` +
-      'check where the hash came from, or reset the password',
+      'reset the password',
     {
       details: { what, expected, actual },
     },

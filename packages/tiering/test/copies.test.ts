@@ -75,7 +75,7 @@ test('a copy that is behind reads, but moves and removes nothing; asking the buc
   await store.tier.migrate();
   expect(await copy.tier.fetchAll()).toBe(20);
   for (const job of [copy.tier.reach(), copy.tier.migrate(0), copy.tier.collectGarbage()]) {
-    await expect(job).rejects.toThrow('another copy of this store has used it');
+    await expect(job).rejects.toThrow('another copy of this store has used the prefix');
   }
   await copy.tier.retire();
   await collect(store);

@@ -4,11 +4,13 @@
  * the clock by days. Everything follows from the seed; `live.ts` runs a life, and `checks.ts` and `bounds.ts` say what must hold.
  */
 import { forSeeds, IS_FULL_SCALE } from '@htkv/development/trials';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 
 import { live } from './live.ts';
 
 const LIVES = 150;
+/** In a single test, the lives would come close to the timeout that detects a hang. */
+const PARTS = [1, 2, 3];
 const LIVES_WITH_EVICTIONS = 40;
 const LIVES_ON = { windows: 30, macos: 10 };
 /** What even the few lives of the default run meet. */
@@ -47,9 +49,13 @@ test.for(['windows', 'macos'] as const)(
   },
 );
 
-test('an engine agrees with its model after every step of a life', async () => {
+describe('an engine agrees with its model after every step of a life', () => {
   const met = new Map<string, number>();
-  await forSeeds('life', LIVES, (seed) => live(seed, met));
-  expect(COMMON.filter((what) => (met.get(what) ?? 0) === 0)).toEqual([]);
-  if (IS_FULL_SCALE) expect(met.get('steps with digests')).toBeGreaterThan(0);
+
+  test.for(PARTS)('part %i', async (part) => {
+    await forSeeds(`life in part ${part}`, LIVES / PARTS.length, (seed) => live(seed, met));
+    if (part < PARTS.length) return;
+    expect(COMMON.filter((what) => (met.get(what) ?? 0) === 0)).toEqual([]);
+    if (IS_FULL_SCALE) expect(met.get('steps with digests')).toBeGreaterThan(0);
+  });
 });

@@ -105,7 +105,10 @@ const LOST_DIRECTORY: ReadonlyMap<string | undefined, string> = new Map([
     OTHER_WRITER,
     'another process has opened the store for writing, so this one can no longer write; close the store in this process',
   ],
-  [STORE_REPLACED, 'the data directory was replaced while the store was open; open the store again'],
+  [
+    STORE_REPLACED,
+    'the data directory or one of its files was replaced or removed while the store was open; open the store again',
+  ],
 ]);
 
 /** Whether a read has failed because its file does not exist, or no longer. */

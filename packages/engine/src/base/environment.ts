@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 
 import { CommitThread, NodeFileSystem, type FileSystem, type StartCommitRunner } from '@htkv/storage';
-import { hasThreadBacklog } from '@htkv/storage/internal';
+import { hasThreadBacklog, type VolatileOptions } from '@htkv/storage/internal';
 import { realTime } from '@htkv/store/internal';
 
 export interface Environment {
@@ -31,6 +31,8 @@ export interface Environment {
   /** Emits a warning about a condition that no call reports. */
   readonly warn?: (message: string, code: string) => void;
   readonly storeLimits?: StoreLimits | undefined;
+  /** @internal Set if the files are in memory. */
+  readonly volatile?: VolatileOptions;
 }
 
 /**

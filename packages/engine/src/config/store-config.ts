@@ -74,7 +74,7 @@ export interface StoreConfig {
    * `runCompactionNow()`, or when the device, the log or the index is nearly full. Default: 300,000.
    */
   readonly historyMs?: number | undefined;
-  /** The maximum number of log bytes that are kept for `historyMs`. Default: 16 times `maxSegmentSize`. */
+  /** The maximum number of log bytes that are kept for `historyMs`. Default: 16 times `maxSegmentSize`; in memory, 8 MiB. */
   readonly historyBytes?: number | undefined;
   /**
    * Takes a checkpoint after each compaction that removes segments. Otherwise the next `open` may have to read the

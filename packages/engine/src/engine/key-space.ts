@@ -537,7 +537,8 @@ export class KeySpace extends Reader implements SyncStore {
 
   *#clear(range: RangeOptions | undefined, submit: SubmitDeletes): Steps<number> {
     const keys = this.keys(range);
-    const count = yield* clearAtOnce(keys, submit, (step) => this.#withLock(step));
+    const spareBytes = this.#engine.environment.volatile && this.#engine.store.space.spareBytes;
+    const count = yield* clearAtOnce(keys, submit, (step) => this.#withLock(step), spareBytes);
     return count ?? (yield* clearInBatches(keys[Symbol.iterator](), submit));
   }
 
@@ -590,11 +591,10 @@ function marked<Item extends object>(item: Item): Item & { readonly system: true
 }
 
 function markedBatch(batch: BatchCommand): BatchCommand {
-  const { commands, conditions, ranges } = batch;
   return {
     ...batch,
-    commands: commands.map((command): SingleCommand => marked(command)),
-    conditions: conditions?.map(marked),
-    ranges: ranges?.map(marked),
+    commands: batch.commands.map((command): SingleCommand => marked(command)),
+    conditions: batch.conditions?.map(marked),
+    ranges: batch.ranges?.map(marked),
   };
 }

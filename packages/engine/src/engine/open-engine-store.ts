@@ -58,6 +58,7 @@ function openConfiguredStore(config: CheckedConfig, environment: Environment): L
     now: environment.systemTime,
     monotonicTime: environment.monotonicTime,
     randomBytes: environment.randomBytes,
+    ...(environment.volatile && { volatile: environment.volatile }),
     ...environment.storeLimits,
   });
 }

@@ -48,7 +48,7 @@ export class ChangeFeeds implements CommitLog {
     this.#lifetime = lifetime;
     this.#environment = environment;
     const isOpen = (): boolean => lifetime.isOpen();
-    const waiting = new WaitingStreams(feed, environment.soon, isOpen, space);
+    const waiting = new WaitingStreams(feed, environment.soon, isOpen, space, open.unread);
     this.#sources = { feed, open, waiting, isOpen };
   }
 

@@ -32,15 +32,23 @@ export class LogSource<Item extends Change> implements ChangeSource<Item>, OpenS
   #isAtEnd = false;
   /** Set once the source has caught up with the log. */
   #leave: (() => void) | undefined;
+  readonly #stopHolding: (() => void) | undefined;
 
   /** `keys` are those that `reader` returns; undefined if it returns others too. */
   constructor(context: SourceContext, reader: ChangeReader, keys: KeyRange | undefined) {
     this.#context = context;
     this.#reader = reader;
     this.#keys = keys;
+    this.#stopHolding = context.open.unread?.add(this);
   }
 
   read(): readonly Item[] {
+    const items = this.#read();
+    if (!this.#isAtEnd) this.#context.open.unread?.noteRead(this.#reader.position);
+    return items;
+  }
+
+  #read(): readonly Item[] {
     const ahead = this.#ahead;
     this.#ahead = undefined;
     if (ahead !== undefined) return ahead.parts.flat();
@@ -53,7 +61,7 @@ export class LogSource<Item extends Change> implements ChangeSource<Item>, OpenS
   }
 
   readAhead(sequence: number): ReturnType<OpenSource['readAhead']> {
-    const after = this.#readerPosition;
+    const after = this.readerPosition;
     if (after >= sequence || this.#failure !== undefined) return 'done';
     const { waiting, feed } = this.#context;
     if (this.#isWaiting) return waiting.catchUp() ? 'reading' : 'done';
@@ -77,6 +85,7 @@ export class LogSource<Item extends Change> implements ChangeSource<Item>, OpenS
 
   end(): void {
     this.#leave?.();
+    this.#stopHolding?.();
   }
 
   #readLog(): readonly Item[] {
@@ -88,10 +97,10 @@ export class LogSource<Item extends Change> implements ChangeSource<Item>, OpenS
   }
 
   get position(): number {
-    return this.#ahead?.after ?? this.#readerPosition;
+    return this.#ahead?.after ?? this.readerPosition;
   }
 
-  get #readerPosition(): number {
+  get readerPosition(): number {
     const { position } = this.#reader;
     return this.#isWaiting ? Math.max(position, this.#context.waiting.position) : position;
   }

@@ -4,9 +4,10 @@
  * buffer loses its history.
  */
 import type { LogStore } from '@htkv/storage';
-import { readerThreadsOf, type ReaderThreads } from '@htkv/storage/internal';
+import { followReaders, readerThreadsOf, type ReaderThreads } from '@htkv/storage/internal';
 
 import type { Environment } from '../base/environment.ts';
+import { UnreadHistory } from './unread-history.ts';
 
 /** Compaction waits up to a second for consumers to make room in their buffers, and for other threads. */
 const PAUSE_MS = 5;
@@ -18,6 +19,8 @@ export interface OpenSource {
 }
 
 export class OpenSources {
+  /** Only in a store in memory. */
+  readonly unread: UnreadHistory | undefined;
   readonly #store: LogStore;
   readonly #environment: Environment;
   readonly #threads: ReaderThreads;
@@ -31,6 +34,8 @@ export class OpenSources {
     this.#store = store;
     this.#environment = environment;
     this.#threads = readerThreadsOf(store);
+    this.unread = environment.volatile && new UnreadHistory(store, environment.soon);
+    if (this.unread !== undefined) followReaders(store, this.unread);
   }
 
   /** Returns the function that removes the source. */

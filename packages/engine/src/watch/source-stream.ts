@@ -10,6 +10,7 @@ import type { ChangeSource } from '@htkv/store';
 import { BufferedStream } from '@htkv/store/internal';
 
 import { nodeEnvironment, type Environment } from '../base/environment.ts';
+import { takeHurry } from './unread-history.ts';
 
 /** Period of the timer that keeps the thread alive. */
 const ALIVE_MS = 30_000;
@@ -94,7 +95,7 @@ export class SourceStream<Item extends { readonly sequence: At }, At = number> e
       await new Promise<void>((resolve) => this.#startTimer(SHORTAGE_RETRY_MS, resolve));
       return true;
     }
-    this.#hasJustRead = true;
+    this.#hasJustRead = !takeHurry();
     const isCut = items.length > this.#left;
     const wanted = isCut ? items.slice(0, this.#left) : items;
     this.#left -= wanted.length;
@@ -102,6 +103,7 @@ export class SourceStream<Item extends { readonly sequence: At }, At = number> e
     if (items.length > 0) return true;
     if (!source.isAtEnd) return true;
     if (this.#options.follows === false) return false;
+    this.#hasJustRead = true;
     await this.#waitForMore(seen);
     return true;
   }

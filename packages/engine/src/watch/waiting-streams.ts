@@ -8,6 +8,7 @@ import type { ChangeQuery, ChangeReader, KeyRange, LogFeed } from '@htkv/storage
 import { isInside } from '@htkv/store/internal';
 
 import type { Environment } from '../base/environment.ts';
+import type { UnreadHistory } from './unread-history.ts';
 
 interface WaitingStream {
   readonly keys: KeyRange;
@@ -19,6 +20,7 @@ export class WaitingStreams {
   readonly #soon: Environment['soon'];
   readonly #isOpen: () => boolean;
   readonly #space: ChangeQuery['space'];
+  readonly #unread: UnreadHistory | undefined;
   /** Streams that want a single key, by that key; `#ofRanges` has all others. */
   readonly #ofKeys = new Map<string, Set<WaitingStream>>();
   readonly #ofRanges = new Set<WaitingStream>();
@@ -34,7 +36,14 @@ export class WaitingStreams {
    * `isOpen` returns false once the engine is closed, by this thread or by the one that opened the store.
    * `space` selects user keys or system keys.
    */
-  constructor(feed: LogFeed, soon: Environment['soon'], isOpen: () => boolean, space?: ChangeQuery['space']) {
+  constructor(
+    feed: LogFeed,
+    soon: Environment['soon'],
+    isOpen: () => boolean,
+    space?: ChangeQuery['space'],
+    unread?: UnreadHistory,
+  ) {
+    this.#unread = unread;
     this.#space = space;
     this.#feed = feed;
     this.#soon = soon;
@@ -109,8 +118,9 @@ export class WaitingStreams {
         if (!this.#isOpen()) return this.#wakeAll();
         const seen = signal.count;
         this.#reader!.read();
-        if (!this.#reader!.isAtEnd) await new Promise<void>(this.#soon);
-        else if (signal.count === seen) return void (this.#readUpTo = seen);
+        if (this.#reader!.isAtEnd) {
+          if (signal.count === seen) return void (this.#readUpTo = seen);
+        } else if (this.#unread?.isBehind(this.position) !== true) await new Promise<void>(this.#soon);
       }
     } catch {
       // Each stream meets the failure itself, after the changes before it.

@@ -92,6 +92,15 @@ export function stillFull(path: string): CodedError {
   );
 }
 
+/** A write to a store in memory is refused, before the system would end the process. */
+export function memoryFull(): CodedError {
+  return new CodedError(
+    'STORAGE_NO_SPACE',
+    'not committed: the store is in memory, and the process has reached its memory limit; ' +
+      'delete keys, raise the limit, or use a directory',
+  );
+}
+
 /** The codes with which opening a removed file fails. Windows may keep its name, and refuse it, until its last handle is closed. */
 export const REMOVED_FILE_CODES: readonly (string | undefined)[] = ['ENOENT', 'EPERM'];
 

@@ -20,6 +20,19 @@ export interface StoreIdentity {
   readonly tolerateDamage?: boolean | undefined;
   /** @internal The `LockClaim` of its writer. */
   readonly claim?: { readonly token: string; readonly isLocal: boolean } | undefined;
+  /** @internal */
+  readonly volatile?: VolatileOptions | undefined;
+}
+
+/** The limits of a store whose files are in memory, and which only one thread uses. Sizes are in bytes. */
+export interface VolatileOptions {
+  /** Segments grow with the store, from the first length to the second. */
+  readonly segmentBytesMin: number;
+  readonly segmentBytesMax: number;
+  /** The most that is kept beyond `historyBytes`, for open readers of the log or a backup. */
+  readonly heldBytes: number;
+  /** The grace period of a tombstone or an expired entry also ends after so many bytes of writes. */
+  readonly graceBytes: number;
 }
 
 export interface CompactionOptions {

@@ -96,8 +96,8 @@ export class CompactionPlanner {
    * no copy is copied again while its original waits.
    */
   #catchUp(pass: PassState): Move | undefined {
-    const { pins, space } = this.#context;
-    if (space.isOut || this.#ledger.isShortOfSlots || this.#ledger.bytesOver <= 0) return undefined;
+    const { pins } = this.#context;
+    if (this.#ledger.isShortOfRoom || this.#ledger.bytesOver <= 0) return undefined;
     const pinned = pins.lowest();
     const older = this.#closedAccounts().filter(({ segment }) => segment.firstSequence <= pinned);
     const isOpen = this.#openTo(pass);
@@ -155,7 +155,7 @@ export class CompactionPlanner {
   #openTo(pass: PassState): (account: SegmentAccount) => boolean {
     const { space, segments, control } = this.#context;
     const history = pass.isForced ? undefined : this.#ledger.history;
-    const held = pass.extent.isWhole ? undefined : this.#ledger.held;
+    const held = pass.extent.isWhole ? undefined : this.#ledger.heldIn(pass.isForced);
     // The copies have to fit before the segment is removed.
     const onDevice = space.isOut ? space.available : Infinity;
     const inActive = segments.active === undefined ? 0 : SLOT_BYTES - control.get(Field.tail);
@@ -176,12 +176,12 @@ export class CompactionPlanner {
    * as the bound of the log allows. Where the device or the slots are full, one segment waits at most.
    */
   #mayCopy(pass: PassState): boolean {
-    const { pins, segments, space, control } = this.#context;
+    const { pins, segments, control } = this.#context;
     const ledger = this.#ledger;
     const { oldest } = pins;
     if (oldest === undefined || oldest.sequence >= control.get(Field.lastSequence)) return true;
     const isWaiting = segments.inOrder.some(({ emptiedAt }) => emptiedAt > oldest.sequence);
-    if (space.isOut || ledger.isShortOfSlots) return !isWaiting;
+    if (ledger.isShortOfRoom) return !isWaiting;
     const isBrief = ledger.time - oldest.takenAt < BRIEF_SNAPSHOT_MS;
     pass.mayCopy ??=
       pass.isForced || (!isWaiting && (isBrief || ledger.isShortOfCells || ledger.bytesOver > 0));

@@ -57,6 +57,12 @@ const SEGMENTS_SPARED = 3;
 export class LogLedger {
   /** A clock by which time passes while nothing is written; see `Compactor.followClock`. */
   clock: (() => number) | undefined;
+  /** @internal In memory: the first write after `compacted` that an open reader of the log needs; infinite for none. */
+  firstUnread: ((compacted: number) => number) | undefined;
+  /** @internal In memory: the grace period is over for all that ended up to this time. */
+  graceEndedBy = -Infinity;
+  /** @internal In memory: whether a write waits for compaction to free some. */
+  isMakingRoom = false;
   readonly #context: LogContext;
 
   readonly #inspections = new WeakMap<Segment, SegmentInspection>();
@@ -86,11 +92,7 @@ export class LogLedger {
   }
 
   horizonAt(now: number = this.time): Horizon {
-    return horizonAt(
-      this.#commandTime ?? now,
-      this.#context.identity.compaction.tombstoneGraceMs,
-      this.#context.pins.oldest,
-    );
+    return horizonAt(this.#commandTime ?? now, this.#graceMs, this.#context.pins.oldest);
   }
 
   /** The terms on which `segment` is evacuated now. */
@@ -99,7 +101,7 @@ export class LogLedger {
     const { oldest } = pins;
     return {
       now: this.#commandTime ?? this.time,
-      tombstoneGraceMs: this.#context.identity.compaction.tombstoneGraceMs,
+      tombstoneGraceMs: this.#graceMs,
       isOldest: segments.inLog[0] === segment,
       keptFrom: oldest?.sequence ?? Infinity,
       readAt: oldest?.takenAt,
@@ -108,6 +110,13 @@ export class LogLedger {
 
   get isShortOfSlots(): boolean {
     return this.#context.segments.freeSlots < SlotReserve.background;
+  }
+
+  /** @internal Whether the device, the slots or the memory leave no room for copies whose originals stay. */
+  get isShortOfRoom(): boolean {
+    const { identity, space } = this.#context;
+    if (space.isOut || this.isShortOfSlots) return true;
+    return identity.volatile !== undefined && !space.hasRoomFor(SEGMENTS_SPARED * identity.maxSegmentSize);
   }
 
   get isShortOfCells(): boolean {
@@ -119,7 +128,7 @@ export class LogLedger {
   get pressure(): Pressure {
     const { space, segments, index } = this.#context;
     return {
-      isDeviceFull: space.isOut,
+      isDeviceFull: space.isOut || this.isMakingRoom,
       isShortOfSlots: this.isShortOfSlots,
       logBytes: segments.inOrder.reduce((sum, { bytes }) => sum + bytes, 0),
       freeCells: index.table.freeCells,
@@ -128,29 +137,45 @@ export class LogLedger {
 
   /** The history that is kept for readers of the log. O(segments). */
   get history(): History {
-    const { historyMs = 0 } = this.#context.identity.compaction;
+    const { historyMs = 0, historyBytes = 0 } = this.#context.identity.compaction;
     return historyOf(this.#context.segments.inLog, {
       now: this.time,
       historyMs,
-      bytesMax: historyMs === 0 ? 0 : this.#historyBytesMax,
+      bytesMax: historyMs === 0 ? 0 : this.#affordable(historyBytes),
       compactedSequence: this.#context.control.get(Field.compactedSequence),
     });
   }
 
-  /** @internal The history that is held for a backup; undefined if there is none. O(segments). */
-  get held(): HeldHistory | undefined {
-    const { control, segments, space } = this.#context;
-    const fromSequence = control.get(Field.heldSequence);
-    if (fromSequence <= control.get(Field.compactedSequence) || space.isOut) return undefined;
-    return heldHistoryOf(segments.inLog, fromSequence, this.#historyBytesMax);
+  /**
+   * @internal The history that is held for a backup, and unless the pass `isForced` for open readers; undefined if there is
+   * none. O(segments).
+   */
+  heldIn(isForced: boolean): HeldHistory | undefined {
+    const { control, identity, segments, space } = this.#context;
+    const compacted = control.get(Field.compactedSequence);
+    const unshipped = control.get(Field.heldSequence);
+    const unread = (isForced ? undefined : this.firstUnread?.(compacted)) ?? Infinity;
+    const hasUnshipped = unshipped > compacted && !space.isOut;
+    if (!hasUnshipped && unread === Infinity) return undefined;
+    const bytesMax = this.#affordable(identity.volatile?.heldBytes ?? identity.compaction.historyBytes ?? 0);
+    const forBackup = hasUnshipped ? heldHistoryOf(segments.inLog, unshipped, bytesMax) : undefined;
+    if (unread === Infinity || (forBackup !== undefined && unshipped <= unread)) return forBackup;
+    const least = SEGMENTS_SPARED * identity.maxSegmentSize;
+    return heldHistoryOf(segments.inLog, unread, Math.max(least, bytesMax)) ?? forBackup;
   }
 
   /** What history adds to the limit of the log at present. O(segments). */
   get historyBytes(): number {
-    const valueBytes = this.#context.control.get(Field.valueGarbageBytes);
-    const bytesOf = ({ bytes, bytesLeft }: HeldHistory): number => bytes + Math.min(bytesLeft, valueBytes);
-    const { history, held } = this;
-    return Math.max(bytesOf(history), held === undefined ? 0 : bytesOf(held));
+    const { control, identity } = this.#context;
+    const bytesOf = ({ bytes, bytesLeft }: HeldHistory, values: number): number =>
+      bytes + Math.min(bytesLeft, control.get(values));
+    const held = this.heldIn(false);
+    // In memory, only the values count that a sweep has found to be needed.
+    const heldValues = identity.volatile === undefined ? Field.valueGarbageBytes : Field.valueGarbageLeft;
+    return Math.max(
+      bytesOf(this.history, Field.valueGarbageBytes),
+      held === undefined ? 0 : bytesOf(held, heldValues),
+    );
   }
 
   /**
@@ -207,7 +232,7 @@ export class LogLedger {
 
   *inspect(segment: Segment): Steps<void> {
     // After a restart, the time of commands is 0 until the first one comes.
-    const endedBy = (this.#commandTime || this.time) - this.#context.identity.compaction.tombstoneGraceMs;
+    const endedBy = (this.#commandTime || this.time) - this.#graceMs;
     const inspection = segment.isPresent ? yield* inspectSegment(segment, this.#context, endedBy) : undefined;
     if (inspection !== undefined) this.#inspections.set(segment, inspection);
   }
@@ -253,9 +278,14 @@ export class LogLedger {
     }
   }
 
-  /** The bytes that history may take: it yields as the device, the slots or the index fill up. */
-  get #historyBytesMax(): number {
-    const { historyBytes = 0 } = this.#context.identity.compaction;
+  get #graceMs(): number {
+    const { tombstoneGraceMs } = this.#context.identity.compaction;
+    if (this.graceEndedBy === -Infinity) return tombstoneGraceMs;
+    return Math.min(tombstoneGraceMs, Math.max(0, this.time - this.graceEndedBy));
+  }
+
+  /** How many of `historyBytes` history may take: it yields as the device, the slots or the index fill up. */
+  #affordable(historyBytes: number): number {
     if (historyBytes === 0 || this.isShortOfCells) return 0;
     const { space, segments, identity } = this.#context;
     const onDevice = space.spareBytes - SEGMENTS_SPARED * identity.maxSegmentSize;

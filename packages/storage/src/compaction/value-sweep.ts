@@ -178,7 +178,7 @@ export class ValueSweep {
     if (unneeded.length === 0) return unneeded;
     const keptFrom = this.#context.pins.lowest();
     const { history } = this.#ledger;
-    const held = isWhole ? undefined : this.#ledger.held;
+    const held = isWhole ? undefined : this.#ledger.heldIn(isForced);
     let keptBytes = 0;
     return unneeded
       .toReversed()

@@ -27,6 +27,22 @@ export function addressSpaceLeft(): number {
   return Math.max(0, limit - takenKiB * 1024);
 }
 
+/** What a process leaves free of a container's memory, and of its address space: Node cannot recover from a lack of either. */
+const SPARED_SHARE = 1 / 16;
+const SPARED_ADDRESS_BYTES = 128 * 1024 * 1024;
+
+/** Returns a function that measures the bytes by which this process may still grow; infinite unless a limit is set for it. */
+export function roomInProcess(): () => number {
+  const limit = memoryLimit();
+  const hasAddressLimit = addressSpaceLeft() !== Infinity;
+  const isConstrained = limit < totalmem();
+  return () =>
+    Math.min(
+      isConstrained ? limit * (1 - SPARED_SHARE) - process.memoryUsage.rss() : Infinity,
+      hasAddressLimit ? addressSpaceLeft() - SPARED_ADDRESS_BYTES : Infinity,
+    );
+}
+
 function numberIn(path: string, pattern: RegExp): number | undefined {
   try {
     const found = pattern.exec(readFileSync(path, 'utf8'));

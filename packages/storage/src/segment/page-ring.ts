@@ -56,6 +56,8 @@ export class PageRing {
   #buffer: Buffer;
   /** Whether other threads may load and evict pages. */
   isShared = true;
+  /** @internal Whether forgotten frames are used before untouched ones. Only if no other thread ever uses the ring. */
+  reusesFrames = false;
   readonly addresses: AddressSpace;
   readonly pageBytes: number;
   /** All frames, lent ones included. */
@@ -107,13 +109,31 @@ export class PageRing {
 
   /** Drops its memory after the store was closed; no page is read any more. */
   release(): void {
-    const nothing = new ArrayBuffer(0);
-    this.bytes = new Uint8Array(nothing);
-    this.words = new Int32Array(nothing);
-    this.view = new DataView(nothing);
-    this.#buffer = Buffer.from(nothing);
+    this.#use(new ArrayBuffer(0));
     this.#table = this.words;
     this.digests = this.words;
+  }
+
+  /**
+   * @internal Continues in `ring`, which is as long as the present one and untouched, and lends `lentBytes` of it. Only
+   * the pages of the log stay for which `isKept` is true. No other thread uses the ring.
+   */
+  moveTo(ring: ArrayBuffer | SharedArrayBuffer, lentBytes: number, isKept: (page: number) => boolean): void {
+    const { bytes, pageBytes } = this;
+    const pages = this.#pagesOfLog.filter(isKept);
+    const frames = Array.from(pages, (page) => this.#table[page]! - 1);
+    this.clear(0);
+    this.lend(lentBytes);
+    this.#use(ring);
+    this.#counts[Word.framesTouched] = 0;
+    this.#counts[Word.framesSkipped] = this.frames - ((this.#counts[PAGES_ENTERED]! >>> 0) % this.frames);
+    for (const [index, frame] of frames.entries())
+      this.#enter(pages[index]!, bytes.subarray(frame * pageBytes, (frame + 1) * pageBytes));
+  }
+
+  /** @internal Bytes of the frames that hold pages of the log. O(frames). */
+  get logBytes(): number {
+    return this.#pagesOfLog.length * this.pageBytes;
   }
 
   /** Frames that can hold pages. */
@@ -192,10 +212,7 @@ export class PageRing {
 
   /** @internal The slots of the segments that have pages in memory. O(frames). */
   get residentSlots(): Set<number> {
-    const pages = this.#order.filter(
-      (page, frame) => page < this.#logPages && this.#table[page] === frame + 1,
-    );
-    return new Set(pages.map((page) => this.addresses.slotOf(page << this.#pageShift)));
+    return new Set(this.#pagesOfLog.map((page) => this.addresses.slotOf(page << this.#pageShift)));
   }
 
   /** @internal O(frames). */
@@ -375,6 +392,32 @@ export class PageRing {
     if (page >= 0) Atomics.store(this.#table, page, frame + 1);
   }
 
+  #use(ring: ArrayBuffer | SharedArrayBuffer): void {
+    this.bytes = new Uint8Array(ring);
+    this.words = new Int32Array(ring);
+    this.view = new DataView(ring);
+    this.#buffer = Buffer.from(ring);
+  }
+
+  get #pagesOfLog(): Int32Array {
+    return this.#order.filter((page, frame) => page < this.#logPages && this.#table[page] === frame + 1);
+  }
+
+  /** Takes a forgotten frame, which counts as an eviction; -1 if there is none. The free frames stay the same. O(frames). */
+  #takeForgotten(): number {
+    const counts = this.#counts;
+    const { frames } = this;
+    const left = counts[Word.pagesLeft]!;
+    for (let step = 0; step < frames - this.freeFrames; step += 1) {
+      const frame = this.#frameAt(left + step);
+      if (this.#order[frame] !== FORGOTTEN) continue;
+      counts[Word.pagesLeft] = (left + 1) | 0;
+      counts[Word.framesSkipped] = (counts[Word.framesSkipped]! + frames - 1) % frames;
+      return frame;
+    }
+    return -1;
+  }
+
   #canEvict(page: number, isWritten: (pageAddress: number) => boolean): boolean {
     return page < 0 || page >= this.#logPages || isWritten((page << this.#pageShift) >>> 0);
   }
@@ -413,7 +456,8 @@ export class PageRing {
   #enter(page: number, bytes: Uint8Array | undefined): number {
     assert(this.freeFrames > 0, 'a page enters a free frame');
     const entered = this.#counts[Word.pagesEntered]!;
-    const frame = this.#frameAt(entered);
+    const forgotten = this.reusesFrames ? this.#takeForgotten() : -1;
+    const frame = forgotten < 0 ? this.#frameAt(entered) : forgotten;
     // A thread may have died here, after it had labelled the frame.
     this.#order[frame] = FORGOTTEN;
     if (frame < this.#counts[Word.framesTouched]!) {

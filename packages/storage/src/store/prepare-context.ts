@@ -32,7 +32,10 @@ export function preparedContext(
   const storeId = manifest?.identity.storeId ?? randomBytes(16);
   const keyHashSeed = manifest?.keyHashSeed ?? new DataView(randomBytes(4).buffer).getUint32(0);
   const pageLog2 = manifest?.pageLog2 ?? pageLog2For(options.maxSegmentSize, options.memoryBudget);
-  const maxSegmentSize = segmentBytesOn(fileSystem.room?.(directory)?.totalBytes, options.maxSegmentSize);
+  const { volatile } = options;
+  const maxSegmentSize =
+    volatile?.segmentBytesMin ??
+    segmentBytesOn(fileSystem.room?.(directory)?.totalBytes, options.maxSegmentSize);
   const name = toHex(randomBytes(8));
   const { compaction, ballastBytes } = options;
   const identity = {
@@ -51,6 +54,7 @@ export function preparedContext(
     ballastBytes,
     tolerateDamage: options.tolerateDamage,
     claim: lock?.claim,
+    volatile,
   };
   leftMemory.collectIfOver();
   const memory = planMemory(options, pageLog2, options.memoryBudget, chooseAddresses(options, manifest));
@@ -67,6 +71,7 @@ export function preparedContext(
     canCommitInBackground: options.startCommitRunner !== undefined,
   });
   context.ring.lend(readCacheOf(memory).byteLength);
+  context.ring.reusesFrames = volatile !== undefined;
   const { control } = context;
   const newestGeneration = Math.max(0, ...scan.manifests);
   const nextValueId = nextId(manifest?.nextValueId, scan.values);

@@ -1,5 +1,5 @@
 /** What a store needs to open, and its initial settings. */
-import type { CompactionOptions, StoreIdentity } from '../base/store-identity.ts';
+import type { CompactionOptions, StoreIdentity, VolatileOptions } from '../base/store-identity.ts';
 import type { StartCommitRunner } from '../commit/commit-runner.ts';
 import { SLOT_BYTES } from '../format/geometry.ts';
 import type { FileSystem } from '../fs/file-system.ts';
@@ -58,6 +58,8 @@ export interface StoreOptions extends ThreadSurroundings {
   readonly tolerateDamage?: boolean | undefined;
   readonly createIfMissing: boolean;
   readonly errorIfExists: boolean;
+  /** @internal Set if the files are in memory. */
+  readonly volatile?: VolatileOptions | undefined;
 
   /** Returns monotonic time in milliseconds. Used only for measurements. */
   readonly monotonicTime: () => number;

@@ -102,16 +102,25 @@ export class LockedWrites {
     const { writer } = this;
     let bytes = 0;
     let features = 0;
+    let hasValueFiles = false;
     for (let index = first; index < writes.length; index += 1) {
       const write = writes[index]!;
-      bytes += writer.bytesOf(write);
+      const recordBytes = writer.bytesOf(write);
+      bytes += recordBytes;
+      hasValueFiles ||= write.type === 'set' && write.value.length > recordBytes;
       if (write.system === true) features |= IncompatibleFeature.systemKeys;
       if (write.type === 'set' && write.move === 'outside') features |= IncompatibleFeature.offloadedValues;
     }
     const isAnnounced = (features & ~this.#control.get(Field.features)) === 0;
-    if (!isAnnounced || !writer.hasRoomFor(writes.length - first, bytes)) {
+    const { volatile } = this.#compactor;
+    if (
+      !isAnnounced ||
+      (hasValueFiles && volatile !== undefined) ||
+      !writer.hasRoomFor(writes.length - first, bytes)
+    ) {
       const rest = first === 0 ? writes : writes.slice(first);
       const isFreeing = freesRoom || rest.every(isFreeingWrite);
+      volatile?.admit(rest, isFreeing);
       this.#requireSpace(rest, isFreeing);
       this.#requireSlots(rest, isFreeing);
       if (!isAnnounced) this.#announce(features);

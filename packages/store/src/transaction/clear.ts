@@ -11,6 +11,9 @@ import { BatchSplitter } from './batch-splitter.ts';
 
 /** Maximum number of keys in one unit: about half a second under the writer lock. */
 const KEYS_AT_ONCE = 262_144;
+/** The memory that a key of such a unit takes until it is applied, and the keys for which there is always enough. */
+const KEY_MEMORY_BYTES = 400;
+const KEYS_AT_ONCE_MIN = 16_384;
 /**
  * Size limits of one of several batches: small enough for the least memory, large enough to make a commit
  * worthwhile.
@@ -23,17 +26,20 @@ export type SubmitDeletes = (deletes: readonly DeleteCommand[]) => Awaitable<rea
 
 /**
  * Reads `keys` and deletes them as one unit, under one hold of the writer lock, and returns the number of removed ones.
- * Undefined, with nothing done, if they are too many for one unit.
+ * Undefined, with nothing done, if they are too many for one unit, or for the `spareBytes` of memory.
  */
 export function* clearAtOnce(
   keys: Iterable<Uint8Array>,
   submit: SubmitDeletes,
   withLock: <Result>(step: () => Result) => Result,
+  spareBytes: number | undefined,
 ): Steps<number | undefined> {
+  const affordable = Math.max(KEYS_AT_ONCE_MIN, (spareBytes ?? Infinity) / KEY_MEMORY_BYTES);
+  const keysMax = Math.min(KEYS_AT_ONCE, affordable);
   const submitAll = (): ReturnType<SubmitDeletes> | undefined => {
     const deletes: DeleteCommand[] = [];
     for (const key of keys) {
-      if (deletes.length === KEYS_AT_ONCE) return undefined;
+      if (deletes.length >= keysMax) return undefined;
       deletes.push({ type: 'delete', key, ifPresent: true });
     }
     return deletes.length === 0 ? [] : submitPastDamage(deletes, submit);

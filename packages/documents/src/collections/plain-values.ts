@@ -170,15 +170,15 @@ export class PlainValues {
           codec.valueToWrite(value),
           checkExpiry(options),
         ];
-        return Promise.resolve(
-          documents.inTurn(transaction, () => {
-            bytes.put(ownKey, ownValue, isPermanent(expiry) ? {} : expiry);
-            // A read of the transaction could make it conflict.
-            return this.#hasLoops
-              ? whenReady(documents.store.has(ownKey), (existed) => this.#noteWrite(ownKey, existed))
-              : undefined;
-          }),
-        );
+        const written = documents.inTurn(transaction, () => {
+          bytes.put(ownKey, ownValue, isPermanent(expiry) ? {} : expiry);
+          // A read of the transaction could make it conflict.
+          return this.#hasLoops
+            ? whenReady(documents.store.has(ownKey), (existed) => this.#noteWrite(ownKey, existed))
+            : undefined;
+        });
+        // `Promise.resolve(written)` would count as awaiting it, and its failure would not fail the transaction.
+        return written ?? Promise.resolve();
       },
       update: (key: unknown, change: Updater, options?: Expiry) =>
         this.#updateIn(transaction, copyOf(key), change, checkExpiry(options)),

@@ -39,7 +39,6 @@ import {
 import { clearInBatches, type SubmitDeletes } from '../transaction/clear.ts';
 import { KeyLocks } from '../transaction/key-locks.ts';
 import type { StoreTransaction, TransactionOptions } from '../transaction/kv-transaction.ts';
-import { runLastSteps } from '../transaction/last-steps.ts';
 import { trackCommit, type OutsideWrites } from '../transaction/outside-writes.ts';
 import { runTransaction, type Applied, type Attempted } from '../transaction/run-transaction.ts';
 import type { ExpiryWatch, ExpiryWatchOptions, WatchOptions } from '../watch/change.ts';
@@ -206,17 +205,16 @@ export abstract class BaseStore implements KvStore {
     if (outside !== undefined) outside.isHidden = (key) => transaction.hasRead(key);
     try {
       const result = await body(transaction);
-      const added = await runLastSteps(transaction.lastSteps ?? []);
+      const added = await transaction.finish();
       const command = await transaction.command();
       return { result, command: { ...command, conditions: [...command.conditions, ...added] } };
     } catch (error) {
+      transaction.end();
       // The function may have failed because it saw an inconsistent state.
       const { conditions, ranges } = await transaction.command();
       if (await this.#commitTransaction({ commands: [], conditions, ranges }, {})) throw error;
       if (outside !== undefined) outside.reads = { conditions, ranges };
       return undefined;
-    } finally {
-      transaction.end();
     }
   }
 

@@ -1,5 +1,5 @@
 /** What a layer above a store does in a transaction after its function has returned, and before it commits. */
-import { unsupported } from '../base/failure.ts';
+import { transactionEnded, unsupported } from '../base/failure.ts';
 
 /** A key must have this version at the commit; `undefined` means that it must be absent. */
 export interface VersionCondition {
@@ -10,9 +10,20 @@ export interface VersionCondition {
 /** A step may give a condition of the commit. If it rejects, so does the transaction. */
 export type LastStep = () => Promise<VersionCondition | void>;
 
-/** Throws `ENGINE_UNSUPPORTED` for a synchronous transaction, and for that of a program's own store. */
+/** The members of a `WritingTransaction`, which may come from another bundle. */
+interface Stepped {
+  readonly store?: object;
+  readonly hasEnded?: boolean;
+  lastSteps?: LastStep[];
+}
+
+/**
+ * Throws `ENGINE_TRANSACTION_ENDED` if the step would never run, and `ENGINE_UNSUPPORTED` for a synchronous transaction or that
+ * of a program's own store.
+ */
 export function addLastStep(transaction: object, step: LastStep): void {
-  const own = transaction as { readonly store?: object; lastSteps?: LastStep[] };
+  const own = transaction as Stepped;
+  if (own.hasEnded === true) throw transactionEnded();
   if (own.store === undefined)
     throw unsupported(
       'lock.check() in a synchronous or custom transaction; use transaction() on a built-in store',
@@ -29,6 +40,8 @@ export async function runLastSteps(steps: readonly LastStep[]): Promise<VersionC
 
 /** Makes a transaction wait for `work`. Its failure fails the transaction, unless the program has awaited the result. */
 export function partOf<Result>(transaction: object, work: Promise<Result>): Promise<Result> {
+  // No transaction is left to fail, so the refusal of `work` must not be marked as handled.
+  if ((transaction as Stepped).hasEnded === true) return work;
   let isAwaited = false;
   work.catch(() => undefined);
   addLastStep(transaction, () =>

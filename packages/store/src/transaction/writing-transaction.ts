@@ -12,7 +12,7 @@ import { keyBytes, valueBytes, type BytesLike } from '../input/key-bytes.ts';
 import { checkReleasedOptions } from '../input/warnings.ts';
 import { expiryOf } from '../input/write-options.ts';
 import type { TransactionPutOptions } from './kv-transaction.ts';
-import type { LastStep } from './last-steps.ts';
+import { runLastSteps, type LastStep, type VersionCondition } from './last-steps.ts';
 import { OwnWrites } from './own-writes.ts';
 
 const NO_OPTIONS: TransactionPutOptions = Object.freeze({});
@@ -60,9 +60,25 @@ export abstract class WritingTransaction {
     else this.#writeSystem({ type: 'delete', key: copyBytes(keyBytes(key)), system });
   }
 
+  /**
+   * Runs the last steps, including those that are added meanwhile, and returns their conditions. It ends the transaction in the
+   * same turn in which it finds no more steps, so every accepted write is complete, and none can follow.
+   */
+  async finish(): Promise<VersionCondition[]> {
+    const conditions: VersionCondition[] = [];
+    do conditions.push(...(await runLastSteps(this.lastSteps?.splice(0) ?? [])));
+    while ((this.lastSteps?.length ?? 0) > 0);
+    this.end();
+    return conditions;
+  }
+
   /** From now on every call throws `ENGINE_TRANSACTION_ENDED`. */
   end(): void {
     this.#hasEnded = true;
+  }
+
+  get hasEnded(): boolean {
+    return this.#hasEnded;
   }
 
   get hasWritten(): boolean {

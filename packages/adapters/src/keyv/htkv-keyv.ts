@@ -12,7 +12,9 @@ import {
 } from '@htkv/engine/store';
 
 import { argumentTypeError } from '../base/argument-type-error.ts';
+import { clearOwnKeys } from '../base/clear-own-keys.ts';
 import { decodeText, getText, getTexts } from '../base/decode-text.ts';
+import { OwnKeys } from '../base/own-keys.ts';
 import { storeTtl } from '../base/store-ttl.ts';
 import { warnOfDurability } from '../base/warn-of-durability.ts';
 import { givenKey, prefixOf, storedKey } from './stored-key.ts';
@@ -152,14 +154,15 @@ export class HtkvKeyv {
     return this.#isInKeyv6 ? (existed as never) : existed.every(Boolean);
   }
 
-  /** Deletes everything in the namespace; without one, everything in the store. */
+  /** Deletes everything in the namespace, or in the store if there is none. Collections, queues and locks stay. */
   async clear(): Promise<void> {
-    await this.#store.clear({ prefix: prefixOf(this.namespace) }, this.#durability);
+    await clearOwnKeys(this.#store, { prefix: prefixOf(this.namespace) }, this.#durability);
   }
 
   async *iterator(namespace?: string): AsyncGenerator<[key: string, value: string], void> {
+    const own = new OwnKeys(this.#store);
     for await (const [key, value] of this.#store.entries({ prefix: prefixOf(namespace) })) {
-      yield [givenKey(key), decodeText(value)];
+      if (await own.has(key)) yield [givenKey(key), decodeText(value)];
     }
   }
 

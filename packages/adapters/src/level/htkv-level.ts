@@ -15,6 +15,7 @@ import {
 import type { AbstractDatabaseOptions } from 'abstract-level';
 
 import { argumentTypeError } from '../base/argument-type-error.ts';
+import { clearOwnKeys } from '../base/clear-own-keys.ts';
 import { getText, getTexts } from '../base/decode-text.ts';
 import { warnOfDurability } from '../base/warn-of-durability.ts';
 import { batchCommands, type Operation } from './level-batch.ts';
@@ -33,9 +34,6 @@ interface ReadOptions {
   readonly valueEncoding: Format;
   readonly snapshot?: LevelSnapshot;
 }
-
-/** Keys of a snapshot that are deleted as one batch. */
-const KEYS_PER_BATCH = 1024;
 
 export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key, Value> {
   readonly #source: KvStore | string;
@@ -120,22 +118,7 @@ export class HtkvLevel<Key = string, Value = string> extends SyncedLevelBase<Key
 
   async _clear(options: LevelRange & SyncOption & Pick<ReadOptions, 'snapshot'>): Promise<void> {
     checkCallOptions(options, 'clear');
-    const range = storeRange(options);
-    const durability = this.#durabilityOf(options);
-    if (options.snapshot === undefined) {
-      // The store warns about bounds that are undefined.
-      const defined = Object.entries(range).filter(([, bound]) => bound !== undefined);
-      await this.#store.clear(Object.fromEntries(defined), durability);
-      return;
-    }
-    const keys = options.snapshot.view.keys(range).toArray();
-    for (let from = 0; from < keys.length; from += KEYS_PER_BATCH) {
-      const batch = keys.slice(from, from + KEYS_PER_BATCH);
-      await this.#store.submitBatch(
-        batch.map((key) => ({ type: 'delete', key })),
-        durability,
-      );
-    }
+    await clearOwnKeys(this.#store, storeRange(options), this.#durabilityOf(options), options.snapshot?.view);
   }
 
   /** The iterator reads from a snapshot of its own, if the store supports snapshots. */

@@ -2,7 +2,9 @@
 import type { Awaitable, KvStore, StoreWatch } from '@htkv/engine/store';
 
 import { argumentTypeError } from '../base/argument-type-error.ts';
+import { clearOwnKeys } from '../base/clear-own-keys.ts';
 import { decodeText, getText, getTexts } from '../base/decode-text.ts';
+import { OwnKeys } from '../base/own-keys.ts';
 import { storeTtl } from '../base/store-ttl.ts';
 import { warnOfDurability } from '../base/warn-of-durability.ts';
 import { warn } from '../base/warn.ts';
@@ -156,7 +158,7 @@ function driverCalls(
     getKeys: (base = '', callOptions = {}) =>
       use(callOptions, (store) => keysOf(store, base, callOptions.maxDepth)),
     async clear(base = '', callOptions?: object) {
-      await use(callOptions, (store) => store.clear({ prefix: base }, { durability }));
+      await use(callOptions, (store) => clearOwnKeys(store, { prefix: base }, { durability }));
     },
     ...(canWatch ? { watch: (watcher: DriverWatcher) => watch(source, watcher, watches) } : {}),
     async dispose() {
@@ -168,7 +170,9 @@ function driverCalls(
 
 async function keysOf(store: KvStore, base: string, maxDepth = Number.POSITIVE_INFINITY): Promise<string[]> {
   const keys: string[] = [];
+  const own = new OwnKeys(store);
   for await (const key of store.keys({ prefix: base })) {
+    if (!(await own.has(key))) continue;
     const text = decodeText(key);
     if (text.split(':').length - 1 <= maxDepth) keys.push(text);
   }

@@ -61,9 +61,12 @@ test('a write has the durability of the database, and that of the disk with `syn
     put: (sync?: boolean) => database.put('a', '1', { sync }),
     delete: (sync?: boolean) => database.del('a', { sync }),
     submitBatch: (sync?: boolean) => database.batch([{ type: 'put', key: 'b', value: '2' }], { sync }),
-    clear: (sync?: boolean) => database.clear({ sync }),
   };
-  for (const [name, write] of Object.entries(writes)) {
+  const clear = async (sync?: boolean): Promise<void> => {
+    engine.putSync('c', '3');
+    await database.clear({ sync });
+  };
+  for (const [name, write] of [...Object.entries(writes), ['submitBatch', clear] as const]) {
     const call = vi.spyOn(engine, name as keyof typeof writes);
     await write();
     expect(call.mock.calls[0]!.at(-1)).toEqual({ durability: 'os' });

@@ -1,0 +1,62 @@
+/** The `clear` of all adapters: that of a store, without the keys that the library maintains. */
+import type { DurabilityOption, KvStore, RangeOptions, StoreRange } from '@htkv/store';
+import {
+  checkSubmitOptions,
+  clearAtOnce,
+  clearInBatches,
+  finishBeforeClose,
+  isPrefixedView,
+  run,
+  type Steps,
+  type SubmitDeletes,
+} from '@htkv/store/internal';
+
+import { OwnKeys } from './own-keys.ts';
+
+/** A `limit` counts only deleted keys. `listing` is the store, or a snapshot of it. */
+export async function clearOwnKeys(
+  store: KvStore,
+  { limit = Number.POSITIVE_INFINITY, reverse, ...bounds }: RangeOptions,
+  options: DurabilityOption,
+  listing: Pick<KvStore, 'keys'> = store,
+): Promise<void> {
+  checkSubmitOptions(options);
+  // Forwards where the order does not matter, so that indexes come before their documents.
+  const keys = listing.keys({ ...bounds, reverse: reverse === true && Number.isFinite(limit) });
+  if (limit === 0) return;
+  const own = new OwnKeys(store);
+  const submit: SubmitDeletes = (deletes) => store.submitBatch(deletes, options);
+  const steps = store.supports.synchronous
+    ? clearSynchronous(() => selectNow(keys as unknown as Iterable<Uint8Array>, own, limit), submit)
+    : clearInBatches(select(keys, own, limit), submit, Number.POSITIVE_INFINITY);
+  await finishBeforeClose(isPrefixedView(store) ? store.whole.store : store, run(steps));
+}
+
+/** As in an engine, a range that fits in one batch is deleted atomically, before the call returns. */
+function* clearSynchronous(keys: () => Generator<Uint8Array>, submit: SubmitDeletes): Steps<number> {
+  return (yield* clearAtOnce(keys(), submit, (step) => step())) ?? (yield* clearInBatches(keys(), submit));
+}
+
+function* selectNow(keys: Iterable<Uint8Array>, own: OwnKeys, limit: number): Generator<Uint8Array> {
+  let left = limit;
+  for (const key of keys) {
+    if (own.has(key) !== true) continue;
+    yield key;
+    left -= 1;
+    if (left === 0) return;
+  }
+}
+
+async function* select(
+  keys: StoreRange<Uint8Array>,
+  own: OwnKeys,
+  limit: number,
+): AsyncGenerator<Uint8Array> {
+  let left = limit;
+  for await (const key of keys) {
+    if (!(await own.has(key))) continue;
+    yield key;
+    left -= 1;
+    if (left === 0) return;
+  }
+}

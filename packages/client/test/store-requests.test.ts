@@ -11,7 +11,7 @@ test('reads that start together are one request, and a refused key fails alone',
     paths.push(request.url!.split('?')[0]!);
     if (!isRefusing) json({ entries: [null, null] })(request, response);
     else if (request.url!.startsWith('/values/YQ'))
-      json({ code: 'KEY_NOT_FOUND', error: '' }, 404)(request, response);
+      json({ code: 'KEY_NOT_FOUND', error: "Key 'YQ' not found" }, 404)(request, response);
     else json({ code: 'SERVER_FORBIDDEN', error: '' }, 403)(request, response);
   });
   await using store = new HttpStore(url);

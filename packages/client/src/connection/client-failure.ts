@@ -1,5 +1,18 @@
 /** The errors of the client. What a server or its store refuses keeps the code that it has there. */
-import { CodedError } from '@htkv/store';
+import { CodedError, errorCode } from '@htkv/store';
+import { withoutPassword } from '@htkv/store/internal';
+
+import { membersOf } from '../wire/wire.ts';
+
+/** Gateways send `{ error, code }` too, with codes of their own. */
+const OWN_CODE = new RegExp(
+  '^(?:AUTH|BACKUP|CLIENT|CLUSTER|COORDINATION|CRYPTO|DOCUMENTS|ENGINE|INVARIANT|NAMESPACES|REPLICATION|' +
+    'SERVER|SHARDING|STATE|STORAGE|TIERING|VALIDATION)_|^(?:KEY_NOT_FOUND|INTERNAL_ERROR)$',
+);
+/** How the releases report an unexpected error, which may have any code. */
+const OWN_FAILURE = /^(?:internal server error; see the server log|the server failed; its log says more)/;
+/** No server sends these statuses. */
+const GATEWAY_STATUSES = new Set([502, 504]);
 
 export function clientClosed(): CodedError {
   return new CodedError('CLIENT_CLOSED', 'the store is closed');
@@ -9,31 +22,55 @@ export function clientClosed(): CodedError {
 export function unreachable(url: string, cause: unknown): CodedError {
   return new CodedError(
     'CLIENT_UNREACHABLE',
-    `no response from ${url}; check the URL and that the server is running`,
-    { cause },
+    `no response from ${withoutPassword(url)}; check the URL and that the server is running`,
+    { cause: shownCause(url, cause) },
   );
 }
 
-/** The connection broke, or the time was over, after a write had been sent. */
+/** A write was sent, and the server's answer has not arrived. */
 export function commitUnknown(url: string, cause: unknown): CodedError {
+  const shown = withoutPassword(url);
+  const problem = isForeign(cause)
+    ? `the response from ${shown} to a write is not that of an htkv server`
+    : `no response from ${shown} to a write`;
   return new CodedError(
     'CLIENT_COMMIT_UNKNOWN',
-    `no response from ${url} to a write; it may have been applied, so check before repeating it`,
-    { cause },
+    `${problem}; it may have been applied, so check before repeating it`,
+    { cause: shownCause(url, cause) },
   );
 }
 
 /** The error of a response with an error status. */
 export function refused(status: number, body: unknown): CodedError {
-  const { error, code } = (typeof body === 'object' && body !== null ? body : {}) as Record<string, unknown>;
-  const isOurs = typeof error === 'string' && typeof code === 'string';
-  return isOurs
-    ? new CodedError(code, error, { details: { status } })
-    : new CodedError(
-        'CLIENT_NO_STORE',
-        `the response (HTTP status ${status}) is not from an htkv server; check the URL and any proxy`,
-        {
-          details: { status },
-        },
-      );
+  const { error, code } = membersOf(body);
+  const isOurs =
+    typeof error === 'string' &&
+    typeof code === 'string' &&
+    !GATEWAY_STATUSES.has(status) &&
+    (OWN_CODE.test(code) || OWN_FAILURE.test(error));
+  return isOurs ? new CodedError(code, error, { details: { status } }) : foreign({ status });
+}
+
+/** The response is not the server's answer to the request. */
+export function foreign({ status, redirected }: { status: number; redirected?: boolean }): CodedError {
+  const message =
+    redirected === true
+      ? `the request was redirected, and the response (HTTP status ${status}) is not an htkv server's answer to it; ` +
+        "use the server's final URL, and check any proxy"
+      : `the response (HTTP status ${status}) is not from an htkv server; check the URL and any proxy`;
+  return new CodedError('CLIENT_NO_STORE', message, {
+    details: redirected === true ? { status, redirected } : { status },
+  });
+}
+
+export function isForeign(error: unknown): error is CodedError {
+  return error instanceof CodedError && error.code === 'CLIENT_NO_STORE';
+}
+
+/** The errors of `fetch` can quote the URL in any property, so with a password only their messages and codes are kept. */
+function shownCause(url: string, cause: unknown): unknown {
+  if (cause === undefined || cause instanceof CodedError || withoutPassword(url) === url) return cause;
+  const { message, cause: inner } = membersOf(cause);
+  const text = withoutPassword(typeof message === 'string' ? message : 'the request failed');
+  return Object.assign(new Error(text), { code: errorCode(cause) ?? errorCode(inner) });
 }

@@ -3,12 +3,14 @@
  * after a failure: at the next address, and with growing pauses once all have failed. A write has an
  * `Idempotency-Key`, so it is made once, however often it is sent, and to whichever node. If the server's store
  * cannot record such keys, the write is sent without one, and is not retried once it may have been applied.
+ *
+ * No header marks the responses of all releases, so each call recognises its answer by the content.
  */
 import { CodedError } from '@htkv/store';
 import { backOff } from '@htkv/store/internal';
 
-import { toBase64Url } from '../wire/wire.ts';
-import { clientClosed, commitUnknown, refused, unreachable } from './client-failure.ts';
+import { membersOf, parsed, toBase64Url } from '../wire/wire.ts';
+import { clientClosed, commitUnknown, foreign, isForeign, refused, unreachable } from './client-failure.ts';
 
 export interface ConnectionOptions {
   /** Called for each response, with a version if the server's store has lost writes of unknown keys. */
@@ -19,11 +21,11 @@ export interface ConnectionOptions {
   readonly readsLocally: boolean;
 }
 
-/** A response whose body has arrived completely. */
-export interface Reply {
-  readonly headers: Headers;
-  readonly body: Uint8Array;
-}
+/** Whether the members of a JSON response are those of the server's answer. */
+export type AnswerCheck = (members: Readonly<Record<string, unknown>>) => boolean;
+
+/** Makes the result of a successful response; undefined if that is not the server's answer. */
+type Decode<Result> = (body: Uint8Array, headers: Headers) => Result | undefined;
 
 interface Call {
   readonly path: string;
@@ -37,6 +39,10 @@ interface Call {
 }
 
 const RETRIED_STATUSES = new Set([429, 502, 503, 504]);
+/** A proxy sends these before it forwards a request. Any other, even 404 for a missing error page, may replace the server's. */
+const NOT_FORWARDED_STATUSES = new Set([401, 407, 411, 413, 414, 429, 431]);
+/** How a server refuses a `POST` that a redirect has turned into a `GET`. */
+const WRONG_METHOD_CODES = new Set(['SERVER_METHOD', 'SERVER_ROUTE_NOT_FOUND']);
 const PAUSE_MS_FIRST = 50;
 const PAUSE_MS_MAX = 2000;
 /** With several addresses, one has this share of a call's time to begin its response: a node that hangs leaves time for others. */
@@ -104,37 +110,28 @@ export class Connection {
     this.#closing.abort(clientClosed());
   }
 
-  /** The response to a `GET`; undefined if there is no key at `path`. */
-  async get(path: string): Promise<Reply | undefined> {
-    try {
-      return await this.#retrying({ path });
-    } catch (error) {
-      if (error instanceof CodedError && error.code === 'KEY_NOT_FOUND') return undefined;
-      throw error;
-    }
+  /** A `GET` whose response is not JSON. */
+  async get<Result>(path: string, decode: Decode<Result>): Promise<Result> {
+    return this.#retrying({ path }, decode);
   }
 
   /** A read whose response is JSON. `body` is for a query that is too long for a URL. */
-  async ask(path: string, body?: unknown, signal?: AbortSignal): Promise<unknown> {
-    return jsonOf(await this.#retrying({ path, body: JSON.stringify(body), signal }));
+  async ask(path: string, isAnswer: AnswerCheck, body?: unknown, signal?: AbortSignal): Promise<unknown> {
+    return this.#retrying({ path, body: JSON.stringify(body), signal }, jsonThat(isAnswer));
   }
 
   /**
-   * Sends a write. Rejects with `CLIENT_COMMIT_UNKNOWN` if the server may have made the change and has never
-   * responded.
+   * Sends a write. Rejects with `CLIENT_COMMIT_UNKNOWN` if the server may have made the change and its answer
+   * has not arrived.
    */
-  async change(path: string, body: unknown): Promise<unknown> {
+  async change(path: string, isAnswer: AnswerCheck, body: unknown): Promise<unknown> {
     const idempotencyKey = toBase64Url(crypto.getRandomValues(new Uint8Array(KEY_BYTES)));
-    const call = { path, body: JSON.stringify(body), isWrite: true };
-    const reply = await this.#retrying({ ...call, idempotencyKey }).catch((error: unknown) => {
-      if (error instanceof CodedError && error.code === 'SERVER_NOT_SUPPORTED') return this.#retrying(call);
+    const [call, decode] = [{ path, body: JSON.stringify(body), isWrite: true }, jsonThat(isAnswer)];
+    return this.#retrying({ ...call, idempotencyKey }, decode).catch((error: unknown) => {
+      if (error instanceof CodedError && error.code === 'SERVER_NOT_SUPPORTED')
+        return this.#retrying(call, decode);
       throw error;
     });
-    try {
-      return jsonOf(reply);
-    } catch (error) {
-      throw commitUnknown(this.url, error);
-    }
   }
 
   /** Waits for something that the server has to do. Rejects with `CLIENT_UNREACHABLE` when the time of a call is over. */
@@ -148,11 +145,15 @@ export class Connection {
   /** A response that continues until `signal` aborts. */
   async follow(path: string, signal: AbortSignal): Promise<ReadableStream<Uint8Array>> {
     if (this.isClosed) throw clientClosed();
-    const { body } = await this.#attempt(this.url, { path }, AbortSignal.any([signal, this.#closing.signal]));
-    return body!;
+    const { url } = this;
+    const response = await this.#attempt(url, { path }, AbortSignal.any([signal, this.#closing.signal]));
+    const type = response.headers.get('content-type') ?? '';
+    if (response.body === null || !/^text\/event-stream/i.test(type)) throw foreign(response);
+    this.#noteAnswer(url, response);
+    return response.body;
   }
 
-  async #retrying(call: Call): Promise<Reply> {
+  async #retrying<Result>(call: Call, decode: Decode<Result>): Promise<Result> {
     const limit = AbortSignal.timeout(this.#options.timeoutMs);
     const signal = AbortSignal.any([limit, this.#closing.signal, ...(call.signal ? [call.signal] : [])]);
     const beganAt = Date.now();
@@ -164,7 +165,10 @@ export class Connection {
       try {
         const response = await this.#attempt(url, call, signal);
         // The connection can break after the headers of a response as well.
-        return { headers: response.headers, body: new Uint8Array(await response.arrayBuffer()) };
+        const result = decode(new Uint8Array(await response.arrayBuffer()), response.headers);
+        if (result === undefined) throw foreign(response);
+        this.#noteAnswer(url, response);
+        return result;
       } catch (error) {
         call.signal?.throwIfAborted();
         mayBeMade ||= call.isWrite === true && mayHaveWritten(error);
@@ -215,22 +219,41 @@ export class Connection {
       headers,
       signal,
     });
-    if (readsLocally) this.notePosition(Number(response.headers.get('htkv-position')));
-    this.isServedPart ||= response.headers.has('htkv-partial-store');
-    const upTo = response.headers.get('htkv-uncertain-up-to');
-    this.#options.onCertainty?.(upTo === null ? undefined : Number(upTo));
-    if (!RETRIED_STATUSES.has(response.status)) this.#addresses.noteServing(url);
+    if (response.redirected && !isSameRequest(response.url, path)) {
+      void response.body?.cancel().catch(() => undefined);
+      throw foreign(response);
+    }
     if (response.ok) return response;
-    throw refused(response.status, await response.json().catch(() => undefined));
+    const error = refused(response.status, await response.json().catch(() => undefined));
+    if (isForeign(error) || (response.redirected && WRONG_METHOD_CODES.has(error.code)))
+      throw foreign(response);
+    this.#noteAnswer(url, response);
+    throw error;
+  }
+
+  #noteAnswer(url: string, { headers, status }: Response): void {
+    if (this.#options.readsLocally) this.notePosition(Number(headers.get('htkv-position')));
+    this.isServedPart ||= headers.has('htkv-partial-store');
+    const upTo = headers.get('htkv-uncertain-up-to');
+    this.#options.onCertainty?.(upTo === null ? undefined : Number(upTo));
+    if (!RETRIED_STATUSES.has(status)) this.#addresses.noteServing(url);
   }
 }
 
-function jsonOf({ body }: Reply): unknown {
-  try {
-    return JSON.parse(new TextDecoder().decode(body));
-  } catch {
-    throw refused(200, undefined);
-  }
+function jsonThat(isAnswer: AnswerCheck): Decode<object> {
+  return (body) => {
+    const members = membersOf(parsed(new TextDecoder().decode(body)));
+    return isAnswer(members) ? members : undefined;
+  };
+}
+
+/** A redirect may change the base URL, but not the route, the key or the query. */
+function isSameRequest(finalUrl: string, path: string): boolean {
+  const [reached, [route, query]] = [new URL(finalUrl), path.split('?')];
+  return (
+    reached.pathname.endsWith(`/${route}`) &&
+    [...new URLSearchParams(query)].every(([name, value]) => reached.searchParams.get(name) === value)
+  );
 }
 
 /** Whether a request that has failed may succeed later. */
@@ -242,8 +265,9 @@ export function canRetry(error: unknown): boolean {
 /** False only if it is certain that a failed request has changed nothing. */
 function mayHaveWritten(error: unknown): boolean {
   if (error instanceof CodedError) {
-    // A proxy may fail after it has handed the request on.
-    if (error.code === 'CLIENT_NO_STORE') return Number(error.details['status']) >= 500;
+    const { status, redirected } = error.details;
+    if (error.code === 'CLIENT_NO_STORE')
+      return redirected === true || !NOT_FORWARDED_STATUSES.has(Number(status));
     return error.code === 'CLIENT_CLOSED' || UNKNOWN_CODES.has(error.code);
   }
   const { cause } = error as { cause?: { code?: unknown } };
@@ -298,10 +322,20 @@ class Addresses {
 }
 
 function baseOf(url: string | URL): string {
-  const { href, protocol } = new URL(url);
+  const { href, protocol } = parsedUrl(url);
   if (!/^https?:$/.test(protocol))
     throw new TypeError(`the URL must start with http: or https:, received ${protocol}`);
   return href.endsWith('/') ? href : `${href}/`;
+}
+
+function parsedUrl(url: string | URL): URL {
+  try {
+    return new URL(url);
+  } catch {
+    // The original error contains the URL, which may have a password.
+    const error = new TypeError('invalid URL; use one such as http://127.0.0.1:8080');
+    throw Object.assign(error, { code: 'ERR_INVALID_URL' });
+  }
 }
 
 /** Resolves after a while, or as soon as `signal` aborts. */

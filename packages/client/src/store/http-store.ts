@@ -39,11 +39,13 @@ import {
   type RemoteStore,
 } from '@htkv/store/internal';
 
-import { Connection } from '../connection/connection.ts';
+import { foreign, isForeign } from '../connection/client-failure.ts';
+import { Connection, type AnswerCheck } from '../connection/connection.ts';
 import {
   boundTexts,
   entryOf,
   fromBase64,
+  isEntry,
   keyText,
   toBase64,
   toBase64Url,
@@ -91,6 +93,8 @@ const TIMEOUT_MS = 30_000;
 const URL_KEY_BYTES_MAX = 4096;
 /** Entries of one request for many keys. */
 const KEYS_AT_ONCE = 1000;
+/** A proxy that compresses may weaken the tag, or add a suffix such as `-gzip`. */
+const VERSION_TAG = /^(?:W\/)?"(\d+)(?:-[a-z-]+)?"$/;
 
 interface CommitReply {
   readonly applied: boolean;
@@ -155,16 +159,17 @@ export class HttpStore extends BaseStore {
 
   async #entryOf(bytes: Uint8Array): Promise<Entry | undefined> {
     if (bytes.length > URL_KEY_BYTES_MAX) return (await this.#entriesOf([bytes]))[0];
-    const response = await this.#connection.get(`values/${toBase64Url(bytes)}?encoding=base64`);
-    if (response === undefined) return undefined;
-    const { headers, body } = response;
-    const expiresAt = headers.get('htkv-expires-at');
-    return {
-      value: body,
-      version: Number(headers.get('etag')?.replaceAll(/[^\d]/g, '')),
-      timestamp: Number(headers.get('htkv-timestamp')),
-      ...(expiresAt === null ? {} : { expiresAt: Number(expiresAt) }),
-    };
+    const key = toBase64Url(bytes);
+    try {
+      return await this.#connection.get(`values/${key}?encoding=base64`, entryOfValue);
+    } catch (error) {
+      if (!(error instanceof CodedError)) throw error;
+      if (error.code === 'KEY_NOT_FOUND' && error.message.includes(`'${key}'`)) return undefined;
+      if (error.code !== 'KEY_NOT_FOUND' && !(isForeign(error) && error.details['status'] === 200))
+        throw error;
+      // A proxy or a browser may have hidden the headers. The other route needs none, and repeats the key.
+      return (await this.#entriesOf([bytes]))[0];
+    }
   }
 
   override async getMany(keys: Iterable<BytesLike>): Promise<(Uint8Array | undefined)[]> {
@@ -200,7 +205,8 @@ export class HttpStore extends BaseStore {
     if ((keys.lower?.length ?? 0) + (keys.upper?.length ?? 0) > URL_KEY_BYTES_MAX) return super.count(range);
     const query = new URLSearchParams({ ...boundTexts(keys), encoding: 'base64' });
     if (Number.isSafeInteger(limit)) query.set('limit', String(limit));
-    const reply = await this.#connection.ask(`count?${query.toString()}`, undefined, signal);
+    const isAnswer: AnswerCheck = ({ count }) => Number.isInteger(count);
+    const reply = await this.#connection.ask(`count?${query.toString()}`, isAnswer, undefined, signal);
     return Math.min((reply as { readonly count: number }).count, limit);
   }
 
@@ -238,7 +244,10 @@ export class HttpStore extends BaseStore {
       ranges: ranges.map(contentTexts),
     };
     if (this.#beginning.size > 0) await this.#connection.waitFor(Promise.all(this.#beginning));
-    const reply = (await this.#connection.change('batch', body)) as CommitReply;
+    const isAnswer: AnswerCheck = ({ applied, outcomes, existed, versions }) =>
+      typeof applied === 'boolean' &&
+      [outcomes, existed, versions].every((list) => Array.isArray(list) && list.length === checked.length);
+    const reply = (await this.#connection.change('batch', isAnswer, body)) as CommitReply;
     return { ...reply, versions: reply.versions.map((version) => version ?? undefined) };
   }
 
@@ -259,7 +268,8 @@ export class HttpStore extends BaseStore {
 
   /** Fetches the statistics from `/stats`. */
   async stats(): Promise<ServerStats> {
-    const figures = (await this.#connection.ask('stats')) as Record<string, number>;
+    const isAnswer: AnswerCheck = (members) => typeof members['disk_entries'] === 'number';
+    const figures = (await this.#connection.ask('stats', isAnswer)) as Record<string, number>;
     return {
       size: figures['disk_entries']!,
       logBytes: figures['disk_size_bytes']!,
@@ -282,11 +292,19 @@ export class HttpStore extends BaseStore {
     const found: (Entry | undefined)[] = [];
     for (let count = KEYS_AT_ONCE; found.length < texts.length;) {
       const part = texts.slice(found.length, found.length + count);
+      const isAnswer: AnswerCheck = ({ entries }) =>
+        Array.isArray(entries) &&
+        entries.length === part.length &&
+        entries.every(
+          (entry, index) => entry === null || (isEntry(entry, true) && entry.key === part[index]),
+        );
       try {
-        const reply = await this.#connection.ask('read', { keys: part, encoding: 'base64' });
+        const reply = await this.#connection.ask('read', isAnswer, { keys: part, encoding: 'base64' });
         const { entries } = reply as { readonly entries: readonly (JsonEntry | null)[] };
         for (const entry of entries) found.push(entry === null ? undefined : entryOf(entry));
       } catch (error) {
+        // This route reports an absent key as `null`.
+        if (error instanceof CodedError && error.code === 'KEY_NOT_FOUND') throw foreign({ status: 404 });
         const isTooMuch = error instanceof CodedError && error.code === 'SERVER_BODY_TOO_LARGE';
         if (!isTooMuch || part.length === 1) throw error;
         count = Math.ceil(part.length / 2);
@@ -294,6 +312,15 @@ export class HttpStore extends BaseStore {
     }
     return found;
   }
+}
+
+/** Undefined without the headers that every release sends with a value. */
+function entryOfValue(value: Uint8Array, headers: Headers): Entry | undefined {
+  const version = VERSION_TAG.exec(headers.get('etag') ?? '')?.[1];
+  const [timestamp, expiresAt] = [headers.get('htkv-timestamp'), headers.get('htkv-expires-at')];
+  if (version === undefined || timestamp === null) return undefined;
+  const entry = { value, version: Number(version), timestamp: Number(timestamp) };
+  return expiresAt === null ? entry : { ...entry, expiresAt: Number(expiresAt) };
 }
 
 function contentTexts({ versions, ...range }: RangeContent): object {

@@ -5,9 +5,10 @@
 import { CodedError, type Change, type ExpireChange, type Position } from '@htkv/store';
 import { BufferedStream } from '@htkv/store/internal';
 
+import { foreign, isForeign } from '../connection/client-failure.ts';
 import { canRetry, pause, type Connection } from '../connection/connection.ts';
 import { readEvents, type EventBlock } from '../wire/event-reader.ts';
-import { fromBase64, type JsonEntry } from '../wire/wire.ts';
+import { fromBase64, isEntry, membersOf, parsed } from '../wire/wire.ts';
 
 type Item = Change<Position> | ExpireChange<Position>;
 
@@ -82,26 +83,31 @@ export class HttpWatch extends BufferedStream<Item, Position> {
     const { signal } = this.#query;
     const over = signal === undefined ? this.#ending.signal : AbortSignal.any([signal, this.#ending.signal]);
     let { since } = this.#query;
+    let hasBegun = false;
     while (!over.aborted && !this.#connection.isClosed) {
       const { url, moved } = this.#connection;
       let isUnreachable = false;
       try {
         let items: Item[] = [];
         for await (const block of readEvents((alive) => this.#connect(since, [over, moved, alive]))) {
-          if (block.event !== undefined) {
+          if (block.id === undefined || block.event !== undefined || block.data !== '') {
             items.push(changeOf(block));
             continue;
           }
           since = positionOf(block.id);
           if (typeof since === 'number') this.#connection.notePosition(since);
+          hasBegun = true;
           this.#begin();
           if (items.length > 0) yield { items, position: since };
           else this.buffer([], since);
           items = [];
         }
       } catch (error) {
-        if (!over.aborted && !this.#connection.isClosed && !canRetry(error)) throw error;
-        isUnreachable = !(error instanceof CodedError) || error.code === 'CLIENT_NO_STORE';
+        // To a running watch, a proxy's page is an outage like any other.
+        const isOutage =
+          canRetry(error) || (hasBegun && isForeign(error) && Number(error.details['status']) < 300);
+        if (!over.aborted && !this.#connection.isClosed && !isOutage) throw error;
+        isUnreachable = !(error instanceof CodedError) || isForeign(error);
       }
       if (moved.aborted) continue;
       // A node that refuses one watch, as at its limit of watches, still serves the others.
@@ -121,11 +127,13 @@ export class HttpWatch extends BufferedStream<Item, Position> {
 
 /** The change in an event. Throws the error of an `error` event, which ends the watch. */
 function changeOf({ id, event, data }: EventBlock): Item {
-  if (event === 'error') {
-    const { code, error } = JSON.parse(data) as { code: string; error: string };
+  const json = parsed(data);
+  const { code, error } = membersOf(json);
+  if (event === 'error' && typeof code === 'string' && typeof error === 'string')
     throw new CodedError(code, error, CODES_OF_ONE_NODE.has(code) ? { details: { status: 503 } } : {});
-  }
-  const { key, value, version, timestamp, expiresAt } = JSON.parse(data) as JsonEntry;
+  const isChange = event === 'set' || event === 'delete' || event === 'expire';
+  if (id === undefined || !isChange || !isEntry(json, event === 'set')) throw foreign({ status: 200 });
+  const { key, value, version, timestamp, expiresAt } = json;
   const change = { sequence: positionOf(id), key: fromBase64(key), version, timestamp };
   if (event === 'delete' || event === 'expire') return { type: event, ...change };
   const set = { type: 'set', ...change, value: fromBase64(value) } as const;

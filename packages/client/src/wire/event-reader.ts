@@ -3,7 +3,7 @@
  * the group. Libraries for such streams drop it, as their standard says.
  */
 export interface EventBlock {
-  readonly id: string;
+  readonly id: string | undefined;
   /** Undefined for a block that only has a position. */
   readonly event: string | undefined;
   readonly data: string;
@@ -11,6 +11,8 @@ export interface EventBlock {
 
 /** How long a connection may be silent; the server sends something every 15 seconds. */
 const SILENCE_MS = 45_000;
+/** A proxy may add comments to keep the connection open. */
+const HAS_FIELD = /^(?:id|event|data):/m;
 
 /** `connect` gets a signal that aborts when nothing has come for too long. */
 export async function* readEvents(
@@ -33,7 +35,7 @@ export async function* readEvents(
       const blocks = text.includes('\n') ? rest.split('\n\n') : [rest];
       rest = blocks.pop() ?? '';
       // The silence timer does not run while the caller processes the events.
-      for (const block of blocks) yield eventOf(block);
+      for (const block of blocks) if (HAS_FIELD.test(block)) yield eventOf(block);
       silence = wait();
     }
   } finally {
@@ -44,5 +46,5 @@ export async function* readEvents(
 
 function eventOf(block: string): EventBlock {
   const field = (name: string): string | undefined => new RegExp(`^${name}: (.*)$`, 'm').exec(block)?.[1];
-  return { id: field('id') ?? '', event: field('event'), data: field('data') ?? '' };
+  return { id: field('id'), event: field('event'), data: field('data') ?? '' };
 }

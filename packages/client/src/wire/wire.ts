@@ -4,9 +4,29 @@ import { boundsOf, keyBytes, type BytesLike, type Entry, type KeyRange } from '@
 export interface JsonEntry {
   readonly key: string;
   readonly value: string;
+  readonly encoding: string;
   readonly version: number;
   readonly timestamp: number;
   readonly expiresAt?: number;
+}
+
+/** The members of parsed JSON; none unless it is an object. */
+export function membersOf(json: unknown): Readonly<Record<string, unknown>> {
+  return (typeof json === 'object' && json !== null ? json : {}) as Record<string, unknown>;
+}
+
+/** Undefined unless `text` is JSON. */
+export function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+export function isEntry(json: unknown, hasValue: boolean): json is JsonEntry {
+  const { key, value, version } = membersOf(json);
+  return typeof key === 'string' && typeof version === 'number' && (!hasValue || typeof value === 'string');
 }
 
 export function entryOf({ value, version, timestamp, expiresAt }: JsonEntry): Entry {

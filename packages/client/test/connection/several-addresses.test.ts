@@ -24,11 +24,12 @@ async function node(listener: RequestListener): Promise<Node> {
 }
 
 const failing = (code: string, status = 503): RequestListener => json({ error: code, code }, status);
+const absent = json({ error: "Key 'aw' not found", code: 'KEY_NOT_FOUND' }, 404);
 const lose: RequestListener = (request) => request.socket.destroy();
 const events =
   (text: string): RequestListener =>
   (_request, response) =>
-    response.write(text);
+    response.writeHead(200, { 'content-type': 'text/event-stream' }).write(text);
 const setEvent = (id: number): string =>
   `id: ${id}\nevent: set\ndata: {"key":"aw==","value":"","version":${id},"timestamp":1}\n\nid: ${id}\n\n`;
 
@@ -92,7 +93,7 @@ test('local reads ask for the highest position seen, and writes and other stores
   const positions = [7, 5, 9, 9, 9];
   const { url, requests } = await node((request, response) => {
     response.setHeader('htkv-position', positions.shift()!);
-    (request.method === 'POST' ? json(ANSWER) : failing('KEY_NOT_FOUND', 404))(request, response);
+    (request.method === 'POST' ? json(ANSWER) : absent)(request, response);
   });
   await using local = new HttpStore(url, { consistency: 'local' });
   await local.put('k', 'v');
@@ -149,7 +150,7 @@ test.for([
 ] as const)('open watches follow a call away from a node that %s', async ([, listener]) => {
   const partOfGroup = setEvent(4).replace(/id: 4\n\n$/, '');
   const first = await node(either(events(setEvent(3) + partOfGroup), listener));
-  const second = await node(either(events(setEvent(4) + setEvent(5)), failing('KEY_NOT_FOUND', 404)));
+  const second = await node(either(events(setEvent(4) + setEvent(5)), absent));
   const signals: AbortSignal[] = [];
   await using store = recordingWatches([first, second], signals);
   const [waiting, idle] = [store.watch(), store.watch()];

@@ -41,7 +41,7 @@ export async function openLocation(
     typeof text !== 'string' ||
     text === '' ||
     text.includes('\0') ||
-    /^(?!file:)[a-z][\w+.-]+:/i.test(text)
+    (/^file:/i.test(text) ? !URL.canParse(text) : /^[a-z][\w+.-]+:/i.test(text))
   )
     throw new ArgumentTypeError(
       'the location must be s3://bucket/prefix, a directory, or an ObjectStore with a list method',

@@ -60,6 +60,9 @@ export function checkS3Options(options: S3Options): void {
       throw new ArgumentTypeError(`${name} must be a non-empty string`);
     }
   }
+  // Later errors would quote it, with its password.
+  if (endpoint?.includes('@') === true && !/^https?:$/.test(URL.parse(endpoint)?.protocol ?? ''))
+    throw new ArgumentRangeError('endpoint must be a valid URL, such as https://s3.example.com');
   // The region becomes a part of the host name.
   if (endpoint === undefined && !/^[a-z]+(?:-[a-z]+)+-\d+$/.test(options.region)) {
     throw new ArgumentRangeError('without an endpoint, region must be an AWS region such as eu-central-1');

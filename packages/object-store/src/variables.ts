@@ -98,7 +98,9 @@ function settingsFrom(
     if (text === undefined) return [];
     const value = variable.syntax.parse(text);
     if (value !== undefined) return [[variable.option, value] as const];
-    throw wrong(flagText === undefined ? variable.name : flagName(variable), variable.syntax.expected, text);
+    // An endpoint may have a password, whether or not it is a URL.
+    const shown = text.replace(/^.*@/s, '***@');
+    throw wrong(flagText === undefined ? variable.name : flagName(variable), variable.syntax.expected, shown);
   });
   return Object.fromEntries(given);
 }

@@ -6,7 +6,7 @@ import { DEFAULT_CONFIG } from '@htkv/engine';
 import { openInMemory } from '@htkv/engine/internal';
 import { ArgumentRangeError, ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
 import { checkKnownOptions } from '@htkv/store';
-import { kindOf } from '@htkv/store/internal';
+import { kindOf, withoutPassword } from '@htkv/store/internal';
 
 import type { Location, OpenOptions } from './database.ts';
 import { connectToDirectory } from './directories.ts';
@@ -66,7 +66,7 @@ async function connectToServer(urls: readonly string[], options: OpenOptions): P
     // The token is valid, but limited to other keys.
     if (errorCode(error) !== 'SERVER_FORBIDDEN') throw error;
   }
-  return { store, identity: urls.join(' '), release: () => store.close() };
+  return { store, identity: urls.map(withoutPassword).join(' '), release: () => store.close() };
 }
 
 function textOf(location: unknown): string {
@@ -79,7 +79,7 @@ function textOf(location: unknown): string {
 }
 
 function pathOf(text: string): string {
-  if (/^file:\/\//i.test(text)) return fileURLToPath(text);
+  if (/^file:\/\//i.test(text) && URL.canParse(text)) return fileURLToPath(text);
   if (/^~(?:$|[/\\])/.test(text))
     throw new ArgumentRangeError('open does not expand ~; use path.join(os.homedir(), name)');
   if (text.trim() !== '' && !text.includes('\0') && !NOT_A_PATH.test(text)) return text;

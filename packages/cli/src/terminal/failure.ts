@@ -3,6 +3,7 @@
  * value, and control characters in it, such as those of a file name, are escaped.
  */
 import { CodedError, errorCode } from '@htkv/engine';
+import { withoutPassword } from '@htkv/store/internal';
 
 import { withoutControls } from './printable.ts';
 
@@ -128,7 +129,7 @@ export function reportedCode(error: unknown): string {
 
 /** The line that is printed for an error, with its line end. */
 export function errorLine(error: unknown): string {
-  return `error: ${withoutControls(messageOf(error))} (${reportedCode(error)})\n`;
+  return `error: ${withoutControls(withoutPassword(messageOf(error)))} (${reportedCode(error)})\n`;
 }
 
 /** The message, with a command-line remedy where the library's advises a program. */

@@ -17,7 +17,7 @@ test('a write after the end is an unhandled rejection, and a lock check throws',
   const [words, lock] = [await db.collection('words'), await db.lock('editor')];
   const [ended] = await db.transaction((tx) => [tx]);
   const unhandled = new Promise((resolve) => process.once('unhandledRejection', resolve));
-  void words.in(ended!).put('late');
+  void words.in(ended).put('late');
   expect(await unhandled).toMatchObject({ code: 'ENGINE_TRANSACTION_ENDED' });
-  expect(() => lock.check(ended!)).toThrow('the transaction has ended');
+  expect(() => lock.check(ended)).toThrow('the transaction has ended');
 });

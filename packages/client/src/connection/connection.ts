@@ -10,7 +10,7 @@ import { CodedError } from '@htkv/store';
 import { backOff } from '@htkv/store/internal';
 
 import { membersOf, parsed, toBase64Url } from '../wire/wire.ts';
-import { clientClosed, commitUnknown, foreign, isForeign, refused, unreachable } from './client-failure.ts';
+import { clientClosed, commitUnknown, foreign, refused, unreachable } from './client-failure.ts';
 
 export interface ConnectionOptions {
   /** Called for each response, with a version if the server's store has lost writes of unknown keys. */
@@ -225,7 +225,7 @@ export class Connection {
     }
     if (response.ok) return response;
     const error = refused(response.status, await response.json().catch(() => undefined));
-    if (isForeign(error) || (response.redirected && WRONG_METHOD_CODES.has(error.code)))
+    if (error.code === 'CLIENT_NO_STORE' || (response.redirected && WRONG_METHOD_CODES.has(error.code)))
       throw foreign(response);
     this.#noteAnswer(url, response);
     throw error;

@@ -121,7 +121,7 @@ test("every documented error code counts as the server's", async () => {
   const codes = Array.from(manual.matchAll(/^### `(?!CLI_|CLIENT_)(\w+)`/gm), ([, code]) => code!);
   for (const code of [...codes, 'INTERNAL_ERROR']) {
     const fetch = async (): Promise<Response> => Response.json({ error: 'no', code }, { status: 400 });
-    await expect(new HttpStore('http://127.0.0.1', { fetch }).count()).rejects.toMatchObject({
+    await expect(new HttpStore('http://one.invalid', { fetch }).count()).rejects.toMatchObject({
       message: 'no',
     });
   }

@@ -9,7 +9,7 @@ const credentials = { accessKeyId: 'id', secretAccessKey: 'key' };
 const to = 's3://bucket/prefix';
 
 test.for<[string, () => Promise<unknown>]>([
-  ['a server', () => open('http://ada:s3cret@127.0.0.1', { timeoutMs: 1 })],
+  ['a server', () => open('http://ada:s3cret@one.invalid', { timeoutMs: 1 })],
   ['a file', () => open('file://ada:s3cret@host/data')],
   ['a backup', () => open(freshDirectory(), { backup: 'file://ada:s3cret@host/data' })],
   [

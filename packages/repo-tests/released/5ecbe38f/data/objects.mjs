@@ -1,0 +1,41 @@
+/** The objects of a backup directory as one JSON file, because the names of forks are too long for the archives of `stores/`. */
+import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+import { readJson, writeJson } from '../lib/earlier.mjs';
+
+export const namesIn = (location) => globSync('*/*', { cwd: location }).sort();
+
+export function writeObject(location, name, bytes) {
+  mkdirSync(dirname(join(location, name)), { recursive: true });
+  writeFileSync(join(location, name), bytes);
+}
+
+export function saveObjects(location, folder) {
+  mkdirSync(join(folder, 'files'), { recursive: true });
+  writeJson(join(folder, 'files', 'objects.json'), Object.fromEntries(namesIn(location).map((name) => [name, readFileSync(join(location, name), 'base64')])));
+}
+
+/** Returns the backup's location. */
+export function loadObjects(folder, location = join(folder, 'backup')) {
+  for (const [name, bytes] of Object.entries(readJson(join(folder, 'files', 'objects.json')))) writeObject(location, name, Buffer.from(bytes, 'base64'));
+  return location;
+}
+
+/** The directory as an `ObjectStore`. An upload fails if `isRefused(name, bytes)`. */
+export function refusingObjects(location, isRefused) {
+  const failure = (code) => Object.assign(new Error('the request has failed'), { code });
+  return {
+    async put(name, bytes) {
+      if (isRefused(name, bytes)) throw failure('TIERING_UNAVAILABLE');
+      writeObject(location, name, bytes);
+    },
+    async read(name, offset, length) {
+      if (!namesIn(location).includes(name)) throw failure('TIERING_OBJECT_MISSING');
+      return readFileSync(join(location, name)).subarray(offset, offset + length);
+    },
+    remove: async (name) => rmSync(join(location, name), { force: true }),
+    list: async (after) => namesIn(location).filter((name) => name > after).map((name) => [name, readFileSync(join(location, name)).length]),
+    close() {},
+  };
+}

@@ -6,11 +6,13 @@ import { isMainThread } from 'node:worker_threads';
 
 import { notShared, storeEnded } from '../base/failure.ts';
 import { AttachedRunner } from '../commit/attached-runner.ts';
+import type { StartRunner } from '../commit/background-commit.ts';
 import { CommitJobCell } from '../commit/commit-job.ts';
 import { systemThread } from '../fs/node-system-thread.ts';
 import { registerThread } from '../threads/registration.ts';
 import { controlMemoryOf } from '../threads/shared-memory.ts';
 import { Field } from '../threads/store-fields.ts';
+import { ThreadSlots } from '../threads/thread-slots.ts';
 import { LogStore, type OpenedStore } from './log-store.ts';
 import { storeContext } from './store-context.ts';
 import type { StoreHandle, ThreadSurroundings } from './store-options.ts';
@@ -25,33 +27,47 @@ const MAIN_THREAD = 0;
  */
 export function attachStore(handle: StoreHandle, surroundings: ThreadSurroundings): LogStore {
   if (isMainThread) throw notShared('attach() must be called in a worker thread');
-  // A copy: closing this store drops its memory, and the handle may be used to attach again.
-  const memory = { ...handle.memory };
-  const { identity, report } = handle;
-  const shared = controlMemoryOf(memory, identity.pageLog2);
+  const shared = controlMemoryOf(handle.memory, handle.identity.pageLog2);
   if (shared.block.peek(Field.isClosed) === 1) throw storeEnded();
   const cell = new CommitJobCell(shared);
   const registered = registerThread(
-    identity.name,
+    handle.identity.name,
     () => commitThread(cell),
     (thread) => cell.hasRunner && cell.runnerThread === thread,
     MAIN_THREAD,
   );
   const { slot } = registered;
-  const { fileSystem, now, randomBytes } = surroundings;
-  const role = { isAttached: true, isReadOnly: false, canCommitInBackground: true };
-  const context = storeContext({ ...role, identity, memory, slot, fileSystem, now, randomBytes });
-  const { slots } = context;
+  const slots = new ThreadSlots(shared.threadSlots);
   slots.noteSystemThread(slot, systemThread());
-  return new LogStore({
-    context,
-    report,
+  return joinStore(handle, surroundings, {
+    slot,
     startRunner: (onDone) => new AttachedRunner(cell, slots, registered, onDone),
-    leave: () => {
-      slots.free(slot);
-      registered.leave();
-    },
-  } satisfies OpenedStore);
+    onLeft: () => registered.leave(),
+  });
+}
+
+/** How a thread that joins a store is connected to the others. */
+export interface ThreadLink {
+  /** Default: a free one. */
+  readonly slot?: number;
+  readonly startRunner: StartRunner;
+  readonly onLeft?: () => void;
+}
+
+/** The part of {@link attachStore} that needs no other thread, so that a simulation can play several threads in one. */
+export function joinStore(handle: StoreHandle, surroundings: ThreadSurroundings, link: ThreadLink): LogStore {
+  // A copy: closing this store drops its memory, and the handle may be used to attach again.
+  const memory = { ...handle.memory };
+  const { identity, report } = handle;
+  const { fileSystem, now, randomBytes } = surroundings;
+  const { startRunner, onLeft, ...place } = link;
+  const role = { isAttached: true, isReadOnly: false, canCommitInBackground: true };
+  const context = storeContext({ ...role, ...place, identity, memory, fileSystem, now, randomBytes });
+  const leave = (): void => {
+    context.slots.free(context.slot);
+    onLeft?.();
+  };
+  return new LogStore({ context, report, startRunner, leave } satisfies OpenedStore);
 }
 
 /** Id of the commit thread, once it is up. */

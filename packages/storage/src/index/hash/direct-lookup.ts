@@ -3,8 +3,8 @@
  * the ring, in a third of the time of a reader that can also read files. If it comes to a record on
  * disk, the caller uses `HashIndex.find` instead.
  *
- * Any thread may use it. Without the writer lock, the result must be validated with
- * {@link DirectLookup.isStill}.
+ * Any thread may use it. Without the writer lock, every result must be validated with
+ * {@link DirectLookup.isIntact}, including `absent`.
  */
 import { assert } from '@htkv/base';
 
@@ -67,13 +67,13 @@ export class DirectLookup {
     storeRelease(cells, word, address | 0);
   }
 
-  /** Whether no new table was begun since the lookup began, so that its result is valid. */
+  /** Whether no new table was begun since the lookup began. */
   get isStill(): boolean {
     return this.#probe.isStill();
   }
 
   /**
-   * Whether {@link isStill} is true and the record's page was not evicted since. Call it after an atomic
+   * Whether {@link isStill} is true and no page was evicted since. Call it after an atomic
    * load, which keeps the compiler from reusing the counters that the lookup has read.
    */
   get isIntact(): boolean {

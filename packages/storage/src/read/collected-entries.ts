@@ -165,10 +165,13 @@ export class CollectedEntries {
   isCurrent(index: number): boolean {
     const { words, block } = this.#control;
     if (!this.#canChange || Atomics.load(words, Word.flips) === this.#flips) return true;
-    // Records do not change, but their addresses can be reused after a rollback or a removed segment.
-    if (block.peek(Field.rollbacks) !== this.#rollbacks) return false;
-    if (block.peek(Field.segmentsVersion) !== this.#segmentsVersion) return false;
     const address = this.#items[index * ITEMS + Item.address] as number;
-    return address !== 0 && this.#table.holds(this.#items[index * ITEMS + Item.hash] as number, address);
+    if (address === 0 || !this.#table.holds(this.#items[index * ITEMS + Item.hash] as number, address))
+      return false;
+    // Records do not change, but a rollback or a removed segment may have freed the address before that lookup.
+    return (
+      block.peek(Field.rollbacks) === this.#rollbacks &&
+      block.peek(Field.segmentsVersion) === this.#segmentsVersion
+    );
   }
 }

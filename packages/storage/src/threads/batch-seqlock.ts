@@ -4,7 +4,7 @@
  * The version counter is odd while records from a certain sequence on are pending: readers skip them and
  * follow `previous` to the version before. A reader loads the counter, reads its data, and validates that the
  * counter is unchanged; otherwise it may have mixed old and new records, and reads again. Rollbacks are
- * hidden in the same way.
+ * hidden in the same way. The counter also changes before the slot of a segment is freed.
  */
 import { assert } from '@htkv/base';
 
@@ -30,7 +30,7 @@ export class BatchSeqlock {
     return (this.version & 1) === 1;
   }
 
-  /** Whether nothing became visible or was rolled back since {@link version} returned `version`. */
+  /** Whether nothing became visible, was rolled back or was removed since {@link version} returned `version`. */
   isAt(version: number): boolean {
     fence();
     return Atomics.load(this.#words, Word.seqlock) === version;
@@ -53,12 +53,17 @@ export class BatchSeqlock {
     if (this.isPending) this.#count();
   }
 
+  /** @internal Makes the reads that are under way begin again, before addresses that they may hold are reused. */
+  invalidate(): void {
+    this.#count(2);
+  }
+
   /**
    * Increments the counter before all later writes: rolled back records are overwritten, and the next batch
    * begins at another sequence.
    */
-  #count(): void {
-    Atomics.add(this.#words, Word.seqlock, 1);
+  #count(steps = 1): void {
+    Atomics.add(this.#words, Word.seqlock, steps);
     fence();
   }
 }

@@ -227,9 +227,12 @@ export class SegmentTable {
   }
 
   #find(slot: number): Segment | undefined {
+    if (!this.#control.wasUsed(slot)) return undefined;
     const block = this.#control.segmentBlock(slot);
     if (Segment.idIn(block) === 0) return undefined;
     const segment = new Segment(this.#fileSystem, this.#directory, slot, block);
+    // Another thread has freed the slot meanwhile.
+    if (segment.segmentId === 0) return undefined;
     segment.lent = this.lent;
     this.#bySlot[slot] = segment;
     return segment;

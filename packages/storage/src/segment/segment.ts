@@ -72,15 +72,17 @@ export class Segment {
   #isWritable = false;
   #isClosed = false;
 
-  /** The segment that `block` of slot `slot` describes. */
+  /** The segment that `block` of slot `slot` describes; its id is 0 if the slot is free. */
   constructor(fileSystem: Files, directory: string, slot: number, block: ControlBlock) {
     this.#fileSystem = fileSystem;
     this.#block = block;
     this.slot = slot;
-    this.segmentId = block.get(Field.segmentId);
-    this.seed = block.get(Field.seed);
-    this.firstSequence = block.get(Field.firstSequence);
-    this.createdAt = block.get(Field.createdAt);
+    // In one read, since another thread may be freeing or reusing the slot.
+    const values = block.copy();
+    this.segmentId = values[Field.segmentId]!;
+    this.seed = values[Field.seed]!;
+    this.firstSequence = values[Field.firstSequence]!;
+    this.createdAt = values[Field.createdAt]!;
     this.path = fileSystem.join(directory, storeFileName('segment', this.segmentId));
   }
 

@@ -38,6 +38,7 @@ export function indexContext(
   const cache = new ReadCache(readCacheOf(memory), below);
   const newReader = (): LogReader => new LogReader(segments, ring, lookup, cache);
   const reader = newReader();
+  reader.session = below.session;
   const coldReader = indexMemoryBudget === undefined ? undefined : newReader();
   const cold = coldReader && new ColdKeys(indexMemoryBudget!, below, coldReader);
   const countKeys = cold === undefined ? (): number => control.get(Field.keys) : undefined;

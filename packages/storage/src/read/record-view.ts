@@ -2,11 +2,12 @@
  * Reads the newest visible record of a key without a lock, while other threads write.
  *
  * A read loads the seqlock's version counter, finds the record, copies what it needs, and validates: if
- * nothing became visible and the record's page was not evicted, the copy is valid; otherwise it reads again.
+ * nothing became visible, no segment was removed and no page was evicted, the copy is valid; otherwise it reads again.
  * Pending records are skipped by following their `previous` links; so are records after the requested
  * sequence, when a snapshot reads.
  *
- * A rollback erases records that a reader may hold, so an error is validated like a result before it is thrown.
+ * Until then an address may be stale and a record may be garbage. So every answer is validated: a value before it is
+ * handed out, the absence of a key, and an error before it is thrown or recorded as damage.
  */
 import { copyBytes, valueOutside } from '@htkv/base';
 
@@ -30,7 +31,7 @@ import type { LogReader } from '../index/reader/log-reader.ts';
 import type { PageRing } from '../segment/page-ring.ts';
 import type { ValueFiles } from '../segment/value-files.ts';
 import type { BatchSeqlock } from '../threads/batch-seqlock.ts';
-import { copiedText, copyForText, textOf } from './text-copy.ts';
+import { copiedInto, copiedText, copyForText, textOf } from './text-copy.ts';
 
 /** Result of a lookup; `again` if the record changed meanwhile. */
 const Look = { absent: 0, found: 1, again: 2 } as const;
@@ -199,9 +200,14 @@ export class RecordView {
       const isSeparated = !isAbsent && reader.isSeparated;
       const expiresAt = isAbsent ? undefined : reader.expiresAt;
       const isOffloaded = !isAbsent && reader.isOutside;
-      const isInline = !isAbsent && !isSeparated && !isOffloaded;
-      const length = isInline ? reader.copyInlineValueInto(target, offset) : -1;
+      const length = isAbsent || isSeparated || isOffloaded ? -1 : reader.valueLength;
+      const fits = length >= 0 && length <= target.length - offset;
+      // An attempt that is not valid must leave nothing in `target`.
+      const isStaged = fits && this.#ring.isShared;
+      if (isStaged) copyForText(reader.words, reader.valueStart >>> 2, length);
       if (!this.#isValid(look, version)) continue;
+      if (isStaged) copiedInto(target, offset);
+      else if (fits) reader.copyInlineValueInto(target, offset);
       if (isSeparated)
         return copyInto(this.#separatedValue(key, expiresAt, hasExpired, upTo), target, offset);
       if (isAbsent || (expiresAt !== undefined && hasExpired(expiresAt))) return -1;
@@ -256,11 +262,20 @@ export class RecordView {
     try {
       return this.#values.read(pointer, header.valueBytes);
     } catch (error) {
-      const newest = this.head(key, upTo);
-      // An entry that expired long ago is replaced by a delete with the same sequence.
-      if (newest?.sequence !== header.sequence || newest.deleted) return undefined;
+      if (this.#valueIdOf(key, upTo) !== pointer.valueId) return undefined;
       this.#reader.onFailure?.(error);
       throw error;
+    }
+  }
+
+  /** The file of the key's value, if it has one. A sequence would not tell: a value that moves or expires keeps it. */
+  #valueIdOf(key: Uint8Array, upTo: number): number | undefined {
+    for (;;) {
+      const version = this.#seqlock.version;
+      const look = this.#look(key, version, upTo);
+      const header = look === Look.found ? this.#tryHead(version) : undefined;
+      const pointer = header?.separated === true ? this.#reader.pointer(header) : undefined;
+      if (this.#isValid(look, version)) return pointer?.valueId;
     }
   }
 
@@ -272,8 +287,9 @@ export class RecordView {
       if (this.#index.findAfter(word, key) === 0) return Look.absent;
       return (version & 1) === 1 || upTo !== NEWEST ? this.#skipInvisible(version, upTo) : Look.found;
     } catch (error) {
-      if (this.#seqlock.isAt(version)) throw error;
-      return Look.again;
+      if (!this.#seqlock.isAt(version)) return Look.again;
+      this.#reader.onFailure?.(error);
+      throw error;
     }
   }
 

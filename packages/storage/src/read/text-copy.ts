@@ -34,6 +34,12 @@ export function copiedText(): string {
   return bytes.toString(undefined, 0, copiedBytes);
 }
 
+/** Writes the last copy to `offset` of `target`, where it fits. */
+export function copiedInto(target: Uint8Array, offset: number): void {
+  target.set(new Uint8Array((longCopy ?? KEPT_WORDS).buffer, 0, copiedBytes), offset);
+  longCopy = undefined;
+}
+
 /** Decodes bytes that do not change as UTF-8, without a copy. */
 export function textOf({ buffer, byteOffset, length }: Uint8Array): string {
   return Buffer.from(buffer, byteOffset, length).toString();

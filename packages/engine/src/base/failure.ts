@@ -43,6 +43,7 @@ export function enginePoisoned(cause: unknown): CodedError {
 
 /** The write may or may not survive: its group failed while it was being made durable. */
 export function commitUnknown(cause: unknown): CodedError {
+  if (errorCode(cause) === 'ENGINE_COMMIT_UNKNOWN') return cause as CodedError;
   return new CodedError(
     'ENGINE_COMMIT_UNKNOWN',
     'the write may or may not be committed: writing or syncing it to disk failed; reopen the engine, then read the key to find out',

@@ -5,7 +5,8 @@
  * All callers that wait for the same level of the same group share one promise. A commit is scheduled with
  * `setImmediate`, so everything written in one iteration of the event loop, and by the continuations of the
  * previous group, forms one group. Only callers whose writes were lost are rejected: what a full segment made
- * durable as a side effect is resolved at once, and a failure concerns only younger writes.
+ * durable as a side effect is resolved at once, and a failure concerns only younger writes. So what a call reports follows
+ * from the sequences of its own writes, never from the result of a commit.
  *
  * `commit-policy.ts` decides when a group is committed, and on which thread.
  */
@@ -28,7 +29,7 @@ import { planCommit, type CommitState, type CommitTrigger } from './commit-polic
 import { CommitTimers } from './commit-timers.ts';
 import { LostWrites } from './lost-writes.ts';
 import { SyncTimes } from './sync-times.ts';
-import { joined, newWaiters, waitersAfter, type Waiters } from './waiters.ts';
+import { joined, newWaiters, waitersAfter, type Awaited, type Waiters } from './waiters.ts';
 
 const DONE = Promise.resolve();
 
@@ -45,7 +46,7 @@ export class Committer {
   readonly inline: SyncTimes;
   /** Up to this sequence it is known whether a caller waits for a write. */
   #accountedSequence: number;
-  /** The last write that no caller waits for. Invariant: at most `#accountedSequence`. */
+  /** The last write that no caller waits for. */
   #unwatchedSequence = 0;
   #writtenSeen: number;
   /** Set after writes that no caller waits for, while the timer runs already. */
@@ -78,35 +79,33 @@ export class Committer {
     });
   }
 
-  /**
-   * Resolves when everything applied so far has reached `level`; rejects if its group fails. At level `'memory'` it
-   * may throw, as {@link reachLevelNow} does.
-   */
-  whenDone(level: Durability): Promise<void> {
-    if (level === 'memory') {
-      this.reachLevelNow('memory');
-      return DONE;
-    }
+  /** The writes that this thread sees. Directly after a write, before the lock is taken again, the last one is that write. */
+  get seen(): Awaited {
+    const { lastSequence, writtenSequence, rolledBackSequence } = this.#store.progress;
+    const isOpen = lastSequence > writtenSequence && lastSequence > rolledBackSequence;
+    return { from: isOpen ? lastSequence : Infinity, upTo: isOpen ? lastSequence : writtenSequence };
+  }
+
+  /** Resolves when the writes of a call have reached `level`, by default all that are applied. Rejects as {@link confirm} throws. */
+  whenDone(level: 'os' | 'disk', own?: Awaited): Promise<void> {
+    const awaited = own ?? this.seen;
+    if (own === undefined) this.noteUnwatched();
+    else this.#account(own, true);
+    if (this.#isEnding) this.reachLevelNow('disk', undefined, awaited);
+    const { from, upTo } = awaited;
     const { poison, progress } = this.#store;
-    const { lastSequence } = progress;
-    // Only the last write may be one that a caller waits for.
-    this.noteUnwatched(lastSequence - 1);
-    this.#accountedSequence = lastSequence;
-    if (this.#isEnding && progress.isDirty) this.commitNow('disk');
-    if (level === 'disk' && this.#forDisk !== undefined && this.#isScheduled && poison === undefined) {
-      // The scheduled commit covers this write too.
-      this.#forDisk.from = Math.min(this.#forDisk.from, lastSequence);
-      this.#forDisk.upTo = lastSequence;
-      return this.#forDisk.promise;
+    if (this.lost.hasNew) this.#detectLosses();
+    const lost = this.lost.failureOfAny(from, upTo);
+    if (lost !== undefined) return Promise.reject(lost);
+    if (poison !== undefined && progress.durableSequence < upTo) return Promise.reject(commitUnknown(poison));
+    // Otherwise a scheduled commit covers these writes too.
+    if (level === 'os' || this.#forDisk === undefined || !this.#isScheduled) {
+      if (level === 'os' ? progress.openGroupBytes === 0 : !progress.isDirty) return DONE;
+      this.#schedule();
     }
-    const { durableSequence, isDirty, openGroupBytes } = progress;
-    if (poison !== undefined && durableSequence < lastSequence) return Promise.reject(commitUnknown(poison));
-    if (!isDirty) return DONE;
-    if (level === 'os' && openGroupBytes === 0) return DONE;
-    this.#schedule();
     const waiters = level === 'os' ? (this.#forOs ??= newWaiters()) : (this.#forDisk ??= newWaiters());
-    waiters.from = Math.min(waiters.from, lastSequence);
-    waiters.upTo = lastSequence;
+    waiters.from = Math.min(waiters.from, from);
+    waiters.upTo = Math.max(waiters.upTo, upTo);
     return waiters.promise;
   }
 
@@ -132,23 +131,54 @@ export class Committer {
     if (this.#store.poison === undefined && !this.#store.hasEnded) this.commitNow('disk');
   }
 
-  /** Resolves when the write at `sequence` and all before it are durable; rejects if it was rolled back. */
-  whenDurable(sequence: number): Promise<void> {
-    this.#detectLosses();
-    const failure = this.lost.failureOf(sequence);
-    if (failure !== undefined) return Promise.reject(failure);
-    return sequence <= this.#store.progress.durableSequence ? DONE : this.whenDone('disk');
+  /** Resolves when the write at `sequence` and all before it are durable. Rejects as {@link confirm} throws. */
+  async whenDurable(sequence: number): Promise<void> {
+    const awaited = { from: sequence, upTo: sequence };
+    this.confirm(awaited, 'disk');
+    if (sequence <= this.#store.progress.durableSequence) return;
+    await this.whenDone('disk').catch((error: unknown) => this.confirm(awaited, 'disk', error));
   }
 
   /**
-   * Takes a write to `level` before it returns, and bounds what is undurable in time and in bytes, even if the event
-   * loop never runs. `now` is when the write was made. Throws what the commit throws.
+   * Takes the writes of a call to `level` before it returns, and bounds what is undurable in time and in bytes, even if
+   * the event loop never runs. `now` is when they were made. Throws what {@link confirm} throws.
    */
-  reachLevelNow(level: Durability, now: number = this.#environment.systemTime()): void {
-    const { lastSequence } = this.#store.progress;
-    this.noteUnwatched(lastSequence - 1);
-    if (level === 'memory' && lastSequence > this.#accountedSequence) this.#unwatchedSequence = lastSequence;
-    this.#accountedSequence = lastSequence;
+  reachLevelNow(
+    level: Durability,
+    now: number = this.#environment.systemTime(),
+    own: Awaited = this.seen,
+  ): void {
+    this.#account(own, level !== 'memory');
+    let failure: unknown;
+    try {
+      this.#commitForLevel(level, now);
+    } catch (error) {
+      failure = error;
+    }
+    this.confirm(own, level, failure);
+  }
+
+  /**
+   * Decides what a call reports after a commit that should have taken its writes to `level`. The result of that commit
+   * does not tell: before it, another thread or a job may have committed them, or rolled them back. Throws why they were
+   * rolled back, or `ENGINE_COMMIT_UNKNOWN` if `failure` has left them short of their level.
+   */
+  confirm({ from, upTo }: Awaited, level: Durability, failure?: unknown): void {
+    if (this.lost.hasNew) this.#detectLosses();
+    const lost = this.lost.failureOfAny(from, upTo);
+    if (lost !== undefined) throw lost;
+    if (failure !== undefined && !this.#isSafe(upTo, level)) throw commitUnknown(failure);
+  }
+
+  /** Records whether a caller waits for the last write of a call. */
+  #account({ upTo }: Awaited, isWatched: boolean): void {
+    this.noteUnwatched(upTo - 1);
+    if (upTo <= this.#accountedSequence) return;
+    if (!isWatched) this.#unwatchedSequence = Math.max(this.#unwatchedSequence, upTo);
+    this.#accountedSequence = upTo;
+  }
+
+  #commitForLevel(level: Durability, now: number): void {
     if (level === 'disk' && this.#store.progress.isDirty) return this.commitNow('disk');
     // In a loop that never yields to the event loop, only this call notices that a background commit has ended.
     // At the other levels `commitNow` waits for it, since its failure would roll this write back too.
@@ -292,11 +322,7 @@ export class Committer {
     const running = this.#running!;
     this.#running = undefined;
     if (error !== undefined) {
-      const failure = commitFailure(error, this.#store.poison !== undefined);
-      this.lost.note(this.#writtenSeen, failure);
-      this.#settle(running.forOs, 'os', failure);
-      this.#settle(running.forDisk, 'disk', failure);
-      this.#fail(failure);
+      this.#fail(commitFailure(error, this.#store.poison !== undefined), running);
       return;
     }
     this.#detectLosses();
@@ -340,9 +366,12 @@ export class Committer {
   #detectLosses(): void {
     const { poison } = this.#store;
     if (this.lost.hasNew) this.#fail(rollbackFailure(this.#store));
-    else if (poison !== undefined && (this.#forDisk ?? this.#forOs) !== undefined) {
-      this.#fail(commitUnknown(poison));
-    }
+    else if (poison !== undefined && this.#hasUnreported) this.#fail(commitUnknown(poison));
+  }
+
+  /** Whether this thread has writes whose result no caller has been given yet. */
+  get #hasUnreported(): boolean {
+    return (this.#forDisk ?? this.#forOs) !== undefined || this.hasUnwatched || this.#unwatchedSequence > 0;
   }
 
   /**
@@ -358,14 +387,17 @@ export class Committer {
       waiters.reject(lost);
       return waiters.earlier && waitersAfter(waiters.earlier);
     }
+    if (this.#isSafe(upTo, level)) waiters.resolve();
+    else if (failure === undefined) return waiters;
+    else waiters.reject(commitUnknown(failure));
+    return undefined;
+  }
+
+  /** Whether no failure can take the writes up to `sequence`, none of which was rolled back, below `level`. */
+  #isSafe(sequence: number, level: Durability): boolean {
     const { poison, progress } = this.#store;
     const isForDisk = level === 'disk' || poison !== undefined;
-    const isSafe = upTo <= (isForDisk ? progress.durableSequence : progress.writtenSequence);
-    if (isSafe) waiters.resolve();
-    else if (failure === undefined) return waiters;
-    // `STORAGE_IO` means that a write was not made. These are in the file, which could not be opened for the sync.
-    else waiters.reject(errorCode(failure) === 'STORAGE_IO' ? commitUnknown(failure) : failure);
-    return undefined;
+    return sequence <= (isForDisk ? progress.durableSequence : progress.writtenSequence);
   }
 
   /** Rejects the callers that a failed commit concerns, and returns the error that they get. */
@@ -382,23 +414,27 @@ export class Committer {
     return failure;
   }
 
-  #fail(failure: Error): void {
+  /** Handles a failure; that of a background commit if `job` is given. */
+  #fail(failure: Error, job?: RunningCommit): void {
     this.noteUnwatched();
-    const isRollback = this.lost.note(this.#writtenSeen, failure);
+    const preserved = this.lost.note(this.#writtenSeen, failure);
     const { poison, progress } = this.#store;
-    const { writtenSequence, durableSequence } = progress;
-    this.#writtenSeen = writtenSequence;
-    const written = isRollback ? progress.rolledBackAfter : writtenSequence;
-    if (this.#unwatchedSequence > (poison === undefined ? written : durableSequence)) {
-      this.#unreportedLoss ??= failure;
-    }
-    this.#unwatchedSequence = 0;
+    this.#writtenSeen = progress.writtenSequence;
+    const unwatched = this.#unwatchedSequence;
+    if (unwatched > (poison === undefined ? (preserved ?? Infinity) : progress.durableSequence))
+      this.#unreportedLoss ??= this.lost.failureOf(unwatched) ?? failure;
+    // This thread may have written on since another one rolled back.
+    const isOpen =
+      poison === undefined && unwatched > Math.max(progress.writtenSequence, progress.rolledBackSequence);
+    if (!isOpen) this.#unwatchedSequence = 0;
+    this.#settle(job?.forOs, 'os', failure);
+    this.#settle(job?.forDisk, 'disk', failure);
     // `lost` knows which writes were rolled back; younger writes continue waiting.
-    const reported = isRollback && poison === undefined ? undefined : failure;
+    const reported = poison === undefined && (preserved ?? job) !== undefined ? undefined : failure;
     this.#forOs = this.#settle(this.#forOs, 'os', reported);
     this.#forDisk = this.#settle(this.#forDisk, 'disk', reported);
-    if ((this.#forOs ?? this.#forDisk) === undefined) this.timers.stopInterval();
-    else this.#schedule();
+    if ((this.#forOs ?? this.#forDisk) !== undefined) this.#schedule();
+    else if (!isOpen) this.timers.stopInterval();
     this.onFailure?.();
   }
 

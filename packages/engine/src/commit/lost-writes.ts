@@ -42,13 +42,13 @@ export class LostWrites {
   }
 
   /**
-   * Records what was rolled back since the last call; false if nothing was. Everything up to `writtenSeen` is
-   * known to be written.
+   * Records what was rolled back since the last call, and returns the sequence up to which all writes were preserved;
+   * undefined if nothing was. Everything up to `writtenSeen` is known to be written.
    */
-  note(writtenSeen: number, failure: Error): boolean {
+  note(writtenSeen: number, failure: Error): number | undefined {
     const { rollbacks, rolledBackSequence, rolledBackAfter } = this.#progress;
     const missed = (rollbacks - this.#seen) | 0;
-    if (missed === 0) return false;
+    if (missed === 0) return undefined;
     this.#seen = rollbacks;
     // Of several rollbacks only the last is known; the result of the writes between them is not.
     if (missed > 1)
@@ -56,7 +56,7 @@ export class LostWrites {
     this.#losses.push({ after: rolledBackAfter, upTo: rolledBackSequence, failure });
     const after = missed > 1 ? Math.min(writtenSeen, rolledBackAfter) : rolledBackAfter;
     for (const listener of this.listeners) this.#soon(() => listener({ after }));
-    return true;
+    return after;
   }
 
   /** Why the write at `sequence` was lost; undefined if it was not. */
@@ -66,7 +66,10 @@ export class LostWrites {
 
   /** The error for callers that wait for the writes at `from` to `upTo`; undefined if none of them was lost. */
   failureOfAny(from: number, upTo: number): Error | undefined {
-    const loss = this.#losses.findLast((known) => from <= known.upTo && upTo > known.after);
+    const losses = this.#losses;
+    // Every awaited write asks, and is nearly always younger than the last loss.
+    if (losses.length === 0 || from > losses.at(-1)!.upTo) return undefined;
+    const loss = losses.findLast((known) => from <= known.upTo && upTo > known.after);
     if (loss === undefined) return undefined;
     return from > loss.after && upTo <= loss.upTo ? loss.failure : commitUnknown(loss.failure);
   }

@@ -125,7 +125,7 @@ export interface EngineContext {
   marks: ReadMarks | undefined;
 }
 
-type WriteCalls = Pick<Writes, 'single' | 'batch' | 'commit' | 'finishSync'>;
+type WriteCalls = Pick<Writes, 'single' | 'batch' | 'commit' | 'finishSync' | 'whenDone'>;
 
 export class KeySpace extends Reader implements SyncStore {
   readonly #engine: EngineContext;
@@ -484,21 +484,10 @@ export class KeySpace extends Reader implements SyncStore {
     options: CommitOptions,
     followUp: FollowUp | undefined,
   ): Commit<number> {
-    const writes = this.#writes;
     const command = commitWithReceipt(commands, options);
-    if (followUp === undefined) return writes.commit(command);
+    if (followUp === undefined) return this.#writes.commit(command);
     checkFunction(followUp, 'followUp');
-    return this.#withLock(() => {
-      const result = writes.commit(command, true);
-      try {
-        writes.commit(commitCommand(followUp(result), NO_OPTIONS));
-      } catch (error) {
-        // The first commit stays, and has to become durable.
-        writes.finishSync('memory');
-        throw error;
-      }
-      return result;
-    });
+    return this.#writes.commit(command, (result) => commitCommand(followUp(result), NO_OPTIONS));
   }
 
   #apply(command: Command): ApplyOutcome | readonly ApplyOutcome[] {
@@ -517,7 +506,7 @@ export class KeySpace extends Reader implements SyncStore {
     { durability = this.#engine.config.durability }: DurabilityOption,
     key?: Uint8Array,
   ): Promise<void> {
-    const done = this.#engine.committer.whenDone(durability);
+    const done = this.#writes.whenDone(durability);
     return key === undefined ? done : this.#engine.locks.afterRelease(key, done);
   }
 
@@ -581,8 +570,10 @@ function systemWrites(writes: WriteCalls): WriteCalls {
   return {
     single: (command) => writes.single(marked(command)),
     batch: (batch) => writes.batch(markedBatch(batch)),
-    commit: (batch, isFollowed) => writes.commit(markedBatch(batch), isFollowed),
+    commit: (batch, followUp) =>
+      writes.commit(markedBatch(batch), followUp && ((result) => markedBatch(followUp(result)))),
     finishSync: (level) => writes.finishSync(level),
+    whenDone: (level) => writes.whenDone(level),
   };
 }
 

@@ -211,7 +211,7 @@ export class SingleNodeEngine
   ): Promise<AppliedEntry> {
     checkSubmitOptions(options);
     const [outcomes, sequence] = this.#writes.entry(entryOfCommands(commands, extraWrites));
-    await this.#committer.whenDone(options.durability ?? this.#config.durability);
+    await this.#writes.whenDone(options.durability ?? this.#config.durability);
     return { outcomes, sequence };
   }
 

@@ -155,7 +155,8 @@ export class Committer {
     } catch (error) {
       failure = error;
     }
-    this.confirm(own, level, failure);
+    // A write has reached level `memory` when it is applied; `flush` reports a later loss.
+    if (level !== 'memory' || failure !== undefined) this.confirm(own, level, failure);
   }
 
   /**

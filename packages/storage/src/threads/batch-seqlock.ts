@@ -55,15 +55,16 @@ export class BatchSeqlock {
 
   /** @internal Makes the reads that are under way begin again, before addresses that they may hold are reused. */
   invalidate(): void {
-    this.#count(2);
+    Atomics.add(this.#words, Word.seqlock, 2);
+    fence();
   }
 
   /**
    * Increments the counter before all later writes: rolled back records are overwritten, and the next batch
    * begins at another sequence.
    */
-  #count(steps = 1): void {
-    Atomics.add(this.#words, Word.seqlock, steps);
+  #count(): void {
+    Atomics.add(this.#words, Word.seqlock, 1);
     fence();
   }
 }

@@ -27,7 +27,7 @@ afterAll(() => shared.end());
 
 test('cold keys are found by every thread, whichever writes, compacts and brings them back', async () => {
   expect(shared.engine.stats().coldIndex?.coldKeys).toBeGreaterThan(KEYS / 3);
-  const writing = new Int32Array(new SharedArrayBuffer(4)).fill(1);
+  const writing = new Int32Array(new SharedArrayBuffer(8)).fill(1);
   const running = JoinedThread.runTogether(
     shared.threads,
     (thread) => ({ isWriter: thread === 0, left: writing, keys: KEYS }),
@@ -36,7 +36,9 @@ test('cold keys are found by every thread, whichever writes, compacts and brings
       const pick = (): number => (random = (random * 48_271) % 2_147_483_647) % keys;
       const wrong: string[] = [];
       if (isWriter) {
-        for (let round = 1; round < 3000; round += 1) engine.putSync(`key ${pick()}`, `${round}`);
+        // However the threads are scheduled, it writes until the reader has done its share.
+        for (let round = 1; round < 3000 || Atomics.load(left, 1) === 1; round += 1)
+          engine.putSync(`key ${pick()}`, `${round}`);
         Atomics.store(left, 0, 0);
         return { wrong, reads: 0 };
       }
@@ -53,6 +55,7 @@ test('cold keys are found by every thread, whichever writes, compacts and brings
           reads += 1;
         }
         if (engine.count({ prefix: 'key 1' }) !== 11_111) wrong.push('a range lacks keys');
+        if (reads > 100) Atomics.store(left, 1, 0);
       } while (Atomics.load(left, 0) === 1);
       return { wrong, reads };
     },

@@ -20,8 +20,8 @@ export interface WriteRace {
   readonly isForStore: boolean;
   /** A worker shares the store with the main thread; `alone` is a main thread that has only its commit thread. */
   readonly thread: 'alone' | 'worker';
-  /** Whether the commit thread has a job with earlier writes when the call begins. */
-  readonly hasJob: boolean;
+  /** The awaited writes of its thread when the call begins. If they are partly written, the call commits the rest first. */
+  readonly earlier: 'none' | 'in a job' | 'partly written';
   /** Whether the call is the first in its millisecond. Later single writes take a shorter path. */
   readonly isFirst: boolean;
   readonly event: WriteEvent;
@@ -84,7 +84,7 @@ async function interruptAt(race: WriteRace, point: number): Promise<string | und
   return wasReached ? (code ?? 'returned') : undefined;
 }
 
-async function newScene({ thread, hasJob, isFirst }: WriteRace): Promise<WriteScene> {
+async function newScene({ thread, earlier, isFirst }: WriteRace): Promise<WriteScene> {
   const threads = new SimulatedThreads();
   const main = threads.open({ maxSegmentSize: 2 ** 20, inlineSync: false, fsyncIntervalMs: 60_000 }, LIMITS);
   main.engine.putSync(KEY, VALUE_BEFORE, { durability: 'disk' });
@@ -93,13 +93,16 @@ async function newScene({ thread, hasJob, isFirst }: WriteRace): Promise<WriteSc
   store.expectCommits();
   store.withLock(() => store.log.seal(false));
   const own = thread === 'alone' ? main : threads.attach(main.engine.share());
-  const earlier = (): Promise<unknown> => rejectionOf(own.engine.put('earlier', ''));
-  if (hasJob) {
-    void earlier();
-    await own.machine.turn();
+  const write = (): void => void rejectionOf(own.engine.put('earlier', ''));
+  if (earlier !== 'none') write();
+  if (earlier === 'in a job') await own.machine.turn();
+  // The write after the first commit of a segment takes the longer path, and notices that commit.
+  for (let round = 0; round < 2 && earlier === 'partly written'; round += 1) {
+    store.commit(false);
+    write();
   }
   if (isFirst) own.machine.now += 1;
-  else void earlier();
+  else write();
   return { threads, own, other: thread === 'alone' ? undefined : main };
 }
 

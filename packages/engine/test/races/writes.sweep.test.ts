@@ -11,9 +11,21 @@ import { WAITING_CALLS, WRITE_CALLS, type WriteCall } from './write-calls.ts';
 import { EVENTS } from './write-events.ts';
 
 const LEVELS = ['memory', 'os', 'disk'] as const;
-/** The calls that have a path of their own for later writes in a millisecond. The other single writes share it. */
-const REPEATING = new Set(['put', 'putSync', 'flush']);
-const FOR_STORE = new Set(['flush', 'closeSync']);
+
+type Situation = Pick<WriteRace, 'thread' | 'earlier' | 'isFirst'>;
+
+const SITUATIONS: readonly Situation[] = [
+  { thread: 'alone', earlier: 'in a job', isFirst: true },
+  { thread: 'worker', earlier: 'none', isFirst: true },
+];
+/** These select paths that all calls share, so they are tried with a few. */
+const MORE_SITUATIONS: readonly Situation[] = [
+  { thread: 'alone', earlier: 'in a job', isFirst: false },
+  { thread: 'alone', earlier: 'none', isFirst: true },
+  { thread: 'worker', earlier: 'in a job', isFirst: false },
+  { thread: 'worker', earlier: 'partly written', isFirst: true },
+];
+const REPRESENTATIVES = new Set(['put', 'putSync', 'flush']);
 
 test('every writing call is tried', () => {
   const keySpace: unknown = Object.getPrototypeOf(SingleNodeEngine.prototype);
@@ -28,28 +40,11 @@ test.for(Object.entries(WRITE_CALLS))('%s', ([name, call]) => tryAll(name, call,
 test.for(Object.entries(WAITING_CALLS))('%s', ([name, call]) => tryAll(name, call, ['disk']));
 
 async function tryAll(name: string, call: WriteCall, levels: readonly Durability[]): Promise<void> {
-  const situations = [
-    { thread: 'alone', hasJob: true },
-    { thread: 'worker', hasJob: false },
-    ...(REPEATING.has(name)
-      ? ([
-          { thread: 'worker', hasJob: true },
-          { thread: 'alone', hasJob: false },
-        ] as const)
-      : []),
-  ] as const;
+  const situations = REPRESENTATIVES.has(name) ? [...SITUATIONS, ...MORE_SITUATIONS] : SITUATIONS;
+  const isForStore = name === 'flush' || name === 'closeSync';
   const races = situations.flatMap((situation) =>
     EVENTS.filter(({ needsOther }) => needsOther !== true || situation.thread !== 'alone').flatMap((event) =>
-      levels.flatMap((level) =>
-        (REPEATING.has(name) ? [true, false] : [true]).map((isFirst): WriteRace => ({
-          ...situation,
-          call,
-          level,
-          isFirst,
-          event,
-          isForStore: FOR_STORE.has(name),
-        })),
-      ),
+      levels.map((level): WriteRace => ({ ...situation, call, level, event, isForStore })),
     ),
   );
   await forCases(name, races, 1, async (race) => {

@@ -32,9 +32,9 @@ export function* clearAtOnce(
   keys: Iterable<Uint8Array>,
   submit: SubmitDeletes,
   withLock: <Result>(step: () => Result) => Result,
-  spareBytes: number | undefined,
+  spareBytes: number = Infinity,
 ): Steps<number | undefined> {
-  const affordable = Math.max(KEYS_AT_ONCE_MIN, (spareBytes ?? Infinity) / KEY_MEMORY_BYTES);
+  const affordable = Math.max(KEYS_AT_ONCE_MIN, spareBytes / KEY_MEMORY_BYTES);
   const keysMax = Math.min(KEYS_AT_ONCE, affordable);
   const submitAll = (): ReturnType<SubmitDeletes> | undefined => {
     const deletes: DeleteCommand[] = [];

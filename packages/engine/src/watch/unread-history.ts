@@ -1,6 +1,6 @@
 /**
  * A store in memory keeps less history than one burst of writes can fill. So compaction also leaves what the open sources have yet to
- * read, unless they keep falling behind. And a source reads a burst without a pause, since another may come in each turn of the
+ * read, unless they lag far behind. And a source reads a burst without a pause, since another may come in each turn of the
  * event loop.
  */
 import type { LogStore } from '@htkv/storage';
@@ -9,6 +9,8 @@ import type { Environment } from '../base/environment.ts';
 
 /** A source lags after so many bursts have added to its backlog. Waking a stream takes up to five turns. */
 const SETBACKS_MAX = 8;
+/** A source that lags, perhaps only for one slow step of its consumer, may be behind by so many bytes of writes. */
+const LAG_BYTES_MAX = 32 * 1024 * 1024;
 
 export interface Follower {
   /** The last write that it has taken from the log. */
@@ -40,6 +42,8 @@ export class UnreadHistory {
   /** The last write of the last burst. */
   #burstEnd = 0;
   #isScheduled = false;
+  /** How much was written by which sequence. The first mark is about {@link LAG_BYTES_MAX} old. */
+  readonly #marks: { readonly written: number; readonly sequence: number }[] = [{ written: 0, sequence: 0 }];
 
   constructor(store: LogStore, soon: Environment['soon']) {
     this.#store = store;
@@ -53,18 +57,22 @@ export class UnreadHistory {
     return () => void this.#paces.delete(reference);
   }
 
-  /** The first write after `compacted` that a source has yet to read, unless that source lags; infinite for none. */
+  /** The first write after `compacted` that a source has yet to read, unless that source lags too far; infinite for none. */
   firstUnread(compacted: number): number {
     let first = Infinity;
     for (const [reference, { setbacks }] of this.#paces) {
       const position = reference.deref()?.readerPosition ?? -1;
-      if (position >= compacted && setbacks < SETBACKS_MAX) first = Math.min(first, position + 1);
+      const isNear = setbacks < SETBACKS_MAX || position >= this.#marks[0]!.sequence;
+      if (position >= compacted && isNear) first = Math.min(first, position + 1);
     }
     return first;
   }
 
-  /** Must be called for about each mebibyte of writes. Those until the next check, one or two turns, count as one burst. */
-  noteGrowth(): void {
+  /** Must be called for about each mebibyte of writes, with their bytes so far. Those until the next check, one or two turns, count as one burst. */
+  noteGrowth(written: number): void {
+    const marks = this.#marks;
+    marks.push({ written, sequence: this.#store.progress.lastSequence });
+    while (written - marks[1]!.written >= LAG_BYTES_MAX) marks.shift();
     if (this.#isScheduled || this.#paces.size === 0) return;
     this.#isScheduled = true;
     this.#soon(() => this.#afterBurst());

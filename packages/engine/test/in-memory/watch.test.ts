@@ -1,4 +1,4 @@
-/** The short history of a store in memory costs a watch that keeps up nothing, and a watch that lags holds no memory. */
+/** The short history of a store in memory costs a watch that keeps up nothing, and a watch that lags holds little memory. */
 import { resultOf } from '@htkv/development/results';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
@@ -42,7 +42,17 @@ test.for([
 test('a watch that is not read loses its history', async () => {
   const engine = opened();
   const watch = engine.watch();
-  await write(engine, 50, 1, 100_000);
-  expect(heldBytes(engine)).toBeLessThan(40 * MEBIBYTE);
+  await write(engine, 100, 1, 100_000);
+  expect(engine.stats().logBytes).toBeLessThan(20 * MEBIBYTE);
+  expect(heldBytes(engine)).toBeLessThan(60 * MEBIBYTE);
   expect(await resultOf(watch.next())).toBe('ENGINE_SEQUENCE_COMPACTED');
+});
+
+test('a watch that pauses for less than 32 MiB of writes misses nothing', async () => {
+  const engine = opened();
+  await write(engine, 40, 1, 100_000);
+  const watch = engine.watch();
+  const count = await write(engine, 28, 1, 100_000);
+  for (let seen = 0; seen < count; seen += 1) expect((await watch.next()).done).toBe(false);
+  await watch.return?.();
 });

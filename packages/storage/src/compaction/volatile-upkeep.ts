@@ -25,8 +25,8 @@ const COLLECTION_BYTES = 8 * 1024 * 1024;
 export interface OpenReaders {
   /** The first write after `compacted` that one of them needs; infinite for none. */
   firstUnread(compacted: number): number;
-  /** Called within a write, about once for each mebibyte. */
-  noteGrowth(): void;
+  /** Called within a write, about once for each mebibyte, with the bytes of all writes so far. */
+  noteGrowth(written: number): void;
 }
 
 interface Passes {
@@ -126,7 +126,7 @@ export class VolatileUpkeep {
     const { graceBytes } = this.#options;
     this.#markedAt = written;
     this.fitSegments();
-    this.#readers?.noteGrowth();
+    this.#readers?.noteGrowth(written);
     if (graceBytes === Infinity) return;
     this.#marks.push({ written, time: this.#ledger.time });
     while (written - this.#marks[0]!.written > graceBytes)

@@ -10,6 +10,7 @@ const to = 's3://bucket/prefix';
 
 test.for<[string, () => Promise<unknown>]>([
   ['a server', () => open('http://ada:s3cret@one.invalid', { timeoutMs: 1 })],
+  ['a query', () => open('http://ada:other@one.invalid/?password=s3cret', { timeoutMs: 1 })],
   ['a file', () => open('file://ada:s3cret@host/data')],
   ['a backup', () => open(freshDirectory(), { backup: 'file://ada:s3cret@host/data' })],
   [

@@ -148,6 +148,9 @@ export class Committer {
     now: number = this.#environment.systemTime(),
     own: Awaited = this.seen,
   ): void {
+    // Only a loss that comes later can be left to `flush`.
+    const lost = this.lost.failureOfAny(own.from, own.upTo);
+    if (lost !== undefined) throw lost;
     this.#account(own, level !== 'memory');
     let failure: unknown;
     try {

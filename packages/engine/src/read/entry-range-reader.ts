@@ -170,7 +170,14 @@ export class EntryRangeReader<
     const entry = values ? this.#source.liveEntry(whole) : this.#source.liveHeader(whole);
     if (entry === undefined) return GONE;
     const value = text ? decodeText(valueOf(entry, entry.value)) : entry.value;
-    return this.#toItem(key as Key, value as Value, entry);
+    const { version, timestamp, expiresAt, outside } = entry;
+    return this.#toItem(key as Key, value as Value, {
+      version,
+      timestamp,
+      expiresAt,
+      valueBytes: entry.valueBytes,
+      outside,
+    });
   }
 
   /** A key whose record is damaged is listed, as it is in a group that has not changed. */

@@ -67,7 +67,7 @@ function interruptAt(race: Race, point: number, isChanged: IsChanged, answers: r
       if (left > 0 && left < Number.POSITIVE_INFINITY && (isStore || isChanged(buffer, start, end))) reach();
     },
   );
-  const { engine, machine } = memory.run(() => threads.attach(stage.handle, () => memory.elsewhere(reach)));
+  const { engine, machine } = memory.build(() => threads.attach(stage.handle, () => memory.elsewhere(reach)));
   const { shared, segments } = engine.parts.store.context;
   const read = race.prepare(engine, scene.newThread);
   left = point;

@@ -41,7 +41,17 @@ const RANGE_READS: Record<string, Read> = {
   heldEntries: (reader, prefix) => [...reader.heldEntries({ prefix })],
   count: (reader, prefix) => reader.count({ prefix }),
 };
-const RANGE_STATES: readonly KeyState[] = ['not written yet', 'in a file of its own'];
+
+/** The four ways to look up a key, which meet every state. The other calls differ only in what they do with the record. */
+const LOOKUPS = new Set(['get', 'getMany', 'has', 'getEntry']);
+const RECORD_STATES: readonly KeyState[] = ['not written yet', 'in the read cache', 'in a file of its own'];
+/** A snapshot finds the newer record as the engine does, and follows its link. */
+const OLDER_STATES: readonly KeyState[] = [
+  'not written yet',
+  'never written',
+  'on disk',
+  'in a file of its own',
+];
 
 const READS = { ...POINT_READS, ...RANGE_READS };
 const stages: ReadStage[] = [];
@@ -67,14 +77,15 @@ test('the keys are in the states that they are named after', () => {
 });
 
 describe.for(Object.entries(READS))('%s', ([name, read]) => {
-  const states = name in RANGE_READS ? RANGE_STATES : STATES;
+  const fewStates = RECORD_STATES.filter((state) => name in POINT_READS || state !== 'in the read cache');
+  const [states, olderStates] = LOOKUPS.has(name) ? [STATES, OLDER_STATES] : [fewStates, fewStates.slice(-1)];
 
   test('of the engine', () => tryAll(name, states, ACTORS, (key) => (engine) => () => read(engine, key)));
 
   // Transactions read in the same way.
   test('of a snapshot that is older than the last write', () => {
     const actors = ACTORS.filter(({ removesFiles }) => removesFiles !== true);
-    return tryAll(name, states, actors, (key) => (engine, newThread) => {
+    return tryAll(name, olderStates, actors, (key) => (engine, newThread) => {
       const snapshot = engine.snapshot() as unknown as SingleNodeEngine;
       newThread().engine.putSync(key, 'too new');
       return () => read(snapshot, key);

@@ -28,13 +28,24 @@ export class WatchedMemory implements Disposable {
     this.#restore = ATOMICS.map((name) => this.#watchAtomic(name));
   }
 
-  /** Runs code of the watched thread. `onAccess` itself runs as another thread. */
-  run<Result>(step: () => Result): Result {
+  /** As {@link run}, for the code that creates the thread's objects. It makes no views of bytes later. */
+  build<Result>(step: () => Result): Result {
     const restore = [
-      ...WORD_VIEWS.map((name) => this.#watchViews(name, (view) => this.#watchedWords(view as Words))),
       this.#watchViews('Uint8Array', (view) => this.#withWatchedMethods(view, BYTE_READS)),
       this.#watchViews('DataView', (view) => this.#withWatchedMethods(view, FIELD_READS)),
     ];
+    try {
+      return this.run(step);
+    } finally {
+      for (const each of restore) each();
+    }
+  }
+
+  /** Runs code of the watched thread. `onAccess` itself runs as another thread. */
+  run<Result>(step: () => Result): Result {
+    const restore = WORD_VIEWS.map((name) =>
+      this.#watchViews(name, (view) => this.#watchedWords(view as Words)),
+    );
     this.#isOwnThread = true;
     try {
       return step();

@@ -36,10 +36,9 @@ export const WRITE_CALLS: Readonly<Record<string, WriteCall>> = {
     engine.commit([SET], options, () => [{ ...OTHER, value: LARGE }]),
   'commitSync with a follow-up': (engine, options) =>
     engine.commitSync([SET], options, () => [{ ...OTHER, value: LARGE }]),
-  transaction: (engine, options) =>
-    engine.transaction((tx) => void tx.put(KEY, `${tx.getString(KEY)}0`), options),
+  transaction: (engine, options) => engine.transaction((tx) => tx.put(KEY, `${tx.getString(KEY)}0`), options),
   transactionSync: (engine, options) =>
-    engine.transactionSync((tx) => void tx.put(KEY, `${tx.getString(KEY)}0`), options),
+    engine.transactionSync((tx) => tx.put(KEY, `${tx.getString(KEY)}0`), options),
   increment: (engine, options) => engine.increment(KEY, 1, options),
   incrementSync: (engine, options) => engine.incrementSync(KEY, 1, options),
   update: (engine, options) => engine.update(KEY, () => '2', options),

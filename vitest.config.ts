@@ -31,8 +31,22 @@ const RUNS_TESTS_ITSELF = Number.parseInt(process.versions.node, 10) >= 24;
 const BUILT = '--conditions=built';
 const BUILT_FOR_VITE = { resolve: { conditions: ['built', 'node'] } };
 
+/** The group that takes `HTKV_SAMPLE` as its scale. CI tries a part of its cases for each commit, and the nightly runs try all. */
+const SAMPLED = 'sampled';
+const SAMPLED_FILES = [
+  'sweep',
+  'corruption/every-bit',
+  'storage/test/threads/repair',
+  'every-answer-is-true',
+  'sharding/test/store-suite',
+  'cluster/http-store',
+];
+/** Never part of that group. */
+const EXHAUSTIVE = ['storage/test/crash/', 'storage/test/checkpoint/crash', 'engine/test/races/'];
+
 /** Each group has processes of its own, which load its code once and take file after file. So none of them grows large. */
 const GROUPS = {
+  [SAMPLED]: new RegExp(`^(?!.*(${EXHAUSTIVE.join('|')})).*(${SAMPLED_FILES.join('|')})\\.test\\.ts$`),
   storage: /^packages\/(base|replication|state|storage)\//,
   engine: /^packages\/(adapters|engine|namespaces|sharding|store)\//,
   cli: /^(packages\/cli|apps)\//,
@@ -109,6 +123,7 @@ export default defineConfig(({ mode }) => {
 });
 
 function shared(name: string, include: string[], isBuilt: boolean): TestProjectInlineConfiguration {
+  const sample = process.env['HTKV_SAMPLE'];
   return {
     extends: true,
     ...(isBuilt && { ssr: BUILT_FOR_VITE }),
@@ -119,7 +134,11 @@ function shared(name: string, include: string[], isBuilt: boolean): TestProjectI
       setupFiles: ['packages/repo-tests/runner/free-memory.ts'],
       // Node's own loader: that of Vite turns each use of an import into a call of a getter.
       ...(RUNS_TESTS_ITSELF && { experimental: { viteModuleRunner: false, nodeLoader: false } }),
-      ...(isBuilt && { execArgv: [BUILT], env: { NODE_OPTIONS: BUILT, MODE: 'built' } }),
+      ...(isBuilt && { execArgv: [BUILT] }),
+      env: {
+        ...(isBuilt && { NODE_OPTIONS: BUILT, MODE: 'built' }),
+        ...(name.startsWith(SAMPLED) && sample !== undefined && { HTKV_SCALE: sample }),
+      },
     },
   };
 }

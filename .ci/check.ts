@@ -1,7 +1,7 @@
 /**
  * Runs every gate except the tests of the sources, and goes on after a failure, so that one run tells everything. Ends
- * with a line `N passed, N failed`. Names of gates as arguments run just those; `--release` runs those that take too long for
- * every change, and run each night and before a release: `npx -y pnpm@12 test:release`.
+ * with a line `N passed, N failed`. Names of gates as arguments run just those; `--release` runs those of platforms and
+ * packaging, and the slow ones, which run each night and before a release: `npx -y pnpm@12 test:release`.
  *
  * The build comes first and alone, then what several gates share: the tarballs, and their tools. All other gates only read the checkout, and run side by side: those that take longest begin.
  */
@@ -13,7 +13,7 @@ import { type EndedProgram, type Program, runSideBySide } from './side-by-side.t
 interface Gate extends Program {
   /** What it looks at. */
   readonly of: 'sources' | 'build' | 'tarballs';
-  /** Whether it takes too long for every change. */
+  /** Whether it checks a platform or the packaging, or takes too long for every change. */
   readonly isForRelease?: boolean;
 }
 
@@ -26,12 +26,7 @@ const tools: Program = {
 };
 
 const gates: readonly Gate[] = [
-  { name: 'windows', of: 'build', command: ['node', '.ci/check-windows.ts'] },
-  { name: 'built', of: 'build', command: ['node', '.ci/test-built.ts'] },
   { name: 'released', of: 'build', command: ['node', '.ci/check-released.ts'] },
-  { name: 'smoke', of: 'tarballs', command: ['node', '.ci/smoke.ts'] },
-  { name: 'packages', of: 'tarballs', command: ['node', '.ci/check-packages.ts'] },
-  { name: 'install', of: 'sources', command: ['node', '.ci/check-install.ts'] },
   { name: 'browser', of: 'build', command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'browser'] },
   { name: 'tidy', of: 'build', command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'tidy'] },
   { name: 'lint', of: 'sources', command: ['pnpm', 'lint'] },
@@ -46,6 +41,11 @@ const gates: readonly Gate[] = [
     isForRelease: true,
     command: ['node', 'packages/repo-tests/runner/install-nats-server.ts'],
   },
+  { name: 'windows', of: 'build', isForRelease: true, command: ['node', '.ci/check-windows.ts'] },
+  { name: 'built', of: 'build', isForRelease: true, command: ['node', '.ci/test-built.ts'] },
+  { name: 'smoke', of: 'tarballs', isForRelease: true, command: ['node', '.ci/smoke.ts'] },
+  { name: 'packages', of: 'tarballs', isForRelease: true, command: ['node', '.ci/check-packages.ts'] },
+  { name: 'install', of: 'sources', isForRelease: true, command: ['node', '.ci/check-install.ts'] },
   {
     name: 'slow',
     of: 'sources',
@@ -91,7 +91,7 @@ const chosen = gates.filter(({ name, isForRelease = false }) =>
 const needsBuild = wanted.includes(build.name) || chosen.some((gate) => gate.of !== 'sources');
 const preparations = [
   ...(chosen.some((gate) => gate.of === 'tarballs') ? [pack] : []),
-  ...(needsBuild && chosen.length > 1 ? [tools] : []),
+  ...(chosen.filter(({ isForRelease }) => isForRelease).length > 1 ? [tools] : []),
 ];
 // Those for a release have the machine to themselves; of the others some wait for the disk most of the time.
 const lanes =

@@ -3,7 +3,7 @@
  * of errors across packages, the code of worker threads, the files of the console, and the programs. On the newest Node it runs those
  * of streams and buffers, which change between versions.
  *
- * With the argument `everywhere` it runs all tests on every other supported Node, each on `dist` unless it imports a source by its path: such
+ * With the argument `everywhere` it runs all tests on every supported Node, each on `dist` unless it imports a source by its path: such
  * a test would otherwise change one copy of a module, and run another.
  */
 import { globSync } from 'node:fs';
@@ -55,9 +55,16 @@ await runScript(() => {
   // The tests are TypeScript, which the very oldest does not run.
   const runtimes = nodeRuntimes().slice(1);
   if (process.argv[2] === 'everywhere') {
-    // On the Node of the repository, `.ci/run` makes this very run for each commit.
-    for (const runtime of runtimes.filter(({ version }) => version !== process.version))
-      runTests(runtime, ['--mode=all'], { ...process.env, HTKV_SCALE: '1' });
+    // The counts of the simulations do not depend on the version, so one version tries them in full.
+    for (const runtime of runtimes) {
+      const sample = runtime.version === process.version ? '1' : '0.1';
+      runTests(runtime, ['--mode=all'], {
+        ...process.env,
+        HTKV_SCALE: '1',
+        HTKV_SAMPLE: sample,
+        HTKV_SKIP_NOTHING: '1',
+      });
+    }
     return;
   }
   runTests(runtimes[0]!, ['--mode=built', ...BREAKABLE.flatMap(testFilesOf)], environment);

@@ -26,7 +26,7 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
-      # Ubuntu keeps user namespaces from programs without a profile; the tests of a cluster partition processes in them.
+      # Ubuntu keeps user namespaces from programs without a profile; the tests of locks and clusters need them.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
 

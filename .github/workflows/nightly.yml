@@ -26,14 +26,14 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
-      # Ubuntu keeps user namespaces from programs without a profile; the tests of a cluster partition processes in them.
+      # Ubuntu keeps user namespaces from programs without a profile; the tests of locks and clusters need them.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: npx -y pnpm@12 test:long 170
 
   release-gates:
-    name: Every runtime, bundlers, a real S3 server
+    name: Full scale, every runtime, packaging, a real S3 server
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 180
     permissions:
       contents: read
     steps:
@@ -47,6 +47,7 @@ jobs:
           node-version: 24
           package-manager-cache: false
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: sudo apt-get update && sudo apt-get install -y nftables iproute2 bindfs
       - run: npx -y pnpm@12 test:release
 
   benchmarks:

@@ -10,7 +10,7 @@ import { noteCoverage, timeOfTest } from './long-run.ts';
 /** `HTKV_SEED=...` in front of the test command repeats the run that had it. */
 export const RUN_SEED: string = process.env['HTKV_SEED'] ?? 'none';
 
-/** The share of its full count that each simulation tries. `.ci/run` and the long run set `HTKV_SCALE=1`. */
+/** The share of its full count that each simulation tries. `.ci/run` and the long run set `HTKV_SCALE=1`; see also `HTKV_SAMPLE` in `vitest.config.ts`. */
 export const SCALE: number = Number(process.env['HTKV_SCALE'] ?? 0.1);
 if (!(SCALE > 0)) throw new RangeError(`expected HTKV_SCALE above 0, got ${process.env['HTKV_SCALE']}`);
 
@@ -20,7 +20,7 @@ if (!(SCALE > 0)) throw new RangeError(`expected HTKV_SCALE above 0, got ${proce
  */
 export const IS_FULL_SCALE: boolean = SCALE >= 1;
 
-/** The count of this run, where CI tries `full`. */
+/** The count of this run, where a run at full scale tries `full`. */
 export function scaled(full: number, least = 1): number {
   return Math.max(least, Math.round(full * SCALE));
 }

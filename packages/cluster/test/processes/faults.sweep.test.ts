@@ -231,8 +231,6 @@ test.runIf(canRun)('so does killing the mover of a cold tier while it works', as
 });
 
 test.runIf(process.env['HTKV_SKIP_NOTHING'] === '1')('CI has what the tests of a cluster need', () => {
-  expect({ hasNatsServer: NATS_SERVER !== undefined, HAS_NAMESPACES }).toEqual({
-    hasNatsServer: true,
-    HAS_NAMESPACES: true,
-  });
+  expect(NATS_SERVER).toBeDefined();
+  if (IS_FULL_SCALE) expect(HAS_NAMESPACES).toBe(true);
 });

@@ -1,5 +1,5 @@
 /**
- * Proves that a device may become full at any call to it: see `full-device-run.ts`. CI takes every fifth call, and the
+ * Proves that a device may become full at any call to it: see `full-device-run.ts`. At full scale it takes every fifth call, and the
  * long run as many as its time allows.
  */
 

@@ -28,11 +28,8 @@ test('every key of a damaged store has its right value, or is reported', async (
   expect(COMMON.filter((what) => IS_FULL_SCALE && !met.has(what))).toEqual([]);
 });
 
-test.runIf(IS_FULL_SCALE).for(['evicts keys', 'evicts ordered keys'] as const)(
-  'that holds if its index %s',
-  async (kind) => {
-    await forSeeds(`damaged life that ${kind}`, LIVES_WITH_EVICTIONS, (seed) =>
-      live(seed, new Map(), kind, 'is damaged'),
-    );
-  },
-);
+test.for(['evicts keys', 'evicts ordered keys'] as const)('that holds if its index %s', async (kind) => {
+  await forSeeds(`damaged life that ${kind}`, LIVES_WITH_EVICTIONS, (seed) =>
+    live(seed, new Map(), kind, 'is damaged'),
+  );
+});

@@ -27,11 +27,11 @@ const COMMON = [
   'steps with copies in the read cache',
 ];
 
-test.runIf(IS_FULL_SCALE)('a store that has used all of its segments finds its way out', async () => {
+test('a store that has used all of its segments finds its way out', async () => {
   await forSeeds('life of a full store', 1, (seed) => live(seed, new Map(), 'fills segments'));
 });
 
-test.runIf(IS_FULL_SCALE).for(['evicts keys', 'evicts ordered keys'] as const)(
+test.for(['evicts keys', 'evicts ordered keys'] as const)(
   'an engine whose index %s agrees with its model',
   async (kind) => {
     const met = new Map<string, number>();

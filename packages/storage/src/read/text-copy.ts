@@ -19,7 +19,7 @@ const KEPT = Buffer.from(KEPT_WORDS.buffer);
 let copiedBytes = 0;
 let longCopy: Int32Array | undefined;
 
-/** Copies the `length` bytes from word `from` on, for {@link copiedText}. A length from an evicted page is harmless. */
+/** Copies the `length` bytes from word `from` on, for {@link copiedText} or {@link copiedInto}. A length from an evicted page is harmless. */
 export function copyForText(words: Int32Array, from: number, length: number): void {
   const count = (length + 3) >>> 2;
   copiedBytes = length;
@@ -29,15 +29,18 @@ export function copyForText(words: Int32Array, from: number, length: number): vo
 
 /** The last copy as UTF-8, with U+FFFD for invalid bytes. */
 export function copiedText(): string {
-  const bytes = longCopy === undefined ? KEPT : Buffer.from(longCopy.buffer);
-  longCopy = undefined;
-  return bytes.toString(undefined, 0, copiedBytes);
+  return takeCopy().toString(undefined, 0, copiedBytes);
 }
 
 /** Writes the last copy to `offset` of `target`, where it fits. */
 export function copiedInto(target: Uint8Array, offset: number): void {
-  target.set(new Uint8Array((longCopy ?? KEPT_WORDS).buffer, 0, copiedBytes), offset);
+  takeCopy().copy(target, offset, 0, copiedBytes);
+}
+
+function takeCopy(): Buffer {
+  const bytes = longCopy === undefined ? KEPT : Buffer.from(longCopy.buffer);
   longCopy = undefined;
+  return bytes;
 }
 
 /** Decodes bytes that do not change as UTF-8, without a copy. */

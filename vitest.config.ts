@@ -38,6 +38,7 @@ const SAMPLED_FILES = [
   'corruption/every-bit',
   'storage/test/threads/repair',
   'every-answer-is-true',
+  'engine-is-a-store',
   'sharding/test/store-suite',
   'cluster/http-store',
 ];
@@ -46,6 +47,8 @@ const EXHAUSTIVE = ['storage/test/crash/', 'storage/test/checkpoint/crash', 'eng
 
 /** Each group has processes of its own, which load its code once and take file after file. So none of them grows large. */
 const GROUPS = {
+  // They replace typed arrays by proxies, which leaves the engine's code slow for the rest of the process.
+  interleaved: /^packages\/engine\/test\/races\/reads/,
   [SAMPLED]: new RegExp(`^(?!.*(${EXHAUSTIVE.join('|')})).*(${SAMPLED_FILES.join('|')})\\.test\\.ts$`),
   storage: /^packages\/(base|replication|state|storage)\//,
   engine: /^packages\/(adapters|engine|namespaces|sharding|store)\//,

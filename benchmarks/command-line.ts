@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 
+import { COLD_WORKLOADS, WORKLOADS } from './open/workloads.ts';
 import { STORES } from './stores/all.ts';
 import { SUITES } from './workloads/suites.ts';
 
@@ -17,7 +18,14 @@ export interface Arguments {
   readonly out: string;
 }
 
-export const TABLES: readonly string[] = [...Object.keys(SUITES), 'limited', 'idle', 'threads', 'server'];
+export const TABLES: readonly string[] = [
+  ...Object.keys(SUITES),
+  'open',
+  'limited',
+  'idle',
+  'threads',
+  'server',
+];
 export const RESULTS_FILE: string = join(import.meta.dirname, 'results', 'results.json');
 
 const KEYS_MIN = 1000;
@@ -33,7 +41,7 @@ export function readArguments(given: readonly string[]): Arguments {
     allowPositionals: true,
   });
   const tables = readNames('tables', positionals.length === 0 ? TABLES : positionals, TABLES);
-  const workloads = tables.flatMap((table) => SUITES[table]?.workloads.map(({ name }) => name) ?? []);
+  const workloads = tables.flatMap(workloadsOf).map(({ name }) => name);
   const stores = Object.keys(STORES);
   return {
     tables,
@@ -43,6 +51,10 @@ export function readArguments(given: readonly string[]): Arguments {
     rounds: readNumber('--rounds', values.rounds, 1, ROUNDS_MAX),
     out: values.out ?? RESULTS_FILE,
   };
+}
+
+function workloadsOf(table: string): readonly { readonly name: string }[] {
+  return table === 'open' ? [...WORKLOADS, ...COLD_WORKLOADS] : (SUITES[table]?.workloads ?? []);
 }
 
 /** In the order of `known`. */

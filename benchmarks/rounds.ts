@@ -4,13 +4,13 @@
 export async function alternate<Result>(
   rounds: number,
   names: readonly string[],
-  measure: (name: string) => Promise<Result> | Result,
+  measure: (name: string, round: number) => Promise<Result> | Result,
 ): Promise<Record<string, Result[]>> {
   const results = Object.fromEntries(names.map((name): [string, Result[]] => [name, []]));
   for (let round = 0; round < rounds; round += 1) {
     for (let turn = 0; turn < names.length; turn += 1) {
       const name = names[(turn + round) % names.length]!;
-      results[name]!.push(await measure(name));
+      results[name]!.push(await measure(name, round));
     }
   }
   return results;

@@ -1,4 +1,5 @@
 /** What the repository shows of a run: the charts, and the passages of pages between `<!-- measured: NAME -->` and `<!-- end -->`. */
+import { TABLES } from '../command-line.ts';
 import { chartOf } from './chart.ts';
 import { lossesOf, sizeOf, tableOf, times } from './markdown.ts';
 import { geometricMean, peersOf, ratioOf, type Results, type Row, type Table } from './results.ts';
@@ -47,7 +48,11 @@ function passageOf(name: string, results: Results): string {
     const versions = Object.entries(results.versions).map((peer) => peer.join(' '));
     return `${results.machine}; ${results.date}. Peers: ${versions.join(', ')}.`;
   }
-  const table = results.tables[name]!;
+  const table = results.tables[name];
+  if (table === undefined) {
+    if (!TABLES.includes(name)) throw new RangeError(`there is no table named ${name}`);
+    return 'The published run does not include this table.';
+  }
   // These have no peer.
   const losses = name === 'threads' || name === 'backup' ? '' : `\n\n${lossesOf(table)}`;
   return `${sizeOf(table)}:\n\n${tableOf(table)}${losses}`;

@@ -1,0 +1,90 @@
+/** An application on `open`, beside the same application on lmdb and on SQLite. The stores take turns within each row. */
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { crc32 } from 'node:zlib';
+
+import type { Table } from '../report/results.ts';
+import { alternate } from '../rounds.ts';
+import { rowsOf } from '../workloads/compare.ts';
+import type { Measurement } from '../workloads/run-store.ts';
+import type { Step } from './program.ts';
+import type { Timing } from './runner.ts';
+import { COLD_WORKLOADS, LOAD, TURNS, WORKLOADS } from './workloads.ts';
+
+export const OPEN_STORES: readonly string[] = ['htkv', 'lmdb', 'SQLite'];
+
+const PROGRAM = join(import.meta.dirname, 'program.ts');
+
+interface Contestant extends AsyncDisposable {
+  run(step: Step): Promise<Timing>;
+}
+
+/** `only` has names of workloads, or is empty for all. The load always runs. */
+export async function measureOpen(
+  directory: string,
+  stores: readonly string[],
+  only: readonly string[],
+  keys = 50_000,
+  rounds = 3,
+): Promise<Table> {
+  const isChosen = ({ name }: { readonly name: string }): boolean =>
+    name === LOAD.name || only.length === 0 || only.includes(name);
+  const start = (store: string): Contestant => startContestant(store, join(directory, store), keys);
+  const runs = Object.fromEntries(stores.map((store): [string, Measurement[][]] => [store, []]));
+
+  for (let round = 0; round < rounds; round += 1) {
+    for (const store of stores) runs[store]!.push([]);
+    {
+      await using running = new AsyncDisposableStack();
+      const contestants = new Map(stores.map((store) => [store, running.use(start(store))]));
+      for (const { name, title, isInMean } of WORKLOADS.filter(isChosen)) {
+        const timings = await alternate(2 * TURNS, stores, (store, turn) =>
+          contestants.get(store)!.run({ workload: name, turn }),
+        );
+        for (const store of stores)
+          runs[store]![round]!.push({ title, isInMean, ...summaryOf(timings[store]!, TURNS) });
+      }
+    }
+    for (const { name, title } of COLD_WORKLOADS.filter(isChosen)) {
+      for (const store of stores) {
+        await using contestant = start(store);
+        runs[store]![round]!.push({ title, ...summaryOf([await contestant.run({ workload: name })], 0) });
+      }
+    }
+    rmSync(directory, { recursive: true });
+  }
+  return { keys, rounds, rows: rowsOf(runs) };
+}
+
+/** The rate leaves out the turns of the warm-up, whereas the digest covers them. */
+function summaryOf(timings: readonly Timing[], warmUpTurns: number): Omit<Measurement, 'title'> {
+  const total = (of: keyof Timing): number =>
+    timings.slice(warmUpTurns).reduce((sum, timing) => sum + timing[of], 0);
+  return {
+    unit: '/s',
+    figure: (1000 * total('operations')) / total('ms'),
+    cpuMicroseconds: total('cpuMicroseconds') / total('operations'),
+    digest: crc32(timings.map(({ digest }) => digest).join()),
+  };
+}
+
+function startContestant(store: string, directory: string, keys: number): Contestant {
+  const child = fork(PROGRAM, [store, directory, String(keys)]);
+  const exit = once(child, 'exit');
+  return {
+    async run(step) {
+      child.send(step);
+      const timing = await Promise.race([once(child, 'message'), exit.then(() => undefined)]);
+      if (timing === undefined) throw new Error(`${store} failed in the workload ${step.workload}`);
+      return timing[0] as Timing;
+    },
+    async [Symbol.asyncDispose]() {
+      if (!child.connected) return;
+      child.disconnect();
+      const [code] = await exit;
+      if (code !== 0) throw new Error(`${store} failed to close`);
+    },
+  };
+}

@@ -1,0 +1,36 @@
+/**
+ * The process of one store: `program.ts STORE DIRECTORY RECORDS`. It answers each {@link Step} from its parent with a
+ * `Timing`, and closes the store when the parent disconnects.
+ */
+import { on } from 'node:events';
+
+import type { OpenApplication } from './application.ts';
+import { Runner } from './runner.ts';
+import { COLD_WORKLOADS, WORKLOADS } from './workloads.ts';
+
+export interface Step {
+  readonly workload: string;
+  /** Absent for a first second. */
+  readonly turn?: number;
+}
+
+/** A process loads only the store that it measures. */
+const APPLICATIONS: Readonly<Record<string, () => Promise<{ readonly open: OpenApplication }>>> = {
+  htkv: () => import('./htkv.ts'),
+  lmdb: () => import('./lmdb.ts'),
+  SQLite: () => import('./sqlite.ts'),
+};
+
+const steps = on(process, 'message', { close: ['disconnect'] }) as AsyncIterable<[Step]>;
+const [store, directory, records] = process.argv.slice(2);
+const { open } = await APPLICATIONS[store!]!();
+const runner = new Runner(open, directory!, Number(records));
+
+for await (const [{ workload, turn }] of steps) {
+  const isNamed = ({ name }: { readonly name: string }): boolean => name === workload;
+  const timing = await (turn === undefined
+    ? runner.runFirstSecond(COLD_WORKLOADS.find(isNamed)!)
+    : runner.runTurn(WORKLOADS.find(isNamed)!, turn));
+  process.send!(timing);
+}
+await runner.close();

@@ -1,0 +1,85 @@
+/** Decides which values the structured encoding accepts, and finds what in them needs a special form. */
+import { types } from 'node:util';
+import { ArgumentTypeError } from '@htkv/state';
+
+/** Deeper values are refused, and so are those that contain themselves. */
+export const DEPTH_MAX = 256;
+
+/** The subclasses that the fake timers of Jest and Vitest install as `Date`. Their instances can outlive the fake timers. */
+const FAKE_DATES: ReadonlySet<unknown> = new Set(['ClockDate', 'MockDate']);
+
+const PROTOTYPES: ReadonlySet<unknown> = new Set([
+  null,
+  ...[Object, Array, Set, Map, Date].map(({ prototype }) => prototype as unknown),
+]);
+
+/** What a value has that needs another encoding. */
+export interface Findings {
+  hasNegativeZero: boolean;
+  hasByteOrderMark: boolean;
+  /** The encoder knows only the classes of its own realm. Under Jest, Node's functions return objects of another. */
+  isOfOtherRealm: boolean;
+}
+
+export function noFindings(): Findings {
+  return { hasNegativeZero: false, hasByteOrderMark: false, isOfOtherRealm: false };
+}
+
+/** Throws a `TypeError` for a value that would not survive a round trip. */
+export function check(value: unknown, depth: number, found: Findings): void {
+  if (typeof value !== 'object' || value === null) {
+    if (typeof value === 'string' && !value.isWellFormed()) refuse('an unpaired surrogate');
+    if (typeof value === 'function' || typeof value === 'symbol') refuse(`a ${typeof value}`);
+    found.hasByteOrderMark ||= typeof value === 'string' && value.startsWith('\ufeff');
+    found.hasNegativeZero ||= Object.is(value, -0);
+    return;
+  }
+  if (depth === DEPTH_MAX) refuse(`a circular reference, or more than ${DEPTH_MAX} levels of nesting`);
+  let prototype: unknown = Object.getPrototypeOf(value);
+  if (!PROTOTYPES.has(prototype) && !(value instanceof Uint8Array)) {
+    prototype = counterpartOf(value) ?? refuse(`an instance of ${value.constructor?.name ?? 'a class'}`);
+    found.isOfOtherRealm = true;
+  }
+  if (prototype === Object.prototype || prototype === null) {
+    for (const name of Object.keys(value)) {
+      checkName(name, found);
+      check((value as Record<string, unknown>)[name], depth + 1, found);
+    }
+    // The encoder would take such an object for a list.
+    if (Symbol.iterator in value || Symbol.asyncIterator in value) refuse('an iterable');
+  } else if (prototype === Array.prototype || prototype === Set.prototype || prototype === Map.prototype) {
+    for (const item of value as Iterable<unknown>) check(item, depth + 1, found);
+  } else if (types.isDate(value)) {
+    const time = value.getTime();
+    // CBOR has seconds, whose fractions are no longer exact after the year 70,000 or so.
+    if (Math.round((time / 1_000) * 1_000) !== time) refuse('an invalid or out-of-range Date');
+  }
+}
+
+export function checkName(name: string, found: Findings): void {
+  if (name === '__proto__' || !name.isWellFormed())
+    refuse('a property name that is __proto__ or malformed Unicode');
+  found.hasByteOrderMark ||= name.startsWith('\ufeff');
+}
+
+/** This realm's prototype for a direct instance of a built-in class of any realm. */
+export function counterpartOf(value: object): object | undefined {
+  if (types.isUint8Array(value)) return Uint8Array.prototype;
+  const prototype = Object.getPrototypeOf(value) as object;
+  const above: unknown = Object.getPrototypeOf(prototype);
+  if (above === null) return prototype.constructor?.name === 'Object' ? Object.prototype : undefined;
+  if (types.isDate(value) && (prototype === Date.prototype || FAKE_DATES.has(prototype.constructor?.name)))
+    return Date.prototype;
+  if (Object.getPrototypeOf(above) !== null) return undefined;
+  if (Array.isArray(value)) return Array.prototype;
+  if (types.isDate(value)) return Date.prototype;
+  if (types.isSet(value)) return Set.prototype;
+  return types.isMap(value) ? Map.prototype : undefined;
+}
+
+function refuse(found: string): never {
+  throw new ArgumentTypeError(
+    'a structured value can contain only plain objects, arrays, Map, Set, Date, ' +
+      `Uint8Array and primitives, received ${found}`,
+  );
+}

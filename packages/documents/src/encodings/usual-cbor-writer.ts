@@ -1,0 +1,235 @@
+/**
+ * Checks a value and writes its CBOR in one pass, with the same bytes as the general encoder. From the first unusual
+ * member on, the pass only checks, so that no getter runs a third time when the general encoder takes over.
+ */
+import { Buffer } from 'node:buffer';
+import { types } from 'node:util';
+
+import { Follows, Major, Simple, Tags } from './cbor-heads.ts';
+import { check, checkName, DEPTH_MAX, type Findings } from './storable.ts';
+
+/** Results are consecutive parts of a block, because a buffer for each takes longer than the writing. */
+const BLOCK_BYTES = 16 * 1024;
+/** The longest item without content is a date: a tag and a float. */
+const ITEM_BYTES_MAX = 10;
+/** Up to this length, a loop is faster than a call into Node. */
+const SHORT_TEXT_MAX = 32;
+
+/** Fake timers replace the global class. */
+const DATE_PROTOTYPE: object = Date.prototype;
+
+/** Taken while in use, because a getter may encode another value. */
+let idleWriter: UsualWriter | undefined;
+
+/**
+ * The CBOR of `value`, or `undefined` if the general encoder must write it. Either way, it throws and fills `found` as
+ * {@link check} does. The result shares its buffer with other results, but is never overwritten.
+ */
+export function writeUsual(value: unknown, found: Findings): Uint8Array | undefined {
+  const writer = idleWriter ?? new UsualWriter();
+  idleWriter = undefined;
+  try {
+    return writer.write(value, found);
+  } finally {
+    idleWriter = writer;
+  }
+}
+
+class UsualWriter {
+  #block: Buffer = Buffer.alloc(0);
+  #view: DataView = new DataView(this.#block.buffer);
+  /** Where the current value begins. Earlier bytes belong to callers. */
+  #start = 0;
+  #offset = 0;
+  #isUsual = true;
+
+  write(value: unknown, found: Findings): Uint8Array | undefined {
+    this.#offset = this.#start;
+    this.#isUsual = true;
+    this.#item(value, 0, found);
+    if (!this.#isUsual) return undefined;
+    const bytes = this.#block.subarray(this.#start, this.#offset);
+    this.#start = this.#offset;
+    return bytes;
+  }
+
+  #item(value: unknown, depth: number, found: Findings): void {
+    if (this.#isUsual && this.#tryItem(value, depth, found)) return;
+    this.#isUsual = false;
+    check(value, depth, found);
+  }
+
+  /** Returns false, without having read a member, for a value that is not of a usual kind. */
+  #tryItem(value: unknown, depth: number, found: Findings): boolean {
+    if (typeof value === 'string') return this.#tryText(value);
+    this.#reserve(ITEM_BYTES_MAX);
+    if (typeof value === 'number') return this.#tryNumber(value);
+    if (typeof value === 'object' && value !== null)
+      return depth < DEPTH_MAX && this.#tryObject(value, depth, found);
+    if (typeof value === 'boolean') this.#byte(value ? Simple.true : Simple.false);
+    else if (value === null) this.#byte(Simple.null);
+    else if (value === undefined) this.#byte(Simple.undefined);
+    else return false;
+    return true;
+  }
+
+  #tryObject(value: object, depth: number, found: Findings): boolean {
+    const prototype: unknown = Object.getPrototypeOf(value);
+    if (prototype === Object.prototype) {
+      if (Symbol.iterator in value || Symbol.asyncIterator in value) return false;
+      this.#properties(value as Record<string, unknown>, depth + 1, found);
+    } else if (prototype === Array.prototype && isOrdinaryArray(value)) {
+      const { length } = value;
+      this.#head(Major.array, length);
+      for (let index = 0; index < length; index += 1) this.#item(value[index], depth + 1, found);
+    } else if (prototype === DATE_PROTOTYPE && types.isDate(value)) {
+      return this.#tryDate(value.getTime());
+    } else if (value instanceof Uint8Array && types.isUint8Array(value)) {
+      this.#reserve(ITEM_BYTES_MAX + value.length);
+      this.#head(Major.bytes, value.length);
+      this.#block.set(value, this.#offset);
+      this.#offset += value.length;
+    } else return false;
+    return true;
+  }
+
+  #properties(object: Record<string, unknown>, depth: number, found: Findings): void {
+    // Relative, because the value may move to another block.
+    const headAt = this.#offset - this.#start;
+    this.#offset += 1;
+    let count = 0;
+    // V8 reads properties faster in this form of loop than by the names from Object.keys.
+    for (const name in object) {
+      if (!Object.prototype.hasOwnProperty.call(object, name)) continue;
+      // The general encoder chooses the form of an object by its `constructor`.
+      this.#isUsual &&= name !== '__proto__' && name !== 'constructor' && this.#tryText(name);
+      if (!this.#isUsual) checkName(name, found);
+      this.#item(object[name], depth, found);
+      count += 1;
+    }
+    this.#reserve(ITEM_BYTES_MAX);
+    this.#fillHead(this.#start + headAt, 1, Major.map, count);
+  }
+
+  #tryNumber(value: number): boolean {
+    if (Object.is(value, -0)) return false;
+    if (value >>> 0 === value) this.#head(Major.unsigned, value);
+    else if (value < 0 && value >= -0x1_0000_0000 && Number.isInteger(value))
+      this.#head(Major.negative, -1 - value);
+    else this.#float(value);
+    return true;
+  }
+
+  #tryDate(time: number): boolean {
+    const seconds = time / 1_000;
+    if (Math.round(seconds * 1_000) !== time) return false;
+    this.#byte(Major.tag | Tags.date);
+    if (seconds >>> 0 === seconds) {
+      // The general encoder uses four bytes even where fewer would do.
+      this.#byte(Major.unsigned | Follows.fourBytes);
+      this.#view.setUint32(this.#offset, seconds);
+      this.#offset += 4;
+    } else this.#float(seconds);
+    return true;
+  }
+
+  #tryText(text: string): boolean {
+    const { length } = text;
+    this.#reserve(ITEM_BYTES_MAX + 3 * length);
+    const headAt = this.#offset;
+    const textAt = headAt + headBytes(length);
+    let bytes = length <= SHORT_TEXT_MAX ? writeShortText(text, this.#block, textAt) : undefined;
+    if (bytes === undefined) {
+      bytes = this.#block.write(text, textAt, 3 * length);
+      if (bytes !== length && (!text.isWellFormed() || text.startsWith('\ufeff'))) return false;
+    }
+    this.#offset = textAt + bytes;
+    this.#fillHead(headAt, textAt - headAt, Major.text, bytes);
+    return true;
+  }
+
+  #float(value: number): void {
+    this.#byte(Simple.float64);
+    this.#view.setFloat64(this.#offset, value);
+    this.#offset += 8;
+  }
+
+  #byte(byte: number): void {
+    this.#block[this.#offset++] = byte;
+  }
+
+  #head(major: number, argument: number): void {
+    this.#setHead(this.#offset, major, argument);
+    this.#offset += headBytes(argument);
+  }
+
+  /** Writes a head in the gap before its content, and moves the content if the gap is too small. */
+  #fillHead(headAt: number, gapBytes: number, major: number, argument: number): void {
+    const missing = headBytes(argument) - gapBytes;
+    if (missing > 0) {
+      this.#block.copyWithin(headAt + gapBytes + missing, headAt + gapBytes, this.#offset);
+      this.#offset += missing;
+    }
+    this.#setHead(headAt, major, argument);
+  }
+
+  #setHead(headAt: number, major: number, argument: number): void {
+    if (argument < Follows.oneByte) this.#block[headAt] = major | argument;
+    else if (argument < 0x100) {
+      this.#block[headAt] = major | Follows.oneByte;
+      this.#block[headAt + 1] = argument;
+    } else if (argument < 0x1_0000) {
+      this.#block[headAt] = major | Follows.twoBytes;
+      this.#view.setUint16(headAt + 1, argument);
+    } else {
+      this.#block[headAt] = major | Follows.fourBytes;
+      this.#view.setUint32(headAt + 1, argument);
+    }
+  }
+
+  #reserve(bytes: number): void {
+    if (this.#offset + bytes > this.#block.length) this.#moveToNewBlock(bytes);
+  }
+
+  #moveToNewBlock(freeBytes: number): void {
+    const written = this.#offset - this.#start;
+    const block = Buffer.allocUnsafeSlow(Math.max(BLOCK_BYTES, 4 * written + freeBytes));
+    // A caller may have transferred the old block along with an earlier result.
+    if (written > 0) block.set(this.#block.subarray(this.#start, this.#offset));
+    this.#block = block;
+    this.#view = new DataView(block.buffer, block.byteOffset, block.length);
+    this.#start = 0;
+    this.#offset = written;
+  }
+}
+
+/** The check iterates over an array, and the general encoder looks at its `constructor`. */
+function isOrdinaryArray(value: object): value is unknown[] {
+  return (
+    Array.isArray(value) &&
+    value.constructor === Array &&
+    value[Symbol.iterator] === Array.prototype[Symbol.iterator]
+  );
+}
+
+function headBytes(argument: number): number {
+  return argument < Follows.oneByte ? 1 : argument < 0x100 ? 2 : argument < 0x1_0000 ? 3 : 5;
+}
+
+/** Writes UTF-8 and returns its size. Gives up at U+D800 and above, where the surrogates and the byte order mark are. */
+function writeShortText(text: string, block: Uint8Array, start: number): number | undefined {
+  let offset = start;
+  for (let index = 0; index < text.length; index += 1) {
+    const code = text.charCodeAt(index);
+    if (code < 0x80) block[offset++] = code;
+    else if (code < 0x800) {
+      block[offset++] = 0xc0 | (code >> 6);
+      block[offset++] = 0x80 | (code & 0x3f);
+    } else if (code < 0xd800) {
+      block[offset++] = 0xe0 | (code >> 12);
+      block[offset++] = 0x80 | ((code >> 6) & 0x3f);
+      block[offset++] = 0x80 | (code & 0x3f);
+    } else return undefined;
+  }
+  return offset - start;
+}

@@ -11,7 +11,14 @@ import {
   type StoreRange,
   type StoreTransaction,
 } from '@htkv/store';
-import { checkRangeNames, isInside, JSON_WARNING, MappedRange, whenReady } from '@htkv/store/internal';
+import {
+  checkRangeNames,
+  isInside,
+  JSON_WARNING,
+  MappedRange,
+  whenReady,
+  type PrefixedTransaction,
+} from '@htkv/store/internal';
 
 import {
   checkOffset,
@@ -29,7 +36,11 @@ import { OpenLoop } from '../indexes/open-loops.ts';
 import { TextPrefixes } from '../indexes/text-prefixes.ts';
 import { KEY_NAMES } from './keys.ts';
 
-type Reader = Pick<KvStore, 'entries' | 'keys' | 'count'>;
+interface Reader extends Pick<KvStore, 'entries' | 'keys' | 'count'> {
+  /** Set if these are the ranges of a transaction. */
+  readonly joined?: PrefixedTransaction;
+}
+
 type Listed = Uint8Array | [key: Uint8Array, value: Uint8Array];
 
 interface Selection {
@@ -44,6 +55,8 @@ interface KeyQuery<Item> extends Selection {
 
 const NAMES = [...KEY_NAMES, 'offset'];
 const SKIPPED_AT_ONCE = 65_536;
+/** The size of the read that replaces an outdated one. It is small, because the loop may outdate it too. */
+const REREAD_AT_ONCE = 16;
 const NONE = Symbol('no result');
 
 export class KeyQueries {
@@ -60,6 +73,7 @@ export class KeyQueries {
   /** `transaction` has the keys of the documents. */
   in(transaction: StoreTransaction): KeyQueries {
     const queries = new KeyQueries(this.#layout, {
+      joined: transaction as PrefixedTransaction,
       entries: (range) => transaction.entries(range),
       keys: (range) => new MappedRange(transaction.entries(range), ([key]) => key),
       async count(range) {
@@ -153,7 +167,7 @@ export class KeyQueries {
   }
 }
 
-/** One pass over a range. It takes further reads for an offset, and to make up for the documents that it leaves out. */
+/** One pass over a range. It takes further reads for an offset, to make up for the documents that it leaves out, and after writes. */
 class KeyScan<Item> {
   readonly #layout: IndexLayout;
   readonly #reader: Reader;
@@ -164,6 +178,7 @@ class KeyScan<Item> {
   /** What the last read has asked for and not yet returned. */
   #expected = 0;
   #last: Uint8Array | undefined;
+  #isOutdated = false;
   #loop: OpenLoop | undefined;
 
   constructor(layout: IndexLayout, reader: Reader, query: KeyQuery<Item>) {
@@ -192,8 +207,22 @@ class KeyScan<Item> {
   }
 
   async *iterate(): AsyncGenerator<Item, void, undefined> {
+    const { joined } = this.#reader;
     for (const read of this.#reads(true)) {
-      for await (const listed of read) {
+      for await (let listed of read) {
+        const key = keyOf(listed);
+        if (joined === undefined) {
+          if (this.#mustReread(key)) break;
+        } else if (this.#loop!.hasChanged(key)) {
+          // A range of a transaction does not show later writes, but `get` does, without a request.
+          const value = await joined.get(key);
+          if (value === undefined) {
+            this.#pass(key);
+            this.#leftOut += 1;
+            continue;
+          }
+          listed = [key, value];
+        }
         const item = this.#take(listed);
         if (item !== NONE) yield item;
       }
@@ -203,6 +232,7 @@ class KeyScan<Item> {
   *iterateSync(): Generator<Item, void, undefined> {
     for (const read of this.#reads(true)) {
       for (const listed of read as RangeReader<Listed>) {
+        if (this.#mustReread(keyOf(listed))) break;
         const item = this.#take(listed);
         if (item !== NONE) yield item;
       }
@@ -210,29 +240,42 @@ class KeyScan<Item> {
   }
 
   *#reads(isLoop: boolean): Generator<StoreRange<Listed>, void, undefined> {
-    const [layout, { range, reads }] = [this.#layout, this.#query];
-    // A range of a transaction does not show later writes.
-    if (isLoop && this.#reader === layout.documents) {
+    const [layout, { range, reads }, { joined }] = [this.#layout, this.#query, this.#reader];
+    if (isLoop) {
       const remaining = (keys: readonly Uint8Array[]): Uint8Array[] =>
         keys.filter((key) => isInside(key, restOf(range, this.#last).keys));
-      this.#loop = new OpenLoop({ layout, reader: layout.root, index: undefined, repeats: false, remaining });
+      const [reader, { reverse }] = [joined?.whole ?? layout.root, range];
+      this.#loop = new OpenLoop({ layout, reader, index: undefined, reverse, repeats: false, remaining });
     }
     try {
-      while (this.#left > 0 && this.#expected === 0) {
-        this.#expected = Math.min(this.#toSkip, SKIPPED_AT_ONCE) || limitWith(this.#left, this.#leftOut);
+      for (let most = Infinity; this.#left > 0; most = this.#isOutdated ? REREAD_AT_ONCE : 4 * most) {
+        this.#expected =
+          Math.min(this.#toSkip, SKIPPED_AT_ONCE) || Math.min(most, limitWith(this.#left, this.#leftOut));
+        this.#isOutdated = false;
+        this.#loop?.beginRead();
         yield this.#reader[this.#toSkip > 0 ? 'keys' : reads](
           optionsOf(restOf(range, this.#last), this.#expected),
         );
+        this.#isOutdated ||= joined === undefined && this.#loop?.mayLackResults === true;
+        if (this.#expected > 0 && !this.#isOutdated) return;
       }
     } finally {
       this.#loop?.close();
     }
   }
 
-  #take(listed: Listed): Item | typeof NONE {
-    const [key, value] = Array.isArray(listed) ? listed : [listed, listed];
+  #mustReread(key: Uint8Array): boolean {
+    return (this.#isOutdated = this.#loop!.isOutdated(key, key));
+  }
+
+  #pass(key: Uint8Array): void {
     this.#last = key;
     this.#expected -= 1;
+  }
+
+  #take(listed: Listed): Item | typeof NONE {
+    const [key, value] = Array.isArray(listed) ? listed : [listed, listed];
+    this.#pass(key);
     if (this.#toSkip > 0) {
       this.#toSkip -= 1;
       return NONE;
@@ -241,6 +284,7 @@ class KeyScan<Item> {
       if (this.#left > 0 && this.#loop?.take(key, key) !== false) {
         const item = this.#query.toItem(key, value);
         this.#left -= 1;
+        this.#loop?.noteResult();
         return item;
       }
     } catch (error) {
@@ -250,6 +294,10 @@ class KeyScan<Item> {
     this.#leftOut += 1;
     return NONE;
   }
+}
+
+function keyOf(listed: Listed): Uint8Array {
+  return Array.isArray(listed) ? listed[0] : listed;
 }
 
 function optionsOf({ keys, reverse, signal, isEmpty }: CheckedRange, limit: number): RangeOptions {

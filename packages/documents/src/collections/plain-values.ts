@@ -22,6 +22,7 @@ import {
   whenReady,
   wholeOf,
   type AnyTransaction,
+  type PrefixedTransaction,
 } from '@htkv/store/internal';
 
 import { copyOf } from '../encodings/structured.ts';
@@ -95,11 +96,9 @@ export class PlainValues {
   async put(key: unknown, value: unknown, options?: ExpiryOptions): Promise<void> {
     if (this.#hasLoops) return this.putMany([[key, value]], options);
     const { codec } = this.#direct;
-    await this.store.put(
-      this.#keys.add(codec.keyToWrite(key)),
-      codec.valueToWrite(value),
-      checkWrite(options),
-    );
+    const write = { key: this.#keys.add(codec.keyToWrite(key)), value: codec.valueToWrite(value) };
+    await this.store.put(write.key, write.value, checkWrite(options));
+    if (this.#hasLoops) OpenLoop.noteChanges([write], this.#documents.layout);
   }
 
   async putMany(entries: Iterable<readonly [unknown, unknown]>, options?: ExpiryOptions): Promise<void> {
@@ -111,12 +110,18 @@ export class PlainValues {
     });
     const { commands } = putBatch(encoded, checkWrite(options) ?? {}, this.#documents.indexing);
     const { existed } = await store.commit(commands, { durability: options?.durability });
-    if (this.#hasLoops) for (const [at, { key }] of commands.entries()) this.#noteWrite(key, existed[at]!);
+    if (!this.#hasLoops) return;
+    for (const [at, { key }] of commands.entries()) this.#noteWrite(key, existed[at]!);
+    OpenLoop.noteChanges(this.#keys.commands(commands), this.#documents.layout);
   }
 
   async delete(key: unknown, options: DurabilityOption = {}): Promise<boolean> {
     checkKnownOptions(options, ['durability'], 'options');
-    return (await this.#direct.commit([{ type: 'delete', key }], options)).existed[0]!;
+    const { store, codec } = this.#direct;
+    const bytes = codec.key(key);
+    const { existed } = await store.commit([{ type: 'delete', key: bytes }], options);
+    if (this.#hasLoops) OpenLoop.noteChanges([{ key: this.#keys.add(bytes) }], this.#documents.layout);
+    return existed[0]!;
   }
 
   async update(key: unknown, change: Updater, options: ExpiryOptions = {}): Promise<unknown> {
@@ -141,7 +146,8 @@ export class PlainValues {
 
   async #clear(range: object, options: DurabilityOption | undefined): Promise<number> {
     const { store, codec } = this.#direct;
-    return store.clear(await boundsToClear(store, range, codec.range(range), true), options);
+    const bounds = await boundsToClear(store, range, codec.range(range), true);
+    return store.clear(bounds, options).finally(() => OpenLoop.noteClear(this.#documents.layout));
   }
 
   watch(options?: object): ReturnType<OpenCollection['watch']> {
@@ -172,6 +178,7 @@ export class PlainValues {
         ];
         const written = documents.inTurn(transaction, () => {
           bytes.put(ownKey, ownValue, isPermanent(expiry) ? {} : expiry);
+          this.#noteChangeIn(transaction, ownKey);
           // A read of the transaction could make it conflict.
           return this.#hasLoops
             ? whenReady(documents.store.has(ownKey), (existed) => this.#noteWrite(ownKey, existed))
@@ -187,6 +194,7 @@ export class PlainValues {
         return documents.inTurn(transaction, async () => {
           const wasPresent = await inner.has(own);
           inner.delete(own);
+          this.#noteChangeIn(transaction, codec.key(own));
           return wasPresent;
         });
       },
@@ -200,6 +208,13 @@ export class PlainValues {
   /** Keeps a new key out of the loops that are running. */
   #noteWrite(key: BytesLike, existed: boolean): void {
     if (!existed) OpenLoop.noteWrite(this.#documents.layout, this.store, key as Uint8Array, () => []);
+  }
+
+  /** For the loops in a transaction. The others learn of its writes when it commits. */
+  #noteChangeIn(transaction: AnyTransaction, key: BytesLike): void {
+    if (!this.#hasLoops) return;
+    const { whole } = joinTransaction(this.#documents.store, transaction) as PrefixedTransaction;
+    OpenLoop.noteChanges([{ key: this.#keys.add(key) }], this.#documents.layout, whole);
   }
 
   #updateIn(transaction: AnyTransaction, key: unknown, change: Updater, expiry: Expiry): unknown {
@@ -216,6 +231,7 @@ export class PlainValues {
       }
       if (this.#hasLoops) this.#noteWrite(this.#direct.codec.key(key), entry !== undefined);
       inner.put(key, value, isPermanent(expiry) ? {} : expiryAfter(entry ?? {}, expiry));
+      if (this.#hasLoops) this.#noteChangeIn(transaction, this.#direct.codec.key(key));
       return value;
     });
   }

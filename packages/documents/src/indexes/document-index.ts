@@ -197,7 +197,7 @@ export function pagedIndex(
       // Other writes of the same keys leave stale entries, which only their documents show.
       let count = 0;
       for (const each = await scan({ ...query, yields: 'keys' }); !each.isDone;)
-        count += (await each.next()).length;
+        count += [...(await each.next())].length;
       return count;
     },
   };

@@ -1,5 +1,5 @@
 /** Reads the documents of a range of an index: a request for some entries, and one for their documents. */
-import { compareBytes, equalBytes, joinBytes, keyText, prefixEnd } from '@htkv/state';
+import { compareBytes, equalBytes, joinBytes, keyText, prefixEnd, startsWith } from '@htkv/state';
 import type { Awaitable, CheckedRange, KvStore, RangeOptions, StoreTransaction } from '@htkv/store';
 import { isInside, realTime, whenReady } from '@htkv/store/internal';
 
@@ -56,6 +56,8 @@ export class IndexScan {
   readonly #continues: boolean;
   #toSkip: number;
   #lastTerms: Uint8Array | undefined;
+  /** The last entry that was used, if {@link #rest} still contains it. */
+  #passed: Uint8Array | undefined;
   #loop: OpenLoop | undefined;
 
   /** `index` may be outdated. `position` is where an earlier scan has ended. */
@@ -83,12 +85,18 @@ export class IndexScan {
     return all;
   }
 
-  /** For a caller that may write between the results. */
-  async *batches(): AsyncGenerator<FoundDocument[], void, undefined> {
+  /** For a caller that may write between the results. A batch ends early if that has outdated the rest of it. */
+  async *batches(): AsyncGenerator<Iterable<FoundDocument>, void, undefined> {
     const { layout, reader } = this.#source;
-    const repeats = this.#query.yields === 'terms' || (this.#index.hasSeveral && !this.#query.distinct);
-    const remaining = (keys: readonly Uint8Array[]): Uint8Array[] => this.#within(keys, this.#rest);
-    this.#loop = new OpenLoop({ layout, reader, index: this.#index.name, repeats, remaining });
+    const { yields, distinct, reverse } = this.#query;
+    const repeats = yields === 'terms' || (this.#index.hasSeveral && !distinct);
+    const remaining = (keys: readonly Uint8Array[]): Uint8Array[] => {
+      const { prefix } = this.#index;
+      const rest = restOf(this.#rest, this.#passed?.subarray(prefix.length));
+      return this.#within(keys, rest).filter((key) => startsWith(key, prefix));
+    };
+    const [index, returned] = [this.#index.name, this.#returned];
+    this.#loop = new OpenLoop({ layout, reader, index, reverse, repeats, returned, remaining });
     try {
       while (!this.isDone) yield await this.next();
     } finally {
@@ -96,8 +104,11 @@ export class IndexScan {
     }
   }
 
-  /** Some more documents, or none. The catalog is read with them, so an index that was replaced or lost is noticed. */
-  async next(): Promise<FoundDocument[]> {
+  /**
+   * Some more documents, or none; use them before the next call. The catalog is read with them, so an index that was replaced or
+   * lost is noticed.
+   */
+  async next(): Promise<Iterable<FoundDocument>> {
     const { layout, reader, catalogFor } = this.#source;
     const index = this.#index;
     const readsNone = this.#toSkip > 0 || this.#query.yields === 'terms';
@@ -105,6 +116,7 @@ export class IndexScan {
       this.#toSkip > 0 ? Math.min(this.#toSkip + ENTRIES_FIRST, LIMIT_AT_ONCE) : this.#entriesNext;
     // A store that responds at once would keep the event loop from running.
     if (limit === ENTRIES_MAX || limit === LIMIT_AT_ONCE) await realTime.nextTurn();
+    this.#loop?.beginRead();
     const listed = this.#entries(limit);
     const entries = listed instanceof Promise ? await listed : listed;
     const keys = [layout.catalogKey];
@@ -144,45 +156,61 @@ export class IndexScan {
     });
   }
 
-  #take(entries: ListedEntry[], values: (Uint8Array | undefined)[], limit: number): FoundDocument[] {
-    const found: FoundDocument[] = [];
-    const isSkipping = this.#toSkip > 0;
-    let count = 0;
-    for (
-      ;
-      count < entries.length && (isSkipping ? this.#toSkip > 0 : found.length < this.#left);
-      count += 1
-    ) {
+  *#take(
+    entries: ListedEntry[],
+    values: (Uint8Array | undefined)[],
+    limit: number,
+  ): Generator<FoundDocument, void, undefined> {
+    const [loop, isSkipping] = [this.#loop, this.#toSkip > 0];
+    let [count, found, isOutdated] = [0, 0, false];
+    for (; count < entries.length && (isSkipping ? this.#toSkip : this.#left) > 0; count += 1) {
       const [entryKey, key] = entries[count]!;
-      try {
-        const result = this.#resultOf(entryKey, key, values[count]);
-        if (result === undefined || this.#loop?.take(key, entryKey) === false) continue;
-        this.#returned?.add(keyText(key));
-        if (this.#query.yields === 'terms') this.#lastTerms = result.document as Uint8Array;
-        if (isSkipping) this.#toSkip -= 1;
-        else found.push(result);
-      } catch (error) {
-        const isLookup = this.#query.exactly !== undefined && this.#index.unique;
-        if (isMigrationFailure(error) && !isLookup) this.#source.layout.skipWarnings.report(key, error);
-        else if (found.length === 0) throw error;
-        // The documents before it come first, and the next call fails.
-        else break;
+      isOutdated = loop?.isOutdated(key, entryKey) === true;
+      if (isOutdated) break;
+      this.#passed = entryKey;
+      const result = this.#readableResultOf(entryKey, key, values[count]);
+      if (result === undefined || loop?.take(key, entryKey) === false) continue;
+      this.#returned?.add(keyText(key));
+      if (this.#query.yields === 'terms') this.#lastTerms = result.document as Uint8Array;
+      if (isSkipping) {
+        this.#toSkip -= 1;
+        continue;
       }
+      found += 1;
+      this.#left -= 1;
+      loop?.noteResult();
+      yield result;
     }
-    this.#left = count === entries.length && count < limit ? 0 : this.#left - found.length;
-    if (this.#left === 0) return found;
-    this.#advance(entries[count - 1]![0]);
-    if (isSkipping) return found;
-    const wanted = found.length < count ? 2 * limit : Math.min(this.#left, 4 * limit);
+    if (count === entries.length && count < limit && loop?.mayLackResults !== true) this.#left = 0;
+    if (this.#left === 0) return;
+    this.#advance(this.#passed!);
+    if (isSkipping) return;
+    const wanted = found < count ? 2 * limit : Math.min(this.#left, 4 * limit);
     this.#entriesNext = Math.min(
-      ENTRIES_MAX,
-      this.#lastTerms === undefined ? wanted : ENTRIES_FIRST * (found.length + 1),
+      isOutdated ? ENTRIES_FIRST : ENTRIES_MAX,
+      this.#lastTerms === undefined ? wanted : ENTRIES_FIRST * (found + 1),
     );
-    return found;
+  }
+
+  /** A document that fails to migrate is skipped with a warning, except in a lookup. */
+  #readableResultOf(
+    entryKey: Uint8Array,
+    key: Uint8Array,
+    value: Uint8Array | undefined,
+  ): FoundDocument | undefined {
+    try {
+      return this.#resultOf(entryKey, key, value);
+    } catch (error) {
+      if (!isMigrationFailure(error) || (this.#query.exactly !== undefined && this.#index.unique))
+        throw error;
+      this.#source.layout.skipWarnings.report(key, error);
+      return undefined;
+    }
   }
 
   #advance(entryKey: Uint8Array): void {
     const terms = this.#lastTerms;
+    this.#passed = undefined;
     this.#rest = restOf(this.#rest, entryKey.slice(this.#index.prefix.length));
     if (terms !== undefined)
       this.#rest = restOf(this.#rest, this.#query.reverse ? terms : joinBytes(terms, AFTER_TERMS));

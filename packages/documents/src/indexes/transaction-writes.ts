@@ -13,6 +13,7 @@ import { partOf, tooManyConflicts, whenReady } from '@htkv/store/internal';
 
 import { entryChanges, readReplaced } from './entry-changes.ts';
 import type { Index, KnownCatalog } from './layout.ts';
+import { OpenLoop } from './open-loops.ts';
 import type { IndexRegistry } from './registry.ts';
 
 export type Expiry = Omit<TransactionPutOptions, 'system'>;
@@ -82,6 +83,8 @@ export function writeInTransaction(
             equalBytes(entry.value, key) ? expiry : { expiresAt: entry.expiresAt },
           );
       }
+      if (OpenLoop.areAnyOver(layout))
+        OpenLoop.noteChanges([{ key: documentKey, value }, ...entries], layout, whole);
     });
   });
 }

@@ -12,6 +12,15 @@ import type { KeyLocks, UsedKeys } from './key-locks.ts';
 import type { TransactionOptions } from './kv-transaction.ts';
 import type { OutsideWrites } from './outside-writes.ts';
 
+/** A write of a commit. A delete has no value. */
+export interface WrittenKey {
+  readonly key: Uint8Array;
+  readonly value?: unknown;
+}
+
+/** Called with the writes of each transaction of this thread, after they were applied and before it resolves. */
+export const transactionListeners: Set<(writes: readonly WrittenKey[]) => void> = new Set();
+
 /** A command that was applied. */
 export interface Applied {
   /** Resolves when it has the requested durability. */
@@ -71,6 +80,7 @@ export async function runTransaction<Result, Transaction, Command extends UsedKe
       if (applied !== undefined) {
         // Transactions that wait for the lock need not wait for the disk.
         release?.();
+        for (const listener of transactionListeners) listener(command.commands);
         await applied.whenDone;
         return result;
       }

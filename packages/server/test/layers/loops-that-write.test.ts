@@ -1,0 +1,203 @@
+/** In every location, a loop yields what a cursor over the current state would, whatever its thread writes meanwhile. */
+import { forSeeds, numberOf } from '@htkv/development/trials';
+import type { Database, DatabaseTransaction } from '@htkv/open';
+import { describe, expect, test, vi } from 'vitest';
+
+import { handlesAt, LOCATIONS } from '../four-locations.ts';
+
+interface Item {
+  readonly id: number;
+  readonly rank: number;
+  readonly tags: readonly number[];
+  readonly revision: number;
+}
+
+type Items = Awaited<ReturnType<typeof itemsOf>>;
+type Queries = Items | ReturnType<Items['in']>;
+type Values = Database | DatabaseTransaction;
+
+interface Range {
+  readonly reverse: boolean;
+  readonly limit: number | undefined;
+}
+
+interface Loop {
+  readonly start: (items: Queries, range: Range, values: Values) => AsyncIterable<unknown>;
+  readonly termsOf: (item: Item) => readonly number[];
+  readonly shown: (item: Item, term: number) => unknown;
+  /** Whether an item comes at each of its terms. */
+  readonly repeats?: true;
+}
+
+/** More than the first read of an index. */
+const IDS = 18;
+const byKey = (): number[] => [0];
+const byRank = ({ rank }: Item): number[] => [rank];
+const byTag = ({ tags }: Item): readonly number[] => tags;
+const whole = (item: Item): Item => item;
+const idOf = ({ id }: Item): number => id;
+const entryOf = (item: Item): unknown => [item.id, item];
+
+const LOOPS: Readonly<Record<string, Loop>> = {
+  plain: { start: (_, range, values) => values.entries(range), termsOf: byKey, shown: entryOf },
+  entries: { start: (items, range) => items.entries(range), termsOf: byKey, shown: entryOf },
+  keys: { start: (items, range) => items.keys(range), termsOf: byKey, shown: idOf },
+  values: { start: (items, range) => items.values(range), termsOf: byKey, shown: whole },
+  ranks: { start: ({ by }, range) => by.rank.values(range), termsOf: byRank, shown: whole },
+  tags: { start: ({ by }, range) => by.tag.entries(range), termsOf: byTag, shown: entryOf },
+  'each tag': {
+    start: ({ by }, range) => by.tag.keys({ ...range, distinct: false }),
+    termsOf: byTag,
+    shown: idOf,
+    repeats: true,
+  },
+  terms: {
+    start: ({ by }, range) => by.tag.terms(range),
+    termsOf: byTag,
+    shown: (_, term) => term,
+    repeats: true,
+  },
+};
+
+function itemsOf(db: Database, name: string) {
+  return db.collection(name, {
+    key: idOf,
+    indexes: { rank: ({ rank }: Item) => rank, tag: { each: ({ tags }: Item) => tags } },
+  });
+}
+
+function itemAt(id: number): Item {
+  return { id, rank: id, tags: [id], revision: 0 };
+}
+
+/** Runs one loop with random writes, and compares each result with the model's. */
+async function compare(
+  handles: readonly Database[],
+  name: string,
+  isJoined: boolean,
+  seed: string,
+): Promise<void> {
+  let draws = 0;
+  const below = (count: number): number => numberOf(`${seed} ${name} ${isJoined} ${(draws += 1)}`) % count;
+  const draw = (id: number): Item => ({
+    id,
+    rank: below(IDS),
+    tags: [below(8), 8 + below(8)],
+    revision: draws,
+  });
+  const { start, termsOf, shown, repeats = false } = LOOPS[name]!;
+  const [db, isPlain] = [handles[0]!, name === 'plain'];
+  const collections = await Promise.all(handles.map((handle) => itemsOf(handle, 'items')));
+  const model = new Map(Array.from({ length: IDS }, (_, id) => [2 * id, draw(2 * id)]));
+  await (isPlain ? db : collections[0]!).clear();
+  await (isPlain ? db.putMany(model) : collections[0]!.putMany(model.values()));
+
+  const range = { reverse: below(2) === 0, limit: below(3) === 0 ? 10 : undefined };
+  const nameOf = (id: number, term: number): string => (repeats ? `${id} ${term}` : `${id}`);
+  const pending = new Set(
+    [...model.values()].flatMap((item) => termsOf(item).map((term) => nameOf(item.id, term))),
+  );
+  let [cursor, left] = [-Infinity, range.limit ?? Infinity];
+  const next = (): unknown => {
+    const [first] = [...model.values()]
+      .flatMap((item) => termsOf(item).map((term) => ({ item, term })))
+      .map((each) => ({
+        ...each,
+        at: (100 * each.term + (name === 'terms' ? 0 : each.item.id)) * (range.reverse ? -1 : 1),
+      }))
+      .filter(({ item, term, at }) => at > cursor && pending.has(nameOf(item.id, term)))
+      .toSorted((one, other) => one.at - other.at);
+    if (first === undefined || left === 0) return undefined;
+    [cursor, left] = [first.at, left - 1];
+    pending.delete(nameOf(first.item.id, first.term));
+    return shown(first.item, first.term);
+  };
+
+  const forget = (id: number): void => {
+    model.delete(id);
+    // A plain value that is stored again counts as added.
+    if (isPlain) pending.delete(`${id}`);
+  };
+  const writeOne = async (values: Values, items: Queries, id: number): Promise<unknown> => {
+    const [item, kind] = [draw(id), below(3)];
+    if (kind === 0 || (isJoined && !model.has(id))) {
+      forget(id);
+      return (isPlain ? values : items).delete(id);
+    }
+    const updates = kind === 1 && model.has(id);
+    model.set(id, item);
+    if (updates) return isPlain ? values.update(id, () => item) : items.update(id, () => item);
+    return isPlain ? values.put(id, item) : items.put(item);
+  };
+  const write = async (id: number): Promise<unknown> => {
+    const handle = below(2);
+    const [values, items, kind] = [handles[handle]!, collections[handle]!, below(6)];
+    if (kind > 2) return writeOne(values, items, id);
+    if (kind === 2) return values.transaction((tx) => writeOne(tx, items.in(tx), id));
+    const ids = [id, id + 1, id + 2];
+    if (kind === 1) {
+      for (const each of ids) forget(each);
+      return (isPlain ? values : items).clear({ gte: id, lte: id + 2 });
+    }
+    const many = ids.map(draw);
+    for (const item of many) model.set(item.id, item);
+    return isPlain ? values.putMany(many.map((item) => [item.id, item])) : items.putMany(many);
+  };
+
+  const run = async (values: Values, items: Queries): Promise<void> => {
+    for await (const result of start(items, range, values)) {
+      expect(result, name).toEqual(next());
+      if (below(2) === 0) continue;
+      await (isJoined ? writeOne(values, items, 2 * below(IDS)) : write(below(2 * IDS)));
+    }
+    expect(next(), name).toBeUndefined();
+  };
+  await (isJoined ? db.transaction((tx) => run(tx, collections[0]!.in(tx))) : run(db, collections[0]!));
+}
+
+describe.for(LOCATIONS)('in %s', (location) => {
+  test('loops agree with the model', async () => {
+    const handles = await handlesAt(location);
+    await forSeeds('loops that write', 1, async (seed) => {
+      for (const name of Object.keys(LOOPS)) await compare(handles, name, false, seed);
+      // A transaction's own writes take the same path in every location.
+      for (const name of location === 'memory' ? Object.keys(LOOPS) : ['plain', 'ranks'])
+        await compare(handles, name, true, seed);
+    });
+  });
+
+  test('a loop sees a write that began before it', async () => {
+    const [db] = await handlesAt(location);
+    const items = await itemsOf(db, 'items');
+    for (const name of ['plain', 'keys', 'ranks']) {
+      await Promise.all([
+        items.putMany([0, 1, 2].map(itemAt)),
+        db.putMany([0, 1, 2].map((id) => [id, itemAt(id)])),
+      ]);
+      const [written, mayCommit] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+      const committed = db.transaction(async (tx) => {
+        await Promise.all([tx.delete(1), items.in(tx).delete(1)]);
+        written.resolve();
+        await mayCommit.promise;
+      });
+      await written.promise;
+      const [{ start, shown }, results] = [LOOPS[name]!, [] as unknown[]];
+      for await (const result of start(items, { reverse: false, limit: undefined }, db)) {
+        results.push(result);
+        mayCommit.resolve();
+        await committed;
+      }
+      expect(results).toEqual([0, 2].map((id) => shown(itemAt(id), 0)));
+    }
+  });
+});
+
+test('a loop that changes only what it has passed reads nothing twice', async () => {
+  const [db] = await handlesAt('memory');
+  const items = await itemsOf(db, 'items');
+  await items.putMany(Array.from({ length: 10 }, (_, id) => ({ ...itemAt(id), tags: [id, 20 + id] })));
+  const read = vi.spyOn(db.store, 'fullEntries');
+  for (const query of [items.values(), items.by.rank.values(), items.by.tag.values({ limit: 100 })])
+    for await (const item of query) await items.put({ ...item, rank: item.rank + 3 });
+  expect(read).toHaveBeenCalledTimes(3);
+});

@@ -166,7 +166,7 @@ export function pagedIndex(
     return {
       async *[Symbol.asyncIterator]() {
         for await (const batch of (await scan(await query())).batches())
-          for (const found of batch) yield toItem(found);
+          for (let found = batch(); found !== undefined; found = batch()) yield toItem(found);
       },
       ...JSON_WARNING,
       toArray: async () => (await whenReady(whenReady(query(), scan), (each) => each.all())).map(toItem),
@@ -197,7 +197,7 @@ export function pagedIndex(
       // Other writes of the same keys leave stale entries, which only their documents show.
       let count = 0;
       for (const each = await scan({ ...query, yields: 'keys' }); !each.isDone;)
-        count += [...(await each.next())].length;
+        for (const batch = await each.next(); batch() !== undefined;) count += 1;
       return count;
     },
   };

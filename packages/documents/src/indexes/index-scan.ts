@@ -43,6 +43,9 @@ export const AFTER_TERMS: Uint8Array = Uint8Array.of(1);
 
 type ListedEntry = [entryKey: Uint8Array, key: Uint8Array];
 
+/** Returns the next result of one read. Call it until it returns undefined, and no more. A generator would be slower. */
+type Batch = () => FoundDocument | undefined;
+
 export class IndexScan {
   readonly #source: QuerySource;
   readonly #query: Query;
@@ -81,12 +84,15 @@ export class IndexScan {
 
   async all(): Promise<FoundDocument[]> {
     const all: FoundDocument[] = [];
-    while (!this.isDone) all.push(...(await this.next()));
+    while (!this.isDone) {
+      const batch = await this.next();
+      for (let found = batch(); found !== undefined; found = batch()) all.push(found);
+    }
     return all;
   }
 
   /** For a caller that may write between the results. A batch ends early if that has outdated the rest of it. */
-  async *batches(): AsyncGenerator<Iterable<FoundDocument>, void, undefined> {
+  async *batches(): AsyncGenerator<Batch, void, undefined> {
     const { layout, reader } = this.#source;
     const { yields, distinct, reverse } = this.#query;
     const repeats = yields === 'terms' || (this.#index.hasSeveral && !distinct);
@@ -108,7 +114,7 @@ export class IndexScan {
    * Some more documents, or none; use them before the next call. The catalog is read with them, so an index that was replaced or
    * lost is noticed.
    */
-  async next(): Promise<Iterable<FoundDocument>> {
+  async next(): Promise<Batch> {
     const { layout, reader, catalogFor } = this.#source;
     const index = this.#index;
     const readsNone = this.#toSkip > 0 || this.#query.yields === 'terms';
@@ -130,7 +136,7 @@ export class IndexScan {
         limit,
       );
     this.#index = await completeIndex(this.#source, index.name);
-    return [];
+    return () => undefined;
   }
 
   #entries(limit: number): Awaitable<ListedEntry[]> {
@@ -156,40 +162,43 @@ export class IndexScan {
     });
   }
 
-  *#take(
-    entries: ListedEntry[],
-    values: (Uint8Array | undefined)[],
-    limit: number,
-  ): Generator<FoundDocument, void, undefined> {
-    const [loop, isSkipping] = [this.#loop, this.#toSkip > 0];
-    let [count, found, isOutdated] = [0, 0, false];
-    for (; count < entries.length && (isSkipping ? this.#toSkip : this.#left) > 0; count += 1) {
-      const [entryKey, key] = entries[count]!;
-      isOutdated = loop?.isOutdated(key, entryKey) === true;
-      if (isOutdated) break;
-      this.#passed = entryKey;
-      const result = this.#readableResultOf(entryKey, key, values[count]);
-      if (result === undefined || loop?.take(key, entryKey) === false) continue;
-      this.#returned?.add(keyText(key));
-      if (this.#query.yields === 'terms') this.#lastTerms = result.document as Uint8Array;
-      if (isSkipping) {
-        this.#toSkip -= 1;
-        continue;
+  #take(entries: ListedEntry[], values: (Uint8Array | undefined)[], limit: number): Batch {
+    const loop = this.#loop;
+    const isSkipping = this.#toSkip > 0;
+    let count = 0;
+    let found = 0;
+    return () => {
+      let isOutdated = false;
+      while (count < entries.length && (isSkipping ? this.#toSkip : this.#left) > 0) {
+        const [entryKey, key] = entries[count]!;
+        isOutdated = loop?.isOutdated(key, entryKey) === true;
+        if (isOutdated) break;
+        this.#passed = entryKey;
+        const result = this.#readableResultOf(entryKey, key, values[count]);
+        count += 1;
+        if (result === undefined || loop?.take(key, entryKey) === false) continue;
+        this.#returned?.add(keyText(key));
+        if (this.#query.yields === 'terms') this.#lastTerms = result.document as Uint8Array;
+        if (isSkipping) {
+          this.#toSkip -= 1;
+          continue;
+        }
+        found += 1;
+        this.#left -= 1;
+        loop?.noteResult();
+        return result;
       }
-      found += 1;
-      this.#left -= 1;
-      loop?.noteResult();
-      yield result;
-    }
-    if (count === entries.length && count < limit && loop?.mayLackResults !== true) this.#left = 0;
-    if (this.#left === 0) return;
-    this.#advance(this.#passed!);
-    if (isSkipping) return;
-    const wanted = found < count ? 2 * limit : Math.min(this.#left, 4 * limit);
-    this.#entriesNext = Math.min(
-      isOutdated ? ENTRIES_FIRST : ENTRIES_MAX,
-      this.#lastTerms === undefined ? wanted : ENTRIES_FIRST * (found + 1),
-    );
+      if (count === entries.length && count < limit && loop?.mayLackResults !== true) this.#left = 0;
+      if (this.#left === 0) return undefined;
+      this.#advance(this.#passed!);
+      if (isSkipping) return undefined;
+      const wanted = found < count ? 2 * limit : Math.min(this.#left, 4 * limit);
+      this.#entriesNext = Math.min(
+        isOutdated ? ENTRIES_FIRST : ENTRIES_MAX,
+        this.#lastTerms === undefined ? wanted : ENTRIES_FIRST * (found + 1),
+      );
+      return undefined;
+    };
   }
 
   /** A document that fails to migrate is skipped with a warning, except in a lookup. */

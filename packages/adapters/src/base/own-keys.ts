@@ -4,7 +4,14 @@
  * form in `docs/internals/format.md`. Where an application could choose the same key, other stored data has to confirm it.
  */
 import { encodings, type Awaitable, type KvStore } from '@htkv/store';
-import { AUTH_KEY_RANGES, AUTH_KEYS, catchDamage, isPrefixedView, whenReady } from '@htkv/store/internal';
+import {
+  AUTH_KEY_RANGES,
+  AUTH_KEYS,
+  catchDamage,
+  isPrefixedView,
+  keyText,
+  whenReady,
+} from '@htkv/store/internal';
 
 const STAMP = '[\\da-f]{32}';
 /** Keys that only the library makes up. */
@@ -40,12 +47,12 @@ export class OwnKeys {
   constructor(store: KvStore) {
     const view = isPrefixedView(store) ? store.whole : undefined;
     this.#root = view?.store ?? store;
-    this.#prefix = view === undefined ? '' : textOf(view.keys.bytes);
+    this.#prefix = view === undefined ? '' : keyText(view.keys.bytes);
   }
 
   /** Returns no promise on a synchronous store. Documents of `indexed` are recognised once their indexes were passed. */
   has(storedKey: Uint8Array): Awaitable<boolean> {
-    const key = this.#prefix + textOf(storedKey);
+    const key = this.#prefix + keyText(storedKey);
     if (GENERATED.test(key) || isDocument(key) || this.#indexed.some((prefix) => key.startsWith(prefix)))
       return false;
     const checks = [this.#isIndex, this.#isJob, this.#isLock, this.#isOfUsers];
@@ -107,7 +114,7 @@ export class OwnKeys {
   /** Empty if there is none. */
   #firstKey(prefix: string): Awaitable<string> {
     const keys = this.#root.keys({ prefix: bytesOf(prefix), limit: 1 });
-    return whenReady(keys.toArray(), ([first]) => (first === undefined ? '' : textOf(first)));
+    return whenReady(keys.toArray(), ([first]) => (first === undefined ? '' : keyText(first)));
   }
 }
 
@@ -124,13 +131,7 @@ function isDocument(key: string): boolean {
 }
 
 function startOf(value: Uint8Array): string {
-  return textOf(value.subarray(0, VALUE_START_BYTES));
-}
-
-function textOf(bytes: Uint8Array): string {
-  let text = '';
-  for (const byte of bytes) text += String.fromCharCode(byte);
-  return text;
+  return keyText(value.subarray(0, VALUE_START_BYTES));
 }
 
 function bytesOf(text: string): Uint8Array {

@@ -19,20 +19,10 @@ const floatCodec = new Encoder({ ...OPTIONS, alwaysUseFloat: true });
  * encode other values.
  */
 export function writeGeneral(value: unknown, found: Findings, hasEncodingGetter = false): Uint8Array {
-  const item = found.hasByteOrderMark
-    ? new Tag(
-        withTexts(value, (text) => ` ${text}`, taggedDate),
-        PADDED_TEXTS,
-      )
-    : found.isOfOtherRealm
-      ? withTexts(value, (text) => text, taggedDate)
-      : hasEncodingGetter
-        ? withTexts(
-            value,
-            (text) => text,
-            (date) => date,
-          )
-        : value;
+  let item = value;
+  if (found.hasByteOrderMark) item = new Tag(withTexts(value, padded, taggedDate), PADDED_TEXTS);
+  else if (found.isOfOtherRealm) item = withTexts(value, unchanged, taggedDate);
+  else if (hasEncodingGetter) item = withTexts(value, unchanged, unchanged);
   return (found.hasNegativeZero ? floatCodec : codec).encode(item);
 }
 
@@ -42,13 +32,8 @@ export function readGeneral(bytes: Uint8Array, start: number): unknown {
   const item: unknown = codec.decode(
     new Uint8Array(bytes.buffer, bytes.byteOffset + start, bytes.length - start),
   );
-  return item instanceof Tag && item.tag === PADDED_TEXTS
-    ? withTexts(
-        item.value,
-        (text) => text.slice(1),
-        (date) => date,
-      )
-    : item;
+  const isPadded = item instanceof Tag && item.tag === PADDED_TEXTS;
+  return isPadded ? withTexts(item.value, unpadded, unchanged) : item;
 }
 
 /** A copy of a checked value in this realm, with all texts, names of properties and dates converted. */
@@ -71,4 +56,16 @@ function withTexts(
 /** The encoder recognizes only the `Date` class that was global when it loaded. */
 function taggedDate(date: Date): Tag {
   return new Tag(date.getTime() / 1_000, Tags.date);
+}
+
+function padded(text: string): string {
+  return ` ${text}`;
+}
+
+function unpadded(text: string): string {
+  return text.slice(1);
+}
+
+function unchanged<Value>(value: Value): Value {
+  return value;
 }

@@ -2,15 +2,9 @@
 import { resolve } from 'node:path';
 
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
-import {
-  limitInlineSyncs,
-  BACKUP_PORT,
-  END_INLINE_SYNCS,
-  type BackupPort,
-  type BackupResponder,
-} from '@htkv/engine/internal';
+import { limitInlineSyncs, type BackupPort, type BackupResponder } from '@htkv/engine/internal';
 import { checkKnownOptions } from '@htkv/store';
-import { TIMER_MS_MAX } from '@htkv/store/internal';
+import { BACKUP_PORT, END_INLINE_SYNCS, TIMER_MS_MAX } from '@htkv/store/internal';
 
 import { SharedBackupPort } from './backup-port.ts';
 import { Membership } from './membership.ts';

@@ -79,7 +79,7 @@ export class Turns {
     return neededMs > TURN_MS_MAX ? TURN_MS_FIRST : Math.min(TURN_MS_MAX, TURN_MS_FIRST + 2 * neededMs);
   }
 
-  afterRefusal(write: Write, { outcomes }: Commit, turnMs: number): void {
+  afterRefusal(write: Write, { outcomes }: Commit, turnMs: number = TURN_MS_FIRST): void {
     if (!dependsOnReads(write) || (isDryRun(write) && !outcomes.slice(0, -1).includes('conflict'))) return;
     this.#conflicts.push({ footprint: footprintOf(write), at: realTime.now(), turnMs });
     if (this.#conflicts.length > CONFLICTS_MAX) this.#conflicts.shift();

@@ -1,6 +1,6 @@
 /** What a continuous backup uses of a store that several processes have open, of which one ships at a time. */
 import type { KvStore } from '@htkv/store';
-import { hasMembers } from '@htkv/store/internal';
+import { BACKUP_PORT, hasMembers } from '@htkv/store/internal';
 
 import type { SingleNodeEngine } from '../engine/single-node-engine.ts';
 import type { PortableSnapshot } from '../portable-snapshot/portable-snapshots.ts';
@@ -40,8 +40,6 @@ export interface BackupPort {
    */
   ask(request: BackupRequest, signal: AbortSignal): Promise<unknown>;
 }
-
-export const BACKUP_PORT: unique symbol = Symbol.for('htkv.backup-port');
 
 export function backupPortOf(store: KvStore): BackupPort | undefined {
   return hasMembers<{ readonly [BACKUP_PORT]: BackupPort }>(store, BACKUP_PORT)

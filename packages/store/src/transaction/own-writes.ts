@@ -59,12 +59,18 @@ export function shownValue(write: OwnWrite, now: number): Uint8Array | undefined
   return isExpired(write, now) ? undefined : write.value;
 }
 
-/** The entry that a write makes, for a read at time `now`; undefined if the key is absent then. */
-export function shownEntry(write: OwnWrite, now: number): TransactionEntry | undefined {
+/** The entry that a write makes, for a read at time `now`; undefined if the key is absent then. It borrows the write's value. */
+export function writtenEntry(write: OwnWrite, now: number): TransactionEntry | undefined {
   const value = shownValue(write, now);
   if (value === undefined) return undefined;
-  const entry = { value: copyBytes(value), version: undefined, timestamp: undefined };
+  const entry = { value, version: undefined, timestamp: undefined };
   return write.expiresAt === undefined ? entry : { ...entry, expiresAt: write.expiresAt };
+}
+
+/** {@link writtenEntry} with a copy of the value. */
+export function shownEntry(write: OwnWrite, now: number): TransactionEntry | undefined {
+  const entry = writtenEntry(write, now);
+  return entry && { ...entry, value: copyBytes(entry.value) };
 }
 
 export type Item = [key: Uint8Array, value: Uint8Array];

@@ -1,0 +1,47 @@
+/**
+ * The optional members that stores look for on each other, beyond `KvStore`. A wrapper that hides its store has to decide on each
+ * of them, as `HandleStore` does. Copies of different releases share stores, so names and symbols never change.
+ */
+import type { PendingCalls } from '../base/pending-calls.ts';
+import { STORE_IDENTITY } from '../base/identity.ts';
+import type { KvReader } from '../read/kv-reader.ts';
+
+/** The property under which a shared store or a node of a cluster offers its `BackupPort`. */
+export const BACKUP_PORT: unique symbol = Symbol.for('htkv.backup-port');
+
+/** The method by which a store whose engine changes hands takes part in `endInlineSyncs`. */
+export const END_INLINE_SYNCS: unique symbol = Symbol.for('htkv.endInlineSyncs');
+
+/** The part of a queue's worker that its store needs to close it. */
+export interface ClosableWorker extends AsyncDisposable {
+  close(options?: { readonly timeoutMs?: number | undefined }): Promise<void>;
+}
+
+export interface StoreHooks {
+  /**
+   * The engine, if it is in this thread and a direct read would overtake no other call. It is valid only until the next `await`.
+   * While it is set, `commit` decides its outcome before it returns.
+   */
+  readonly freeEngine?: KvReader | undefined;
+  /** Writes of several steps, which `close()` waits for. */
+  readonly pendingWrites?: PendingCalls | undefined;
+  /** Starts a queue's worker, so that closing the store closes it. */
+  startWorker?(start: () => ClosableWorker): ClosableWorker;
+  /** The statistics of the engine, wherever it is. */
+  stats?(): unknown;
+  runCompactionNow?(options?: { readonly whole?: boolean | undefined }): unknown;
+  /** See `NamespacedStore`. */
+  readonly namespaceScope?: unknown;
+  /** See `RemoteStore`. */
+  readonly isServedPart?: boolean | undefined;
+  /** The `PlannedCommit` of a namespace in a cluster. */
+  readonly commitPlanned?: unknown;
+  readonly [STORE_IDENTITY]?: unknown;
+  readonly [BACKUP_PORT]?: unknown;
+  readonly [END_INLINE_SYNCS]?: (() => void) | undefined;
+}
+
+/** Makes `close()` wait for `write`, if the store has `pendingWrites`. */
+export function finishBeforeClose<Result>(store: object, write: Promise<Result>): Promise<Result> {
+  return (store as StoreHooks).pendingWrites?.add(write) ?? write;
+}

@@ -14,10 +14,10 @@ import {
 import { EncodedStore, type AnyTransaction, type EncodedExpiryChange } from '@htkv/store/internal';
 
 import type { DocumentPage, CursorOptions } from '../indexes/cursor.ts';
+import { DocumentCore, type IndexCare } from '../indexes/document-core.ts';
 import type { PagedIndex, QueryResults } from '../indexes/document-index.ts';
-import { Documents, type IndexCare } from '../indexes/indexed-store.ts';
 import { IndexLayout } from '../indexes/layout.ts';
-import type { Expiry } from '../indexes/transaction-writes.ts';
+import type { Expiry } from '../indexes/transaction-scope.ts';
 import { checkDeclaration, type CollectionOptions, type TermsOf } from './declaration.ts';
 import {
   CollectionCodec,
@@ -156,6 +156,11 @@ export async function collection<
     );
   const declaration = checkDeclaration(name, options as never);
   const { prefix, format, definitions } = declaration;
-  const layout = new IndexLayout(prefixed(store, prefix), new CollectionCodec(format), definitions, true);
-  return new OpenCollection(await Documents.open(layout, TERM_RANGES), declaration) as never;
+  const layout = new IndexLayout(
+    prefixed(store, prefix),
+    new CollectionCodec(format),
+    definitions,
+    'collection',
+  );
+  return new OpenCollection(await DocumentCore.open(layout, TERM_RANGES), declaration) as never;
 }

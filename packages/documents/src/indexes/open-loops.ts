@@ -37,7 +37,6 @@ export class OpenLoop {
   readonly #changed = new Set<string>();
   /** The nearest remaining key or index entry that was written since then. The read may lack it. */
   #nearest: Uint8Array | undefined;
-  #wasCleared = false;
   /** Until the caller gets a result of a read, writes are concurrent with its call. So every read makes progress. */
   #hasReturned = false;
   readonly #remove: () => void;
@@ -60,6 +59,11 @@ export class OpenLoop {
     }
   }
 
+  /** {@link noteWrite} for a plain value that did not exist. */
+  static noteNewKey(layout: IndexLayout, key: Uint8Array): void {
+    OpenLoop.noteWrite(layout, layout.root, key, () => []);
+  }
+
   /**
    * Call it when `writes`, with the keys of the store below the view, have become visible, and before they resolve. Without
    * `layout` they may be of any documents. A needless call, as for another store, costs a loop at most one read.
@@ -71,11 +75,6 @@ export class OpenLoop {
         for (const write of writes) loop.#noteChange(write);
   }
 
-  /** {@link noteChanges} for deletes whose keys are unknown. */
-  static noteClear(layout: IndexLayout): void {
-    for (const loop of loopsOver(layout)) loop.#wasCleared = loop.#isOverStore;
-  }
-
   constructor(source: LoopSource) {
     this.#source = source;
     this.#remove = register(keyText(source.layout.indexPrefix), new WeakRef(this));
@@ -85,13 +84,13 @@ export class OpenLoop {
   beginRead(): void {
     this.#changed.clear();
     this.#nearest = undefined;
-    this.#wasCleared = this.#hasReturned = false;
+    this.#hasReturned = false;
   }
 
   /** Whether the loop must read again instead of using this result of its last read. */
   isOutdated(key: Uint8Array, entryKey: Uint8Array): boolean {
     if (!this.#hasReturned) return false;
-    if (this.#wasCleared || this.hasChanged(key)) return true;
+    if (this.hasChanged(key)) return true;
     return this.#nearest !== undefined && !this.#precedes(entryKey, this.#nearest);
   }
 
@@ -129,7 +128,7 @@ export class OpenLoop {
 
   #noteChange({ key, value }: WrittenKey): void {
     const { layout, index, remaining, returned } = this.#source;
-    const prefix = layout.view.whole.keys.bytes;
+    const prefix = layout.keys.bytes;
     if (startsWith(key, prefix)) {
       const own = key.subarray(prefix.length);
       if (index === undefined && remaining([own]).length === 0) return;

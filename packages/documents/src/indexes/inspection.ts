@@ -113,7 +113,7 @@ async function inheritNext(
     const [stored] = await readDocuments(layout, transaction, [owner.value]);
     if (stored === undefined || stored instanceof DamagedDocument) continue;
     try {
-      layout.codec.decodeValue(stored.value, owner.value);
+      layout.decodeShared(stored.value, owner.value);
     } catch {
       if (entryKey.length <= SAFE_KEY_BYTES && !(await transaction.has(entryKey)))
         transaction.put(entryKey, owner.value, { expiresAt: stored.expiresAt });
@@ -188,7 +188,7 @@ export async function inspectDocuments(
     if (stored === undefined || stored instanceof DamagedDocument) continue;
     let isDecoded = false;
     try {
-      const document = layout.codec.decodeValue(stored.value, key);
+      const document = layout.decodeShared(stored.value, key);
       isDecoded = true;
       // No write has released the terms that were reserved for it.
       if (mode === 'retry' && layout.codec.draftsOf?.(stored.value) !== undefined) report('stale', key);

@@ -4,7 +4,7 @@
  */
 import type { PendingCalls } from '../base/pending-calls.ts';
 import { STORE_IDENTITY } from '../base/identity.ts';
-import type { KvReader } from '../read/kv-reader.ts';
+import type { DirectReader } from '../read/kv-reader.ts';
 
 /** The property under which a shared store or a node of a cluster offers its `BackupPort`. */
 export const BACKUP_PORT: unique symbol = Symbol.for('htkv.backup-port');
@@ -22,7 +22,7 @@ export interface StoreHooks {
    * The engine, if it is in this thread and a direct read would overtake no other call. It is valid only until the next `await`.
    * While it is set, `commit` decides its outcome before it returns.
    */
-  readonly freeEngine?: KvReader | undefined;
+  readonly freeEngine?: DirectReader | undefined;
   /** Writes of several steps, which `close()` waits for. */
   readonly pendingWrites?: PendingCalls | undefined;
   /** Starts a queue's worker, so that closing the store closes it. */

@@ -22,6 +22,8 @@ interface Turn {
   readonly footprint: Footprint;
   readonly ended: PromiseWithResolvers<void>;
   readonly lengthMs: number;
+  /** The snapshot whose read has taken it, if any. */
+  readonly snapshot: number | undefined;
   beganAt?: number;
   cancelTimer?: () => void;
 }
@@ -85,6 +87,11 @@ export class Turns {
     if (this.#conflicts.length > CONFLICTS_MAX) this.#conflicts.shift();
   }
 
+  /** Ends the turn of an attempt that has nothing to commit. */
+  endOf(snapshot: number): void {
+    if (this.#turn?.snapshot === snapshot) this.end();
+  }
+
   end(): void {
     if (this.#turn !== undefined) this.#release(this.#turn);
     this.#turn = undefined;
@@ -102,11 +109,11 @@ export class Turns {
     const recent = this.#conflicts.filter(({ at }) => now - at < TURN_MS_MAX);
     const conflict = recent.find(({ footprint }) => footprint.overlaps(read));
     this.#conflicts = recent.filter((each) => each !== conflict);
-    return conflict && this.#takeTurn(conflict);
+    return conflict && this.#takeTurn(conflict, request.type === 'snapshot' ? request.snapshot : undefined);
   }
 
-  #takeTurn({ footprint, turnMs }: Conflict): Promise<void> | undefined {
-    const turn: Turn = { footprint, lengthMs: turnMs, ended: Promise.withResolvers() };
+  #takeTurn({ footprint, turnMs }: Conflict, snapshot: number | undefined): Promise<void> | undefined {
+    const turn: Turn = { footprint, lengthMs: turnMs, snapshot, ended: Promise.withResolvers() };
     this.#all.add((this.#turn = turn));
     const begin = (): void => {
       turn.beganAt = realTime.now();

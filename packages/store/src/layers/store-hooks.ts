@@ -5,6 +5,8 @@
 import type { PendingCalls } from '../base/pending-calls.ts';
 import { STORE_IDENTITY } from '../base/identity.ts';
 import type { DirectReader } from '../read/kv-reader.ts';
+import type { SnapshotSource } from '../transaction/held-snapshot.ts';
+import type { Priorities } from '../transaction/priorities.ts';
 
 /** The property under which a shared store or a node of a cluster offers its `BackupPort`. */
 export const BACKUP_PORT: unique symbol = Symbol.for('htkv.backup-port');
@@ -23,6 +25,10 @@ export interface StoreHooks {
    * While it is set, `commit` decides its outcome before it returns.
    */
   readonly freeEngine?: DirectReader | undefined;
+  /** A snapshot for one attempt of a transaction, taken by its first read. Without one, the attempt reads the present state. */
+  holdSnapshot?(): SnapshotSource | undefined;
+  /** Set if the store's writes wait for the claims of transactions. */
+  readonly writePriorities?: Priorities | undefined;
   /** Writes of several steps, which `close()` waits for. */
   readonly pendingWrites?: PendingCalls | undefined;
   /** Starts a queue's worker, so that closing the store closes it. */

@@ -4,7 +4,7 @@
  * With `concurrency` it also has what runs beside an engine in production: a commit thread and background syncs.
  */
 
-import { SingleNodeEngine, type Environment, type StoreConfig } from '@htkv/engine';
+import { nodeEnvironment, SingleNodeEngine, type Environment, type StoreConfig } from '@htkv/engine';
 import {
   FaultyFileSystem,
   MemoryFileSystem,
@@ -104,6 +104,7 @@ export class SimulatedMachine {
         if (this.#isManual) this.#tasks.push(task);
         else setImmediate(task);
       },
+      afterMicrotasks: nodeEnvironment().afterMicrotasks!,
       later: (delayMs, task) => this.#addTimer(delayMs, task, true),
       whenever: (delayMs, task) => this.#addTimer(delayMs, task, false),
     };

@@ -25,6 +25,8 @@ export interface StoreHooks {
    * While it is set, `commit` decides its outcome before it returns.
    */
   readonly freeEngine?: DirectReader | undefined;
+  /** Whether the engine is on this machine, in whichever process. */
+  readonly isLocal?: boolean | undefined;
   /** A snapshot for one attempt of a transaction, taken by its first read. Without one, the attempt reads the present state. */
   holdSnapshot?(): SnapshotSource | undefined;
   /** Set if the store's writes wait for the claims of transactions. */

@@ -3,7 +3,7 @@ import type { Change, ChangeFilter, ExpireChange, ExpiryWatchOptions, Position }
 import { BufferedStream, Expiries } from '@htkv/store/internal';
 
 import type { Membership } from './membership.ts';
-import type { WatchReply, WatchStep } from './requests.ts';
+import { clientClosed, type WatchReply, type WatchStep } from './requests.ts';
 
 let lastId = 0;
 
@@ -12,6 +12,7 @@ export class SharedWatch extends BufferedStream<Change<Position> | ExpireChange<
   readonly #isSystem: boolean;
   readonly #signal: AbortSignal | undefined;
   readonly #expiries: Expiries<Position> | undefined;
+  readonly #onEmptyPosition: () => void;
   #step: WatchStep;
   /** The reply that says where the watch begins, until it is used. */
   #first: Promise<WatchReply> | undefined;
@@ -26,7 +27,8 @@ export class SharedWatch extends BufferedStream<Change<Position> | ExpireChange<
     options: Partial<ExpiryWatchOptions<Position>>,
   ) {
     const { since, signal, persistent = true, expiry = false } = options;
-    super(since ?? '');
+    // An engine's own watch also reports the durable sequence at first.
+    super(since ?? membership.lastLink?.engine?.commitLog.durableSequence ?? '');
     this.#membership = membership;
     this.#isSystem = isSystem;
     this.#signal = signal;
@@ -40,13 +42,22 @@ export class SharedWatch extends BufferedStream<Change<Position> | ExpireChange<
       persistent,
       dueAt: Number.POSITIVE_INFINITY,
     };
-    this.#first = this.#ask({ ...this.#step, first: expiry ? 'heads' : 'position' });
-    // The first reader of a change gets the error.
-    this.#first.then(
-      ({ position }) => this.buffer([], position),
+    this.#first = since === '' ? this.#startAtEmptyPosition() : this.#start();
+    const start = this.#first.then(
+      ({ position }) => {
+        this.buffer([], position);
+        return position;
+      },
+      // The first reader of a change gets the error.
       () => undefined,
     );
+    this.#onEmptyPosition = membership.emptyPosition.register(start);
     signal?.addEventListener('abort', this.#onAbort);
+  }
+
+  override get position(): Position {
+    if (super.position === '') this.#onEmptyPosition();
+    return super.position;
   }
 
   protected override get isLive(): boolean {
@@ -78,6 +89,18 @@ export class SharedWatch extends BufferedStream<Change<Position> | ExpireChange<
   protected override end(): void {
     if (!this.#hasEnded) this.#release();
     this.#hasEnded = true;
+  }
+
+  #start(): Promise<WatchReply> {
+    return this.#ask({ ...this.#step, first: this.#expiries === undefined ? 'position' : 'heads' });
+  }
+
+  async #startAtEmptyPosition(): Promise<WatchReply> {
+    const since = (await this.#membership.emptyPosition.resolve()) as number;
+    // The owner would keep a watch that starts after its release.
+    if (!this.isLive) throw clientClosed();
+    this.#step = { ...this.#step, since };
+    return this.#start();
   }
 
   #release(): void {

@@ -114,7 +114,10 @@ export interface ChangeStream<Item, At = number> extends AsyncDisposable {
    * across arrays.
    */
   batches(): AsyncIterableIterator<readonly Item[], undefined>;
-  /** The position up to which all selected changes have been delivered. Pass it as `since` to resume. */
+  /**
+   * The position up to which all selected changes have been delivered. Pass it as `since` to resume. If the
+   * engine is in another process, it is `''` until the watch has started; await a read before saving it.
+   */
   readonly position: At;
 }
 

@@ -27,6 +27,14 @@ export function unreachable(url: string, cause: unknown): CodedError {
   );
 }
 
+/** A watch cannot continue, because it has no position that precedes the changes it may have missed. */
+export function watchNotStarted(url: string, reason: string): CodedError {
+  return new CodedError(
+    'CLIENT_UNREACHABLE',
+    `the watch of ${withoutPassword(url)} may have missed changes, because ${reason}; start a new watch, then read again`,
+  );
+}
+
 /** A write was sent, and the server's answer has not arrived. */
 export function commitUnknown(url: string, cause: unknown): CodedError {
   const shown = withoutPassword(url);

@@ -3,9 +3,9 @@
  * connection breaks before, the watch asks again for what follows the last group.
  */
 import { CodedError, type Change, type ExpireChange, type Position } from '@htkv/store';
-import { BufferedStream } from '@htkv/store/internal';
+import { BufferedStream, untilAborted, type EmptyPosition, type WatchStart } from '@htkv/store/internal';
 
-import { foreign, isForeign } from '../connection/client-failure.ts';
+import { foreign, isForeign, watchNotStarted } from '../connection/client-failure.ts';
 import { canRetry, pause, type Connection } from '../connection/connection.ts';
 import { readEvents, type EventBlock } from '../wire/event-reader.ts';
 import { fromBase64, isEntry, membersOf, parsed } from '../wire/wire.ts';
@@ -31,27 +31,44 @@ const PAUSE_MS = 500;
 const CODES_OF_ONE_NODE = new Set(['CLUSTER_CLOSED', 'CLUSTER_UNAVAILABLE', 'CLUSTER_VALUE_UNAVAILABLE']);
 
 export class HttpWatch extends BufferedStream<Item, Position> {
-  /** Resolves when the server has reported where the watch begins, or has refused it. */
-  readonly begun: Promise<void>;
   readonly #connection: Connection;
+  readonly #emptyPosition: EmptyPosition;
   readonly #query: WatchQuery;
   readonly #ending = new AbortController();
+  readonly #failing = new AbortController();
+  readonly #start: WatchStart;
+  readonly #onEmptyPosition: () => void;
   readonly #groups: AsyncGenerator<Group, void, undefined>;
   /** The group that is being read. The first one is asked for at once, so that the watch begins where it was made. */
   #coming: Promise<IteratorResult<Group, void>> | undefined;
-  #begin: () => void = () => undefined;
+  #begin: (position: Position | undefined) => void = () => undefined;
 
-  constructor(connection: Connection, query: WatchQuery) {
+  constructor(connection: Connection, emptyPosition: EmptyPosition, query: WatchQuery) {
     super(query.since ?? '');
     this.#connection = connection;
+    this.#emptyPosition = emptyPosition;
     this.#query = query;
-    this.begun = new Promise((resolve) => {
+    this.#start = new Promise((resolve) => {
       this.#begin = resolve;
+    });
+    this.#onEmptyPosition = emptyPosition.register(this.#start);
+    connection.holdCallsFor({
+      start: this.#start,
+      isResumed: query.since !== undefined,
+      fail: (error) => {
+        this.#begin(undefined);
+        this.#failing.abort(error);
+      },
     });
     this.#groups = this.#read();
     this.#coming = this.#groups.next();
     // The next reader of a change gets the error.
-    this.#coming.catch(this.#begin);
+    this.#coming.catch(() => this.#begin(undefined));
+  }
+
+  override get position(): Position {
+    if (super.position === '') this.#onEmptyPosition();
+    return super.position;
   }
 
   protected override get isLive(): boolean {
@@ -81,11 +98,19 @@ export class HttpWatch extends BufferedStream<Item, Position> {
 
   async *#read(): AsyncGenerator<Group, void, undefined> {
     const { signal } = this.#query;
-    const over = signal === undefined ? this.#ending.signal : AbortSignal.any([signal, this.#ending.signal]);
+    const over = AbortSignal.any([this.#ending.signal, this.#failing.signal, ...(signal ? [signal] : [])]);
     let { since } = this.#query;
+    if (since === '') {
+      since = await untilAborted(this.#emptyPosition.resolve(), over).catch((error: unknown) => {
+        if (!over.aborted) throw error;
+        return undefined;
+      });
+    }
     let hasBegun = false;
     while (!over.aborted && !this.#connection.isClosed) {
       const { url, moved } = this.#connection;
+      // An older server in front of a shared store starts with an empty id, and would take that for the present.
+      if (since === '') throw watchNotStarted(url, 'it was disconnected before it had a position');
       let isUnreachable = false;
       try {
         let items: Item[] = [];
@@ -97,7 +122,7 @@ export class HttpWatch extends BufferedStream<Item, Position> {
           since = positionOf(block.id);
           if (typeof since === 'number') this.#connection.notePosition(since);
           hasBegun = true;
-          this.#begin();
+          this.#begin(since === '' ? undefined : since);
           if (items.length > 0) yield { items, position: since };
           else this.buffer([], since);
           items = [];
@@ -114,7 +139,17 @@ export class HttpWatch extends BufferedStream<Item, Position> {
       if (!over.aborted) this.#connection.leave(url, isUnreachable);
       await pause(PAUSE_MS, over);
     }
-    this.#begin();
+    this.#failing.signal.throwIfAborted();
+    if (since !== undefined || !this.#emptyPosition.standsFor(this.#start)) this.#begin(since);
+    else void this.#askForStart().then(this.#begin, () => this.#begin(undefined));
+  }
+
+  /** For a watch that has reported `''` and ended before it started. One attempt, short enough that no waiting call times out. */
+  async #askForStart(): WatchStart {
+    const limit = AbortSignal.timeout(Math.ceil(this.#connection.timeoutMs / 2));
+    for await (const { id } of readEvents((alive) => this.#connect(undefined, [limit, alive])))
+      if (id !== undefined && id !== '') return positionOf(id);
+    return undefined;
   }
 
   #connect(since: Position | undefined, signals: AbortSignal[]): Promise<ReadableStream<Uint8Array>> {

@@ -11,6 +11,7 @@ import { joined } from './json-pieces.ts';
 
 /** Proxies close connections that are silent for a minute or so. */
 const SILENCE_MS = 15_000;
+const START_POLL_MS = 2;
 
 type Item = Change<Position> | ExpireChange<Position>;
 
@@ -63,7 +64,16 @@ export class ChangeEvents extends Readable {
     this.#next = this.#batches.next();
     this.#timer = setInterval(() => this.#isIdle && this.push(this.#positionEvent()), SILENCE_MS);
     // So that a client that loses its connection before the first event misses nothing.
-    this.push(this.#positionEvent());
+    if (watch.position === '') void this.#pushStart();
+    else this.push(this.#positionEvent());
+  }
+
+  /** The watch of a store in another process has no position until it has started, and no event for its start. */
+  async #pushStart(): Promise<void> {
+    while (!this.#hasEnded && this.#sentPosition === undefined) {
+      if (this.#isIdle && this.#watch.position !== '') this.push(this.#positionEvent());
+      else await delay(START_POLL_MS);
+    }
   }
 
   /** Ends the events, and with them the response. */
@@ -112,7 +122,8 @@ export class ChangeEvents extends Readable {
       this.#next = undefined;
       if (done === true) {
         // Compaction may have removed the last position that an idle client got.
-        if (this.#isIdle && this.#watch.position !== this.#sentPosition) this.push(this.#positionEvent());
+        if (this.#isIdle && this.#watch.position !== (this.#sentPosition ?? ''))
+          this.push(this.#positionEvent());
         return this.#end();
       }
       this.#pieces = joined(this.#textOf(visible(value), this.#positionEvent()));

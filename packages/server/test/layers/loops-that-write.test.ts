@@ -193,7 +193,7 @@ describe.for(LOCATIONS)('in %s', (location) => {
 });
 
 test('a loop that changes only what it has passed reads nothing twice', async () => {
-  const [db] = await handlesAt('memory');
+  const [db] = await handlesAt('a guest');
   const items = await itemsOf(db, 'items');
   await items.putMany(Array.from({ length: 10 }, (_, id) => ({ ...itemAt(id), tags: [id, 20 + id] })));
   const read = vi.spyOn(db.store, 'fullEntries');

@@ -133,13 +133,14 @@ async function runProgram(location: Location, changesOwner: boolean, seed: strin
         for (let round = 0; round < rounds; round += 1) await client(handle, accounts, below);
       }),
     );
-  const ofOtherHandle = runAll('other', ofOther, changesOwner ? 1 : ROUNDS / 2).then(async () => {
+  const runOther = async (): Promise<void> => {
+    await runAll('other', ofOther, changesOwner ? 1 : ROUNDS / 2);
     if (!changesOwner) return;
     change = 'begun';
     await other.close();
     change = 'over';
-  });
-  await Promise.all([runAll('db', ofDb, ROUNDS), ofOtherHandle]);
+  };
+  await Promise.all([runAll('db', ofDb, ROUNDS), runOther()]);
 
   expect([...totals]).toEqual([TOTAL]);
   expect(await ofDb[1].values().toArray()).toEqual(model);

@@ -2,8 +2,8 @@
  * The optional members that stores look for on each other, beyond `KvStore`. A wrapper that hides its store has to decide on each
  * of them, as `HandleStore` does. Copies of different releases share stores, so names and symbols never change.
  */
+import type { STORE_IDENTITY } from '../base/identity.ts';
 import type { PendingCalls } from '../base/pending-calls.ts';
-import { STORE_IDENTITY } from '../base/identity.ts';
 import type { DirectReader } from '../read/kv-reader.ts';
 import type { SnapshotSource } from '../transaction/held-snapshot.ts';
 import type { Priorities } from '../transaction/priorities.ts';

@@ -66,6 +66,9 @@ test.for(Object.keys(STORES).filter((name) => !SAME_AS_ENGINE.has(name)))('%s', 
     nothing: () => undefined,
     'a read': (tx) => tx.get('other'),
     'a write': (tx) => words.in(tx).put('other'),
+    // With a synchronous store, only this keeps the transaction open after its callback.
+    'a step': (tx) =>
+      addLastStep((joinTransaction(raw, tx) as PrefixedTransaction).whole, () => after(undefined, 2)),
   };
 
   const outcomes = new Set<unknown>();

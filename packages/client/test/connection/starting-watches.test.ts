@@ -23,7 +23,7 @@ function serverWith(watching: RequestListener): Promise<string> {
 /** Responds without a socket, so that a short timeout affects only watches. They never start. */
 function withoutWatches(respond: () => Response): HttpStore {
   const busy = (): Response => Response.json({ code: 'SERVER_BUSY', error: 'busy' }, { status: 503 });
-  return new HttpStore('http://127.0.0.1:1', {
+  return new HttpStore('http://store.invalid', {
     timeoutMs: 20,
     fetch: async (url) => (new Request(url).url.includes('/watch') ? busy() : respond()),
   });

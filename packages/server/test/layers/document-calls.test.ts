@@ -12,6 +12,9 @@ interface Note {
   unusual?: bigint;
 }
 
+/** The same members, as properties instead of methods. */
+type Detached<Calls> = { [Name in keyof Calls & string as `${Name}`]: Calls[Name] };
+
 const NOTES = {
   key: (note: Note) => note.id,
   indexes: {
@@ -26,8 +29,10 @@ describe.each(LOCATIONS)('in %s', (location) => {
     const [db] = await handlesAt(location);
     const notes = await db.collection('notes', NOTES);
     const seen = await db.transaction(async (tx) => {
-      const [values, { add, update, by }] = [{ ...tx }, { ...notes.in({ ...tx }) }];
-      const [{ put, get }, { get: lookUp }] = [values, by.number];
+      const [values, joined] = [{ ...tx }, { ...notes.in({ ...tx }) }];
+      const { put, get } = values as Detached<typeof values>;
+      const { add, update } = joined as Detached<typeof joined>;
+      const { get: lookUp } = joined.by.number as Detached<typeof joined.by.number>;
       await put('count', 1);
       await add({ id: 1, tags: [] });
       await update(1, (note) => ({ ...note, tags: ['a'] }));
@@ -68,7 +73,7 @@ describe.each(LOCATIONS)('in %s', (location) => {
 
   test('an update that another write overtakes runs again, and keeps the expiry time', async () => {
     const [db] = await handlesAt(location);
-    const expiresAt = Date.now() + 3_600_000;
+    const expiresAt = Date.UTC(2200, 0);
     await db.put('count', 1);
     let overtaking: Promise<void> | undefined;
     const result = await db.update<number>('count', (count) => {
@@ -76,8 +81,8 @@ describe.each(LOCATIONS)('in %s', (location) => {
       return count! + 1;
     });
     expect([result, await db.update<number>('count', (count) => count! + 1)]).toEqual([11, 12]);
-    const [[, entry]] = await db.store.fullEntries({ prefix: 'collections/htkv.values/' }).toArray();
-    expect(entry.expiresAt).toBe(expiresAt);
+    const [stored] = await db.store.fullEntries({ prefix: 'collections/htkv.values/' }).toArray();
+    expect(stored?.[1].expiresAt).toBe(expiresAt);
   });
 
   test('documents of any size stay intact after later reads', async () => {

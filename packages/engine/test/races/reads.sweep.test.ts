@@ -26,6 +26,7 @@ const POINT_READS: Record<string, Read> = {
   has: (reader, key) => reader.has(key),
   hasMany: (reader, key) => reader.hasMany([key]),
   getEntry: (reader, key) => reader.getEntry(key),
+  readEntry: (reader, key) => reader.readEntry(Buffer.from(key)),
   getHeld: (reader, key) => reader.getHeld(key),
 };
 
@@ -92,6 +93,14 @@ describe.for(Object.entries(READS))('%s', ([name, read]) => {
     });
   });
 });
+
+test('readValues of the engine, which snapshots lack', () =>
+  tryAll(
+    'readValues',
+    RECORD_STATES,
+    ACTORS,
+    (key) => (engine) => () => engine.readValues([Buffer.from(key), Buffer.from('absent')]),
+  ));
 
 test.for<[string, Read]>([
   ['get', POINT_READS['get']!],

@@ -5,6 +5,7 @@
  */
 
 import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import {
   existsSync,
   mkdirSync,
@@ -34,6 +35,13 @@ const newcomer = { ...ofNode, HOME: join(folder, 'home'), TMPDIR: folder };
 const PRINT_AS_NODE = `import { format } from 'node:util';
 const { log } = console;
 console.log = (...values) => log('%s', format(...values));
+`;
+
+const SHARING_PROGRAM = `import { open } from 'hightower-kv';
+const db = await open('data');
+console.log(String(await db.update('count', (count = 0) => count + 1)));
+if (process.argv[2] === 'owner') await process.stdin.toArray();
+await db.close();
 `;
 
 await runScript(async () => {
@@ -153,6 +161,32 @@ async function compareRuntimes(project: string): Promise<void> {
     }
     if (output.includes('NaN')) throw new Error(`expected the examples to compute numbers, got\n${output}`);
     console.log(`${runtime}: ${examples.length} examples work`);
+  }
+  await shareDirectory(project, runtimes);
+}
+
+/** Each runtime owns a directory in turn, while every runtime adds to a counter there as a guest. */
+async function shareDirectory(project: string, runtimes: Record<string, string[]>): Promise<void> {
+  const file = join(project, 'share.mjs');
+  writeFileSync(file, SHARING_PROGRAM);
+  for (const [runtime, [program = '', ...words]] of Object.entries(runtimes)) {
+    const options = { cwd: mkdtempSync(join(project, 'run-')), env: newcomer };
+    const owner = promisify(execFile)(program, [...words, file, 'owner'], options);
+    await Promise.race([once(owner.child.stdout!, 'data'), owner]);
+    let counts = '';
+    try {
+      for (const [guest = '', ...others] of Object.values(runtimes))
+        counts += (await promisify(execFile)(guest, [...others, file], options)).stdout;
+    } finally {
+      owner.child.stdin!.end();
+      await owner;
+    }
+    const expected = Object.keys(runtimes)
+      .map((_, index) => `${index + 2}\n`)
+      .join('');
+    if (counts !== expected)
+      throw new Error(`expected the guests of ${runtime} to count\n${expected}got\n${counts}`);
+    console.log(`${runtime}: every runtime shares its directory`);
   }
 }
 

@@ -85,6 +85,37 @@ describe.each(LOCATIONS)('in %s', (location) => {
     expect(stored?.[1].expiresAt).toBe(expiresAt);
   });
 
+  test('an update keeps the expiry time if its ttl is null', async () => {
+    const [db] = await handlesAt(location);
+    const [expiresAt, options] = [Date.UTC(2200, 0), { ttl: null as never }];
+    await db.put('count', 1, { expiresAt });
+    await db.update('count', () => 2, options);
+    await db.transaction((tx) => tx.update('count', () => 3, options));
+    const [stored] = await db.store.fullEntries().toArray();
+    expect([await db.get('count'), stored?.[1].expiresAt]).toEqual([3, expiresAt]);
+  });
+
+  test('a transaction can handle the rejection of an invalid key', async () => {
+    const [db] = await handlesAt(location);
+    const [words, long] = [await db.collection('words'), 'x'.repeat(70_000)];
+    const results = await db.transaction((tx) =>
+      Promise.allSettled([tx.delete('\ud800'), tx.update(long, () => 1), words.in(tx).delete(long)]),
+    );
+    expect(results.map(({ status }) => status)).toEqual(['rejected', 'rejected', 'rejected']);
+  });
+
+  test('a callback that fails for want of its own outside write runs again', async () => {
+    const [db, other] = await handlesAt(location);
+    const notes = await db.collection('notes', NOTES);
+    const note = await db.transaction(async (tx) => {
+      await tx.get('rate');
+      if (tx.attempt === 1) await other.put('rate', 2);
+      await notes.put({ id: 1, tags: [] });
+      return notes.in(tx).update(1, (old) => ({ ...old, tags: ['a'] }));
+    });
+    expect(note).toEqual({ id: 1, tags: ['a'] });
+  });
+
   test('documents of any size stay intact after later reads', async () => {
     const [db] = await handlesAt(location);
     const notes = await db.collection('notes', NOTES);

@@ -1,20 +1,31 @@
 /**
- * In a store in memory, the pages of the log are a second copy of its files, which only makes reads faster. The ring returns their
- * memory to the system by moving to a new buffer. Callers hold the writer lock.
+ * In a store in memory, the pages of the log are a second copy of its files, which only makes reads faster. The ring starts with
+ * a few frames, so that opening is quick, and returns memory to the system by moving to a new buffer. Callers hold the writer lock.
  */
 import { PAGES_MIN } from '../format/geometry.ts';
-import { readCacheOf } from '../index/store-memory.ts';
+import { lentBytesOf } from '../index/store-memory.ts';
+import { allocateOrRefuse } from '../threads/allocate.ts';
 import { leftMemory } from '../threads/left-memory.ts';
 import type { StoreContext } from './store-context.ts';
 
 /** The least that is worth a garbage collection. */
 const GAIN_BYTES_MIN = 24 * 1024 * 1024;
 
+/** Allocates the full ring of a store that has started small, and the table of its read cache. Throws `STORAGE_NO_MEMORY`. */
+export function enlargeRing({ growth, memory, reader }: StoreContext): ArrayBuffer | SharedArrayBuffer {
+  const { ring, cacheTable } = memory.fullBytes!;
+  leftMemory.collectIfOver();
+  memory.cacheTable = allocateOrRefuse(growth!.allocate, cacheTable);
+  reader.cache.useTable(memory.cacheTable);
+  return (memory.ring = allocateOrRefuse(growth!.allocate, ring));
+}
+
 /** Frees the frames of a log that has shrunk, or undoes {@link giveUpPages} if there is room. Returns whether it has. O(frames). */
 export function fitRing(context: StoreContext): boolean {
   const { memory, ring, space } = context;
   const { logBytes, touchedBytes } = ring;
-  const lentBytes = readCacheOf(memory).byteLength;
+  if (ring.enlarge !== undefined) return false;
+  const lentBytes = lentBytesOf(memory);
   const isReduced = ring.frames * ring.pageBytes < memory.ring.byteLength - lentBytes;
   const isWorthIt = isReduced
     ? space.hasRoomFor(2 * memory.ring.byteLength)

@@ -10,6 +10,7 @@
  */
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/base';
 
+import { keyText } from '../bytes/key-text.ts';
 import { KEY_BYTES_MAX } from './command.ts';
 
 /** Longest name of a package, in bytes. */
@@ -49,11 +50,12 @@ export function systemKey(name: string, key: Uint8Array): Uint8Array {
 /** Splits a result of {@link systemKey} into its name and key. Throws a `TypeError` for any other input. */
 export function splitSystemKey(key: Uint8Array): { readonly name: string; readonly key: Uint8Array } {
   const keyOffset = 1 + (key[0] ?? 0);
-  const name = String.fromCharCode(...key.subarray(1, keyOffset));
+  // A view would move a short array out of the JavaScript heap, which takes longer than the rest.
+  const name = keyText(key.slice(1, keyOffset));
   if (keyOffset > key.length || !NAME.test(name)) {
     throw new ArgumentTypeError(
       'invalid system key: it has no valid name prefix; create it with systemKey(name, key)',
     );
   }
-  return { name, key: key.subarray(keyOffset) };
+  return { name, key: key.slice(keyOffset) };
 }

@@ -119,6 +119,8 @@ function writers(threads: number, valueBytes: number, published: string): Scenar
     title: `puts of ${valueBytes.toLocaleString('en')} B, ${threads} ${threads === 1 ? 'worker' : 'workers'}`,
     published,
     operations,
+    // Each thread compiles the engine by itself.
+    warmUpMs: 1_000 * threads,
     async prepare(dataDir, stack) {
       const engine = stack.use(await SingleNodeEngine.open({ dataDir }));
       const workers = Array.from({ length: threads }, () => {

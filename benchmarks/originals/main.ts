@@ -15,6 +15,7 @@ import { HIGHTOWER, RSKV } from './engine.ts';
 import { RKVS } from './namespaces.ts';
 import type { Scenario } from './scenario.ts';
 
+const SAMPLES_TO_WARM = 10;
 const samples = Number(process.argv[2] ?? 200);
 if (!Number.isSafeInteger(samples) || samples < 1) throw new RangeError('SAMPLES must be a positive integer');
 
@@ -33,6 +34,9 @@ async function medianMs(scenario: Scenario): Promise<number> {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'htkv-bench-'));
   await using stack = new AsyncDisposableStack();
   const { before, run } = await scenario.prepare(folder.path, stack);
+  // With few samples, the run is only a check that each scenario works.
+  const warmUntil = performance.now() + (samples < SAMPLES_TO_WARM ? 0 : (scenario.warmUpMs ?? 0));
+  while (performance.now() < warmUntil) await run();
   // mitata computes the parameters of `bench` off the clock. Its types lack that documented form.
   const sample = {
     0: () => Promise.resolve(before?.()).then(() => run),

@@ -5,6 +5,8 @@ export interface Scenario {
   readonly published: string;
   /** Operations in one sample. Without it, the result is the duration of a sample. */
   readonly operations?: number;
+  /** How long it runs before it is measured. Default: mitata's few samples. */
+  readonly warmUpMs?: number;
   /** Sets up a store in an empty directory, and adds what has to be closed to `stack`. */
   prepare(dataDir: string, stack: AsyncDisposableStack): Promise<Sample>;
 }

@@ -1,5 +1,5 @@
 /**
- * Decides how much space a store reserves, and how long its segments may be on a small device. Sizes are in
+ * Decides how much space a store reserves, and how long its segments may be in a short log or on a small device. Sizes are in
  * bytes.
  */
 import { manifestEntryLayout } from '../format/manifest.ts';
@@ -83,6 +83,19 @@ export function segmentBytesOn(deviceBytes: number | undefined, most: number): n
   if (deviceBytes === undefined || deviceBytes >= SEGMENTS_PER_DEVICE * most) return most;
   const share = 2 ** Math.floor(Math.log2(Math.max(1, deviceBytes / SEGMENTS_PER_DEVICE)));
   return Math.min(most, Math.max(SEGMENT_BYTES_MIN, share));
+}
+
+/**
+ * A growing segment is at most this share of the log before it. A smaller share would save more ballast, but each segment costs
+ * syncs, a descriptor, and a read for ranges.
+ */
+const SEGMENTS_PER_LOG = 4;
+
+/** The length of a segment after `logBytes` of log: `least`, doubled as the log grows, up to `most`. The ballast follows it. */
+export function segmentBytesAfter(logBytes: number, least: number, most: number): number {
+  let bytes = least;
+  while (bytes < most && 2 * bytes * SEGMENTS_PER_LOG <= logBytes) bytes *= 2;
+  return Math.min(bytes, most);
 }
 
 /** Maximum number of bytes per step of compaction: about a millisecond of work. */

@@ -27,6 +27,11 @@ const compact = command('compact', async (model, real) => {
   agree([damages, visibleIn(real.engine)], [[], model.visible()]);
 });
 
+const reorder = command('reorder', async (model, real) => {
+  const { damages, isReordered } = await settled(real, real.engine.runCompactionNow({ reorder: true }));
+  agree([damages, isReordered, visibleIn(real.engine)], [[], true, model.visible()]);
+});
+
 const checkpoint = command('checkpoint', async (model, real) => {
   await settled(real, real.engine.checkpoint());
   model.settle();
@@ -170,6 +175,7 @@ function getInto(key: string): ModelCommand {
 export function maintenanceCommands(key: fc.Arbitrary<string>): fc.Arbitrary<ModelCommand>[] {
   return [
     fc.constant(compact),
+    fc.constant(reorder),
     fc.constant(checkpoint),
     fc.constant(flush),
     fc.constant(verify),

@@ -1,6 +1,7 @@
 /** `compact`: runs a full compaction pass, and prints the result. */
 import { type Command, Option } from 'commander';
 import { CodedError, type SingleNodeEngine } from '@htkv/engine';
+import { realTime } from '@htkv/store/internal';
 
 import {
   addAnyStoreCommand,
@@ -10,6 +11,7 @@ import {
   type CommandDefinition,
   type JsonOption,
 } from '../context/command-context.ts';
+import { progressOf } from '../context/progress.ts';
 import type { ServerLocation } from '../context/store-location.ts';
 import { factsOf, grouped, readableBytes } from '../print/plain-table.ts';
 import { maintainStore } from '../store/maintain-store.ts';
@@ -20,11 +22,15 @@ import { withoutControls } from '../terminal/printable.ts';
 interface CompactCommandOptions extends JsonOption {
   readonly plain?: boolean;
   readonly whole?: boolean;
+  readonly reorder?: boolean;
 }
 
 type Report = Awaited<ReturnType<SingleNodeEngine['runCompactionNow']>>;
 
+const PROGRESS_MS = 250;
+
 const EXAMPLE = `htkvctl compact ./kv-data
+htkvctl compact --reorder ./kv-data
 htkvctl compact --json ./kv-data | jq .bytesReclaimed`;
 
 export const addCompact: CommandDefinition = (program, context) => {
@@ -37,17 +43,23 @@ export const addCompact: CommandDefinition = (program, context) => {
     )
     .argument('[dir]', 'store directory (same as --data-dir)')
     .option('--whole', 'rewrite every segment; also removes damage that affects no live key')
+    .option(
+      '--reorder',
+      'rewrite the store in key order, for faster ranges; needs as much free space as the data',
+    )
     .addOption(new Option('--plain', 'print one status line instead of statistics').conflicts('json'))
     .addOption(jsonOption('the statistics as one line of JSON'))
     .action(async (directory: string | undefined, options: CompactCommandOptions, command: Command) => {
       const location = storeLocationOf(command, context, directory);
       if (options.whole === true && typeof location !== 'string') throw needsDirectory('--whole');
+      if (options.reorder === true && typeof location !== 'string') throw needsDirectory('--reorder');
       const report =
         typeof location === 'string'
-          ? await maintainStore(context, location, (engine) => compactAndSave(engine, options))
+          ? await maintainStore(context, location, (engine) => compactAndSave(context, engine, options))
           : await compactServer(location);
       await print(context, options, typeof location === 'string' ? location : location.url, report);
       if (report.damages.length > 0) throw damageFound(report.damages.length);
+      if (report.isReordered === false) throw stoppedEarly();
     });
 };
 
@@ -56,10 +68,48 @@ export const addCompact: CommandDefinition = (program, context) => {
  * without a valid one the next opening would read the whole log, and fail at a damaged region that compaction
  * left in place.
  */
-async function compactAndSave(engine: SingleNodeEngine, { whole }: CompactCommandOptions): Promise<Report> {
-  const report = await engine.runCompactionNow({ whole });
+async function compactAndSave(
+  context: CommandContext,
+  engine: SingleNodeEngine,
+  { whole, reorder }: CompactCommandOptions,
+): Promise<Report> {
+  const compacting = engine.runCompactionNow({ whole, reorder });
+  const report = await (reorder === true ? withProgress(context, engine, compacting) : compacting);
   if (report.segmentsRemoved > 0) await engine.checkpoint();
   return report;
+}
+
+/** The total is an upper estimate: garbage, and what is in order already, is not copied. */
+async function withProgress(
+  context: CommandContext,
+  engine: SingleNodeEngine,
+  reordering: Promise<Report>,
+): Promise<Report> {
+  const progress = progressOf(context);
+  const { logBytes, readCache } = engine.stats();
+  // A log beyond memory is copied twice, since its segments are sorted first.
+  const total = logBytes > readCache.budget ? 2 * logBytes : logBytes;
+  const show = async (): Promise<void> => {
+    const { bytesRelocated } = engine.stats().compaction;
+    await progress.at(bytesRelocated, total, `${readableBytes(bytesRelocated)} copied`);
+  };
+  // After Ctrl-C, the engine is closed and has no statistics.
+  const tick = (): void => void show().catch(() => undefined);
+  const cancel = realTime.every(PROGRESS_MS, tick);
+  tick();
+  try {
+    return await reordering;
+  } finally {
+    cancel();
+    await progress.end();
+  }
+}
+
+function stoppedEarly(): CodedError {
+  return new CodedError(
+    'STORAGE_NO_SPACE',
+    'reordering stopped early for lack of space, and the store is intact; free disk space, and run the command again',
+  );
 }
 
 /** A server takes checkpoints by itself. */
@@ -88,12 +138,14 @@ async function print(
     await stdout.write(`${style.bad('damage')} ${withoutControls(message)}\n`);
   }
   if (options.plain !== true) await stdout.write(factsOf(facts(report), style));
-  else if (report.damages.length === 0) {
+  else if (report.damages.length === 0 && report.isReordered !== false) {
     await stdout.write(`compaction complete for ${withoutControls(location)}\n`);
   }
 }
 
 function facts(report: Report): [name: string, value: string][] {
+  const order: [string, string][] =
+    report.isReordered === undefined ? [] : [['in key order', report.isReordered ? 'yes' : 'partly']];
   return [
     ['segments removed', grouped(report.segmentsRemoved)],
     ['segments kept for readers', grouped(report.segmentsRetained)],
@@ -102,6 +154,7 @@ function facts(report: Report): [name: string, value: string][] {
     ['copied', readableBytes(report.bytesRelocated)],
     ['deleted keys forgotten', grouped(report.keysDropped)],
     ['damaged places', grouped(report.damages.length)],
+    ...order,
   ];
 }
 
@@ -117,6 +170,7 @@ function shown(report: Report): object {
     bytesRelocated,
     keysDropped,
     damages: report.damages.map(shownDamage),
+    isReordered: report.isReordered,
   };
 }
 

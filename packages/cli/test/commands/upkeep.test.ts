@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
 import { damage } from '../damaged-store.ts';
@@ -68,6 +68,26 @@ test('compact prints figures, or one plain line also when nothing was to be done
     stdout: `compaction complete for ${dataDir}\n`,
     stderr: '',
   });
+});
+
+test('compact --reorder rewrites the store in key order once, with progress on a terminal', async () => {
+  const dataDir = await storeOf(['e', 'd', 'c', 'b', 'a'].map((key) => [key, key] as const));
+  const entries = (await runCommand(['export', '-d', dataDir])).stdout;
+  const first = await runCommand(['compact', '--reorder', dataDir], { isTerminal: true });
+  expect(first).toMatchObject({ code: 0, stderr: expect.stringMatching(/% .* copied/) as string });
+  expect(first.stdout).toMatch(/records copied.* 5\n[^]*in key order.* yes\n/);
+  const second = await runCommand(['compact', '--reorder', '--json', dataDir]);
+  expect(JSON.parse(second.stdout)).toEqual({ ...NOTHING_DONE, isReordered: true });
+  expect((await runCommand(['export', '-d', dataDir])).stdout).toBe(entries);
+});
+
+test('compact --reorder fails if it has stopped early', async () => {
+  const dataDir = await storeOf([['key', 'value']]);
+  const compaction = vi.spyOn(SingleNodeEngine.prototype, 'runCompactionNow');
+  onTestFinished(() => compaction.mockRestore());
+  compaction.mockResolvedValueOnce({ ...NOTHING_DONE, isReordered: false });
+  const { code, stdout, stderr } = await runCommand(['compact', '--reorder', '--plain', dataDir]);
+  expect([code > 0, stdout, stderr]).toEqual([true, '', expect.stringContaining('stopped early')]);
 });
 
 test.for(['compact', 'checkpoint'])('the directory of %s is an argument, an option or set', async (word) => {

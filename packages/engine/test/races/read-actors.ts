@@ -109,7 +109,7 @@ export function compact({ newThread }: Pick<Scene, 'newThread'>): number {
   const { store } = newThread().engine.parts;
   store.withLock(() => store.log.seal(false));
   const paths = store.context.segments.inLog.slice(1).map(({ path }) => path);
-  const pass = beginForcedPass(store, false, paths);
+  const pass = beginForcedPass(store, { paths });
   while (pass.step());
   assert.ok(pass.report.segmentsRemoved + pass.report.segmentsRetained >= paths.length);
   return paths.length;

@@ -23,6 +23,13 @@ function fill(run: ScriptedRun): void {
   run.commit(true);
 }
 
+/** Segments without garbage whose keys descend, with a large value and a tombstone among them. */
+function scatter(run: ScriptedRun): void {
+  for (let key = 13; key > 4; key -= 1) run.apply([key, 800]);
+  run.apply([14, 40_000], 4);
+  run.commit(true);
+}
+
 export const shortScripts: readonly CompactionScript[] = [
   {
     name: 'segments are emptied and removed',
@@ -112,6 +119,34 @@ export const shortScripts: readonly CompactionScript[] = [
       run.apply([7, 10]);
       run.compact(WHOLE);
       run.commit(true);
+    },
+  },
+  {
+    name: 'the store is rewritten in key order, with writes between the steps',
+    depth: 0,
+    removed: 2,
+    run: (run) => {
+      run.open();
+      scatter(run);
+      run.beginReordering();
+      for (let step = 0; step < 6; step += 1) {
+        run.compact(1);
+        run.apply(step === 5 ? 9 : [15 + step, 10]);
+      }
+      run.compact(WHOLE);
+    },
+  },
+  {
+    name: 'the device is full in the middle of a rewrite in key order',
+    depth: 0,
+    removed: 2,
+    run: (run) => {
+      run.open();
+      scatter(run);
+      run.beginReordering();
+      run.withFullDevice(() => run.compact(WHOLE));
+      run.beginReordering();
+      run.compact(WHOLE);
     },
   },
 ];

@@ -23,6 +23,14 @@ export function storeOf(engine: SingleNodeEngine, encoding: Encoding): Store {
       engine.count({ limit: 1 });
       await engine.flush();
     },
+    async compact(reorder) {
+      // Compaction sorts the segments only in a program that reads ranges.
+      engine.count({ limit: 1 });
+      const { isReordered } = await engine.runCompactionNow({ reorder });
+      if (isReordered === false) throw new Error('reordering has stopped early; free disk space');
+      // It would otherwise run in the background during the next workload.
+      await engine.checkpoint();
+    },
     get: encoding === 'text' ? (key) => engine.getString(key) : (key) => engine.get(key),
     borrow: (key) => (engine.getInto(key, borrowed) === undefined ? undefined : borrowed),
     put: (key, value) => void engine.putSync(key, value),

@@ -98,7 +98,10 @@ test.for([
     'gets',
     'expected tables from applications, large, bytes, sustained, backup, open, limited, idle, threads, server, got gets',
   ],
-  ['large --only a', 'expected --only from load, hot, warm, uniform, scans, overwrites, got a'],
+  [
+    'large --only a',
+    'expected --only from load, hot, warm, uniform, scans, compacted, reordered, overwrites, got a',
+  ],
   [
     '--stores htkv,redis',
     'expected --stores from htkv, htkv+2GiB, htkv+backup, lmdb, classic-level, SQLite, Map, got redis',

@@ -66,9 +66,10 @@ console.log(JSON.stringify(run));
 /** A load ends with closing the store. */
 async function measure(workload: Workload): Promise<Measurement[]> {
   const operations = workload.operations(keys, encoding);
-  const { title, begins, isOnce } = workload;
+  const { title, begins, follows, isOnce } = workload;
   let [ms, cpu, count] = [0, 0, 0];
   let first: Driver | undefined;
+  if (follows !== undefined) await store.compact?.(follows === 'reordering');
   if (workload !== load) warmFiles(directory);
   if (workload.isWarm === true) await new Driver(store, values).run(workload, operations);
   do {

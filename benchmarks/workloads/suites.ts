@@ -25,6 +25,8 @@ export interface Workload {
   readonly isWarm?: boolean;
   /** What each pass begins with, off the clock: a new store, or the same one opened again. */
   readonly begins?: 'empty' | 'reopened';
+  /** What is done to the store before it, off the clock. */
+  readonly follows?: 'compaction' | 'reordering';
   /** Has one pass, since a second one would do other work: its inserts would be overwrites. */
   readonly isOnce?: boolean;
   /** Later workloads depend on it, so it runs whatever `--only` says. */
@@ -196,6 +198,12 @@ export const SUITES: Readonly<Record<string, Suite>> = {
       }),
       workload('uniform', 'uniform gets', 'plain', mixOf(22, 1 / 5, uniform, 'get')),
       workload('scans', 'scans of 50', 'plain', mixOf(23, 1 / 250, uniform, 'scan50')),
+      workload('compacted', 'scans of 50 after compaction', 'plain', mixOf(26, 1 / 250, uniform, 'scan50'), {
+        follows: 'compaction',
+      }),
+      workload('reordered', 'scans of 50 after reordering', 'plain', mixOf(27, 1 / 250, uniform, 'scan50'), {
+        follows: 'reordering',
+      }),
       // Four times classic-level's write buffer, so that it has to merge them.
       workload('overwrites', 'overwrites', 'plain', mixOf(24, 1 / 5, uniform, 'put')),
     ],

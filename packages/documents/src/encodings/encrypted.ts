@@ -1,5 +1,6 @@
 /** Encrypts the values of another encoding, each as an envelope of `@htkv/crypto`, and rewrites them for a new master key. */
-import { AesGcmEncryptor, type MasterKeys } from '@htkv/crypto';
+import type { MasterKeys } from '@htkv/crypto';
+import { AesGcmEncryptor } from '@htkv/crypto/internal';
 import { ArgumentTypeError } from '@htkv/state';
 import { checkKnownOptions, type Encoding, type KvStore } from '@htkv/store';
 import type { EncodedStore, EncodingOption, InputOf, OutputOf } from '@htkv/store/internal';

@@ -10,7 +10,7 @@ import {
   type BucketOptions,
 } from '../bucket/open-bucket.ts';
 import { parseLine } from '../format/names.ts';
-import { conflictingLines, withoutIdleFuture, withoutRedundant } from '../timelines/conflicts.ts';
+import { classify, type Status } from '../timelines/classify.ts';
 import { baseOf, isComplete } from '../timelines/restore-path.ts';
 import { missingStart, rangesOf, type TimeRange } from '../timelines/time-ranges.ts';
 
@@ -51,26 +51,14 @@ export async function listBackups(source: BackupSource): Promise<BackupLine[]> {
   const bucket = await openBucket(source.from, source);
   try {
     const catalog = await bucket.catalog();
-    const relevant = withoutIdleFuture(withoutRedundant(catalog), Date.now());
-    const conflicts = conflictingLines(catalog);
-    return catalog.branches.map((branch) => describe(catalog, branch, statusOf(relevant, branch, conflicts)));
+    const { statuses } = classify(catalog, { now: Date.now() });
+    return catalog.branches.map((branch) => describe(catalog, branch, statuses.get(branch.line)!));
   } finally {
     bucket.close();
   }
 }
 
-function statusOf(
-  { branches, links }: Catalog,
-  { line }: Branch,
-  conflicts: readonly string[],
-): BackupLine['status'] {
-  if (conflicts.includes(line)) return 'conflicting';
-  if (line === branches.at(-1)?.line) return 'current';
-  if (!branches.some((branch) => branch.line === line)) return 'superseded';
-  return links.some(({ kind, other }) => kind === 'superseded' && other === line) ? 'superseded' : undefined;
-}
-
-function describe(catalog: Catalog, branch: Branch, status: BackupLine['status']): BackupLine {
+function describe(catalog: Catalog, branch: Branch, status: Status): BackupLine {
   const { id, line, steps, snapshots } = branch;
   const objects = catalog.objects.filter((object) => object.line === line);
   const ranges = rangesOf(catalog, branch);
@@ -86,7 +74,7 @@ function describe(catalog: Catalog, branch: Branch, status: BackupLine['status']
     begunAt: new Date(parseLine(line).begin),
     ...(parent !== undefined && { parent }),
     ...(dependsOn !== undefined && { dependsOn }),
-    ...(status !== undefined && { status }),
+    ...(status !== 'continued' && { status: status === 'idle' ? 'superseded' : status }),
     ranges,
     missing,
     snapshots: snapshots.length,

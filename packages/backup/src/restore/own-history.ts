@@ -13,11 +13,11 @@ import {
 } from '@htkv/store/internal';
 
 import { isLoss } from '../base/failure.ts';
-import type { Branch, Catalog } from '../bucket/catalog.ts';
+import type { Branch } from '../bucket/catalog.ts';
 import type { Bucket } from '../bucket/open-bucket.ts';
 import { beginOf, parseLine } from '../format/names.ts';
 import type { Parent, ShippingProgress } from '../format/progress.ts';
-import { conflictingLines } from '../timelines/conflicts.ts';
+import type { Timelines } from '../timelines/classify.ts';
 
 /** The counters of a timeline at its last change. */
 export interface Used extends Counters {
@@ -33,13 +33,13 @@ export interface Origin {
 }
 
 /** Reads the ends of the timelines related to `restored`, except those that an earlier restore has already skipped past. */
-export async function readUsed(bucket: Bucket, catalog: Catalog, restored: Branch): Promise<Used[]> {
+export async function readUsed(bucket: Bucket, catalog: Timelines, restored: Branch): Promise<Used[]> {
   const related = catalog.branches.filter(
     ({ line }) => parseLine(line).family === parseLine(restored.line).family,
   );
   const lines = new Set(related.map(({ line }) => line));
   const fork = catalog.links.findLast(({ line, base }) => base !== undefined && lines.has(line));
-  const wanted = new Set([restored.line, ...conflictingLines(catalog)]);
+  const wanted = new Set([restored.line, ...catalog.conflicts]);
   const used: Used[] = [];
   for (const { line, tip } of related) {
     const isSkipped =

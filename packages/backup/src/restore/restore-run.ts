@@ -10,7 +10,8 @@ import { hasBackup, type Branch, type Catalog, type Snapshot, type StoredLink } 
 import { BUCKET_OPTION_NAMES, openBucket, type Bucket } from '../bucket/open-bucket.ts';
 import { CLOCK_SKEW_MS_MAX, type State } from '../format/names.ts';
 import { blocksOf, piecesOf, requireKeys, type Piece } from '../format/piece.ts';
-import { givenUpBy, withoutIdleFuture, withoutRedundant } from '../timelines/conflicts.ts';
+import { classify } from '../timelines/classify.ts';
+import { givenUpBy } from '../timelines/conflicts.ts';
 import { baseOf, pathTo, type RestorePath } from '../timelines/restore-path.ts';
 import { missingStart, rangesOf } from '../timelines/time-ranges.ts';
 import { chooseBranch, startOf } from './choose-branch.ts';
@@ -132,8 +133,8 @@ class Restore {
   async run(): Promise<RestoreReport> {
     const { at, line, now } = this.#goal;
     for (let skipsIdle = line === undefined; ;) {
-      const listed = withoutRedundant(await this.#bucket.catalog(), line);
-      const catalog = skipsIdle ? withoutIdleFuture(listed, now) : listed;
+      const listed = await this.#bucket.catalog();
+      const catalog = classify(listed, { kept: [line], now: skipsIdle ? now : Infinity });
       try {
         const branch = chooseBranch(catalog, at, line, this.#bucket.location);
         const path = this.#choosePath(catalog, branch);
@@ -142,7 +143,8 @@ class Restore {
         if (report !== undefined) return report;
       } catch (error) {
         // A skipped timeline may have the only readable copy, for example after a key rotation.
-        if (catalog === listed || !/^BACKUP_|^TIERING_ARCHIVED$/.test(errorCode(error) ?? '')) throw error;
+        const hasSkipped = catalog.branches.length < classify(listed, { kept: [line] }).branches.length;
+        if (!hasSkipped || !/^BACKUP_|^TIERING_ARCHIVED$/.test(errorCode(error) ?? '')) throw error;
         skipsIdle = false;
       }
     }

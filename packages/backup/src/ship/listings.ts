@@ -4,8 +4,7 @@ import { CodedError } from '@htkv/state';
 import { backupFailure, isLoss } from '../base/failure.ts';
 import type { Catalog } from '../bucket/catalog.ts';
 import { isUnchanged, nextState, unchangedToken } from '../format/names.ts';
-import { conflictingLines } from '../timelines/conflicts.ts';
-import { linksOf, type Placement } from './reconcile.ts';
+import { conflictsOnceShipped, type Placement } from './reconcile.ts';
 import { IDLE_LISTING_MS } from './retention.ts';
 import type { ShipperContext } from './shipper-context.ts';
 
@@ -76,13 +75,13 @@ export class Listings {
    * Reports a conflict once, and its end. Returns true if the conflict only exists once this store ships another state, because a later
    * timeline passes for its successor. That is considered only if the store `willShip` such a state.
    */
-  reportConflicts(catalog: Catalog, { line, head, progress }: Placement, willShip: boolean): boolean {
+  reportConflicts(catalog: Catalog, placement: Placement, willShip: boolean): boolean {
     const { port, bucket, onResult } = this.#context;
-    const known = { ...catalog, links: [...catalog.links, ...linksOf(progress)] };
+    const { line, head } = placement;
     const written = nextState(head, port.now());
     const next = isUnchanged(head) ? nextState(head, port.now(), unchangedToken()) : written;
     const [present = '', lines = '', afterWrite] = [head, willShip ? next : head, written].map((tip) =>
-      conflictingLines(known, { line, tip, isAbandoned: false }).join(' '),
+      conflictsOnceShipped(catalog, placement, tip).join(' '),
     );
     this.hasLatentConflict = isUnchanged(head) && afterWrite !== lines;
     if (lines !== this.#reported) {

@@ -10,7 +10,7 @@ import type { Catalog } from '../bucket/catalog.ts';
 import { BUCKET_OPTION_NAMES, openBucket } from '../bucket/open-bucket.ts';
 import { chooseBranch } from '../restore/choose-branch.ts';
 import type { BackupSource } from '../restore/list-backups.ts';
-import { conflictingLines, withoutRedundant } from '../timelines/conflicts.ts';
+import { classify, type Timelines } from '../timelines/classify.ts';
 import {
   canRestoreLatest,
   CRASHED_AFTER_MS,
@@ -59,7 +59,7 @@ export async function pruneBackups(options: PruneOptions): Promise<PruneReport> 
     throw new ArgumentRangeError('line cannot be combined with keepMs');
   const bucket = await openBucket(options.from, options);
   try {
-    const catalog = withoutRedundant(await bucket.catalog());
+    const catalog = classify(await bucket.catalog());
     const now = Math.min(Date.now(), bucket.time ?? Infinity);
     if (line === undefined) requireLatest(catalog, bucket.location);
     else requireUnneeded(catalog, line);
@@ -97,10 +97,10 @@ function sparedWarnings(expired: readonly string[], deleted: readonly string[]):
   ];
 }
 
-function warningsFor(catalog: Catalog, line: string): string[] {
+function warningsFor(catalog: Timelines, line: string): string[] {
   const branches = catalog.branches.filter((branch) => branch.line !== line);
-  const [last, remaining] = [branches.at(-1), conflictingLines({ ...catalog, branches })];
-  const isConflicting = conflictingLines(catalog).includes(line);
+  const [last, remaining] = [branches.at(-1), classify({ ...catalog, branches }).conflicts];
+  const isConflicting = catalog.conflicts.includes(line);
   if (last === undefined || (last === catalog.branches.at(-1) && !isConflicting)) return [];
   return [
     `${line} is ${isConflicting ? 'a conflicting' : 'the current'} timeline. Deleting it permanently discards its latest writes.`,

@@ -23,6 +23,7 @@ import {
   type State,
 } from '../format/names.ts';
 import type { Parent, ShippingProgress } from '../format/progress.ts';
+import { classify } from '../timelines/classify.ts';
 import { conflictsWith } from '../timelines/conflicts.ts';
 import { pathToFork } from '../timelines/restore-path.ts';
 
@@ -115,6 +116,19 @@ export function progressAt(progress: ShippingProgress, state: State): ShippingPr
 /** The links that may not be in the bucket yet. */
 export function linksOf({ links = [] }: ShippingProgress): Link[] {
   return links.flatMap((name) => parseLink(name) ?? []);
+}
+
+/** The timelines that conflict once a store has shipped the state `tip`. */
+export function conflictsOnceShipped(
+  catalog: Catalog,
+  { line, progress }: Placement,
+  tip: State,
+): readonly string[] {
+  const own = { id: line, line, root: tip, tip, steps: [], snapshots: [], isAbandoned: false };
+  const branches = [...catalog.branches.filter((branch) => branch.line !== line), own];
+  branches.sort((one, other) => beginOf(one.line) - beginOf(other.line));
+  const links = linksOf(progress).map((link) => ({ ...link, name: linkName(link), bytes: 0 }));
+  return classify({ ...catalog, branches, links: [...catalog.links, ...links] }).conflicts;
 }
 
 function fork(catalog: Catalog, family: string, writer: Writer): Placement {

@@ -34,7 +34,7 @@ import {
 } from '../format/names.ts';
 import { hasWritingKey, PieceWriter, type PieceHeader } from '../format/piece.ts';
 import type { ShippingProgress } from '../format/progress.ts';
-import { withoutRedundant } from '../timelines/conflicts.ts';
+import { classify } from '../timelines/classify.ts';
 import { abandonUploads, leftoversOf, NO_LEFTOVERS } from './abandoned-uploads.ts';
 import { ChangePacker, type PackerContext } from './change-packer.ts';
 import { ClockWatch } from './clock-watch.ts';
@@ -439,7 +439,9 @@ export class Shipper {
     const { port, bucket, onResult, onNotice } = this.#context;
     const begun = { at: port.now(), monotonic: port.environment.monotonicTime() };
     const [hasUpkeep, uploading] = [this.#upkeep.running !== undefined, this.#background?.state.id];
-    const catalog = withoutRedundant(await bucket.catalog(), this.line, this.#record.progress.parent?.line);
+    const catalog = classify(await bucket.catalog(), {
+      kept: [this.line, this.#record.progress.parent?.line],
+    });
     let placement = reconcile(catalog, this.#writer, bucket.location);
     const before = this.#state;
     if (before.kind === 'unlisted' || before.line !== placement.line || before.head.id !== placement.head.id)

@@ -3,6 +3,7 @@ import { errorCode } from '@htkv/state';
 
 import type { Branch, Catalog } from '../bucket/catalog.ts';
 import { parseState } from '../format/names.ts';
+import type { Timelines } from '../timelines/classify.ts';
 import { deletionOrder, expiredLines, isLeaseLive } from '../timelines/expiry.ts';
 import { obsoleteRecords } from './abandoned-uploads.ts';
 import { mergeAndPrune } from './merge-and-prune.ts';
@@ -45,7 +46,7 @@ export class Upkeep {
 
   /** `uploading` is the id of the state whose snapshot was being uploaded when the listing began, at `listedAt`. */
   startIfDue(
-    catalog: Catalog,
+    catalog: Timelines,
     branch: Branch,
     { listedAt, uploading }: { readonly listedAt: number; readonly uploading: string | undefined },
     onEnd: (error?: Error) => void,

@@ -1,7 +1,7 @@
 /** Which whole timelines may be deleted, and in which order. Pure. */
 import type { Catalog } from '../bucket/catalog.ts';
 import { beginOf, isUnchanged, misdatedName } from '../format/names.ts';
-import { conflictingLines } from './conflicts.ts';
+import type { Timelines } from './classify.ts';
 import { dependenciesOf, intactPathTo } from './restore-path.ts';
 
 export const KEEP_MS: number = 7 * 86_400_000;
@@ -9,9 +9,9 @@ export const KEEP_MS: number = 7 * 86_400_000;
 export const CRASHED_AFTER_MS = 86_400_000;
 
 /** The timelines that no time since `keptFrom` needs, in the order of deletion. None during a conflict, or if the latest state is damaged. */
-export function expiredLines(catalog: Catalog, keptFrom: number, now: number): string[] {
+export function expiredLines(catalog: Timelines, keptFrom: number, now: number): string[] {
   const { branches, objects, links } = catalog;
-  if (conflictingLines(catalog).length > 0 || (branches.length > 0 && !canRestoreLatest(catalog))) return [];
+  if (catalog.conflicts.length > 0 || (branches.length > 0 && !canRestoreLatest(catalog))) return [];
   const kept = branches.filter(({ line, tip }) => {
     // A timeline has the store's state until a successor with writes begins. One without may be a copy of a running store.
     const next = branches.find((other) => beginOf(other.line) > beginOf(line) && !isUnchanged(other.tip));

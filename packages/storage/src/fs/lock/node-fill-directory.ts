@@ -24,7 +24,7 @@ export interface FillFailures {
 }
 
 /** Stores ignore names that begin with a dot. */
-const WORK = '.being-built';
+export const WORK = '.being-built';
 const FIRST_STORE = '0';
 
 /**
@@ -145,7 +145,7 @@ function moveUp(source: string, target: string): void {
 }
 
 /** Root that restores into the volume of a service gives the store to that service, which could not open it otherwise. */
-function inheritOwner(directory: string, target: string): void {
+export function inheritOwner(directory: string, target: string): void {
   const { uid, gid } = statSync(target);
   if (process.geteuid?.() !== 0 || uid === 0) return;
   const built = readdirSync(directory, { recursive: true, encoding: 'utf8' }).map((name) =>

@@ -131,7 +131,8 @@ export function conflictsOnceShipped(
   return classify({ ...catalog, branches, links: [...catalog.links, ...links] }).conflicts;
 }
 
-function fork(catalog: Catalog, family: string, writer: Writer): Placement {
+/** A new timeline that begins at the store's last shipped state. */
+export function fork(catalog: Catalog, family: string, writer: Writer): Placement {
   const { logId, directory, now, token } = writer;
   const newest = catalog.branches.at(-1);
   const parent = newest && parentOf(catalog, writer);

@@ -1,31 +1,53 @@
 /** How a server, and `open`, get their store when they have a backup. */
+import type { KvStore } from '@htkv/engine';
+import { finishReplacement } from '@htkv/engine/internal';
 import { errorCode } from '@htkv/state';
 
 import { restoreDirectory, type RestoreOptions } from '../restore/restore-directory.ts';
 import type { RestoreReport } from '../restore/restore-run.ts';
+import { catchUp, findLag } from './catch-up.ts';
 
 export interface Opener<Store> {
   /** Opens the store with these options in addition to its own. */
   readonly open: (options: { readonly createIfMissing?: false }) => Promise<Store>;
-  /** Called if the directory had no store; without a report if the location has no backup either. */
-  readonly onRestore: (report: RestoreReport | undefined) => void;
+  /** Called if the store was missing or outdated; without a report if the location has no backup either. */
+  readonly onRestore: (report: RestoreReport | undefined, wasOutdated: boolean) => void;
+  /** Replaces the restore of a directory that has no store; `error` is the failure to open it. */
+  readonly onMissing?: ((error: unknown) => Promise<Store>) | undefined;
 }
 
 /**
- * Opens the store in `dataDir`, and restores it first if there is none. A new store is created only if the location is known to
- * have no backup, so a failure leaves the directory without one.
+ * Opens the store in `dataDir`, and restores it first if it is missing or behind its backup. A new store is created only if the
+ * location is known to have no backup, so a failure leaves the directory without one.
  */
-export async function openOrRestore<Store>(
+export async function openOrRestore<Store extends KvStore>(
   options: RestoreOptions,
-  { open, onRestore }: Opener<Store>,
+  { open, onRestore, onMissing }: Opener<Store>,
 ): Promise<Store> {
+  await finishReplacement(options.dataDir);
+  let store: Store;
   try {
-    return await open({ createIfMissing: false });
+    store = await open({ createIfMissing: false });
   } catch (error) {
     // A restore that was killed leaves an incomplete store. The next one refuses any other.
     if (errorCode(error) !== 'STORAGE_NOT_FOUND' && errorCode(error) !== 'STORAGE_INCOMPLETE') throw error;
+    if (onMissing !== undefined) return onMissing(error);
+    onRestore(await restoreIfAny(options), false);
+    return open({});
   }
-  const report = await restoreDirectory(options).catch((error: Error) => {
+  const catalog = await findLag(store, options).catch(async (error: unknown) => {
+    await store.close();
+    throw error;
+  });
+  if (catalog === undefined) return store;
+  await store.close();
+  const report = await catchUp(options, catalog);
+  if (report !== undefined) onRestore(report, true);
+  return open({ createIfMissing: false });
+}
+
+function restoreIfAny(options: RestoreOptions): Promise<RestoreReport | undefined> {
+  return restoreDirectory(options).catch((error: Error) => {
     const from = typeof options.from === 'string' ? options.from : 'LOCATION';
     if (errorCode(error) === 'BACKUP_AMBIGUOUS')
       error.message += `; run \`htkvctl restore --from ${from} --line LINE ${options.dataDir}\`, or delete the others with \`htkvctl backups prune --from ${from} --line OTHER\`, and start again`;
@@ -34,6 +56,4 @@ export async function openOrRestore<Store>(
     if (errorCode(error) !== 'BACKUP_NOT_FOUND') throw error;
     return undefined;
   });
-  onRestore(report);
-  return open({});
 }

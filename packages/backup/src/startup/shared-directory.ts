@@ -1,8 +1,8 @@
-/** Lets one of several processes that start together restore or create the store of a directory, while the others wait. */
+/** Lets one of several processes that start together create, restore or catch up the store of a directory, while the others wait. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { rm, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join } from 'node:path';
-import { nodeEnvironment } from '@htkv/engine';
+import { nodeEnvironment, type KvStore } from '@htkv/engine';
 import { makeDirectory, parseStoreFileName, UNFINISHED_FILE_NAME } from '@htkv/engine/internal';
 import type { ObjectStore } from '@htkv/object-store/internal';
 import { CodedError, errorCode } from '@htkv/state';
@@ -22,18 +22,17 @@ const HEARTBEAT_FILE = 'heartbeat';
 const HEARTBEAT_MS = 1000;
 const PATIENCE_MS = 30_000;
 
-export async function openSharedDirectory<Store>(
+export async function openSharedDirectory<Store extends KvStore>(
   { dataDir, maxLogSize }: { readonly dataDir: string; readonly maxLogSize?: number | undefined },
   backup: ContinuousBackupOptions,
   open: Opener<Store>['open'],
 ): Promise<Store> {
   checkBackupOptions(backup);
   await prepareLocation(backup, dataDir);
-  const lock = await lockUnlessCreated(dataDir);
-  if (lock === undefined) return open({ createIfMissing: false });
+  const lock = await lockStart(dataDir);
   const { to: from, s3, masterKey, onFailure } = backup;
   const report = reporterOf(onFailure, nodeEnvironment());
-  const onRestore = (restored: RestoreReport | undefined): void => {
+  const onRestore = (restored: RestoreReport | undefined, wasOutdated: boolean): void => {
     const { warn, systemTime } = nodeEnvironment();
     if (restored === undefined) {
       warn?.(
@@ -42,6 +41,7 @@ export async function openSharedDirectory<Store>(
       );
       return;
     }
+    if (wasOutdated) warn?.(`${dataDir} was behind its backup, and has caught up`, 'BACKUP_OUTDATED');
     for (const message of clockWarnings(+restored.at, systemTime()))
       report(backupFailure('BACKUP_OUT_OF_RANGE', message));
     for (const name of restored.damaged)
@@ -55,8 +55,7 @@ export async function openSharedDirectory<Store>(
     return await openOrRestore({ from, s3, masterKey, dataDir, maxLogSize }, { open, onRestore });
   } finally {
     stopHeartbeat();
-    lock.release();
-    if (hasStore(dataDir)) await rm(join(dataDir, LOCK_FOLDER), { recursive: true }).catch(() => undefined);
+    lock?.release();
   }
 }
 
@@ -74,27 +73,27 @@ async function prepareLocation(backup: ContinuousBackupOptions, dataDir: string)
   (await openBucket(backup.to, backup, dataDir)).close();
 }
 
-async function lockUnlessCreated(dataDir: string): Promise<{ release(): void } | undefined> {
+/** An existing store, which has its own lock, also opens without this one, as on a full disk. */
+async function lockStart(dataDir: string): Promise<{ release(): void } | undefined> {
   const folder = join(dataDir, LOCK_FOLDER);
   let lastBeat: number | undefined;
-  for (let aliveAt = realTime.now(); !hasStore(dataDir); await realTime.sleep(PAUSE_MS)) {
+  for (let aliveAt = realTime.now(); ; await realTime.sleep(PAUSE_MS)) {
     try {
       nodeEnvironment().fileSystem.makeDirectory(dataDir);
       makeDirectory(folder);
       return nodeEnvironment().fileSystem.lock(folder);
     } catch (cause) {
-      // The holder removes the folder once the store exists.
-      if (hasStore(dataDir)) break;
-      if (errorCode(cause) !== 'STORAGE_LOCKED')
-        throw new CodedError('STORAGE_IO', `cannot create a store in ${dataDir}: ${errorCode(cause)}`, {
-          cause,
-        });
-      const beat = statSync(join(folder, HEARTBEAT_FILE), { throwIfNoEntry: false })?.mtimeMs;
+      const isLocked = errorCode(cause) === 'STORAGE_LOCKED';
+      const beat = isLocked ? statSync(join(folder, HEARTBEAT_FILE), { throwIfNoEntry: false })?.mtimeMs : 0;
       if (beat !== lastBeat) [lastBeat, aliveAt] = [beat, realTime.now()];
-      if (realTime.now() - aliveAt >= PATIENCE_MS) throw cause;
+      if (isLocked && realTime.now() - aliveAt < PATIENCE_MS) continue;
+      if (hasStore(dataDir)) return undefined;
+      if (isLocked) throw cause;
+      throw new CodedError('STORAGE_IO', `cannot create a store in ${dataDir}: ${errorCode(cause)}`, {
+        cause,
+      });
     }
   }
-  return undefined;
 }
 
 function hasStore(dataDir: string): boolean {

@@ -20,7 +20,7 @@ const NOTICES = new Set(['BACKUP_GAP', 'BACKUP_DAMAGED', 'BACKUP_AMBIGUOUS', 'BA
 
 /**
  * Opens the store. A directory without one is filled from the backup, or gets a new store only if the backup is known to be
- * empty; so a start that is refused leaves it empty.
+ * empty; so a start that is refused leaves it empty. A store that is behind its backup catches up.
  */
 export async function openOrRestore(
   store: StoreConfig & { readonly dataDir: string },
@@ -32,18 +32,17 @@ export async function openOrRestore(
   const { url: from, s3 } = backup;
   const { dataDir } = store;
   const open = (more: StoreConfig): Promise<SingleNodeEngine> => openEngine({ ...store, ...more }, warn);
-  if (backup.restores) {
-    const shared = await import('@htkv/backup/internal');
-    const onRestore = (report: RestoreReport | undefined): void => {
-      for (const warning of warningsOf(dataDir, from, report)) warn(warning);
-    };
-    return shared.openOrRestore({ from, s3, masterKey, dataDir, signal }, { open, onRestore });
-  }
-  return open({ createIfMissing: false }).catch(async (error: unknown) => {
+  const shared = await import('@htkv/backup/internal');
+  const onRestore = (report: RestoreReport | undefined, wasOutdated: boolean): void => {
+    for (const warning of warningsOf(dataDir, from, report, wasOutdated)) warn(warning);
+  };
+  const create = async (error: unknown): Promise<SingleNodeEngine> => {
     if (errorCode(error) !== 'STORAGE_NOT_FOUND') throw error;
     await requireNoBackup(dataDir, backup);
     return open({});
-  });
+  };
+  const onMissing = backup.restores ? undefined : create;
+  return shared.openOrRestore({ from, s3, masterKey, dataDir, signal }, { open, onRestore, onMissing });
 }
 
 /** Undefined without `BACKUP_URL`. Rejects as `continuousBackup` does. */
@@ -78,14 +77,19 @@ async function requireNoBackup(dataDir: string, { url: from, s3 }: BackupSetting
   throw new CodedError('BACKUP_UNRELATED', `${dataDir} has no store, but ${from} has a backup; ${advice}`);
 }
 
-function warningsOf(dataDir: string, from: string, report: RestoreReport | undefined): string[] {
+function warningsOf(
+  dataDir: string,
+  from: string,
+  report: RestoreReport | undefined,
+  wasOutdated: boolean,
+): string[] {
   if (report === undefined)
     return [`${dataDir} has no store and ${from} has no backup, so an empty store is created`];
   const ofTier =
     'the restored store does not offload values to the cold tier, because the original store still owns ' +
     'the bucket; once the original is no longer in use, run `htkvctl tier take-over`';
   return [
-    `${dataDir} had no store, and is restored from ${from} as of ${report.at.toISOString()}`,
+    `${dataDir} ${wasOutdated ? 'was behind its backup' : 'had no store'}, and is restored from ${from} as of ${report.at.toISOString()}`,
     ...report.warnings,
     ...(report.hasValuesOutside ? [ofTier] : []),
   ];

@@ -1,0 +1,68 @@
+/** Replaces a store that is behind its backup by the latest state, before anything is served. */
+import { SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { backupPortOf, isEngine, replaceStore, ShippingPort } from '@htkv/engine/internal';
+import { realTime, untilAborted } from '@htkv/store/internal';
+
+import { backupFailure } from '../base/failure.ts';
+import type { Catalog } from '../bucket/catalog.ts';
+import { openBucket } from '../bucket/open-bucket.ts';
+import { restoreDirectory, type RestoreOptions } from '../restore/restore-directory.ts';
+import type { RestoreReport } from '../restore/restore-run.ts';
+import { standingOf, type Standing } from './standing.ts';
+
+/** A listing may take any time, but is given up if two checks find the same request pending. */
+const STALL_CHECK_MS = 2500;
+
+/** Resolves with the listing that shows `store` to be outdated; undefined if it is not, or the bucket cannot be listed. */
+export async function findLag(store: KvStore, options: RestoreOptions): Promise<Catalog | undefined> {
+  const port = backupPortOf(store);
+  const engine = isEngine(store) ? store : await port?.claim();
+  // Damage has made it read-only, or it was never backed up.
+  if (engine && (!engine.supports.writes || new ShippingPort(engine).record() === undefined))
+    return undefined;
+  const bucket = await openBucket(options.from, options);
+  const list = async (): Promise<Catalog | undefined> =>
+    // An owner that ships was checked at its own start.
+    !engine && (await port?.ask('stats', signal))
+      ? undefined
+      : bucket.catalog().catch(() => bucket.catalog());
+  const stalled = new AbortController();
+  const signal = AbortSignal.any([stalled.signal, options.signal ?? stalled.signal]);
+  const check = (last: unknown): (() => void) =>
+    realTime.later(STALL_CHECK_MS, () =>
+      bucket.oldestPending === last ? stalled.abort() : (stop = check(bucket.oldestPending)),
+    );
+  let stop = check(null);
+  const catalog = await untilAborted(list(), signal).catch(() => undefined);
+  stop();
+  bucket.close();
+  options.signal?.throwIfAborted();
+  const standing = catalog && (engine ? standingOf(engine, catalog) : await inspect(options, catalog));
+  return standing === 'current' ? undefined : catalog;
+}
+
+/** Call it with the store closed. Undefined if another process has caught up. Rejects with `BACKUP_OUTDATED`. */
+export async function catchUp(options: RestoreOptions, catalog: Catalog): Promise<RestoreReport | undefined> {
+  const { dataDir, signal } = options;
+  return replaceStore(dataDir, async (directory) => {
+    // Another process may have written before this one had the lock.
+    const standing = await inspect(options, catalog);
+    if (standing === 'diverged') throw new Error('the backup cannot restore all data that the directory has');
+    return standing === 'current' ? undefined : restoreDirectory({ ...options, dataDir: directory });
+  }).catch((cause: Error) => {
+    signal?.throwIfAborted();
+    const message =
+      `${dataDir} lacks writes that its backup has, and cannot catch up: ${cause.message}. To continue from the backup, ` +
+      'move the directory aside; to continue from the directory, copy it with `htkvctl backup` and `htkvctl restore`, and start on that copy';
+    throw backupFailure('BACKUP_OUTDATED', message, { path: dataDir }, cause);
+  });
+}
+
+async function inspect({ dataDir }: RestoreOptions, catalog: Catalog): Promise<Standing> {
+  const engine = await SingleNodeEngine.open({ dataDir, readOnly: true });
+  try {
+    return standingOf(engine, catalog);
+  } finally {
+    await engine.close();
+  }
+}

@@ -1,0 +1,40 @@
+/** Whether a store that is about to start lacks writes that its backup has. */
+import type { SingleNodeEngine } from '@htkv/engine';
+import { ShippingPort } from '@htkv/engine/internal';
+
+import type { Catalog } from '../bucket/catalog.ts';
+import { isOfCluster, newToken, nextState, parseLine, parseState } from '../format/names.ts';
+import { ProgressRecord } from '../ship/progress-record.ts';
+import { conflictsOnceShipped, fork } from '../ship/reconcile.ts';
+import { classify } from '../timelines/classify.ts';
+
+/** `behind`: the backup can restore everything that the store has. `diverged`: it cannot, so the store must not be replaced. */
+export type Standing = 'current' | 'behind' | 'diverged';
+
+/** A store is outdated if its first write would cause a conflict. One that ships meanwhile may be ahead of `listed`, but not behind it. */
+export function standingOf(engine: SingleNodeEngine, listed: Catalog): Standing {
+  const port = new ShippingPort(engine);
+  const [record, now] = [port.record(), port.now()];
+  const { progress, position, directory } = new ProgressRecord(engine, port, 0);
+  const catalog = classify(listed, { kept: [progress.line, progress.parent?.line] });
+  const latest = catalog.branches.at(-1);
+  // Shipping reports the backup of another store.
+  if (record?.isOwn !== true || latest === undefined || parseLine(latest.line).family !== progress.family)
+    return 'current';
+  const writer = { progress, position, directory, now, logId: undefined, historyAfter: 0, token: newToken() };
+  const placement = fork(catalog, progress.family, writer);
+  const { parent } = placement.progress;
+  // A restore of a chosen time, timeline or file goes back on purpose.
+  if (parent === undefined || parent.listed !== undefined || parent.isFromFile === true) return 'current';
+  if (conflictsOnceShipped(catalog, placement, nextState(placement.head, now)).length === 0) return 'current';
+  // Each side of an existing conflict keeps running until an operator chooses.
+  const { id, index } = parseState(parent.state);
+  const isAtEnd = catalog.branches.some(
+    ({ line, tip }) => line === parent.line && (tip.id === id || tip.index < index),
+  );
+  if (isAtEnd && catalog.conflicts.includes(parent.line)) return 'current';
+  const shipped = parent.base?.sequence ?? -1;
+  const hasShipped = port.lastSequence <= shipped + Number(record.sequence > shipped);
+  // A fork needs no snapshot exactly if the state at which it begins can be restored.
+  return hasShipped && placement.kind === 'streaming' && !isOfCluster(latest.line) ? 'behind' : 'diverged';
+}

@@ -51,6 +51,9 @@ export const REPLICA_KEYS = {
 /** The system key in which a continuous backup notes how far it has shipped. */
 export const BACKUP_KEYS = { system: 'backup', record: 'shipped' } as const;
 
+/** The system keys in which the owner of a shared store keeps the results of its guests' writes. */
+export const RECEIPT_KEYS = { system: '@htkv/shared' } as const;
+
 /** The system keys that hold the media type of each value, under its key. */
 export const MEDIA_TYPE_KEYS = {
   system: 'http/type',

@@ -78,7 +78,7 @@ const LINK = new RegExp(
 );
 const ABANDONED = new RegExp(String.raw`^(${LINE})/(${STATE})_(${STATE})\.abandoned$`);
 const MISDATED = new RegExp(String.raw`^(${LINE})/(\d{1,16})_(\d{1,16})\.misdated$`);
-/** Begins the token of a state that has no commit since its timeline forked. */
+/** Begins the token of a state that has only bookkeeping since its timeline forked. */
 const UNCHANGED = '000000';
 const LEASE = /^restoring-(\d+)-[0-9a-f]{12}$/;
 
@@ -94,7 +94,7 @@ export function unchangedToken(token: string = newToken()): string {
   return UNCHANGED + token.slice(UNCHANGED.length);
 }
 
-/** Whether a state equals the one at which its timeline forked. */
+/** Whether a state has the same data as the one at which its timeline forked. */
 export function isUnchanged({ index, id }: State): boolean {
   return index > 0 && id.slice(-12).startsWith(UNCHANGED);
 }

@@ -1,7 +1,7 @@
 /** Packs the commits of the log into the blocks of one object, and gives each its time. */
 import type { BorrowedWrite, WriteSink } from '@htkv/engine/internal';
-import { equalBytes, systemKey, utf8 } from '@htkv/state';
-import { BACKUP_KEYS } from '@htkv/store/internal';
+import { equalBytes, startsWith, systemKey, utf8 } from '@htkv/state';
+import { BACKUP_KEYS, RECEIPT_KEYS } from '@htkv/store/internal';
 
 import { backupFailure } from '../base/failure.ts';
 import type { CommitWriter } from '../format/commits.ts';
@@ -9,6 +9,9 @@ import { BLOCK_BYTES, OBJECT_BYTES, type PieceWriter } from '../format/piece.ts'
 import type { CommitTimes } from './commit-times.ts';
 
 const OWN_KEY = systemKey(BACKUP_KEYS.system, utf8(BACKUP_KEYS.record));
+const RECEIPTS = systemKey(RECEIPT_KEYS.system, new Uint8Array());
+/** The index catalog that declaring a collection without documents writes; see `docs/internals/format.md`. */
+const NEW_CATALOG = /^\{"lastId":\d+,"indexes":\[(?:\{[^{}]*"isComplete":true\},?)+\],"obsolete":\[\]\}$/;
 /** An object is made in memory. A larger commit is covered by a snapshot instead. */
 const COMMIT_BYTES_MAX = 2 ** 30;
 /** A restore holds the changes of one object in memory. */
@@ -34,6 +37,8 @@ export interface Extent {
 export class ChangePacker implements WriteSink {
   /** Whether it has stopped before `upTo`. */
   isFull = false;
+  /** Whether it has a write that a restore must not lose. */
+  hasData = false;
   readonly #context: PackerContext;
   readonly #extent: Extent;
   /** The time of the last commit whose timestamp counts, and the latest time of any commit in a finished block. */
@@ -85,6 +90,7 @@ export class ChangePacker implements WriteSink {
         'a commit is too large to back up (limit: 1 GiB); split large writes into smaller commits',
       );
     commits.add(write);
+    this.hasData ||= !isBookkeeping(write);
     const { timestamp } = write;
     if (timestamp >= this.#from && timestamp <= this.#to && timestamp > this.#time) this.#time = timestamp;
     this.#isInCommit = !write.endsBatch;
@@ -113,4 +119,22 @@ export class ChangePacker implements WriteSink {
 
 function isOwnKey({ page, keyStart, keyBytes }: BorrowedWrite): boolean {
   return keyBytes === OWN_KEY.length && equalBytes(page.subarray(keyStart, keyStart + keyBytes), OWN_KEY);
+}
+
+/** A receipt concerns only running processes, and the next program that declares the collection writes its catalog again. */
+function isBookkeeping({
+  page,
+  keyStart,
+  keyBytes,
+  isSystem,
+  values,
+  valueStart,
+  valueBytes,
+}: BorrowedWrite): boolean {
+  const [key, text] = [page.subarray(keyStart, keyStart + keyBytes), new TextDecoder()];
+  if (isSystem) return startsWith(key, RECEIPTS);
+  return (
+    text.decode(key).endsWith('#/catalog') &&
+    NEW_CATALOG.test(text.decode(values.subarray(valueStart, valueStart + valueBytes)))
+  );
 }

@@ -271,7 +271,7 @@ export class Shipper {
     }
     if (this.#listings.isOlder(this.#settleMs / 2)) await this.#list();
     if (this.#state !== state) return true;
-    const token = isUnchanged(from) && this.#packing.pieces.bytes === 0 ? unchangedToken() : newToken();
+    const token = isUnchanged(from) && !packer.hasData ? unchangedToken() : newToken();
     const to = repeated ?? nextState(from, hasMore ? latest : Math.max(latest, time ?? 0), token);
     const name = changesName({ line, from, to });
     const [bytes] = await Promise.all([

@@ -3,12 +3,16 @@ import assert from 'node:assert/strict';
 
 import { continuousBackup, listBackups, type ContinuousBackup, type RestorePoint } from '@htkv/backup';
 import { noteCoverage } from '@htkv/development/long-run';
+import { collection } from '@htkv/documents';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { errorCode } from '@htkv/state';
 import { SeededRandom } from '@htkv/storage/testing';
+import { RECEIPT_KEYS } from '@htkv/store/internal';
 
+import { catalogOf } from '../../src/bucket/catalog.ts';
 import { parseName } from '../../src/format/names.ts';
 import { runRestore } from '../../src/restore/restore-run.ts';
+import { standingOf, type Standing } from '../../src/startup/standing.ts';
 import { lineageOf, Model, type ModelCommit } from './model.ts';
 import { SimulatedMachine, type Surroundings } from './simulated-machine.ts';
 
@@ -84,6 +88,7 @@ export class World implements Surroundings {
       [4, 'deploy', (store) => this.#deploy(store)],
       [2, 'overlap', (store) => this.#overlap(store)],
       [2, 'failed rollout', (store) => this.#failRollout(store)],
+      [3, 'return', (store) => this.#return(store)],
       [1, 'clock step', (store) => this.#stepClock(store)],
       [3, 'listing', (store) => this.#misList(store)],
       [10, 'restore', () => this.#checkSomeTime()],
@@ -201,6 +206,7 @@ export class World implements Surroundings {
     await this.#kill(store);
     store.machine = new SimulatedMachine(this, machine.copyOfDisk());
     store.engine = store.machine.open();
+    if (!this.#mayHaveForked) assert.equal(this.#standingOf(store.engine), 'current');
   }
 
   async #kill(store: Store): Promise<void> {
@@ -291,17 +297,50 @@ export class World implements Surroundings {
     assert.equal(await this.#restore({}), commit);
   }
 
-  /** A successor starts, writes nothing and is lost, while the old store continues. That needs no operator. */
+  /** A successor starts, changes no data and is lost, while the old store continues. That needs no operator. */
   async #failRollout(old: Store): Promise<void> {
     if (skips('failed rollouts', this.#mayHaveForked)) return;
     await this.#flushSurely(old);
     const next = await this.#successor({});
     next.machine.refusesParts = this.random.chance(0.5);
     assert.ok(await this.#flush(next));
+    if (this.random.chance(0.5)) await collection(next.engine, 'notes', { indexes: { tag: String } });
+    if (this.random.chance(0.5)) await next.engine.system(RECEIPT_KEYS.system).put('guest', '');
+    assert.ok(await this.#flush(next));
     await this.#retire(next);
     await this.#write(old, 1);
     const { commit } = await this.#flushSurely(old);
     assert.equal(await this.#restore({}), commit);
+  }
+
+  /** A service moves to another host and back. The first disk is served only if it lacks nothing, and replaced only if that loses nothing. */
+  async #return(first: Store): Promise<void> {
+    if (skips('returns', this.#mayHaveForked)) return;
+    const { line, commit: shipped } = await this.#flushSurely(first);
+    const isStopped = this.random.chance(0.5);
+    if (isStopped) await this.#stop(first);
+    if (this.random.chance(0.3)) this.#model.write(first.engine, this.random, (this.now += 1));
+    await this.#retire(first);
+    const next = await this.#successor({});
+    await this.#write(next, this.random.below(3));
+    const { commit: latest } = await this.#flushSurely(next);
+    await this.#retire(next);
+
+    const store = this.#add(new SimulatedMachine(this, first.machine.copyOfDisk()));
+    const [own, standing] = [this.#model.headOf(store.engine), this.#standingOf(store.engine)];
+    assert.equal(standing === 'current', lineageOf(own).includes(latest));
+    if (standing === 'behind') assert.equal(await this.#restore({ line }), own);
+    if (standing === 'diverged') assert.ok(own !== shipped || !isStopped);
+    if (standing !== 'current') await this.#retire(store);
+    const served = standing === 'current' ? store : await this.#successor({});
+    await this.#write(served, 1);
+    const { commit } = await this.#flushSurely(served);
+    assert.ok(lineageOf(commit).includes(latest));
+    assert.equal(await this.#restore({}), commit);
+  }
+
+  #standingOf(engine: SingleNodeEngine): Standing {
+    return standingOf(engine, catalogOf([...this.objects.keys()].sort().map((name) => [name, 1])));
   }
 
   /** The clock is a year ahead for some minutes, and is then reset. Whatever was promised before must stay. */

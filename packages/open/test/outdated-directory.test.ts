@@ -1,0 +1,164 @@
+/** Proves that a directory which lacks writes of its backup catches up or is refused, and that bookkeeping causes no conflict. */
+import { execFile } from 'node:child_process';
+import { cpSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+
+import { listBackups, pruneBackups, restoreBackup, restoreFile } from '@htkv/backup';
+import { freshDirectory } from '@htkv/development/fresh-directory';
+import { SingleNodeEngine } from '@htkv/engine';
+import { CodedError, open, type Database, type OpenOptions } from '@htkv/open';
+import { MemoryObjects } from '@htkv/tiering/testing';
+import { expect, test, vi } from 'vitest';
+
+const SMALL = { memoryBudget: 2 ** 22, ballastBytes: 0 };
+const OUTDATED = { code: 'BACKUP_OUTDATED' };
+const newPath = (): string => join(freshDirectory(), 'new');
+
+async function add(backup: OpenOptions['backup'], directory = newPath()): Promise<number> {
+  await using db = await open(directory, { ...SMALL, backup });
+  return await db.update<number>('count', (count = 0) => count + 1);
+}
+
+/** The directory has the count 1, and the backup has 2. */
+async function moved(): Promise<{ backup: { to: MemoryObjects }; directory: string }> {
+  const [backup, directory] = [{ to: new MemoryObjects(), onFailure: () => undefined }, newPath()];
+  await add(backup, directory);
+  await add(backup);
+  return { backup, directory };
+}
+
+test('a service that returns to a host, or starts on an old copy, continues from the latest state', async () => {
+  const { backup, directory } = await moved();
+  const copy = newPath();
+  cpSync(directory, copy, { recursive: true });
+  expect([await add(backup, directory), await add(backup, copy), await add(backup)]).toEqual([3, 4, 5]);
+});
+
+test.for(['has unshipped writes', 'was pruned', 'is open without the backup', 'cannot be restored'])(
+  'an outdated directory that %s is refused, and keeps its data',
+  async (kind) => {
+    const { backup, directory } = await moved();
+    const from = backup.to;
+    if (kind.includes('unshipped')) await add(undefined, directory);
+    if (kind.includes('pruned')) await pruneBackups({ from, line: (await listBackups({ from }))[0]!.line });
+    if (kind.includes('restored'))
+      vi.spyOn(from, 'read').mockRejectedValue(new CodedError('TIERING_DENIED', 'denied'));
+    const owner = kind.includes('open') ? await open(directory, { ...SMALL, timeoutMs: 9 }) : undefined;
+    await expect(add(backup, directory)).rejects.toMatchObject(OUTDATED);
+    await owner?.close();
+    expect(await add(undefined, directory)).toBe(kind.includes('unshipped') ? 3 : 2);
+  },
+);
+
+test('a refused directory supersedes the backup once it is copied through a file', async () => {
+  const { backup, directory } = await moved();
+  const [file, dataDir] = [newPath(), newPath()];
+  for (let count = 0; count < 3; count += 1) await add(undefined, directory);
+  {
+    await using engine = await SingleNodeEngine.open({ ...SMALL, dataDir: directory });
+    await engine.backup(file);
+  }
+  await restoreFile({ file, dataDir });
+  expect([await add(backup, dataDir), await add(backup)]).toEqual([5, 6]);
+});
+
+test('a restore of an earlier time stays in effect, also against the directory that it replaces', async () => {
+  const [backup, old, dataDir] = [{ to: new MemoryObjects() }, newPath(), newPath()];
+  await add(backup, old);
+  const at = (await listBackups({ from: backup.to }))[0]!.ranges[0]!.to;
+  for (let count = 0; count < 3; count += 1) await add(backup, old);
+  await restoreBackup({ from: backup.to, at, dataDir });
+  expect([await add(backup, dataDir), await add(backup, dataDir), await add(backup, old)]).toEqual([2, 3, 4]);
+});
+
+test('a restore of a chosen timeline stays in effect although that timeline continues', async () => {
+  const [backup, old, dataDir] = [
+    { to: new MemoryObjects(), onFailure: () => undefined },
+    newPath(),
+    newPath(),
+  ];
+  await add(backup, old);
+  await restoreBackup({ from: backup.to, line: (await listBackups({ from: backup.to }))[0]!.line, dataDir });
+  await add(backup, old);
+  // The two now conflict, and each keeps starting.
+  expect([await add(backup, dataDir), await add(backup, old), await add(backup, dataDir)]).toEqual([2, 3, 3]);
+  await expect(add(backup)).rejects.toMatchObject({ code: 'BACKUP_AMBIGUOUS' });
+});
+
+test('an existing store opens while the bucket is unreachable', async () => {
+  const { backup, directory } = await moved();
+  const list = vi.spyOn(backup.to, 'list').mockRejectedValue(new CodedError('TIERING_UNAVAILABLE', 'down'));
+  await using db = await open(directory, { ...SMALL, backup });
+  expect(await db.get('count')).toBe(1);
+  list.mockRestore();
+});
+
+test('a start finishes a replacement that was killed', async () => {
+  const { backup, directory } = await moved();
+  await restoreBackup({ from: backup.to, dataDir: `${directory}-built` });
+  mkdirSync(join(directory, '.replacement'));
+  renameSync(`${directory}-built`, join(directory, '.replacement', 'built'));
+  writeFileSync(join(directory, 'UNFINISHED'), '');
+  expect(await add(backup, directory)).toBe(3);
+});
+
+test('processes that start together catch up once', async () => {
+  const [backup, directory] = [newPath(), newPath()];
+  await add(backup, directory);
+  await add(backup);
+  const program = `const db = await (await import('@htkv/open')).open(process.argv[1], JSON.parse(process.argv[2]));
+    await db.update('count', (count = 0) => count + 1);
+    await db.close();`;
+  const words = ['--input-type=module', '-e', program, directory, JSON.stringify({ ...SMALL, backup })];
+  const results = await Promise.all(
+    [0, 1, 2].map(() => promisify(execFile)(process.execPath, words, { cwd: import.meta.dirname })),
+  );
+  expect(results.filter(({ stderr }) => stderr.includes('[BACKUP_OUTDATED]'))).toHaveLength(1);
+  expect(await add(backup)).toBe(6);
+});
+
+const indexes = { tag: (note: { id: string; tag: string }): string => note.tag };
+const ROLLOUTS: [what: string, isConflict: boolean, start: (guest: Database) => Promise<unknown>][] = [
+  [
+    'closes an idle worker',
+    false,
+    (db) =>
+      db
+        .queue('mails')
+        .work(() => undefined)
+        .close(),
+  ],
+  ['declares a collection', false, async (db) => (await db.collection('notes', { indexes })).ready()],
+  ['deletes an absent key', false, (db) => db.delete('absent')],
+  ['deletes a key', true, (db) => db.delete('count')],
+  [
+    'adds a document',
+    true,
+    async (db) => (await db.collection('notes', { indexes })).put({ id: 'a', tag: 'a' }),
+  ],
+];
+
+test.for(ROLLOUTS)('a failed rollout whose guest %s causes a conflict: %s', async ([, isConflict, start]) => {
+  const [backup, old, failed] = [
+    { to: new MemoryObjects(), onFailure: () => undefined },
+    newPath(),
+    newPath(),
+  ];
+  await add(backup, old);
+  {
+    await using running = await open(old, { ...SMALL, backup });
+    for (const mail of ['a', 'b']) await running.queue('mails').add(mail, { delay: 86_400_000 });
+    // Closing a handle ships the writes so far.
+    await (await open(old, { ...SMALL, backup })).close();
+    {
+      await using _owner = await open(failed, { ...SMALL, backup });
+      await using guest = await open(failed, { ...SMALL, backup, timeoutMs: 9 });
+      await start(guest);
+    }
+    await running.put('count', 5);
+  }
+  expect(await add(backup).catch((error: CodedError) => error.code)).toBe(
+    isConflict ? 'BACKUP_AMBIGUOUS' : 6,
+  );
+});

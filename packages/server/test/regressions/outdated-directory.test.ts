@@ -1,0 +1,42 @@
+/** Proves that the server does not serve a directory that is behind its backup. */
+import { SingleNodeEngine } from '@htkv/engine';
+import { runServer } from '@htkv/server';
+import { expect, test } from 'vitest';
+
+import { freshDirectory } from '../fresh-directory.ts';
+
+/** Starts the server, and stops it as soon as it serves. Resolves with its output. */
+async function serve(variables: Record<string, string>): Promise<string> {
+  let [said, stop] = ['', (): void => undefined];
+  const write = (text: string): void => {
+    said += text;
+    if (text.includes('is served at')) stop();
+  };
+  const env = { HTTP_PORT: '0', LOG_LEVEL: 'silent', MEMORY_MAX_SIZE_MB: '8', ...variables };
+  const once = (_signal: string, listener: () => void): void => void (stop = listener);
+  await runServer([], { env, stdout: { write }, stderr: { write }, once }, '1.2.3');
+  return said;
+}
+
+async function add(dataDir: string): Promise<number> {
+  await using engine = await SingleNodeEngine.open({ dataDir, memoryBudget: 2 ** 22 });
+  return await engine.increment('count');
+}
+
+test('it catches up, also without BACKUP_RESTORE, and refuses a directory with unshipped writes', async () => {
+  const [BACKUP_URL, first, second] = [freshDirectory(), freshDirectory(), freshDirectory()];
+  await add(first);
+  await serve({ BACKUP_URL, DATA_DIR: first });
+  await serve({ BACKUP_URL, DATA_DIR: second, BACKUP_RESTORE: 'true' });
+  // The second server has only started, which is no write.
+  expect(await serve({ BACKUP_URL, DATA_DIR: first })).not.toContain('behind');
+  await add(second);
+  await serve({ BACKUP_URL, DATA_DIR: second });
+  expect(await serve({ BACKUP_URL, DATA_DIR: first })).toContain('was behind its backup');
+  expect(await add(first)).toBe(3);
+  await serve({ BACKUP_URL, DATA_DIR: first });
+  await add(second);
+  const said = await serve({ BACKUP_URL, DATA_DIR: second });
+  expect(said).toContain('cannot catch up');
+  expect(said).not.toContain('is served at');
+});

@@ -35,21 +35,26 @@ test('a service that returns to a host, or starts on an old copy, continues from
   expect([await add(backup, directory), await add(backup, copy), await add(backup)]).toEqual([3, 4, 5]);
 });
 
-test.for(['has unshipped writes', 'was pruned', 'is open without the backup', 'cannot be restored'])(
-  'an outdated directory that %s is refused, and keeps its data',
-  async (kind) => {
-    const { backup, directory } = await moved();
-    const from = backup.to;
-    if (kind.includes('unshipped')) await add(undefined, directory);
-    if (kind.includes('pruned')) await pruneBackups({ from, line: (await listBackups({ from }))[0]!.line });
-    if (kind.includes('restored'))
-      vi.spyOn(from, 'read').mockRejectedValue(new CodedError('TIERING_DENIED', 'denied'));
-    const owner = kind.includes('open') ? await open(directory, { ...SMALL, timeoutMs: 9 }) : undefined;
-    await expect(add(backup, directory)).rejects.toMatchObject(OUTDATED);
-    await owner?.close();
-    expect(await add(undefined, directory)).toBe(kind.includes('unshipped') ? 3 : 2);
-  },
-);
+test.for([
+  'has unshipped writes',
+  'was pruned',
+  'lost its snapshot',
+  'is open without the backup',
+  'cannot be restored',
+])('an outdated directory that %s is refused, and keeps its data', async (kind) => {
+  const { backup, directory } = await moved();
+  const from = backup.to;
+  if (kind.includes('unshipped')) await add(undefined, directory);
+  if (kind.includes('pruned')) await pruneBackups({ from, line: (await listBackups({ from }))[0]!.line });
+  if (kind.includes('snapshot'))
+    from.objects.delete([...from.objects.keys()].find((name) => name.endsWith('.part'))!);
+  if (kind.includes('restored'))
+    vi.spyOn(from, 'read').mockRejectedValue(new CodedError('TIERING_DENIED', 'denied'));
+  const owner = kind.includes('open') ? await open(directory, { ...SMALL, timeoutMs: 9 }) : undefined;
+  await expect(add(backup, directory)).rejects.toMatchObject(OUTDATED);
+  await owner?.close();
+  expect(await add(undefined, directory)).toBe(kind.includes('unshipped') ? 3 : 2);
+});
 
 test('a refused directory supersedes the backup once it is copied through a file', async () => {
   const { backup, directory } = await moved();

@@ -157,7 +157,8 @@ test.for(ROLLOUTS)('a failed rollout whose guest %s causes a conflict: %s', asyn
     // Closing a handle ships the writes so far.
     await (await open(old, { ...SMALL, backup })).close();
     {
-      await using _owner = await open(failed, { ...SMALL, backup });
+      await using owner = await open(failed, { ...SMALL, backup });
+      expect(await owner.get('count')).toBe(1);
       await using guest = await open(failed, { ...SMALL, backup, timeoutMs: 9 });
       await start(guest);
     }

@@ -207,8 +207,9 @@ test('a server warns of a rival line, and a start that cannot choose one names t
   const env = settings(await Bucket.start());
   const original = await serve(env);
   await original.shipped();
-  await original.stop('SIGTERM');
   const trial = await serve({ ...env, ...RESTORE, DATA_DIR: freshDirectory() });
+  await original.send('PUT /values/key', 'of the original');
+  await original.stop('SIGTERM');
   await trial.send('PUT /values/key', 'of the trial');
   await trial.stop('SIGTERM');
 

@@ -9,8 +9,8 @@ import { hasMembers, shown } from '@htkv/store/internal';
 import { DirectoryObjects } from './directory-objects.ts';
 import type { ObjectStore } from './object-store.ts';
 import type { Timeouts } from './requests.ts';
-import { openS3 } from './s3-objects.ts';
 import { S3_OPTION_NAMES, type S3Options } from './s3-options.ts';
+import { openSpellings } from './spellings.ts';
 import { ACCESS_VARIABLES, NO_CREDENTIALS, s3OptionsFrom } from './variables.ts';
 
 /** Connection settings for an `s3:` URL. */
@@ -33,7 +33,8 @@ export async function openLocation(
   { s3, timeouts, dataDir }: LocationOptions,
 ): Promise<ObjectStore> {
   const text = location instanceof URL ? location.href : location;
-  if (typeof text === 'string' && /^s3:\/\//i.test(text)) return openS3(s3OptionsOf(text, s3), timeouts);
+  if (typeof text === 'string' && /^s3:\/\//i.test(text))
+    return openSpellings(s3OptionsOf(text, s3), location instanceof URL, timeouts);
   if (s3 !== undefined) throw new ArgumentRangeError('the option s3 requires an s3:// location');
   if (hasMembers<ObjectStore>(text, 'put', 'read', 'remove') && typeof text.list === 'function') return text;
   // One letter before a colon is a drive of Windows. Any other scheme may come with a password, so it is not shown.

@@ -2,23 +2,28 @@
  * Configures the client of AWS. It reads each setting that it is not given from `AWS_*` variables and from files, so it is given
  * all of them, and makes requests to the endpoint only. The one exception is the default chain of credentials, if that is requested.
  */
+import type { Agent, AgentOptions } from 'node:http';
+
 import type * as Client from '@aws-sdk/client-s3';
 import { TIMER_MS_MAX } from '@htkv/store/internal';
 
-import { endpointOf, isPathStyle, type S3Options } from './s3-options.ts';
+import { isPathStyle, type S3Options } from './s3-options.ts';
 
 export const ATTEMPTS_MAX = 3;
 /**
  * More than a tier's concurrent requests: the client would count the wait for a socket against its time-outs.
  */
 const SOCKETS_MAX = 32;
-const CONNECTION_TIMEOUT_MS = 2_000;
 
-/** A request on whose connection nothing moves for `silenceMs` ends, and is repeated. */
+/**
+ * A request on whose connection nothing moves for `silenceMs` ends, and is repeated. Connecting has only the deadline of the whole
+ * request, because the client would count a slow name lookup against a shorter one.
+ */
 export function newClient(s3: typeof Client, options: S3Options, silenceMs: number): Client.S3Client {
-  const { region, credentials } = options;
-  return new s3.S3Client({
-    endpoint: endpointOf(options),
+  const { endpoint, region, credentials } = options;
+  const client = new s3.S3Client({
+    ...(endpoint !== undefined && { endpoint }),
+    ignoreConfiguredEndpointUrls: true,
     region,
     ...(credentials !== 'default-chain' && {
       credentials: credentials as Client.S3ClientConfig['credentials'] & object,
@@ -40,10 +45,27 @@ export function newClient(s3: typeof Client, options: S3Options, silenceMs: numb
     useFipsEndpoint: false,
     userAgentAppId: 'htkv',
     requestHandler: {
-      connectionTimeout: CONNECTION_TIMEOUT_MS,
       socketTimeout: Math.min(TIMER_MS_MAX, Math.ceil(silenceMs)),
-      httpAgent: { keepAlive: true, maxSockets: SOCKETS_MAX },
-      httpsAgent: { keepAlive: true, maxSockets: SOCKETS_MAX },
+      httpAgent: agentFor('node:http'),
+      httpsAgent: agentFor('node:https'),
     },
   });
+  if (endpoint === undefined) {
+    // Older clients lack `ignoreConfiguredEndpointUrls`, and would follow `AWS_ENDPOINT_URL`.
+    const resolve = client.config.endpointProvider;
+    client.config.endpointProvider = (parameters, context) =>
+      resolve({ ...parameters, Endpoint: undefined }, context);
+  }
+  return client;
+}
+
+/**
+ * Uses the proxy that Node's global agent uses. That requires an instance: the client sends a large upload without the options
+ * it was given. Otherwise it gets options, because only then does it wait for the server's consent before such an upload.
+ */
+function agentFor(name: 'node:http' | 'node:https'): Agent | AgentOptions {
+  const module = process.getBuiltinModule(name) as { Agent: typeof Agent; globalAgent: object };
+  const { proxyEnv } = (module.globalAgent as { options?: { proxyEnv?: object } }).options ?? {};
+  const options = { keepAlive: true, maxSockets: SOCKETS_MAX };
+  return proxyEnv === undefined ? options : new module.Agent({ ...options, proxyEnv } as AgentOptions);
 }

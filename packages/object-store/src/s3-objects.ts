@@ -10,14 +10,15 @@ import type * as Client from '@aws-sdk/client-s3';
 import { errorCode } from '@htkv/state';
 import { Slices } from '@htkv/store/internal';
 
+import { tieringFailure } from './failure.ts';
 import { LIST_PAGE, type Cursor, type Page, type PagedObjectStore } from './listing.ts';
-import type { ObjectStore } from './object-store.ts';
 import type { Timeouts } from './requests.ts';
 import { ATTEMPTS_MAX, newClient } from './s3-client.ts';
 import { s3Failure, statusOf, type S3Action } from './s3-failure.ts';
 import { loadS3 } from './s3-loader.ts';
 import { checkS3Options, locationOf, type S3Options } from './s3-options.ts';
 
+export type S3ObjectStore = Required<Omit<PagedObjectStore, 'list'>>;
 type Upload = Client.PutObjectCommandInput & { readonly Body: Uint8Array };
 type Checksum = 'sha256' | 'md5';
 
@@ -27,12 +28,12 @@ const HASHED_BYTES = 1024 * 1024;
 const REFUSALS: ReadonlySet<number | undefined> = new Set([400, 403, 501]);
 
 /** Rejects with `TIERING_CLIENT_MISSING` if `@aws-sdk/client-s3` is not installed. Makes no request. */
-export async function openS3(options: S3Options, timeouts: Timeouts): Promise<ObjectStore> {
+export async function openS3(options: S3Options, timeouts: Timeouts): Promise<S3ObjectStore> {
   checkS3Options(options);
   return new S3Objects((await loadS3()) as typeof Client, options, timeouts);
 }
 
-class S3Objects implements PagedObjectStore {
+class S3Objects implements S3ObjectStore {
   readonly location: string;
   readonly #s3: typeof Client;
   /** Reads and writes use separate clients, each with its own sockets and time-out. */
@@ -63,11 +64,21 @@ class S3Objects implements PagedObjectStore {
 
   put(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void> {
     return withCode('write', name, signal, async () => {
-      try {
-        await this.#upload({ ...this.#target(name), Body: bytes, ...this.#once }, signal);
-      } catch (error) {
-        if (!(await this.#isOurs(error, name, bytes, signal))) throw error;
+      for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt += 1) {
+        try {
+          return await this.#upload({ ...this.#target(name), Body: bytes, ...this.#once }, signal);
+        } catch (error) {
+          const found = await this.#rivalOf(error, name, bytes.length + 1, signal);
+          if (found === undefined) continue;
+          // When the response to an upload is lost, the client repeats it, and is refused for its own object.
+          if (Buffer.compare(found, bytes) === 0) return;
+          throw error;
+        }
       }
+      throw tieringFailure(
+        'TIERING_UNAVAILABLE',
+        `cannot write ${name}: the server keeps reporting a conflict with another request; try again later`,
+      );
     });
   }
 
@@ -76,7 +87,7 @@ class S3Objects implements PagedObjectStore {
     offset: number,
     length: number,
     signal: AbortSignal,
-    into = new Uint8Array(length),
+    into: Uint8Array = new Uint8Array(length),
     onProgress?: (bytes: number) => void,
   ): Promise<Uint8Array> {
     return withCode('read', name, signal, async () => {
@@ -181,6 +192,8 @@ class S3Objects implements PagedObjectStore {
       (next) => (given) => {
         const { headers } = given.request as { headers: Record<string, string> };
         headers['x-amz-content-sha256'] = sha256.toString('hex');
+        // Clients before 3.635 ignore the parameter.
+        if (upload.IfNoneMatch !== undefined) headers['if-none-match'] = upload.IfNoneMatch;
         return next(given);
       },
       { step: 'build' },
@@ -189,12 +202,24 @@ class S3Objects implements PagedObjectStore {
     this.#checksum = checksum;
   }
 
-  /** When the response to an upload is lost, the client repeats it, and is refused for its own object. */
-  async #isOurs(error: unknown, name: string, bytes: Uint8Array, signal: AbortSignal): Promise<boolean> {
+  /**
+   * The start of the object because of which an upload failed with `error`; undefined if the conflict left none. Throws
+   * `error` if it is no conflict.
+   */
+  async #rivalOf(
+    error: unknown,
+    name: string,
+    length: number,
+    signal: AbortSignal,
+  ): Promise<Uint8Array | undefined> {
     const status = statusOf(error);
-    if (status !== 412 && status !== 409) return false;
-    const found = await this.read(name, 0, bytes.length + 1, signal);
-    return Buffer.compare(found, bytes) === 0;
+    if (status !== 412 && status !== 409) throw error;
+    try {
+      return await this.read(name, 0, length, signal);
+    } catch (failure) {
+      if (status === 409 || errorCode(failure) === 'TIERING_OBJECT_MISSING') return undefined;
+      throw failure;
+    }
   }
 }
 

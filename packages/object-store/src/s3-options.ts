@@ -81,17 +81,14 @@ export function checkS3Options(options: S3Options): void {
   }
 }
 
-export function endpointOf({ endpoint, region }: S3Options): string {
-  return endpoint ?? `https://s3.${region}.amazonaws.com${region.startsWith('cn-') ? '.cn' : ''}`;
-}
-
 export function isPathStyle({ endpoint, addressing }: S3Options): boolean {
   return addressing === undefined ? endpoint !== undefined : addressing === 'path';
 }
 
 /** Stores have recorded this text, so it must not change, nor depend on how the bucket is addressed. */
 export function locationOf(options: S3Options): string {
-  const endpoint = endpointOf(options);
+  const { region } = options;
+  const { endpoint = `https://s3.${region}.amazonaws.com${region.startsWith('cn-') ? '.cn' : ''}` } = options;
   return `${URL.parse(endpoint)?.origin ?? endpoint}/${options.bucket}/${options.prefix ?? ''}`;
 }
 

@@ -5,7 +5,7 @@
 import dns from 'node:dns';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
+import http, { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 
 import type { ObjectStore } from '../../src/object-store.ts';
 import { openS3 } from '../../src/s3-objects.ts';
-import { endpointOf, isPathStyle, locationOf, type S3Options } from '../../src/s3-options.ts';
+import { isPathStyle, locationOf, type S3Options } from '../../src/s3-options.ts';
 import { loopback, S3Server, type Refusal } from './s3-server.ts';
 
 const BYTES = Buffer.from('0123456789');
@@ -73,12 +73,70 @@ function failureOf(call: Promise<unknown>): Promise<string> {
 test('without an endpoint it is AWS, at the same location as with the endpoint of the region', () => {
   const aws = { region: 'eu-central-1', bucket: 'cold', prefix: 'app/', credentials };
   const named = { ...aws, endpoint: 'https://s3.eu-central-1.amazonaws.com' };
-  expect([endpointOf(aws), isPathStyle(aws), isPathStyle(named)]).toEqual([named.endpoint, false, true]);
+  expect([isPathStyle(aws), isPathStyle(named)]).toEqual([false, true]);
   for (const options of [aws, named, { ...named, addressing: 'virtual-host' } as const]) {
     expect(locationOf(options)).toBe(`${named.endpoint}/cold/app/`);
   }
-  expect(endpointOf({ ...aws, region: 'cn-north-1' })).toMatch(/\.cn-north-1\.amazonaws\.com\.cn$/);
+  expect(locationOf({ ...aws, region: 'cn-north-1' })).toMatch(/\.cn-north-1\.amazonaws\.com\.cn\/cold\//);
 });
+
+test.for([
+  ['eu-central-1', 'cold', /^cold\.s3\.eu-central-1\.amazonaws\.com$/],
+  ['cn-north-1', 'cold', /^cold\.s3\.cn-north-1\.amazonaws\.com\.cn$/],
+  ['eusc-de-east-1', 'cold', /^cold\.s3\.eusc-de-east-1\.amazonaws\.eu$/],
+  ['us-east-1', 'cold--use1-az4--x-s3', /^cold--use1-az4--x-s3\.s3express-use1-az4\.us-east-1\./],
+] as const)(
+  'the SDK resolves the host in %s for %s, whatever the variables say',
+  async ([region, bucket, host]) => {
+    vi.stubEnv('AWS_ENDPOINT_URL', server.endpoint);
+    const objects = await open({ endpoint: undefined, region, bucket });
+    // The lookup is refused, so no request leaves the process.
+    const failure = await failureOf(objects.read('a', 0, 1, signal));
+    expect(/no test may look up (\S+)/.exec(failure)?.[1]).toMatch(host);
+  },
+);
+
+test('a name lookup may take longer than the client allows for connecting', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const lookup = vi.mocked(dns.lookup).getMockImplementation()!;
+  vi.mocked(dns.lookup).mockImplementation(((...given: Parameters<typeof lookup>) => {
+    void vi.advanceTimersByTimeAsync(9000).then(() => lookup(...given));
+  }) as never);
+  const endpoint = server.endpoint.replace('127.0.0.1', 'localhost');
+  await (await open({ endpoint, addressing: 'virtual-host' })).put('a', BYTES, signal);
+  expect(dns.lookup).toHaveBeenCalledOnce();
+});
+
+test.runIf(process.allowedNodeEnvironmentFlags.has('--use-env-proxy'))(
+  "small and large uploads use the proxy of Node's global agent",
+  async () => {
+    // The server also accepts requests in the form for a proxy. The endpoint's name cannot be looked up.
+    const { globalAgent } = http;
+    http.globalAgent = new http.Agent({ proxyEnv: { HTTP_PROXY: server.endpoint } } as object);
+    onTestFinished(() => void (http.globalAgent = globalAgent));
+    const objects = await open({ endpoint: 'http://s3.invalid' });
+    await objects.put('small', BYTES, signal);
+    await objects.put('large', Buffer.alloc(3 * 1024 * 1024), signal);
+    expect(Buffer.from(await objects.read('small', 0, 10, signal))).toEqual(BYTES);
+    expect([...server.objects.keys()]).toEqual(['small', 'large']);
+  },
+);
+
+test.for([
+  [409, 1, /^done$/],
+  [412, 2, /^done$/],
+  [409, Infinity, /^TIERING_UNAVAILABLE .*conflict/],
+  [412, Infinity, /^TIERING_UNAVAILABLE .*conflict/],
+] as const)(
+  'an upload is repeated after status %d, %d times, left no object',
+  async ([status, count, result]) => {
+    let left: number = count;
+    server.refusal = ({ method }) => method === 'PUT' && left-- > 0 && [status, 'ConditionalRequestConflict'];
+    expect(await failureOf((await open()).put('a', BYTES, signal))).toMatch(result);
+    expect(server.objects.has('a')).toBe(count !== Infinity);
+  },
+);
 
 test.for([
   { endpoint: undefined, region: 'auto' },

@@ -112,7 +112,15 @@ export class S3Server {
     } else if (request.method === 'DELETE') {
       this.objects.delete(key);
       response.writeHead(204).end();
-    } else this.#read(request, response, key, fault);
+    } else if (key === '') this.#list(response, url.searchParams.get('prefix') ?? '');
+    else this.#read(request, response, key, fault);
+  }
+
+  #list(response: ServerResponse, prefix: string): void {
+    const contents = [...this.objects]
+      .filter(([key]) => key.startsWith(prefix))
+      .map(([key, { length }]) => `<Contents><Key>${key}</Key><Size>${length}</Size></Contents>`);
+    response.end(`<ListBucketResult><IsTruncated>false</IsTruncated>${contents.join('')}</ListBucketResult>`);
   }
 
   /** False if there is an object already. */

@@ -15,7 +15,7 @@ COPY --from=build /build/dist ./dist
 RUN mkdir /data && chown node /data
 USER node
 VOLUME /data
-ENV DATA_DIR=/data HTTP_HOST=0.0.0.0
+ENV DATA_DIR=/data HTTP_HOST=*
 EXPOSE 8080
 HEALTHCHECK --start-period=60s CMD ["node", "health-check.ts"]
 ENTRYPOINT ["node", "dist/htkv-server.js"]

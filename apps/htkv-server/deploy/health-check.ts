@@ -3,7 +3,8 @@ import * as http from 'node:http';
 import * as https from 'node:https';
 
 const { HTTP_HOST = '', HTTP_PORT, TLS_CERT_FILE } = process.env;
-const host = { '': '127.0.0.1', '0.0.0.0': '127.0.0.1', '::': '::1' }[HTTP_HOST] ?? HTTP_HOST;
+const host =
+  { '': '127.0.0.1', '*': '127.0.0.1', '0.0.0.0': '127.0.0.1', '::': '::1' }[HTTP_HOST] ?? HTTP_HOST;
 // The certificate is for the public name of the server, and the request has no secret.
 const options = { host, port: HTTP_PORT || 8080, path: '/health', agent: false, rejectUnauthorized: false };
 

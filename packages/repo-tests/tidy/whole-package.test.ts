@@ -87,6 +87,8 @@ test('what only some users need is left to them, in the same versions', () => {
     Object.entries({ ...peerDependencies }).filter(([name]) => !own.has(name)),
   );
   expect(manifest.peerDependencies).toEqual(Object.fromEntries(peers));
+  // With a range, npm refuses a project that has another version, even if it uses no adapter.
+  expect(peers.filter(([, range]) => range !== '*')).toEqual([]);
   const { peerDependenciesMeta } = manifest;
   expect(peerDependenciesMeta).toEqual(Object.fromEntries(peers.map(([name]) => [name, { optional: true }])));
 });

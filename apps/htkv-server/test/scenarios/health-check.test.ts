@@ -18,6 +18,7 @@ async function exitCodeOfCheck(env: Record<string, string>): Promise<unknown> {
 
 test('it follows the port and TLS, and fails for a server that it cannot talk to', async () => {
   const { port } = new URL(await addressOf(start([], { ...TLS, DATA_DIR: freshDirectory() })));
-  expect(await exitCodeOfCheck({ ...TLS, HTTP_HOST: '0.0.0.0', HTTP_PORT: port })).toBe(0);
+  for (const HTTP_HOST of ['0.0.0.0', '*'])
+    expect(await exitCodeOfCheck({ ...TLS, HTTP_HOST, HTTP_PORT: port })).toBe(0);
   expect(await exitCodeOfCheck({ HTTP_PORT: port })).toBe(1);
 });

@@ -3,6 +3,7 @@
  * message that names it. One that has no meaning here gives a warning. Empty means not given.
  */
 import { isIP } from 'node:net';
+import { networkInterfaces } from 'node:os';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 
 import { DEFAULT_CONFIG, errorCode, type StoreConfig } from '@htkv/engine';
@@ -91,7 +92,7 @@ export function settingsOf(environment: Environment, isInit = false): Settings {
       ...(tolerateDamage && { tolerateDamage }),
     },
     server: {
-      host: env['HTTP_HOST'],
+      host: env['HTTP_HOST'] === '*' ? wildcardAddress() : env['HTTP_HOST'],
       port: numberOf(env, 'HTTP_PORT', 0, 65_535),
       tls: tlsOf(env),
       trustedProxies: listOf(
@@ -177,4 +178,10 @@ function levelOf(env: Environment): LogLevel | undefined {
   const ranks = words.map((word) => ['off', 'silent', ...LEVELS].indexOf(word) - 2);
   if (ranks.includes(-3)) throw wrong(name, `one of ${LEVELS.join(', ')}, silent`, text);
   return LEVELS[Math.max(...ranks)] ?? 'silent';
+}
+
+/** `::` also accepts IPv4 connections, but cannot be bound on a host without IPv6. */
+function wildcardAddress(): string {
+  const addresses = Object.values(networkInterfaces()).flat();
+  return addresses.some((address) => address?.family === 'IPv6') ? '::' : '0.0.0.0';
 }

@@ -56,7 +56,7 @@ Options:
 Environment:
   DATA_DIR                store directory (default: ./data)
   HTTP_PORT               port; 0 picks a free one (default: 8080)
-  HTTP_HOST               address to listen on (default: 127.0.0.1)
+  HTTP_HOST               address to listen on, or * for all (default: 127.0.0.1)
   LOG_LEVEL               fatal, error, warn, info (default), debug, trace, silent
   TOLERATE_DAMAGE         if true, serve the intact keys of a damaged store
   CLUSTER_SERVERS         comma-separated NATS URLs, to run as a cluster node

@@ -28,7 +28,7 @@ const IMAGES: Record<string, { readonly entrypoint: readonly string[]; readonly 
   nats: { entrypoint: ['nats-server'], env: {} },
   'htkv-server': {
     entrypoint: ['node', 'dist/htkv-server.js'],
-    env: { DATA_DIR: '/data', HTTP_HOST: '0.0.0.0' },
+    env: { DATA_DIR: '/data', HTTP_HOST: '*' },
   },
 };
 

@@ -65,7 +65,7 @@ export function newClient(s3: typeof Client, options: S3Options, silenceMs: numb
  */
 function agentFor(name: 'node:http' | 'node:https'): Agent | AgentOptions {
   const module = process.getBuiltinModule(name) as { Agent: typeof Agent; globalAgent: object };
-  const { proxyEnv } = (module.globalAgent as { options?: { proxyEnv?: object } }).options ?? {};
+  const { proxyEnv } = (module.globalAgent as { options?: AgentOptions }).options ?? {};
   const options = { keepAlive: true, maxSockets: SOCKETS_MAX };
-  return proxyEnv === undefined ? options : new module.Agent({ ...options, proxyEnv } as AgentOptions);
+  return proxyEnv === undefined ? options : new module.Agent({ ...options, proxyEnv });
 }

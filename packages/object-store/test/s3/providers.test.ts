@@ -100,9 +100,9 @@ test('a name lookup may take longer than the client allows for connecting', asyn
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   onTestFinished(() => void vi.useRealTimers());
   const lookup = vi.mocked(dns.lookup).getMockImplementation()!;
-  vi.mocked(dns.lookup).mockImplementation(((...given: Parameters<typeof lookup>) => {
+  vi.mocked(dns.lookup).mockImplementation((...given) => {
     void vi.advanceTimersByTimeAsync(9000).then(() => lookup(...given));
-  }) as never);
+  });
   const endpoint = server.endpoint.replace('127.0.0.1', 'localhost');
   await (await open({ endpoint, addressing: 'virtual-host' })).put('a', BYTES, signal);
   expect(dns.lookup).toHaveBeenCalledOnce();
@@ -113,7 +113,7 @@ test.runIf(process.allowedNodeEnvironmentFlags.has('--use-env-proxy'))(
   async () => {
     // The server also accepts requests in the form for a proxy. The endpoint's name cannot be looked up.
     const { globalAgent } = http;
-    http.globalAgent = new http.Agent({ proxyEnv: { HTTP_PROXY: server.endpoint } } as object);
+    http.globalAgent = new http.Agent({ proxyEnv: { HTTP_PROXY: server.endpoint } });
     onTestFinished(() => void (http.globalAgent = globalAgent));
     const objects = await open({ endpoint: 'http://s3.invalid' });
     await objects.put('small', BYTES, signal);

@@ -2,9 +2,9 @@
 import { errorCode } from '@htkv/engine';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
-import { tieringFailure } from '../src/failure.ts';
-import type { ObjectStore } from '../src/object-store.ts';
-import { Requests } from '../src/requests.ts';
+import { tieringFailure } from '../src/base/failure.ts';
+import type { ObjectStore } from '../src/base/object-store.ts';
+import { Requests } from '../src/base/requests.ts';
 
 const TIMEOUTS = { readTimeoutMs: 10_000, writeTimeoutMs: 60_000 };
 const MIB = 2 ** 20;

@@ -3,7 +3,7 @@
  * server.
  */
 import { jitter } from '@htkv/development/real-time';
-import { openS3 } from '../../src/s3-objects.ts';
+import { openS3 } from '../../src/s3/s3-objects.ts';
 
 const credentials = { accessKeyId: 'right', secretAccessKey: 'secret' };
 const options = { endpoint: process.argv[2]!, region: 'r', bucket: 'bucket', prefix: 'store/', credentials };

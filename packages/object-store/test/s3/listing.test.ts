@@ -6,9 +6,9 @@ import type { AddressInfo } from 'node:net';
 import type { ObjectStore } from '@htkv/object-store/internal';
 import { expect, onTestFinished, test } from 'vitest';
 
-import { listAll } from '../../src/listing.ts';
-import { Requests } from '../../src/requests.ts';
-import { openS3 } from '../../src/s3-objects.ts';
+import { listAll } from '../../src/base/listing.ts';
+import { Requests } from '../../src/base/requests.ts';
+import { openS3 } from '../../src/s3/s3-objects.ts';
 import { loopback } from './s3-server.ts';
 
 /** Responses by `token T`, `after NAME` or `first`. Any other request gets the first page again. */

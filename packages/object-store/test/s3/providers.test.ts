@@ -13,9 +13,9 @@ import { join } from 'node:path';
 import { errorCode } from '@htkv/engine';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 
-import type { ObjectStore } from '../../src/object-store.ts';
-import { openS3 } from '../../src/s3-objects.ts';
-import { isPathStyle, locationOf, type S3Options } from '../../src/s3-options.ts';
+import type { ObjectStore } from '../../src/base/object-store.ts';
+import { openS3 } from '../../src/s3/s3-objects.ts';
+import { isPathStyle, locationOf, type S3Options } from '../../src/s3/s3-options.ts';
 import { loopback, S3Server, type Refusal } from './s3-server.ts';
 
 const BYTES = Buffer.from('0123456789');

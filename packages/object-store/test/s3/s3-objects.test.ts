@@ -11,9 +11,9 @@ import { systemTime, until } from '@htkv/development/real-time';
 import { errorCode } from '@htkv/engine';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
-import type { ObjectStore } from '../../src/object-store.ts';
-import { openS3 as openWithTimeouts } from '../../src/s3-objects.ts';
-import type { S3Options } from '../../src/s3-options.ts';
+import type { ObjectStore } from '../../src/base/object-store.ts';
+import { openS3 as openWithTimeouts } from '../../src/s3/s3-objects.ts';
+import type { S3Options } from '../../src/s3/s3-options.ts';
 import { S3Server } from './s3-server.ts';
 
 let server: S3Server;

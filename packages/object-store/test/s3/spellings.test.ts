@@ -1,7 +1,7 @@
 /** Proves that every spelling of a location finds its objects, and never those of another location. */
 import { expect, onTestFinished, test } from 'vitest';
 
-import { openLocation } from '../../src/open-location.ts';
+import { openLocation } from '../../src/stores/open-location.ts';
 import { S3Server } from './s3-server.ts';
 
 const [PLAIN, ESCAPED] = ['café 1', 'caf%C3%A9%201'];

@@ -10,7 +10,7 @@ registerHooks({
     throw Object.assign(new Error(`no ${specifier}`), { code: 'ERR_MODULE_NOT_FOUND' });
   },
 });
-const { openS3 } = await import('../../src/s3-objects.ts');
+const { openS3 } = await import('../../src/s3/s3-objects.ts');
 const credentials = { accessKeyId: 'id', secretAccessKey: 'secret' };
 await openS3(
   { endpoint: 'https://s3.example', region: 'r', bucket: 'b', credentials },

@@ -4,8 +4,8 @@
  */
 import { errorCode } from '@htkv/state';
 
-import { LIST_PAGE, listAll, type PagedObjectStore } from './listing.ts';
-import type { Timeouts } from './requests.ts';
+import { LIST_PAGE, listAll, type PagedObjectStore } from '../base/listing.ts';
+import type { Timeouts } from '../base/requests.ts';
 import { openS3, type S3ObjectStore } from './s3-objects.ts';
 import type { S3Options } from './s3-options.ts';
 

@@ -7,11 +7,11 @@ import { checkKnownOptions } from '@htkv/store';
 import { hasMembers, shown } from '@htkv/store/internal';
 
 import { DirectoryObjects } from './directory-objects.ts';
-import type { ObjectStore } from './object-store.ts';
-import type { Timeouts } from './requests.ts';
-import { S3_OPTION_NAMES, type S3Options } from './s3-options.ts';
-import { openSpellings } from './spellings.ts';
-import { ACCESS_VARIABLES, NO_CREDENTIALS, s3OptionsFrom } from './variables.ts';
+import type { ObjectStore } from '../base/object-store.ts';
+import type { Timeouts } from '../base/requests.ts';
+import { S3_OPTION_NAMES, type S3Options } from '../s3/s3-options.ts';
+import { openSpellings } from '../s3/spellings.ts';
+import { ACCESS_VARIABLES, NO_CREDENTIALS, s3OptionsFrom } from '../s3/variables.ts';
 
 /** Connection settings for an `s3:` URL. */
 export type BucketSettings = Partial<Omit<S3Options, 'bucket' | 'prefix'>>;

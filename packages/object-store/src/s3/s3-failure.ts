@@ -1,7 +1,7 @@
 /** Maps the errors of the S3 client to codes. The provider's own text stays in the message, since it often names the remedy. */
 import { errorCode } from '@htkv/state';
 
-import { tieringFailure, type TieringCode } from './failure.ts';
+import { tieringFailure, type TieringCode } from '../base/failure.ts';
 
 interface ClientError extends Error {
   readonly $metadata?: { readonly httpStatusCode?: number };

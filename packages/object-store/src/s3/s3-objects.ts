@@ -10,9 +10,9 @@ import type * as Client from '@aws-sdk/client-s3';
 import { errorCode } from '@htkv/state';
 import { Slices } from '@htkv/store/internal';
 
-import { tieringFailure } from './failure.ts';
-import { LIST_PAGE, type Cursor, type Page, type PagedObjectStore } from './listing.ts';
-import type { Timeouts } from './requests.ts';
+import { tieringFailure } from '../base/failure.ts';
+import { LIST_PAGE, type Cursor, type Page, type PagedObjectStore } from '../base/listing.ts';
+import type { Timeouts } from '../base/requests.ts';
 import { ATTEMPTS_MAX, newClient } from './s3-client.ts';
 import { s3Failure, statusOf, type S3Action } from './s3-failure.ts';
 import { loadS3 } from './s3-loader.ts';

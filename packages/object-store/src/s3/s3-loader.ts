@@ -5,7 +5,7 @@
  */
 import { errorCode } from '@htkv/state';
 
-import { tieringFailure } from './failure.ts';
+import { tieringFailure } from '../base/failure.ts';
 
 let load: () => Promise<unknown> = async (name = '@aws-sdk/client-s3') => {
   try {

@@ -1,8 +1,8 @@
 /** An object store in memory, for tests. It fails as real ones do, on request. */
 import { realTime, untilAborted } from '@htkv/store/internal';
 
-import { tieringFailure } from './failure.ts';
-import type { ObjectStore } from './object-store.ts';
+import { tieringFailure } from '../base/failure.ts';
+import type { ObjectStore } from '../base/object-store.ts';
 
 /**
  * - `slow`: requests take 30 milliseconds more.

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { replaceFile, retriedAsync, syncDirectory } from '@htkv/engine/internal';
 import { CodedError, errorCode } from '@htkv/state';
 
-import type { ObjectStore } from './object-store.ts';
+import type { ObjectStore } from '../base/object-store.ts';
 
 const UNFINISHED = /\.[0-9a-f]{12}\.partial$/;
 /** An unfinished file of this age was left by a crash. */

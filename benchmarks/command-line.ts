@@ -21,6 +21,7 @@ export interface Arguments {
 export const TABLES: readonly string[] = [
   ...Object.keys(SUITES),
   'open',
+  'processes',
   'limited',
   'idle',
   'threads',

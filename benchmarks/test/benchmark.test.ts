@@ -39,7 +39,7 @@ test.for(TABLES)('the table %s has a figure of each contestant in each row', (na
   for (const { title, figures } of rows) {
     expect(stdout).toContain(`| ${title}`);
     expect(Object.values(figures).filter((figure) => figure > 0)).toHaveLength(
-      { threads: 2, backup: 2, server: 3, open: 3, large: 5, sustained: 5 }[name] ?? 4,
+      { threads: 2, backup: 2, server: 3, open: 3, processes: 3, large: 5, sustained: 5 }[name] ?? 4,
     );
   }
   expect(run('publish.ts', out).stderr).toContain('expected a run of applications, large');
@@ -96,7 +96,7 @@ test.for([
   ['--rounds 0', 'expected --rounds from 1 to 100, got 0'],
   [
     'gets',
-    'expected tables from applications, large, bytes, sustained, backup, open, limited, idle, threads, server, got gets',
+    'expected tables from applications, large, bytes, sustained, backup, open, processes, limited, idle, threads, server, got gets',
   ],
   [
     'large --only a',

@@ -11,6 +11,7 @@ import { Membership } from './membership.ts';
 import { LinkedStore, type SharedStore } from './shared-store.ts';
 
 const TIMEOUT_MS = 30_000;
+const GUEST_CACHE_BYTES = 32 * 2 ** 20;
 /** Options that cannot hold for an engine that changes hands. */
 const REFUSED = new Set(['readOnly', 'follower', 'errorIfExists', 'clock', 'inlineSync']);
 
@@ -33,6 +34,11 @@ export interface SharedOptions extends Omit<
    * `CLIENT_UNREACHABLE` and a write with `CLIENT_COMMIT_UNKNOWN`. Default: no timeout.
    */
   readonly callTimeoutMs?: number | undefined;
+  /**
+   * The memory in which this process caches reads by key while another one owns the store, in bytes. A cached read is
+   * never stale. 0 disables the cache. Default: 32 MiB.
+   */
+  readonly guestCacheBytes?: number | undefined;
 }
 
 /**
@@ -46,10 +52,16 @@ export async function openShared(options: SharedOptions): Promise<SharedStore> {
   const names = Object.keys(options ?? {}).filter((name) => !REFUSED.has(name));
   checkKnownOptions(
     options,
-    [...new Set(['dataDir', 'timeoutMs', 'callTimeoutMs', ...names])],
+    [...new Set(['dataDir', 'timeoutMs', 'callTimeoutMs', 'guestCacheBytes', ...names])],
     'the options of a shared store',
   );
-  const { dataDir, timeoutMs = TIMEOUT_MS, callTimeoutMs, ...config } = options;
+  const {
+    dataDir,
+    timeoutMs = TIMEOUT_MS,
+    callTimeoutMs,
+    guestCacheBytes = GUEST_CACHE_BYTES,
+    ...config
+  } = options;
   if (typeof dataDir !== 'string' || dataDir === '') {
     throw Object.assign(new TypeError('dataDir must be a non-empty string'), { code: 'VALIDATION_TYPE' });
   }
@@ -59,6 +71,10 @@ export async function openShared(options: SharedOptions): Promise<SharedStore> {
   const isTimer = typeof callTimeoutMs === 'number' && callTimeoutMs >= 1 && callTimeoutMs <= TIMER_MS_MAX;
   if (callTimeoutMs !== undefined && !isTimer) {
     const message = `callTimeoutMs must be between 1 and ${TIMER_MS_MAX}`;
+    throw Object.assign(new RangeError(message), { code: 'VALIDATION_RANGE' });
+  }
+  if (!Number.isSafeInteger(guestCacheBytes) || guestCacheBytes < 0) {
+    const message = 'guestCacheBytes must be an integer of at least 0';
     throw Object.assign(new RangeError(message), { code: 'VALIDATION_RANGE' });
   }
   let { createIfMissing } = config;
@@ -75,6 +91,7 @@ export async function openShared(options: SharedOptions): Promise<SharedStore> {
     open,
     timeoutMs,
     callTimeoutMs,
+    guestCacheBytes,
     askBackup,
   });
   const port: BackupPort = new SharedBackupPort(membership);

@@ -152,6 +152,7 @@ export class LockFile {
   /**
    * Removes what dead attempts have left. Live attempts are disturbed too: they start over, and are refused.
    * Only for the holder of the lock, as claims on any other token no longer matter.
+   * The guests of a shared store rely on this to learn of a new holder: their caches end with a file `LOCK.changes-*`.
    */
   removeLeftovers(): void {
     for (const name of readdirSync(this.#path)) {

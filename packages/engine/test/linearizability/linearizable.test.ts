@@ -15,7 +15,7 @@ import {
   type PutCall,
   type Seen,
   type WriteResult,
-} from './linearizable.ts';
+} from '@htkv/development/linearizable';
 import { simulateHistory } from './simulated-history.ts';
 
 type Line = [thread: number, from: number, to: number, call: GetCall | PutCall | DeleteCall, result: unknown];

@@ -7,7 +7,7 @@
 import type { SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
 
-import type { Operation, Seen, WriteResult } from './linearizable.ts';
+import type { Operation, Seen, WriteResult } from '@htkv/development/linearizable';
 
 /** What a thread needs to make its calls, as data that threads can send each other. */
 export interface CallPlan {

@@ -4,7 +4,7 @@
  */
 import { SeededRandom } from '@htkv/storage/testing';
 
-import type { Operation, Seen, WriteResult } from './linearizable.ts';
+import type { Operation, Seen, WriteResult } from '@htkv/development/linearizable';
 
 /**
  * `staleRead`: one read in fifty is served from the state before the last write. `lostWrite`: one write in

@@ -11,7 +11,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { IS_BUILT } from '../threads/load-engine.ts';
 import { SharedEngine } from '../threads/shared-engine.ts';
-import { findViolation, type Operation } from './linearizable.ts';
+import { findViolation, type Operation } from '@htkv/development/linearizable';
 import { makeCalls, newClock, recordedCalls, rowsFor, type CallPlan } from './recorded-calls.ts';
 
 const CALLS = 1_000;

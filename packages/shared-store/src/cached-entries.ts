@@ -4,7 +4,7 @@ import type { Entry } from '@htkv/store';
 import { hashOf } from './change-file.ts';
 
 /** The memory that an entry takes beside its key and value. */
-const OVERHEAD_BYTES = 320;
+const OVERHEAD_BYTES = 400;
 /** The part of the bound that is freed at once, and that one entry may take at most. */
 const EVICTED_PART = 1 / 16;
 /** Below the limit of a `Map`. */

@@ -18,6 +18,11 @@ export function systemTime(): number {
   return Date.now();
 }
 
+/** Microseconds on a monotonic clock that all processes share, to order their calls. Never for a bound on how long something takes. */
+export function moment(): number {
+  return Number(process.hrtime.bigint() / 1000n);
+}
+
 /** Lets time pass to vary when something happens, such as a kill. The test has to hold however long this takes. */
 export function jitter(milliseconds: number): Promise<void> {
   return setTimeout(milliseconds);

@@ -3,6 +3,7 @@ import { on } from 'node:events';
 import { setImmediate } from 'node:timers/promises';
 
 import type { Operation } from '@htkv/development/linearizable';
+import { moment } from '@htkv/development/real-time';
 import { openShared } from '@htkv/shared-store';
 
 import { randomNumbers } from './random-numbers.ts';
@@ -21,8 +22,6 @@ const store = await openShared({
   ballastBytes: 0,
   durability: 'os',
 });
-/** The same monotonic clock in all processes, in microseconds. */
-const now = (): number => Number(process.hrtime.bigint() / 1000n);
 const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString();
 let serial = 0;
 
@@ -51,9 +50,9 @@ process.send!([]);
 for await (const [count] of orders) {
   const history: Operation[] = [];
   while (history.length < count) {
-    const [key, invokedAt] = [`key ${below(KEYS)}`, now()];
+    const [key, invokedAt] = [`key ${below(KEYS)}`, moment()];
     const made = await call(key);
-    history.push({ ...made, thread, key, invokedAt, returnedAt: now() + 1 } as Operation);
+    history.push({ ...made, thread, key, invokedAt, returnedAt: moment() + 1 } as Operation);
     // An owner's direct reads do not let it serve its guests.
     if (history.length % 8 === 0) await setImmediate();
   }

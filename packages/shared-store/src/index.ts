@@ -1,3 +1,3 @@
-export { openShared } from './open-shared.ts';
-export type { SharedOptions } from './open-shared.ts';
-export type { SharedStore } from './shared-store.ts';
+export { openShared } from './member/open-shared.ts';
+export type { SharedOptions } from './member/open-shared.ts';
+export type { SharedStore } from './member/shared-store.ts';

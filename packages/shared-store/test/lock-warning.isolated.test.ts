@@ -4,7 +4,7 @@ import { CodedError } from '@htkv/store';
 import { realTime } from '@htkv/store/internal';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
-import { openShared } from '../src/open-shared.ts';
+import { openShared } from '../src/member/open-shared.ts';
 import { freshDirectory } from './fresh-directory.ts';
 
 const CONFIG = { memoryBudget: 2 ** 22, ballastBytes: 0, workerThreads: 0 };

@@ -12,7 +12,7 @@ import { freshDirectory } from '@htkv/development/fresh-directory';
 import { openShared, type SharedStore } from '@htkv/shared-store';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
-import { NamedEndpoint } from '../src/named-endpoint.ts';
+import { NamedEndpoint } from '../src/protocol/named-endpoint.ts';
 
 vi.mock('node:fs', { spy: true });
 const { chmodSync } = await vi.importActual<typeof fs>('node:fs');

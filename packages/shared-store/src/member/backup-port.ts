@@ -3,7 +3,7 @@ import type { SingleNodeEngine } from '@htkv/engine';
 import type { BackupPort, BackupRequest, BackupResponder } from '@htkv/engine/internal';
 
 import type { Membership } from './membership.ts';
-import { clientClosed } from './requests.ts';
+import { clientClosed } from '../protocol/requests.ts';
 
 export class SharedBackupPort implements BackupPort {
   readonly seat: undefined;

@@ -3,7 +3,7 @@ import type { Change, ChangeFilter, ExpireChange, ExpiryWatchOptions, Position }
 import { BufferedStream, Expiries } from '@htkv/store/internal';
 
 import type { Membership } from './membership.ts';
-import { clientClosed, type WatchReply, type WatchStep } from './requests.ts';
+import { clientClosed, type WatchReply, type WatchStep } from '../protocol/requests.ts';
 
 let lastId = 0;
 

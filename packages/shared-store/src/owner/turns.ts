@@ -9,7 +9,7 @@ import type { Commit } from '@htkv/store';
 import { NAMESPACE_KEYS, realTime } from '@htkv/store/internal';
 
 import { Footprint } from './footprint.ts';
-import type { Read, Write } from './requests.ts';
+import type { Read, Write } from '../protocol/requests.ts';
 
 /** The first turn is short, because a process that reads after a conflict may not write again. */
 const TURN_MS_FIRST = 50;

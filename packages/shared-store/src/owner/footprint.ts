@@ -3,7 +3,7 @@ import { Buffer } from 'node:buffer';
 
 import { checkRange, type BytesLike, type RangeOptions } from '@htkv/store';
 
-import type { Read, Write } from './requests.ts';
+import type { Read, Write } from '../protocol/requests.ts';
 
 /** Sorts after the text of every key, which has only characters up to U+00FF. */
 const AFTER_ALL = '\u0100';

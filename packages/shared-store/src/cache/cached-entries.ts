@@ -2,6 +2,7 @@
 import type { Entry } from '@htkv/store';
 
 import { hashOf } from './change-file.ts';
+import type { CachedEntry } from '../protocol/requests.ts';
 
 /** The memory that an entry takes beside its key and value. */
 const OVERHEAD_BYTES = 400;
@@ -9,16 +10,6 @@ const OVERHEAD_BYTES = 400;
 const EVICTED_PART = 1 / 16;
 /** Below the limit of a `Map`. */
 const COUNT_MAX = 2 ** 22;
-
-export interface CachedEntry {
-  /** `present` has no value, because only the key's presence was read. */
-  readonly state: 'absent' | 'present' | 'whole';
-  /** The key, and then the value. */
-  readonly bytes: Uint8Array;
-  readonly keyBytes: number;
-  readonly version: number;
-  readonly timestamp: number;
-}
 
 export class CachedEntries {
   readonly #bytesMax: number;

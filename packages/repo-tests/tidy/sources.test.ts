@@ -31,6 +31,14 @@ test(`no source file is longer than ${linesMax} lines`, () => {
   expect(lengths.filter(({ lines }) => lines > linesMax)).toEqual([]);
 });
 
+/** Each calls it once for a restore or a search, not for every request. */
+const MAY_COMBINE_SIGNALS = /^packages\/(backup\/src\/restore|server\/src\/console\/page)\//;
+
+test('sources use LinkedAbort instead of AbortSignal.any, which leaks on Node 22 and 24', () => {
+  const found = sources.filter((path) => read(path).includes('AbortSignal.any('));
+  expect(found.filter((path) => !MAY_COMBINE_SIGNALS.test(path))).toEqual([]);
+});
+
 test('no source file names a package above its own', () => {
   const drawing = parseDrawing(read('docs/internals/architecture.md'));
   for (const { directory, label, manifest } of workspacePackages()) {

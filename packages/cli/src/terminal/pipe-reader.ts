@@ -7,6 +7,7 @@ import { fstatSync } from 'node:fs';
 import { pid } from 'node:process';
 
 import { errorCode } from '@htkv/engine';
+import { LinkedAbort } from '@htkv/store/internal';
 
 import { ExitCode } from './exit-codes.ts';
 import { interruptible } from './interruption.ts';
@@ -22,7 +23,7 @@ export async function whileRead(io: Io, task: (signal: AbortSignal) => Promise<v
   const reader = new AbortController();
   const stopLooking = watchReader(io.stdout.fd, () => reader.abort());
   try {
-    await interruptible(io, (signal) => task(AbortSignal.any([signal, reader.signal])));
+    await interruptible(io, (signal) => task(new LinkedAbort(signal, reader.signal).signal));
     if (reader.signal.aborted) throw new ReaderGone();
   } catch (error) {
     throw errorCode(error) === 'CLI_INTERRUPTED' ? new AlreadyReported(ExitCode.interrupted) : error;

@@ -18,6 +18,11 @@ export function clientClosed(): CodedError {
   return new CodedError('CLIENT_CLOSED', 'the store is closed');
 }
 
+/** The reason with which a request is aborted, as that of `AbortSignal.timeout`. */
+export function timedOut(): Error {
+  return new DOMException('the request timed out', 'TimeoutError');
+}
+
 /** The server could not be reached; nothing was changed. */
 export function unreachable(url: string, cause: unknown): CodedError {
   return new CodedError(

@@ -3,7 +3,13 @@
  * connection breaks before, the watch asks again for what follows the last group.
  */
 import { CodedError, type Change, type ExpireChange, type Position } from '@htkv/store';
-import { BufferedStream, untilAborted, type EmptyPosition, type WatchStart } from '@htkv/store/internal';
+import {
+  BufferedStream,
+  LinkedAbort,
+  untilAborted,
+  type EmptyPosition,
+  type WatchStart,
+} from '@htkv/store/internal';
 
 import { foreign, isForeign, watchNotStarted } from '../connection/client-failure.ts';
 import { canRetry, pause, type Connection } from '../connection/connection.ts';
@@ -97,8 +103,16 @@ export class HttpWatch extends BufferedStream<Item, Position> {
   }
 
   async *#read(): AsyncGenerator<Group, void, undefined> {
-    const { signal } = this.#query;
-    const over = AbortSignal.any([this.#ending.signal, this.#failing.signal, ...(signal ? [signal] : [])]);
+    const { closing } = this.#connection;
+    const over = new LinkedAbort(this.#ending.signal, this.#failing.signal, closing, this.#query.signal);
+    try {
+      yield* this.#readUntil(over.signal);
+    } finally {
+      over.release();
+    }
+  }
+
+  async *#readUntil(over: AbortSignal): AsyncGenerator<Group, void, undefined> {
     let { since } = this.#query;
     if (since === '') {
       since = await untilAborted(this.#emptyPosition.resolve(), over).catch((error: unknown) => {
@@ -107,14 +121,14 @@ export class HttpWatch extends BufferedStream<Item, Position> {
       });
     }
     let hasBegun = false;
-    while (!over.aborted && !this.#connection.isClosed) {
+    while (!over.aborted) {
       const { url, moved } = this.#connection;
       // An older server in front of a shared store starts with an empty id, and would take that for the present.
       if (since === '') throw watchNotStarted(url, 'it was disconnected before it had a position');
       let isUnreachable = false;
       try {
         let items: Item[] = [];
-        for await (const block of readEvents((alive) => this.#connect(since, [over, moved, alive]))) {
+        for await (const block of readEvents((alive) => this.#connect(since, alive, over, moved))) {
           if (block.id === undefined || block.event !== undefined || block.data !== '') {
             items.push(changeOf(block));
             continue;
@@ -131,7 +145,7 @@ export class HttpWatch extends BufferedStream<Item, Position> {
         // To a running watch, a proxy's page is an outage like any other.
         const isOutage =
           canRetry(error) || (hasBegun && isForeign(error) && Number(error.details['status']) < 300);
-        if (!over.aborted && !this.#connection.isClosed && !isOutage) throw error;
+        if (!over.aborted && !isOutage) throw error;
         isUnreachable = !(error instanceof CodedError) || isForeign(error);
       }
       if (moved.aborted) continue;
@@ -147,16 +161,23 @@ export class HttpWatch extends BufferedStream<Item, Position> {
   /** For a watch that has reported `''` and ended before it started. One attempt, short enough that no waiting call times out. */
   async #askForStart(): WatchStart {
     const limit = AbortSignal.timeout(Math.ceil(this.#connection.timeoutMs / 2));
-    for await (const { id } of readEvents((alive) => this.#connect(undefined, [limit, alive])))
+    for await (const { id } of readEvents((alive) =>
+      this.#connect(undefined, alive, limit, this.#connection.closing),
+    ))
       if (id !== undefined && id !== '') return positionOf(id);
     return undefined;
   }
 
-  #connect(since: Position | undefined, signals: AbortSignal[]): Promise<ReadableStream<Uint8Array>> {
+  /** `alive` aborts at the end of every response, which releases the link to the other signals. */
+  #connect(
+    since: Position | undefined,
+    alive: AbortSignal,
+    ...others: AbortSignal[]
+  ): Promise<ReadableStream<Uint8Array>> {
     const query = new URLSearchParams({ ...this.#query.bounds, encoding: 'base64' });
     if (this.#query.expiry) query.set('expiry', 'true');
     if (since !== undefined) query.set('since', String(since));
-    return this.#connection.follow(`watch?${query.toString()}`, AbortSignal.any(signals));
+    return this.#connection.follow(`watch?${query.toString()}`, new LinkedAbort(alive, ...others).signal);
   }
 }
 

@@ -1,7 +1,7 @@
 /** `GET /values/<key>?wait=`: waits until a value differs from the one that the client has. */
 import { setTimeout as delay } from 'node:timers/promises';
 
-import { ResumingWatch } from '@htkv/store/internal';
+import { LinkedAbort, ResumingWatch } from '@htkv/store/internal';
 import type { FastifyRequest } from 'fastify';
 
 import type { ServerContext } from '../context/server-context.ts';
@@ -28,7 +28,7 @@ export async function awaitChange(
   data.requireKey('read', key);
   const over = new AbortController();
   const end = (): void => over.abort();
-  let round: AbortController | undefined;
+  let round: LinkedAbort | undefined;
   const wake = (): void => round?.abort();
   // Start the watch before the first read, so that no change is missed between the two.
   const watch = data.canWatch ? new ResumingWatch(data, { key }, { onChange: wake, onGap: wake }) : undefined;
@@ -41,7 +41,8 @@ export async function awaitChange(
   access.follow(request, { check: () => data.requireKey('read', key), fail: end });
   const endsAt = performance.now() + seconds * 1000;
   while (!over.signal.aborted && performance.now() < endsAt) {
-    round = new AbortController();
+    round?.release();
+    round = new LinkedAbort(over.signal);
     const header = await headerOf(data, key);
     const isKnown =
       headers['if-none-match'] === undefined
@@ -54,8 +55,7 @@ export async function awaitChange(
       (header?.expiresAt ?? Infinity) - clock.now(),
       watch === undefined ? POLL_MS : Infinity,
     );
-    const signal = AbortSignal.any([round.signal, over.signal]);
-    await delay(Math.max(1, leftMs), undefined, { signal }).catch(() => undefined);
+    await delay(Math.max(1, leftMs), undefined, { signal: round.signal }).catch(() => undefined);
   }
   await access.identify(request);
 }

@@ -3,6 +3,7 @@ import { CodedError, errorCode } from '@htkv/store';
 import { withoutPassword } from '@htkv/store/internal';
 
 import { membersOf } from '../wire/wire.ts';
+import { codeNote, whyNotSent } from './fetch-failure.ts';
 
 /** Gateways send `{ error, code }` too, with codes of their own. */
 const OWN_CODE = new RegExp(
@@ -24,12 +25,14 @@ export function timedOut(): Error {
 }
 
 /** The server could not be reached; nothing was changed. */
-export function unreachable(url: string, cause: unknown): CodedError {
-  return new CodedError(
-    'CLIENT_UNREACHABLE',
-    `no response from ${withoutPassword(url)}; check the URL and that the server is running`,
-    { cause: shownCause(url, cause) },
-  );
+export function unreachable(url: string, cause: unknown, isWrite = false): CodedError {
+  const [shown, notSent] = [withoutPassword(url), whyNotSent(cause)];
+  const outcome = isWrite ? ', so nothing was written' : '';
+  const message =
+    notSent === undefined
+      ? `no response from ${shown}${codeNote(cause)}${outcome}; check the URL and that the server is running`
+      : `cannot send the request to ${shown}${outcome}: ${notSent.reason}`;
+  return new CodedError('CLIENT_UNREACHABLE', message, { cause: shownCause(url, cause) });
 }
 
 /** A watch cannot continue, because it has no position that precedes the changes it may have missed. */
@@ -45,7 +48,7 @@ export function commitUnknown(url: string, cause: unknown): CodedError {
   const shown = withoutPassword(url);
   const problem = isForeign(cause)
     ? `the response from ${shown} to a write is not that of an htkv server`
-    : `no response from ${shown} to a write`;
+    : `no result from ${shown} for a write${codeNote(cause)}`;
   return new CodedError(
     'CLIENT_COMMIT_UNKNOWN',
     `${problem}; it may have been applied, so check before repeating it`,

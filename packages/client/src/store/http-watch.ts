@@ -11,7 +11,7 @@ import {
   type WatchStart,
 } from '@htkv/store/internal';
 
-import { foreign, isForeign, watchNotStarted } from '../connection/client-failure.ts';
+import { foreign, isForeign, unreachable, watchNotStarted } from '../connection/client-failure.ts';
 import { canRetry, pause, type Connection } from '../connection/connection.ts';
 import { readEvents, type EventBlock } from '../wire/event-reader.ts';
 import { fromBase64, isEntry, membersOf, parsed } from '../wire/wire.ts';
@@ -121,6 +121,7 @@ export class HttpWatch extends BufferedStream<Item, Position> {
       });
     }
     let hasBegun = false;
+    const failed = new Set<string>();
     while (!over.aborted) {
       const { url, moved } = this.#connection;
       // An older server in front of a shared store starts with an empty id, and would take that for the present.
@@ -146,6 +147,8 @@ export class HttpWatch extends BufferedStream<Item, Position> {
         const isOutage =
           canRetry(error) || (hasBegun && isForeign(error) && Number(error.details['status']) < 300);
         if (!over.aborted && !isOutage) throw error;
+        if (!over.aborted && !hasBegun && this.#connection.isHopeless(failed, url, error))
+          throw unreachable(url, error);
         isUnreachable = !(error instanceof CodedError) || isForeign(error);
       }
       if (moved.aborted) continue;

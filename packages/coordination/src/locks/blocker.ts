@@ -3,6 +3,7 @@ import { errorCode } from '@htkv/state';
 import type { Entry, KvStore, Position } from '@htkv/store';
 import { backOff } from '@htkv/store/internal';
 
+import { inBackground } from '../base/background.ts';
 import { hasFakeTimers, startAlarm, untilClockStops } from '../base/timers.ts';
 
 type Head = Pick<Entry, 'version' | 'timestamp' | 'expiresAt'>;
@@ -30,15 +31,17 @@ export class Blocker {
   async isGone(signal: AbortSignal): Promise<boolean> {
     const [store, key] = [this.#store, this.key];
     // Writes nothing. A watch from its sequence on misses no deletion, however long it takes to begin.
-    const { sequence } = await store.commit([], {
-      conditions: [{ key, version: undefined }],
-      durability: 'memory',
-    });
+    const { sequence } = await inBackground(store, () =>
+      store.commit([], {
+        conditions: [{ key, version: undefined }],
+        durability: 'memory',
+      }),
+    );
     const entry = await store.getEntry(key);
     if (entry === undefined) return true;
     // After its clock was set back, the store's time stands still, and nothing expires.
     if (entry.version === this.#version && performance.now() >= this.#staleAt)
-      await store.delete(key, { ifVersion: entry.version });
+      await inBackground(store, () => store.delete(key, { ifVersion: entry.version }));
     else await this.#watch(entry, sequence, signal);
     if (hasFakeTimers() && !signal.aborted) await untilClockStops();
     return false;

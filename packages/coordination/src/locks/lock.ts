@@ -13,6 +13,7 @@ import {
   type PrefixedTransaction,
 } from '@htkv/store/internal';
 
+import { inBackground } from '../base/background.ts';
 import { Lease } from '../base/lease.ts';
 import { startTimer } from '../base/timers.ts';
 
@@ -54,8 +55,8 @@ export async function tryClaim(claim: Claim): Promise<Lock | undefined> {
   const sentAt = performance.now();
   try {
     // A token that a crash could give out again would fence nothing.
-    if ((await store.put(key, value, { ttl, ifAbsent: true, durability: 'disk' })) !== 'applied')
-      return undefined;
+    const options = { ttl, ifAbsent: true, durability: 'disk' } as const;
+    if ((await inBackground(store, () => store.put(key, value, options))) !== 'applied') return undefined;
     const version = await versionOf(claim);
     return version === undefined ? undefined : new HeldLock(claim, version, sentAt);
   } catch (error) {
@@ -133,7 +134,9 @@ class HeldLock implements Lock {
 
   async #renew(): Promise<boolean> {
     const { store, key, value, ttl } = this.#claim;
-    const outcome = await store.put(key, value, { ttl, ifVersion: this.#version, durability: 'disk' });
+    const outcome = await inBackground(store, () =>
+      store.put(key, value, { ttl, ifVersion: this.#version, durability: 'disk' }),
+    );
     await this.#confirm();
     return outcome === 'applied';
   }
@@ -159,7 +162,8 @@ async function withdraw(claim: Claim): Promise<void> {
   try {
     const ifVersion = await versionOf(claim);
     // A waiter's watch reports the deletion only once it is on disk.
-    if (ifVersion !== undefined) await claim.store.delete(claim.key, { ifVersion, durability: 'disk' });
+    if (ifVersion !== undefined)
+      await inBackground(claim.store, () => claim.store.delete(claim.key, { ifVersion, durability: 'disk' }));
   } catch {}
 }
 

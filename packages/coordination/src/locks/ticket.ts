@@ -5,6 +5,7 @@
  */
 import type { KvStore } from '@htkv/store';
 
+import { inBackground } from '../base/background.ts';
 import { isOutage } from '../base/store-failure.ts';
 import { startTimer } from '../base/timers.ts';
 
@@ -38,7 +39,10 @@ export class Ticket {
         { type: 'set', key, value: '' },
         { type: 'delete', key },
       ] as const;
-      return (await this.#store.commit(commands, { durability: 'memory' })).versions[0] ?? LAST;
+      return (
+        (await inBackground(this.#store, () => this.#store.commit(commands, { durability: 'memory' })))
+          .versions[0] ?? LAST
+      );
     } catch {
       return LAST;
     }
@@ -63,7 +67,10 @@ export class Ticket {
     this.#number = number;
     this.#cancelRenewal?.();
     if (number !== undefined) this.#renew(number, Math.min(TTL_MS_MAX, Math.max(TTL_MS_MIN, lockTtl)));
-    if (old !== undefined) this.#write(() => this.#store.delete(this.#keyOf(old), { durability: 'memory' }));
+    if (old !== undefined)
+      this.#write(() =>
+        inBackground(this.#store, () => this.#store.delete(this.#keyOf(old), { durability: 'memory' })),
+      );
     await this.#writing;
   }
 
@@ -71,7 +78,9 @@ export class Ticket {
     this.#write(async () => {
       if (this.#number !== number) return;
       try {
-        await this.#store.put(this.#keyOf(number), '', { ttl, durability: 'memory' });
+        await inBackground(this.#store, () =>
+          this.#store.put(this.#keyOf(number), '', { ttl, durability: 'memory' }),
+        );
       } finally {
         if (this.#number === number)
           this.#cancelRenewal = startTimer(ttl / RENEWALS_PER_TTL, () => this.#renew(number, ttl));

@@ -75,6 +75,30 @@ test('a node that is cut off refuses after 15 s, and its local reads continue, s
     expect(text(await c.get('k'))).toBe('new');
   }));
 
+test('a stall of a node is not silence of the log, and does not hide that the node is cut off', () =>
+  simulate(async (cluster) => {
+    const { time, log, random } = cluster;
+    const [store, host] = [await cluster.open('a'), cluster.host('a')];
+    for (let round = 0; round < 30; round += 1) {
+      await time.sleep(1_000 + random.below(1_000));
+      host.suspend();
+      await time.sleep(random.below(4_000));
+      expect(store.silenceMs).toBeLessThan(1_000);
+      expect(Math.abs(store.now() - time.systemTime())).toBeLessThan(50);
+      host.resume();
+      for (let turn = 0; turn < 10; turn += 1) {
+        await time.sleep(0);
+        expect(store.silenceMs).toBeLessThan(1_000);
+      }
+    }
+    log.isolate('a');
+    await time.sleep(1_001);
+    expect(store.silenceMs).toBeGreaterThan(1_000);
+    host.suspend();
+    await time.sleep(9_000);
+    expect(store.silenceMs).toBeGreaterThan(10_000);
+  }));
+
 describe('a full disk', () => {
   test('ends its node; the others continue, and so does the node once it has space', () =>
     simulate(async (cluster) => {

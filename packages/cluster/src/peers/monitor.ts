@@ -116,7 +116,7 @@ export class Monitor {
     // Its own report shows that the roll call works, also while it is not a member.
     const reports = await this.compare([...this.#members.list.nodes, name]);
     const present = new Set(reports.map(({ node }) => node));
-    if (!present.has(name) || this.#node.silenceMs > SILENCE_MS_MAX) return this.#absent.clear();
+    if (!present.has(name) || this.#node.recordAgeMs > SILENCE_MS_MAX) return this.#absent.clear();
     const { nodes, retired } = this.#members.list;
     if (retired.includes(name)) return;
     if (!nodes.includes(name)) return this.#members.add(name);

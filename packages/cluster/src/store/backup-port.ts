@@ -96,7 +96,7 @@ export class NodeBackupPort implements BackupPort {
   }
 
   get #isCutOff(): boolean {
-    return this.#node.silenceMs > SILENCE_MS_MAX;
+    return this.#node.recordAgeMs > SILENCE_MS_MAX;
   }
 
   #serve(): void {

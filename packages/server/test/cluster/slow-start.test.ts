@@ -10,7 +10,7 @@ import { expect, test } from 'vitest';
 
 const HEARTBEAT_CHECK_MS = 250;
 
-test('the server renews contact with the log before it listens', async () => {
+test('a stall of the event loop is not taken for lost contact', async () => {
   const machine = { ...nodeEnvironment(), moveFile: renameSync, removeDirectory: rmdirSync };
   const later: typeof machine.later = (delayMs, task) =>
     delayMs === HEARTBEAT_CHECK_MS ? () => undefined : machine.later(delayMs, task);
@@ -20,7 +20,7 @@ test('the server renews contact with the log before it listens', async () => {
     { ...machine, later, monotonicTime: () => now },
   );
   now += 2000;
-  expect(store.silenceMs).toBe(2000);
+  expect(store.silenceMs).toBeLessThan(500);
 
   await using server = await serveStore({ store, port: 0, logLevel: 'silent' });
   const headers = { prefer: 'respond-async' };

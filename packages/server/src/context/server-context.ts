@@ -22,6 +22,7 @@ export interface ServerContext {
   readonly cluster: ClusterStore | undefined;
   readonly namespaces: StorageManager | undefined;
   readonly backup: ServerOptions['backup'];
+  readonly origins: ServerOptions['origins'];
   /** Set if writes of unknown keys are lost: entries up to this version may be outdated. */
   readonly uncertainUpToVersion: number | undefined;
   readonly clock: Clock;

@@ -10,6 +10,7 @@ import type { SecureContextOptions } from 'node:tls';
 
 import { DEFAULT_LIMITS } from '../access/limits.ts';
 import { DEFAULT_HOST, DEFAULT_PORT, type ServerOptions } from '../base/server-options.ts';
+import { isEventSource, RECONNECT_BODY, reconnectHeaders } from '../wire/event-source.ts';
 
 export interface StartingServer extends AsyncDisposable {
   readonly port: number;
@@ -21,14 +22,18 @@ const NOT_READY = {
 };
 
 export async function listenWhileStarting(options: Omit<ServerOptions, 'store'>): Promise<StartingServer> {
-  const { host = DEFAULT_HOST, port = DEFAULT_PORT, tls, version, limits } = options;
-  const respond: RequestListener = ({ url = '' }, response) => {
+  const { host = DEFAULT_HOST, port = DEFAULT_PORT, tls, version, limits, origins } = options;
+  const respond: RequestListener = ({ url = '', headers }, response) => {
+    // Close each connection, so that the handover to the real server breaks none.
+    response.setHeader('connection', 'close');
+    if (isEventSource(headers)) {
+      response.writeHead(200, reconnectHeaders(headers, origins)).end(RECONNECT_BODY);
+      return;
+    }
     const isLive = url.split('?')[0] === '/health/live';
     response
       .writeHead(isLive ? 200 : 503, {
         'content-type': 'application/json; charset=utf-8',
-        // Close each connection, so that the handover to the real server breaks none.
-        connection: 'close',
         ...(!isLive && { 'retry-after': '1' }),
       })
       .end(JSON.stringify(isLive ? { status: 'healthy', version } : NOT_READY));

@@ -7,6 +7,7 @@ import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import { bytesOfQuery } from '../wire/byte-text.ts';
 import { ChangeEvents } from '../wire/change-events.ts';
+import { isEventSource, RECONNECT_BODY, reconnectHeaders } from '../wire/event-source.ts';
 import { FailureSchema, rangeOf, rangeQuery } from './route-schemas.ts';
 
 const WatchQuery = rangeQuery({
@@ -33,7 +34,7 @@ const Events = {
 
 export function addWatchRoutes(
   server: HttpServer,
-  { dataFor, watches, memory, access, onStop, cluster }: ServerContext,
+  { dataFor, watches, memory, access, onStop, cluster, origins }: ServerContext,
 ): void {
   server.route({
     method: 'GET',
@@ -50,6 +51,11 @@ export function addWatchRoutes(
       response: { 200: Events, '4xx': FailureSchema },
     },
     exposeHeadRoute: false,
+    onSend: ({ headers }, reply, payload, done) => {
+      if (reply.statusCode !== 503 || !isEventSource(headers)) return done(null, payload);
+      void reply.code(200).headers(reconnectHeaders(headers, origins));
+      return done(null, RECONNECT_BODY);
+    },
     handler: async (request, reply) => {
       const { key, since, encoding, values = true, expiry, ...query } = request.query;
       const { exchange } = request;

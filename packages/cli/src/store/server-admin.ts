@@ -6,6 +6,9 @@ import type { ShownKey, ShownUser, Users } from './users.ts';
 
 type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
+/** Every successful response with a body has one of these types, unlike a proxy's sign-in or maintenance page. */
+const OWN_TYPE = /^application\/(?:json|octet-stream)\b/i;
+
 /** Requests `path` below `/admin/`. Throws the server's error, with its code. */
 export async function askServer(
   location: ServerLocation,
@@ -45,13 +48,13 @@ export function requestAdmin(location: ServerLocation, method: Method, path: str
 }
 
 /** Sends the request without retries, since it may not be idempotent. An object as `body` is sent as JSON. */
-function request(
+async function request(
   { url, token }: ServerLocation,
   method: Method,
   path: string,
   body?: object | string,
 ): Promise<Response> {
-  return impatientFetch(url)(url.replace(/\/$/, '') + path, {
+  const response = await impatientFetch(url)(url.replace(/\/$/, '') + path, {
     method,
     headers: {
       ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
@@ -59,6 +62,14 @@ function request(
     },
     ...(body === undefined ? {} : { body: typeof body === 'string' ? body : JSON.stringify(body) }),
   });
+  const type = response.headers.get('content-type');
+  if (!response.ok || response.status === 204 || type === null || OWN_TYPE.test(type)) return response;
+  await response.body?.cancel();
+  throw new CodedError(
+    method === 'GET' ? 'CLIENT_NO_STORE' : 'CLIENT_COMMIT_UNKNOWN',
+    `the response (HTTP status ${response.status}) is not from an htkv server` +
+      `${method === 'GET' ? '' : ', but the request may have been applied'}; check --url and any proxy`,
+  );
 }
 
 async function sendOnce(...parts: Parameters<typeof request>): Promise<Response> {

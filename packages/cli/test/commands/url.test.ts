@@ -94,6 +94,22 @@ test('a backup that the server breaks off says so', async () => {
   });
 });
 
+test.for([
+  [['user', 'list'], 'CLIENT_NO_STORE'],
+  [['backup', '-'], 'CLIENT_NO_STORE'],
+  [['apikey', 'revoke', 'key-0123456789abcdef', '--yes'], 'CLIENT_COMMIT_UNKNOWN'],
+] as const)("%j does not take a proxy's page for success", async ([words, code]) => {
+  const page = 'HTTP/1.1 200 OK\r\ncontent-type: text/html\r\nconnection: close\r\n\r\n<html>';
+  await using server = createServer((socket) => socket.once('data', () => socket.end(page)));
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const place = new URL(ADDRESS);
+  place.port = String((server.address() as AddressInfo).port);
+  expect(await runCommand([...words, '--url', place.origin])).toMatchObject({
+    stdout: '',
+    stderr: expect.stringContaining(code),
+  });
+});
+
 test('a server without a master key is said not to manage users', async () => {
   const store = await SingleNodeEngine.open({ dataDir: await storeOf([]) });
   const server = await serveStore({ store, port: 0, logLevel: 'silent' });

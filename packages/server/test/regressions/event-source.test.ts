@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { listenWhileStarting } from '../../src/program/starting-server.ts';
 import { served } from '../served.ts';
 
+const host = '127.0.0.1';
 const origin = 'https://shop.example';
 const BROWSER = { accept: 'text/event-stream', 'cache-control': 'no-cache', origin };
 
@@ -21,8 +22,8 @@ async function expectReconnect(url: string): Promise<void> {
 }
 
 test('while the server starts', async () => {
-  await using server = await listenWhileStarting({ host: '127.0.0.1', port: 0, origins: [origin] });
-  await expectReconnect(`http://127.0.0.1:${server.port}/watch`);
+  await using server = await listenWhileStarting({ host, port: 0, origins: [origin] });
+  await expectReconnect(`http://${host}:${server.port}/watch`);
 });
 
 test('at the limit of watches, but not for a wrong request', async () => {

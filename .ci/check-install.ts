@@ -123,6 +123,9 @@ function useProject(project: string): void {
     const options = ['--noEmit', '--strict', '--module', module, ...platform, file];
     runTool('typescript/bin/tsc', options, { directory: project });
   }
+  writeFileSync(join(project, 'inferred.mts'), read('.ci/inferred-types.mts.txt'));
+  const declaring = ['--declaration', '--emitDeclarationOnly', '--strict', '--module', 'nodenext'];
+  runTool('typescript/bin/tsc', [...declaring, ...platform, 'inferred.mts'], { directory: project });
 }
 
 /** Throws where an example says something else in another runtime. */

@@ -85,10 +85,11 @@ test.for<[string, unknown]>([
   ['a symbol', [Symbol('a')]],
   ['an instance of URL', new Map([[1, new URL('file:///a')]])],
   ['an instance of Promise', { a: Promise.resolve() }],
-  ['an instance of Float32Array', new Float32Array(1)],
+  ['an instance of Vector', new (class Vector extends Float32Array {})(1)],
+  ['an instance of DataView', new DataView(new ArrayBuffer(1))],
   ['an invalid or out-of-range Date', new Set([new Date(Number.NaN)])],
   ['out-of-range', new Date(4_457_033_022_846_771)],
-  ['an unpaired surrogate', { a: '\ud800' }],
+  ['toWellFormed()', { a: '\ud800' }],
   ['a property', JSON.parse('{"__proto__":1}')],
   ['a circular reference', cycle],
 ])('%s is refused, and nothing is written', async ([what, value]) => {

@@ -110,3 +110,21 @@ test.runIf(IS_FULL_SCALE)('open reports that a first snapshot is still being upl
   await db.close();
   expect(onFailure.mock.calls).toMatchObject([[{ code: 'BACKUP_INCOMPLETE' }]]);
 });
+
+test('statistics report the backup in every process, also in one without the option', async () => {
+  const [directory, backup] = [
+    newPath(),
+    { to: new MemoryObjects(), intervalMs: 1, onFailure: () => undefined },
+  ];
+  await using owner = await open(directory, { ...SMALL, backup });
+  await using guest = await open(directory, { ...SMALL, durability: 'os' });
+  const states = (): Promise<unknown[]> =>
+    Promise.all([owner, guest].map(async (db) => (await db.stats()).backup));
+  const healthy = { lagMs: 0, lastSuccessAt: expect.any(Number), failure: undefined };
+  await expect.poll(states, { timeout: 30_000 }).toEqual([healthy, healthy]);
+  const put = vi.spyOn(backup.to, 'put').mockRejectedValue(new CodedError('TIERING_DENIED', 'denied'));
+  await guest.put('a', 1);
+  const failing = { failure: 'TIERING_DENIED', lagMs: expect.toSatisfy((lagMs: number) => lagMs > 0) };
+  await expect.poll(states, { timeout: 30_000 }).toMatchObject([failing, failing]);
+  put.mockRestore();
+});

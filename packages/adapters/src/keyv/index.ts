@@ -1,2 +1,3 @@
+export type { StoreOrDatabase } from '../base/store-of.ts';
 export type { HtkvKeyvOptions, KeyvItem } from './htkv-keyv.ts';
 export { HtkvKeyv } from './htkv-keyv.ts';

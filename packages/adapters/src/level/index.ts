@@ -1,2 +1,3 @@
+export type { StoreOrDatabase } from '../base/store-of.ts';
 export type { LevelOptions } from './htkv-level.ts';
 export { HtkvLevel } from './htkv-level.ts';

@@ -1,3 +1,4 @@
+export type { StoreOrDatabase } from '../base/store-of.ts';
 export type { DirectoryDriverOptions, DriverOptions, ItemOptions } from './driver-options.ts';
 export type { DirectoryDriver, DriverItem, DriverMeta, DriverWatcher, HtkvDriver } from './htkv-driver.ts';
 export { htkvDriver } from './htkv-driver.ts';

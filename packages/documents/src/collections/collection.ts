@@ -28,6 +28,7 @@ import {
   type QueryRange,
   type TermsRange,
 } from './keys.ts';
+import type { ValueEntry } from './keyed-documents.ts';
 import { OpenCollection } from './open-collection.ts';
 
 interface KeyOption<Key> {
@@ -82,6 +83,7 @@ interface DocumentCalls<Document, Key, IndexTerms, Input, WriteOptions> {
 /** A collection in a transaction. Await each write before reading what it has written. */
 export interface CollectionTransaction<Document, Key = string, IndexTerms = object, Input = Document>
   extends DocumentCalls<Document, Key, IndexTerms, Input, Expiry>, AnyTransaction {
+  getEntry(key: Key): Promise<ValueEntry<Document, number | undefined> | undefined>;
   /** Deletes a document. Resolves with `false` if it did not exist. */
   delete(key: Key): Promise<boolean>;
   /** Deletes the documents in a range, and resolves with the number deleted. */
@@ -94,6 +96,7 @@ export interface CollectionTransaction<Document, Key = string, IndexTerms = obje
  */
 export interface Collection<Document, Key = string, IndexTerms = object, Input = Document>
   extends DocumentCalls<Document, Key, IndexTerms, Input, ExpiryOptions>, IndexCare<Key> {
+  getEntry(key: Key): Promise<ValueEntry<Document> | undefined>;
   getMany(keys: Iterable<Key>): Promise<(Document | undefined)[]>;
   /**
    * Returns a page of documents in key order. For the next page, repeat the call with the returned `cursor`.

@@ -3,6 +3,7 @@ import { isDeepStrictEqual, types } from 'node:util';
 import { keyText } from '@htkv/state';
 
 import { isPlainObject } from '../encodings/structured.ts';
+import { bytesOf, isTypedArray, tagOf } from '../encodings/typed-arrays.ts';
 
 export type Path = readonly PropertyKey[];
 
@@ -134,6 +135,7 @@ class ValueIds {
     if (Array.isArray(value)) return `array ${Array.from(value, (item) => this.of(item)).join()}`;
     if (types.isDate(value)) return `date ${value.getTime()}`;
     if (types.isUint8Array(value)) return `bytes ${keyText(value)}`;
+    if (isTypedArray(value)) return `${tagOf(value)} ${keyText(bytesOf(value))}`;
     if (types.isSet(value)) return `set ${Array.from(this.ofAll(value), String).sort().join()}`;
     const members = membersOf(value);
     if (members === undefined) return undefined;

@@ -16,4 +16,4 @@ export const Follows = { oneByte: 24, twoBytes: 25, fourBytes: 26, eightBytes: 2
 export const Simple = { false: 0xf4, true: 0xf5, null: 0xf6, undefined: 0xf7, float64: 0xfb } as const;
 
 /** A date is in seconds since the epoch. */
-export const Tags = { date: 1, set: 258, map: 259 } as const;
+export const Tags = { date: 1, float16Array: 84, set: 258, map: 259 } as const;

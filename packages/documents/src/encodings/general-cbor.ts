@@ -1,9 +1,12 @@
 /** Writes and reads any structured value with cbor-x. This defines the stored bytes, which the faster code must match. */
 import { types } from 'node:util';
-import { Encoder, Tag } from 'cbor-x';
+import { addExtension, Encoder, Tag } from 'cbor-x';
 
 import { Tags } from './cbor-heads.ts';
 import type { Findings } from './storable.ts';
+import { bytesOf, float16ArrayOf, isTypedArray, tagOf } from './typed-arrays.ts';
+
+type Leaf = Date | NodeJS.TypedArray;
 
 /** The decoder drops a byte order mark at the start of a long text. A value with one has this tag, and a blank before each text. */
 const PADDED_TEXTS = 0x68746b76;
@@ -14,14 +17,17 @@ const codec = new Encoder(OPTIONS);
 /** The other encoder writes -0 as the integer 0. */
 const floatCodec = new Encoder({ ...OPTIONS, alwaysUseFloat: true });
 
+// cbor-x reads the other typed arrays.
+addExtension({ tag: Tags.float16Array, decode: float16ArrayOf } as never);
+
 /**
  * Takes a checked value, and what the check found. cbor-x is not re-entrant, so it gets a copy of a value whose getters
  * encode other values.
  */
 export function writeGeneral(value: unknown, found: Findings, hasEncodingGetter = false): Uint8Array {
   let item = value;
-  if (found.hasByteOrderMark) item = new Tag(withTexts(value, padded, taggedDate), PADDED_TEXTS);
-  else if (found.isOfOtherRealm) item = withTexts(value, unchanged, taggedDate);
+  if (found.hasByteOrderMark) item = new Tag(withTexts(value, padded, tagged), PADDED_TEXTS);
+  else if (found.needsCopy) item = withTexts(value, unchanged, tagged);
   else if (hasEncodingGetter) item = withTexts(value, unchanged, unchanged);
   return (found.hasNegativeZero ? floatCodec : codec).encode(item);
 }
@@ -36,16 +42,16 @@ export function readGeneral(bytes: Uint8Array, start: number): unknown {
   return isPadded ? withTexts(item.value, unpadded, unchanged) : item;
 }
 
-/** A copy of a checked value in this realm, with all texts, names of properties and dates converted. */
+/** A copy of a checked value in this realm, with all texts, names of properties, dates and typed arrays converted. */
 function withTexts(
   value: unknown,
   convert: (text: string) => string,
-  convertDate: (date: Date) => unknown,
+  convertLeaf: (leaf: Leaf) => unknown,
 ): unknown {
-  const copy = (item: unknown): unknown => withTexts(item, convert, convertDate);
+  const copy = (item: unknown): unknown => withTexts(item, convert, convertLeaf);
   if (typeof value === 'string') return convert(value);
   if (typeof value !== 'object' || value === null) return value;
-  if (types.isDate(value)) return convertDate(value);
+  if (types.isDate(value) || isTypedArray(value)) return convertLeaf(value);
   if (types.isUint8Array(value)) return new Uint8Array(value.buffer, value.byteOffset, value.length);
   if (Array.isArray(value)) return Array.from(value, copy);
   if (types.isSet(value)) return new Set(Array.from(value, copy));
@@ -53,9 +59,11 @@ function withTexts(
   return types.isMap(value) ? new Map(pairs) : Object.fromEntries(pairs);
 }
 
-/** The encoder recognizes only the `Date` class that was global when it loaded. */
-function taggedDate(date: Date): Tag {
-  return new Tag(date.getTime() / 1_000, Tags.date);
+/** The encoder recognizes only the classes that were global when it loaded. */
+function tagged(leaf: Leaf): Tag {
+  return types.isDate(leaf)
+    ? new Tag(leaf.getTime() / 1_000, Tags.date)
+    : new Tag(bytesOf(leaf), tagOf(leaf));
 }
 
 function padded(text: string): string {

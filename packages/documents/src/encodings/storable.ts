@@ -2,6 +2,8 @@
 import { types } from 'node:util';
 import { ArgumentTypeError } from '@htkv/state';
 
+import { isTypedArray } from './typed-arrays.ts';
+
 /** Deeper values are refused, and so are those that contain themselves. */
 export const DEPTH_MAX = 256;
 
@@ -17,18 +19,25 @@ const PROTOTYPES: ReadonlySet<unknown> = new Set([
 export interface Findings {
   hasNegativeZero: boolean;
   hasByteOrderMark: boolean;
-  /** The encoder knows only the classes of its own realm. Under Jest, Node's functions return objects of another. */
-  isOfOtherRealm: boolean;
+  /**
+   * The encoder needs a copy, because the value has a dictionary, a typed array or an object of another realm. Under Jest, Node's
+   * functions return such objects.
+   */
+  needsCopy: boolean;
 }
 
 export function noFindings(): Findings {
-  return { hasNegativeZero: false, hasByteOrderMark: false, isOfOtherRealm: false };
+  return { hasNegativeZero: false, hasByteOrderMark: false, needsCopy: false };
 }
 
 /** Throws a `TypeError` for a value that would not survive a round trip. */
 export function check(value: unknown, depth: number, found: Findings): void {
   if (typeof value !== 'object' || value === null) {
-    if (typeof value === 'string' && !value.isWellFormed()) refuse('an unpaired surrogate');
+    if (typeof value === 'string' && !value.isWellFormed())
+      throw new ArgumentTypeError(
+        'a string has an unpaired surrogate, as when it was cut inside an emoji; ' +
+          'call toWellFormed() on it before storing it',
+      );
     if (typeof value === 'function' || typeof value === 'symbol') refuse(`a ${typeof value}`);
     found.hasByteOrderMark ||= typeof value === 'string' && value.startsWith('\ufeff');
     found.hasNegativeZero ||= Object.is(value, -0);
@@ -38,7 +47,7 @@ export function check(value: unknown, depth: number, found: Findings): void {
   let prototype: unknown = Object.getPrototypeOf(value);
   if (!PROTOTYPES.has(prototype) && !(value instanceof Uint8Array)) {
     prototype = counterpartOf(value) ?? refuse(`an instance of ${value.constructor?.name ?? 'a class'}`);
-    found.isOfOtherRealm = true;
+    found.needsCopy = true;
   }
   if (prototype === Object.prototype || prototype === null) {
     for (const name of Object.keys(value)) {
@@ -62,12 +71,18 @@ export function checkName(name: string, found: Findings): void {
   found.hasByteOrderMark ||= name.startsWith('\ufeff');
 }
 
-/** This realm's prototype for a direct instance of a built-in class of any realm. */
+/**
+ * This realm's prototype for a direct instance of a built-in class of any realm. A dictionary, whose prototype is an empty object
+ * without one, counts as a plain object, and all typed arrays count as `Uint8Array`.
+ */
 export function counterpartOf(value: object): object | undefined {
-  if (types.isUint8Array(value)) return Uint8Array.prototype;
+  if (types.isUint8Array(value) || isTypedArray(value)) return Uint8Array.prototype;
   const prototype = Object.getPrototypeOf(value) as object;
   const above: unknown = Object.getPrototypeOf(prototype);
-  if (above === null) return prototype.constructor?.name === 'Object' ? Object.prototype : undefined;
+  if (above === null) {
+    const isPlain = prototype.constructor?.name === 'Object' || Reflect.ownKeys(prototype).length === 0;
+    return isPlain ? Object.prototype : undefined;
+  }
   if (types.isDate(value) && (prototype === Date.prototype || FAKE_DATES.has(prototype.constructor?.name)))
     return Date.prototype;
   if (Object.getPrototypeOf(above) !== null) return undefined;
@@ -80,6 +95,6 @@ export function counterpartOf(value: object): object | undefined {
 function refuse(found: string): never {
   throw new ArgumentTypeError(
     'a structured value can contain only plain objects, arrays, Map, Set, Date, ' +
-      `Uint8Array and primitives, received ${found}`,
+      `typed arrays and primitives, received ${found}`,
   );
 }

@@ -72,6 +72,9 @@ const StatsResponse = Type.Object(
     disk_size_bytes: Type.Integer({ description: 'Size of the log and the large-value files.' }),
     disk_usage_percent: Type.Number({ description: 'Disk usage as a percentage of `DISK_MAX_SIZE_GB`.' }),
     migrations_completed: Type.Integer(),
+    writable: Type.Optional(
+      Type.Boolean({ description: 'Absent unless the store or one of its shards refuses writes.' }),
+    ),
     tier: Type.Optional(TierFigures),
     backup: Type.Optional(BackupFigures),
     damage: Type.Optional(
@@ -124,6 +127,7 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
         disk_size_bytes: diskBytes,
         disk_usage_percent: (diskBytes / diskBytesMax) * 100,
         migrations_completed: store.tier?.moved.values ?? 0,
+        ...(engines.some(({ readOnlyReason }) => readOnlyReason !== undefined) && { writable: false }),
         ...(store.tier !== undefined && { tier: figuresOf(store.tier.stats()) }),
         ...(backup !== undefined && { backup: backupFiguresOf(backup.stats()) }),
         ...(findings.length > 0 && { damage: findings.map(shownFinding) }),

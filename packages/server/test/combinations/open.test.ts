@@ -1,4 +1,7 @@
 /** The same program gives the same results through `open` on a directory, in memory, on a server and on a cluster. */
+import { HtkvKeyv } from '@htkv/adapters/keyv';
+import { HtkvLevel } from '@htkv/adapters/level';
+import { htkvDriver } from '@htkv/adapters/unstorage';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { rejectionOf } from '@htkv/development/results';
 import { forSeeds } from '@htkv/development/trials';
@@ -42,6 +45,7 @@ const VALUES = [
   7n,
   { since: new Date(5), tags: new Set(['a']) },
   Uint8Array.of(1, 2),
+  Float32Array.of(0.5, -0),
   'x'.repeat(5000),
 ];
 
@@ -57,6 +61,13 @@ async function step(db: Database, model: Map<number, unknown>, random: SeededRan
       expect(await db.update(key, (old) => [old])).toEqual(model.set(key, [model.get(key)]).get(key)),
     async () => expect(await db.getMany([key, other])).toEqual([model.get(key), model.get(other)]),
     async () => expect(await db.entries({ gte: key }).toArray()).toEqual(from),
+    async () => expect(await db.keys({ gte: key }).toArray()).toEqual(from.map(([each]) => each)),
+    async () => expect(await db.count({ gte: key })).toBe(from.length),
+    async () =>
+      expect(await db.transaction((tx) => Promise.all([tx.has(key), tx.count({ gte: key })]))).toEqual([
+        model.has(key),
+        from.length,
+      ]),
     async () =>
       expect((await db.page({ gte: key, limit: 2 })).keys).toEqual(from.slice(0, 2).map(([each]) => each)),
     async () => expect(await db.clear({ gte: key })).toBe(from.filter(([each]) => model.delete(each)).length),
@@ -70,6 +81,7 @@ async function step(db: Database, model: Map<number, unknown>, random: SeededRan
   ];
   await random.pick(calls)();
   expect(await db.get(key)).toEqual(model.get(key));
+  expect(await db.has(key)).toBe(model.has(key));
 }
 
 describe.for(Object.keys(LOCATIONS))('%s', (name) => {
@@ -82,6 +94,99 @@ describe.for(Object.keys(LOCATIONS))('%s', (name) => {
       for (let count = 0; count < 40; count += 1) await step(db, model, random);
     });
     expect(new Map(await db.entries().toArray())).toEqual(model);
+  });
+
+  test('an entry has a growing version and its expiry time, also in collections and transactions', async () => {
+    const db = await openHere();
+    const users = await db.collection<string>('users');
+    const expiresAt = Date.now() + 10 ** 9;
+    await db.put('a', 1);
+    const first = await db.getEntry('a');
+    expect(first).toEqual({ value: 1, version: expect.any(Number), expiresAt: undefined });
+    await db.put('a', 2, { expiresAt });
+    await users.put('Ada', { key: 'a', expiresAt });
+    const entries = [await db.getEntry('a'), await users.getEntry('a'), await db.getEntry('b')];
+    expect(entries).toMatchObject([{ value: 2, expiresAt }, { value: 'Ada', expiresAt }, undefined]);
+    expect(entries[0]!.version).toBeGreaterThan(first!.version);
+    expect(
+      await db.transaction((tx) =>
+        Promise.all([tx.getEntry('a'), users.in(tx).getEntry('a'), tx.getEntry('b')]),
+      ),
+    ).toMatchObject(entries);
+  });
+
+  test('statistics follow the writes', async () => {
+    const db = await openHere();
+    const before = await db.stats();
+    await db.putMany([1, 2, 3].map((key) => [key, 'x'.repeat(100)]));
+    const above = (least: number): unknown => expect.toSatisfy((bytes: number) => bytes > least);
+    // A node of a cluster writes its files later.
+    await expect
+      .poll(() => db.stats(), { timeout: 30_000 })
+      .toEqual({
+        keys: before.keys + 3,
+        storedBytes: above(before.storedBytes),
+        cachedBytes: above(0),
+        isWritable: true,
+        damagedRegions: 0,
+        backup: undefined,
+      });
+  });
+
+  // Each opening of `':memory:'` makes another store.
+  test.skipIf(name === 'memory')('a read-only handle reads everything, and refuses every write', async () => {
+    const location = await LOCATIONS[name]!();
+    const declare = (db: Database) => db.collection('users', { indexes: { name: (user: string) => user } });
+    const writer = closedLater(await open(location));
+    await (await declare(writer)).put('Ada', { key: 'a' });
+    await writer.put('a', 1);
+    await writer.queue('mails').add(1);
+    const db = closedLater(await open(location, { readOnly: true }));
+    const [users, mails] = [await declare(db), db.queue('mails')];
+    const writes = [
+      () => db.put('b', 2),
+      () => db.putMany([['b', 2]]),
+      () => db.update('a', () => 2),
+      () => db.delete('a'),
+      () => db.transaction((tx) => tx.put('b', 2)),
+      () => db.lock('leader'),
+      () => users.put('Bob'),
+      () => mails.add(2),
+      async () => mails.work(() => undefined),
+      async () => db.store.increment('raw'),
+      () => db.clear(),
+      () => users.clear(),
+      () => users.reencode(),
+    ];
+    for (const write of writes) expect(await rejectionOf(write()), String(write)).toBe('STORAGE_READ_ONLY');
+    const found = await db.transaction(async (tx) => [
+      await tx.entries().toArray(),
+      await users.in(tx).by.name.keys().toArray(),
+    ]);
+    expect(found).toEqual([[['a', 1]], ['a']]);
+    expect(await db.stats()).toMatchObject({ isWritable: false });
+    await writer.put('later', 1);
+    expect(await db.has('later')).toBe(name === 'a server' || name === 'a cluster');
+  });
+
+  test('adapters on a database keep to their own keys', async () => {
+    const db = await openHere();
+    const [keyv, level, driver] = [new HtkvKeyv(db), new HtkvLevel(db), htkvDriver({ store: db })];
+    await db.store.put('a', 'raw');
+    await Promise.all([
+      db.put('a', 'plain'),
+      keyv.set('a', 'keyv'),
+      level.put('a', 'level'),
+      driver.setItem('a', 'driver'),
+    ]);
+    const values = (): Promise<unknown[]> =>
+      Promise.all([keyv.get('a'), level.get('a'), driver.getItem('a')]);
+    expect(await values()).toEqual(['keyv', 'level', 'driver']);
+    await keyv.clear();
+    expect(await values()).toEqual([undefined, 'level', 'driver']);
+    await Promise.all([level.clear(), driver.clear()]);
+    expect(await values()).toEqual([undefined, undefined, null]);
+    expect([await db.get('a'), await db.store.has('a')]).toEqual(['plain', true]);
   });
 
   test('one transaction covers values, a collection, a queue and a lock', async () => {

@@ -191,3 +191,19 @@ test('a directory that is open elsewhere is refused by the code that programs fo
     cause: { code: 'LEVEL_LOCKED', cause: { code: 'STORAGE_LOCKED' } },
   });
 });
+
+test.for([
+  [undefined, 1],
+  [2 ** 20, 4],
+] as const)(
+  'with highWaterMarkBytes %s, next() reads %d large values ahead',
+  async ([highWaterMarkBytes, count]) => {
+    const keys = Array.from({ length: 6 }, (_, at) => `photo:${at}`);
+    for (const key of keys) await engine.put(key, new Uint8Array(256 * 1024));
+    const iterator = new HtkvLevel(new DistantStore(engine)).iterator({ highWaterMarkBytes } as object);
+    await iterator.next();
+    // Without a snapshot, only what was read ahead survives.
+    await engine.clear({ lt: 'photo:5' });
+    expect((await iterator.all()).map(([key]) => key)).toEqual([...keys.slice(1, count), 'photo:5']);
+  },
+);

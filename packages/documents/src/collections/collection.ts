@@ -129,9 +129,13 @@ export interface Collection<Document, Key = string, IndexTerms = object, Input =
   /**
    * Rewrites every document with the current version, compression and master key, and resolves with the
    * number rewritten. With `applySchema`, the schema is also applied to documents that already have the
-   * current version. If some documents are invalid, it rewrites the rest and then rejects.
+   * current version. If some documents are invalid, it rewrites the rest and then rejects. With `applyKey`, it moves
+   * each document to the key that the `key` function returns, even if that may not come from the document alone.
    */
-  reencode(options?: { readonly applySchema?: boolean | undefined }): Promise<number>;
+  reencode(options?: {
+    readonly applySchema?: boolean | undefined;
+    readonly applyKey?: boolean | undefined;
+  }): Promise<number>;
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Validates documents with any library that implements Standard Schema, version 1. */
+import { isDeepStrictEqual } from 'node:util';
 import { ArgumentTypeError, CodedError } from '@htkv/state';
 import type { Awaitable } from '@htkv/store';
 import { isPromise } from '@htkv/store/internal';
@@ -26,6 +27,18 @@ export interface Schema<Input, Output> {
 /** Returns what is to be stored. Throws, or rejects with, `DOCUMENTS_INVALID`. No promise unless the schema returns one. */
 export type Validate = (document: unknown) => Awaitable<unknown>;
 
+interface ZodRun {
+  readonly value: unknown;
+  readonly issues: unknown[];
+}
+
+interface ZodSchema {
+  readonly _zod: { run(payload: ZodRun, context: { readonly async: true }): Awaitable<ZodRun> };
+  safeParseAsync(value: unknown): Promise<{ data?: unknown; error?: { readonly issues: readonly Issue[] } }>;
+}
+
+type StandardValidate = Schema<unknown, unknown>['~standard']['validate'];
+
 export const WITHOUT_SCHEMA: Validate = present;
 
 /** Throws a `TypeError`. */
@@ -36,25 +49,66 @@ export function validatorOf(schema: Schema<unknown, unknown> | undefined): Valid
     throw new ArgumentTypeError(
       'schema must implement Standard Schema version 1, as zod and valibot schemas do',
     );
+  const own: StandardValidate = (value) => standard.validate(value);
+  const validate = isZod4(schema) ? validatorOfZod(schema, own) : own;
+  const outputFor = (copy: unknown): Awaitable<unknown> => {
+    const result = validate(copy);
+    return isPromise(result) ? Promise.resolve(result).then(outputOf) : outputOf(result);
+  };
+  // The caller may change its document before an asynchronous schema has finished, so that schema gets a copy.
   let isAsynchronous = false;
   return (document) => {
-    if (!isAsynchronous) {
-      const result = standard.validate(present(document));
-      if (!isPromise(result)) return outputOf(result);
-      isAsynchronous = true;
-      result.then(undefined, () => undefined);
+    if (isAsynchronous) return outputFor(copyOf(present(document)));
+    const first = validate(present(document));
+    if (!isPromise(first)) return outputOf(first);
+    isAsynchronous = true;
+    const copy = copyOf(document);
+    const unlessChanged = (output: () => unknown): unknown =>
+      isDeepStrictEqual(copyOf(document), copy) ? copyOf(output()) : outputFor(copy);
+    const ended = Promise.resolve(first);
+    return ended.then(
+      (result) => unlessChanged(() => outputOf(result)),
+      () => unlessChanged(() => ended),
+    );
+  };
+}
+
+function isZod4(schema: object): schema is ZodSchema {
+  const { _zod: internals, safeParseAsync } = schema as Partial<ZodSchema>;
+  return typeof internals?.run === 'function' && typeof safeParseAsync === 'function';
+}
+
+/**
+ * zod's own `validate` first tries a synchronous run and drops its promises, so a refinement that rejects would end the process.
+ * This run allows promises, and returns none unless it meets one. Only a second run can describe its issues.
+ */
+function validatorOfZod(schema: ZodSchema, own: StandardValidate): StandardValidate {
+  const described = async (value: unknown): Promise<Validation<unknown>> => {
+    const { data, error } = await schema.safeParseAsync(value);
+    return error === undefined ? { value: data } : { issues: error.issues };
+  };
+  return (value) => {
+    let run: Awaitable<ZodRun>;
+    try {
+      run = schema._zod.run({ value, issues: [] }, { async: true });
+    } catch {
+      return described(value);
     }
-    // The caller may change its document before the schema has finished.
-    const result = standard.validate(copyOf(present(document)));
-    return isPromise(result) ? Promise.resolve(result).then(outputOf) : outputOf(result);
+    if (!isPromise(run)) return run.issues.length === 0 ? { value: run.value } : own(value);
+    return run.then((ended) => (ended.issues.length === 0 ? { value: ended.value } : described(value)));
   };
 }
 
 /** `issues` is not enumerable, and not in the message: what a schema says may quote the value. */
-export function invalid(issues: readonly Issue[], reason = "see the error's issues", cause?: unknown): Error {
+export function invalid(
+  issues: readonly Issue[],
+  reason = "see the error's issues",
+  cause?: unknown,
+  subject = 'document',
+): Error {
   const members = [...new Set(issues.map(({ path }) => memberOf(path ?? [])))];
   const named = members.filter((member) => member !== '').slice(0, 5);
-  const message = `the document is invalid${named.length === 0 ? '' : ` at ${named.join(', ')}`}: ${reason}`;
+  const message = `the ${subject} is invalid${named.length === 0 ? '' : ` at ${named.join(', ')}`}: ${reason}`;
   const error = new CodedError('DOCUMENTS_INVALID', message, { cause, details: { member: members[0] } });
   return Object.defineProperty(error, 'issues', { value: issues });
 }
@@ -69,7 +123,10 @@ function present(document: unknown): unknown {
   if (document !== undefined && !isPromise(document)) return document;
   // Avoid an unhandled rejection: the caller gets this error instead.
   if (document instanceof Promise) document.catch(() => undefined);
-  const message = `a document is required, received ${document === undefined ? 'undefined; a callback must return the document' : 'a promise'}`;
+  const message =
+    document === undefined
+      ? 'a document is required, received undefined; to remove one, call delete()'
+      : 'a document is required, received a promise; await it first';
   throw invalid([{ message }], message);
 }
 

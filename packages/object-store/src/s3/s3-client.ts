@@ -7,6 +7,7 @@ import type { Agent, AgentOptions } from 'node:http';
 import type * as Client from '@aws-sdk/client-s3';
 import { TIMER_MS_MAX } from '@htkv/store/internal';
 
+import { tieringFailure } from '../base/failure.ts';
 import { isPathStyle, type S3Options } from './s3-options.ts';
 
 export const ATTEMPTS_MAX = 3;
@@ -50,6 +51,12 @@ export function newClient(s3: typeof Client, options: S3Options, silenceMs: numb
       httpsAgent: agentFor('node:https'),
     },
   });
+  // Older clients take the options of the handler for a handler.
+  if (typeof client.config.requestHandler.handle !== 'function')
+    throw tieringFailure(
+      'TIERING_CLIENT_MISSING',
+      'the S3 client is too old; install @aws-sdk/client-s3 3.700 or later',
+    );
   if (endpoint === undefined) {
     // Older clients lack `ignoreConfiguredEndpointUrls`, and would follow `AWS_ENDPOINT_URL`.
     const resolve = client.config.endpointProvider;

@@ -168,3 +168,25 @@ test.for(ROLLOUTS)('a failed rollout whose guest %s causes a conflict: %s', asyn
     isConflict ? 'BACKUP_AMBIGUOUS' : 6,
   );
 });
+
+test.for([
+  [1, false],
+  [10, false],
+  [2, true],
+] as const)(
+  'an outdated directory does not win by shipping to %d other locations; its timeline is pruned: %s',
+  async ([count, isPruned]) => {
+    const { backup, directory } = await moved();
+    const from = backup.to;
+    if (isPruned) await pruneBackups({ from, line: (await listBackups({ from }))[0]!.line });
+    for (let done = 0; done < count; done += 1) await add({ to: new MemoryObjects() }, directory);
+    await expect(add(backup, directory)).rejects.toMatchObject(OUTDATED);
+    expect(await add(backup)).toBe(3);
+  },
+);
+
+test('a directory that alternates between two locations stays current in both', async () => {
+  const [one, other, directory] = [{ to: new MemoryObjects() }, { to: new MemoryObjects() }, newPath()];
+  for (const backup of [one, other, one, other, other, one]) await add(backup, directory);
+  expect([await add(one), await add(other)]).toEqual([7, 6]);
+});

@@ -17,6 +17,8 @@ export interface ShippingProgress {
   /** Until the timeline has a state: where the store comes from, and the names of the links to upload first. */
   readonly parent?: Parent | undefined;
   readonly links?: readonly string[] | undefined;
+  /** Where the store left timelines that its location lacked afterwards, oldest first. It may return to their locations. */
+  readonly departures?: readonly Parent[] | undefined;
   /** The store's highest version, if no upload is pending and all values are local. A backup file may then equal `state`. */
   readonly settledVersion?: number | undefined;
   /** For a restored replica: the time of its mark. Leaving the cluster writes this note with the time of the mark by then. */

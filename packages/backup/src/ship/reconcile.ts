@@ -27,6 +27,8 @@ import { classify } from '../timelines/classify.ts';
 import { conflictsWith } from '../timelines/conflicts.ts';
 import { pathToFork } from '../timelines/restore-path.ts';
 
+const DEPARTURES_MAX = 8;
+
 export interface Writer {
   readonly progress: ShippingProgress;
   /** The sequence of the recorded state, unless a snapshot is pending. */
@@ -135,7 +137,8 @@ export function conflictsOnceShipped(
 export function fork(catalog: Catalog, family: string, writer: Writer): Placement {
   const { logId, directory, now, token } = writer;
   const newest = catalog.branches.at(-1);
-  const parent = newest && parentOf(catalog, writer);
+  const { parent: origin, departures } = originOf(catalog, writer);
+  const parent = newest && origin;
   // After all that the bucket has, whatever the clocks of other machines have said.
   const begin = catalog.objects.reduce(
     (time, { line, to }) => Math.max(time, to.time, beginOf(line) + 1),
@@ -154,12 +157,32 @@ export function fork(catalog: Catalog, family: string, writer: Writer): Placemen
     line,
     directory,
     parent,
+    departures,
     links: links.map((link) => linkName({ ...link, line })),
   };
   const root = links[0]?.base?.root;
   return root === undefined || parent?.base === undefined
     ? { kind: 'needsSnapshot', line, head: ORIGIN, branch: undefined, progress, position: 0 }
     : { kind: 'streaming', line, head: root, branch: undefined, progress, position: parent.base.sequence };
+}
+
+/**
+ * A store that has shipped to another location meanwhile, if only by mistake, descends here from the state at which it left.
+ * Its timeline there is newer than the writes that it has missed here, and would pass for their successor.
+ */
+function originOf(catalog: Catalog, writer: Writer): Pick<ShippingProgress, 'parent' | 'departures'> {
+  const parent = parentOf(catalog, writer);
+  const { departures } = writer.progress;
+  const isHere = ({ line }: Parent): boolean => catalog.objects.some((object) => object.line === line);
+  if (parent === undefined || isHere(parent) || writer.logId !== undefined) return { parent, departures };
+  const earlier = departures ?? [];
+  const departure = earlier.findLast(isHere);
+  const all = [...earlier.filter((each) => each !== departure), { ...parent, base: undefined }];
+  // If its timeline here was pruned, the oldest departure conflicts with all that can have followed.
+  return {
+    parent: departure ?? earlier[0] ?? parent,
+    departures: all.toSpliced(1, all.length - DEPARTURES_MAX),
+  };
 }
 
 /** Undefined if it is unknown, as for a store that was restored from a file. */

@@ -2,9 +2,10 @@
 import { Buffer } from 'node:buffer';
 import { joinBytes, KEY_BYTES_MAX, utf8 } from '@htkv/state';
 import { encodings, type KvStore } from '@htkv/store';
+import { encodeTuple } from '@htkv/store/internal';
 
 import { checkDeclaration } from '../collections/declaration.ts';
-import { CollectionCodec } from '../collections/keys.ts';
+import { CollectionCodec, partsOf } from '../collections/keys.ts';
 import { asCatalog } from '../indexes/catalog.ts';
 import { CATALOG, indexPrefixOf } from '../indexes/layout.ts';
 import { jsonFormOf, parseKey, type Json } from './json-form.ts';
@@ -25,6 +26,12 @@ export interface CollectionSummary {
   readonly name: string;
   readonly documents: number;
   readonly indexes: readonly { readonly name: string; readonly unique: boolean; readonly ready: boolean }[];
+}
+
+/** Where the entries of an index are. The value of each is the key of its document, without the collection's prefix. */
+export interface IndexEntries {
+  readonly prefix: Uint8Array;
+  readonly unique: boolean;
 }
 
 const ENTRIES_AT_ONCE = 1000;
@@ -69,9 +76,33 @@ export class StoredCollection {
     return { name: this.name, documents, indexes: indexes ?? [] };
   }
 
-  /** Looks up a key that a person has typed: first as its JSON form, then as a string, then as a bigint. */
+  /** Undefined if the collection has no such index. */
+  async index(store: KvStore, name: string): Promise<IndexEntries | undefined> {
+    const index = asCatalog(await store.get(this.catalogKey))?.indexes.find((each) => each.name === name);
+    return (
+      index && { prefix: joinBytes(indexPrefixOf(this.prefix), utf8(`${index.id}/`)), unique: index.unique }
+    );
+  }
+
+  /** The indexed value in an entry of `index`; undefined if the entry is invalid. */
+  termOf({ prefix, unique }: IndexEntries, entryKey: Uint8Array, key: Uint8Array): Json | undefined {
+    const terms = entryKey.subarray(prefix.length, unique ? -1 : -1 - key.length);
+    return orUndefined(() => jsonFormOf(codec.decodeKey(terms)));
+  }
+
+  /** The prefix of the documents, or of the entries of `index`, that begin with the parts a person has typed. Undefined if none do. */
+  async prefixFor(store: KvStore, text: string, index?: IndexEntries): Promise<Uint8Array | undefined> {
+    for (const parse of parsersOf(text)) {
+      const prefix = orUndefined(() => joinBytes((index ?? this).prefix, encodeTuple(partsOf(parse(text)))));
+      if (prefix === undefined || prefix.length > KEY_BYTES_MAX) continue;
+      if ((await store.count({ prefix, limit: 1 })) > 0) return prefix;
+    }
+    return undefined;
+  }
+
+  /** Looks up a key that a person has typed. */
   async find(store: KvStore, text: string, bytesMax?: number): Promise<DocumentJson | undefined> {
-    for (const parse of [parseKey, String, ...(/^-?\d+$/.test(text) ? [BigInt] : [])]) {
+    for (const parse of parsersOf(text)) {
       const key = orUndefined(() => joinBytes(this.prefix, codec.key(parse(text)) as Uint8Array));
       if (key === undefined || key.length > KEY_BYTES_MAX) continue;
       const entry = await store.getEntry(key);
@@ -118,6 +149,11 @@ export class StoredCollection {
       gt = entries.at(-1)![0];
     }
   }
+}
+
+/** Typed text is tried first as a JSON form, then as a string, then as a bigint. */
+function parsersOf(text: string): ((text: string) => unknown)[] {
+  return [parseKey, String, ...(/^-?\d+$/.test(text) ? [BigInt] : [])];
 }
 
 function orUndefined<Result>(convert: () => Result): Result | undefined {

@@ -5,18 +5,25 @@ import { COLLECTIONS, StoredCollection } from '@htkv/documents/internal';
 import { Type } from 'typebox';
 
 import { namespaceOf } from '../access/exchange.ts';
+import { invalidRequest } from '../base/http-failure.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import { RequestStore } from '../data/request-store.ts';
 import type { HttpServer } from '../http/schema-types.ts';
-import { cursorOf, keyOfCursor } from '../wire/cursor.ts';
+import { rangePage } from './range-page.ts';
 import { COUNT_MAX, FolderQuery, readableFolders } from './readable-folders.ts';
 
-const PAGE = { limit: 50, bytesMax: 4 * 2 ** 20 };
 const ROW_BYTES_MAX = 64 * 1024;
 const DOCUMENT_BYTES_MAX = 2 ** 20;
 
 const PageQuery = Type.Object(
-  { name: Type.String(), cursor: Type.Optional(Type.String()) },
+  {
+    name: Type.String(),
+    index: Type.Optional(Type.String()),
+    /** A key or an indexed value, or its first parts. */
+    match: Type.Optional(Type.String()),
+    order: Type.Optional(Type.Union([Type.Literal('ascending'), Type.Literal('descending')])),
+    cursor: Type.Optional(Type.String()),
+  },
   { additionalProperties: false },
 );
 const KeyQuery = Type.Object({ name: Type.String(), key: Type.String() }, { additionalProperties: false });
@@ -55,20 +62,27 @@ export function addCollectionRoutes(server: HttpServer, { dataFor }: ServerConte
     url: '/console/documents',
     schema: { hide: true, querystring: PageQuery },
     handler: async (request) => {
-      const { name, cursor } = request.query;
+      const { name, index: indexName, match, order, cursor } = request.query;
       const data = dataFor(request);
       const collection = new StoredCollection(name);
-      const range = { prefix: collection.prefix };
-      data.requireRange('read', range);
-      const gt =
-        cursor === undefined
-          ? undefined
-          : await keyOfCursor('k', cursor, range, (part) => data.keyPage(part, PAGE));
-      const { items, next } = await data.page({ ...range, gt }, PAGE);
-      return {
-        items: items.map(([key, entry]) => collection.decode(key, entry, ROW_BYTES_MAX)),
-        cursor: cursorOf('k', next, true),
-      };
+      data.requireRange('read', { prefix: collection.prefix });
+      const store = new RequestStore(data, 'read');
+      const index = indexName === undefined ? undefined : await collection.index(store, indexName);
+      if (indexName !== undefined && index === undefined)
+        throw invalidRequest(
+          `the collection ${JSON.stringify(name)} has no index ${JSON.stringify(indexName)}; reload the page to see its indexes`,
+        );
+      const prefix =
+        match === undefined ? (index ?? collection).prefix : await collection.prefixFor(store, match, index);
+      if (prefix === undefined) return { items: [] };
+      return rangePage(data, { prefix, reverse: order === 'descending' }, cursor, async (key, entry) => {
+        if (index === undefined) return collection.decode(key, entry, ROW_BYTES_MAX);
+        const documentKey = Buffer.concat([collection.prefix, entry.value]);
+        // The document may have been deleted since the page of entries was read.
+        const document = await store.getEntry(documentKey);
+        const term = collection.termOf(index, key, entry.value);
+        return document && { ...collection.decode(documentKey, document, ROW_BYTES_MAX), term };
+      });
     },
   });
 

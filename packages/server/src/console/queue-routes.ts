@@ -9,6 +9,7 @@ import type { ServerContext } from '../context/server-context.ts';
 import { RequestStore } from '../data/request-store.ts';
 import type { Access } from '../data/user-data.ts';
 import type { HttpServer } from '../http/schema-types.ts';
+import { rangePage } from './range-page.ts';
 import { COUNT_MAX, FolderQuery, readableFolders } from './readable-folders.ts';
 
 const JOBS_PER_PAGE = 50;
@@ -18,6 +19,13 @@ const ERROR_LENGTH_MAX = 4096;
 
 const PageQuery = Type.Object(
   { name: Type.String(), cursor: Type.Optional(Type.String()) },
+  { additionalProperties: false },
+);
+const StateQuery = Type.Object(
+  {
+    ...PageQuery.properties,
+    state: Type.Union([Type.Literal('waiting'), Type.Literal('delayed'), Type.Literal('running')]),
+  },
   { additionalProperties: false },
 );
 const JobsBody = Type.Object(
@@ -49,6 +57,20 @@ export function addQueueRoutes(server: HttpServer, { dataFor }: ServerContext): 
           items.push({ name, folder, ...(await browser.quickCounts(COUNT_MAX)) });
       }
       return { items, cursor };
+    },
+  });
+
+  server.route({
+    method: 'GET',
+    url: '/console/jobs',
+    schema: { hide: true, querystring: StateQuery },
+    handler: async (request) => {
+      const { name, state, cursor } = request.query;
+      const browser = browse(request, name, 'read');
+      return rangePage(dataFor(request), browser.rangeOf(state), cursor, async (key) => {
+        const job = await browser.liveJob(key);
+        return job && { ...job, data: valueAsJson(job.data, DATA_BYTES_MAX) };
+      });
     },
   });
 

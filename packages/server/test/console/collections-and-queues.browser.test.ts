@@ -45,7 +45,7 @@ test('documents are paged, looked up and shown as JSON', async () => {
   await button(page, '0').waitFor();
   for (const [key, result] of [
     ['55', 'Key 55'],
-    ['60', 'No document has this key'],
+    ['60', `No document in ${HTML} has 60 as its key`],
   ] as const) {
     await page.getByRole('searchbox').fill(key);
     await page.keyboard.press('Enter');
@@ -57,6 +57,70 @@ test('documents are paged, looked up and shown as JSON', async () => {
   await page.getByRole('button', { name: 'secrets' }).click();
   await page.reload();
   await page.getByText('Encrypted').waitFor();
+});
+
+test('documents are found by index and by the first parts of a key, newest first', async () => {
+  await using server = await served();
+  const orders = await collection(server.engine, 'orders', {
+    key: ({ customer, number }: { customer: string; number: number; note: string }) =>
+      [customer, number] as const,
+    indexes: { [HTML]: ({ note }) => note },
+  });
+  await orders.putMany(
+    Array.from({ length: 120 }, (_, number) => ({
+      customer: number % 2 === 0 ? 'ada' : 'adam',
+      number,
+      note: number < 3 ? HTML : 'none',
+    })),
+  );
+  await orders.ready();
+  const page = await openConsole(browser, server.url);
+  const shows = (length: number, first: string): Promise<unknown> =>
+    until(async () => {
+      const keys = await page.locator('tbody button').allInnerTexts();
+      return keys.length === length && keys[0] === first;
+    });
+  const find = async (text: string): Promise<void> => {
+    await page.getByRole('searchbox').fill(text);
+    await page.keyboard.press('Enter');
+  };
+  await openTab(page, 'Collections');
+  await page.getByLabel('Order').selectOption('descending');
+  await shows(50, '["adam",119]');
+  await find('ada');
+  await shows(50, '["ada",118]');
+  await button(page, 'Next').click();
+  await shows(10, '["ada",18]');
+  await page.getByLabel('Find by').selectOption(HTML);
+  await page.getByText(`No document in orders has ada in the index ${HTML}`).waitFor();
+  await find(HTML);
+  await shows(3, '["adam",1]');
+  expect(await page.locator('img').count()).toBe(0);
+});
+
+test('waiting, delayed and running jobs are listed', async () => {
+  await using server = await served();
+  const queue = openQueue<string>(server.engine, HTML);
+  await queue.add(HTML, { id: 'first' });
+  await queue.add(HTML, { id: HTML });
+  await queue.add(HTML, { id: 'later', delay: 3_600_000 });
+  const page = await openConsole(browser, server.url);
+  const shows = (ids: string): Promise<unknown> =>
+    until(async () => (await page.locator('.jobs td:first-child').allInnerTexts()).join(' ') === ids);
+  await openTab(page, 'Queues');
+  await button(page, HTML).click();
+  await shows(`first ${HTML}`);
+  expect(await page.locator('img').count()).toBe(0);
+  await page.getByLabel('State').selectOption('delayed');
+  await shows('later');
+  await page.getByLabel('State').selectOption('running');
+  await page.getByText(`No running jobs in ${HTML}`).waitFor();
+  let finish!: () => void;
+  const finished = new Promise<void>((resolve) => (finish = resolve));
+  const worker = queue.work(() => finished);
+  await shows('first');
+  finish();
+  await worker.close();
 });
 
 test('counts are live, and dead jobs are retried and discarded', async () => {

@@ -100,7 +100,7 @@ test('a value keeps its layout, its type and its expiry time', async () => {
   await page.reload();
   await openKey(page, 'flags');
   await press(page, 'Save');
-  await page.getByText('Nothing has changed').waitFor();
+  await page.getByText('has no changes to save').waitFor();
   await value(page).fill('{\n  "a": 2\n}');
   await press(page, 'Save');
   await expect.poll(() => engine.getString('flags')).toBe('{\n  "a": 2\n}');

@@ -60,16 +60,36 @@ test('each route keeps to the scopes of its token, in a namespace too', async ()
         key.send(`POST ${base}/console/dead-jobs/${id}`, { name: 'a', ids: [id] }),
       ),
     ]);
+    // A search needs what the plain list needs.
+    for (const [route, like] of [
+      ['documents?name=a&match=0&order=descending', 0],
+      ['jobs?name=a&state=waiting', 2],
+    ] as const)
+      expect((await key.send(`GET ${base}/console/${route}`)).status, scopes).toBe(responses[like]!.status);
     const statuses = responses.map(({ status }) => status).join(' ');
     expect([await names('collections'), await names('queues'), statuses], scopes).toEqual(expected);
   }
   for (const store of [engine, shop])
     expect(await openQueue(store, 'a').counts()).toMatchObject({ waiting: 1, dead: 1 });
-  for (const route of [...READS, 'collections', 'queues'])
+  for (const route of [...READS, 'collections', 'queues', 'jobs?name=a&state=waiting'])
     expect((await send(url, `GET /console/${route}`)).status).toBe(401);
 
   const narrow = await server.keyWith('read:collections/ab/d/');
   expect((await narrow.send('GET /console/collections')).json).toMatchObject({ items: [{ indexes: [] }] });
+  for (const [scopes, status] of [
+    ['read:collections/ab/', 200],
+    ['read:collections/ab/d/', 403],
+    ['read:collections/ab/d#/', 403],
+    ['read:collections/ab/d/ read:collections/ab/d#/catalog', 403],
+  ] as const) {
+    const key = await server.keyWith(...scopes.split(' '));
+    for (const query of ['', '&match=0', '&match=1'])
+      expect((await key.send(`GET /console/documents?name=ab&index=id${query}`)).status, scopes).toBe(status);
+  }
+  // A reversed page with a cursor from after the collection.
+  expect((await narrow.send('GET /console/documents?name=ab&order=descending&cursor=keg')).json).toEqual({
+    items: [{ key: 0, value: { id: 0 } }],
+  });
   // A cursor from before the collection, and a name that continues the permitted prefix.
   expect((await narrow.send('GET /console/documents?name=ab&cursor=k')).json).toEqual({
     items: [{ key: 0, value: { id: 0 } }],

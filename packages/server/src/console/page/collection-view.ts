@@ -1,5 +1,5 @@
 /** The Collections page: a list of collections, a table of documents, and one document as JSON. It is read-only. */
-import { button, element, report, shownTime, table } from './elements.ts';
+import { button, choice, element, report, shownCount, shownTime, table } from './elements.ts';
 import { jsonView, previewOf, propertiesOf, tagOf } from './json-view.ts';
 import type { KeySpace } from './key-space.ts';
 import { Pager } from './pager.ts';
@@ -17,6 +17,14 @@ interface StoredDocument {
   readonly key: unknown;
   readonly value: unknown;
   readonly expiresAt?: number;
+  /** The indexed value, in a list by index. */
+  readonly term?: unknown;
+}
+
+interface Search {
+  readonly index?: string;
+  readonly match?: string;
+  readonly order?: string;
 }
 
 const PLAIN_VALUES = 'htkv.values';
@@ -59,7 +67,7 @@ export async function collectionView(space: KeySpace, linked: string): Promise<H
 }
 
 function documentsView(space: KeySpace, collection: Collection): HTMLElement {
-  const { name } = collection;
+  const { name, indexes } = collection;
   const rows = element('div');
   const detail = element('section', { className: 'value', ariaLabel: 'Document', hidden: true });
   let choices = 0;
@@ -68,39 +76,77 @@ function documentsView(space: KeySpace, collection: Collection): HTMLElement {
     detail.hidden = false;
     detail.replaceChildren(
       ...(found === undefined
-        ? [element('p', { role: 'alert' }, 'No document has this key.')]
+        ? [element('p', { role: 'alert' }, `This document is no longer in ${titleOf(collection)}.`)]
         : detailsOf(found)),
     );
     detail.scrollIntoView({ block: 'nearest' });
   };
   const find = async (key: string): Promise<void> => {
-    const choice = ++choices;
+    const current = ++choices;
     const found = await space.readForConsole<{ document?: StoredDocument }>('document', { name, key });
-    if (choice === choices) show(found.document);
+    if (current === choices) show(found.document);
   };
   const open = (row: StoredDocument): unknown =>
     tagOf(row.value) === '$tooLarge' ? find(JSON.stringify(row.key)) : show(row);
+  let search: Search = {};
   const pager = new Pager<StoredDocument>(
-    (query) => space.readForConsole('documents', { name, ...query }),
-    (items) => rows.replaceChildren(items.length === 0 ? '' : documentTable(items, open)),
+    (query) => space.readForConsole('documents', { name, ...search, ...query }),
+    (items) => {
+      rows.replaceChildren(
+        items.length === 0
+          ? element('p', { className: 'quiet' }, noneFound(collection, search))
+          : documentTable(items, search.index, open),
+      );
+      if (search.match !== undefined && items.length === 1) Promise.resolve(open(items[0]!)).catch(report);
+    },
   );
-  pager
-    .refresh()
-    .catch((error: unknown) => rows.append(element('p', { role: 'alert' }, (error as Error).message)));
 
-  const key = element('input', {
+  const by = choice('Find by', [
+    ['', 'Key'],
+    ...indexes.map((index) => [index.name, `Index ${labelOf(index)}`] as const),
+  ]);
+  const text = element('input', {
     type: 'search',
-    ariaLabel: 'Key',
-    placeholder: 'A key, such as 7, ada or ["ada", 7]',
+    ariaLabel: 'Value to find',
+    placeholder: '7, ada or ["ada", 7]',
+    title: 'A whole value, or the first parts of a compound one',
     spellcheck: false,
   });
-  const search = element('form', { className: 'row' }, key, element('button', {}, 'Find'), pager.root);
-  search.addEventListener('submit', (event) => {
+  const order = choice('Order', [
+    ['ascending', 'Ascending'],
+    ['descending', 'Descending (newest first)'],
+  ]);
+  const list = (): void => {
+    const current = (search = {
+      order: order.value,
+      ...(by.selectedIndex > 0 && { index: by.value }),
+      ...(text.value !== '' && { match: text.value }),
+    });
+    choices += 1;
+    detail.hidden = true;
+    pager.restart().catch((error: unknown) => {
+      if (search === current) rows.replaceChildren(element('p', { role: 'alert' }, (error as Error).message));
+    });
+  };
+  by.hidden = indexes.length === 0;
+  const form = element(
+    'form',
+    { className: 'row' },
+    by,
+    text,
+    element('button', {}, 'Find'),
+    order,
+    pager.root,
+  );
+  form.addEventListener('submit', (event) => {
     event.preventDefault();
-    find(key.value).catch(report);
+    list();
   });
+  for (const field of [by, order]) field.addEventListener('change', list);
+  text.addEventListener('input', () => text.value === '' && list());
+  list();
   const heading = element('h2', {}, titleOf(collection));
-  const documents = element('section', {}, heading, summaryOf(space, collection), search, rows);
+  const documents = element('section', {}, heading, summaryOf(space, collection), form, rows);
   return element('div', { className: 'documents' }, documents, detail);
 }
 
@@ -108,11 +154,9 @@ function summaryOf(space: KeySpace, collection: Collection): HTMLElement {
   const { documents, hasMore, prefix, indexes } = collection;
   const count = element('span', {}, `${countOf(collection)} ${documents === 1 ? 'document' : 'documents'} `);
   const countAll = async (): Promise<void> =>
-    count.replaceChildren(`${(await space.count(prefix)).toLocaleString()} documents`);
+    count.replaceChildren(shownCount(await space.count(prefix), 'document'));
   if (hasMore) count.append(button('Count all', countAll, { className: 'link' }));
-  const names = indexes.map(
-    ({ name, unique, ready }) => name + (unique ? ' (unique)' : '') + (ready ? '' : ' (not ready)'),
-  );
+  const names = indexes.map(labelOf);
   return element(
     'p',
     { className: 'quiet' },
@@ -124,6 +168,7 @@ function summaryOf(space: KeySpace, collection: Collection): HTMLElement {
 /** Has a column for each property. A document that has none of them fills its row. */
 function documentTable(
   documents: readonly StoredDocument[],
+  indexName: string | undefined,
   open: (row: StoredDocument) => unknown,
 ): HTMLElement {
   const all = documents.map(({ value }) => propertiesOf(value));
@@ -139,9 +184,13 @@ function documentTable(
     const cells = columns.some((column) => properties.has(column))
       ? columns.map((column) => element('td', {}, previewOf(properties.get(column))))
       : [element('td', { colSpan: titles.length }, previewOf(row.value))];
-    return element('tr', {}, element('td', {}, link), ...cells);
+    const term = indexName === undefined ? [] : [element('td', {}, previewOf(row.term))];
+    return element('tr', {}, element('td', {}, link), ...term, ...cells);
   });
-  return table(['Key', ...titles], element('tbody', {}, ...rows));
+  return table(
+    ['Key', ...(indexName === undefined ? [] : [`Index ${indexName}`]), ...titles],
+    element('tbody', {}, ...rows),
+  );
 }
 
 function detailsOf({ key, value, expiresAt }: StoredDocument): HTMLElement[] {
@@ -151,6 +200,18 @@ function detailsOf({ key, value, expiresAt }: StoredDocument): HTMLElement[] {
     element('p', { className: 'quiet' }, expiry),
     jsonView(value),
   ];
+}
+
+function noneFound(collection: Collection, { index, match }: Search): string {
+  const subject = `No document in ${titleOf(collection)}`;
+  if (index !== undefined) return `${subject} has ${match ?? 'a value'} in the index ${index}.`;
+  return match === undefined
+    ? `${subject}.`
+    : `${subject} has ${match} as its key, or as the first parts of its key.`;
+}
+
+function labelOf({ name, unique, ready }: Collection['indexes'][number]): string {
+  return name + (unique ? ' (unique)' : '') + (ready ? '' : ' (not ready)');
 }
 
 function titleOf({ name }: Collection): string {

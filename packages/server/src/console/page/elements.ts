@@ -50,6 +50,18 @@ export function labelled(text: string, field: HTMLElement): HTMLLabelElement {
   return element('label', {}, element('span', {}, text), field);
 }
 
+/** A drop-down list of values and their texts. */
+export function choice(
+  ariaLabel: string,
+  options: readonly (readonly [value: string, text: string])[],
+): HTMLSelectElement {
+  return element(
+    'select',
+    { ariaLabel },
+    ...options.map(([value, text]) => element('option', { value }, text)),
+  );
+}
+
 /** A button that lets the user choose files. */
 export function fileButton(
   text: string,
@@ -124,8 +136,8 @@ export function shownTime(time: number | undefined): string {
   return time === undefined ? '' : new Date(time).toLocaleString();
 }
 
-export function shownCount(keys: number): string {
-  return `${keys.toLocaleString()} ${keys === 1 ? 'key' : 'keys'}`;
+export function shownCount(count: number, noun = 'key'): string {
+  return `${count.toLocaleString()} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 export function shownBytes(bytes: number): string {

@@ -13,6 +13,7 @@ import {
   labelled,
   notify,
   shownBytes,
+  shownCount,
   shownTime,
 } from './elements.ts';
 import type { Content, KeySpace, StoredEntry } from './key-space.ts';
@@ -43,7 +44,7 @@ export async function entryView(key: string, context: PanelContext): Promise<HTM
     await refresh(key);
   };
   const save = async (): Promise<void> =>
-    editor.isChanged ? store(editor.content) : notify('Nothing has changed.');
+    editor.isChanged ? store(editor.content) : notify(`${shownKey(key)} has no changes to save.`);
   const upload = async ([file]: readonly File[]): Promise<void> => {
     if (!(await isConfirmed(`Replace the value of ${shownKey(key)} with ${file!.name}?`, 'Replace'))) return;
     await store({ ...contentOf(file!), expiresAt: entry.expiresAt });
@@ -156,7 +157,7 @@ async function remove(key: string, entry: StoredEntry, { space, refresh }: Panel
   }
   drafts.delete(key);
   const undo = async (): Promise<void> => {
-    if (!(await writeOrAsk(space, key, entry, undefined))) throw new Error('Nothing was written.');
+    if (!(await writeOrAsk(space, key, entry, undefined))) throw new Error(`${name} was not restored.`);
     await refresh(key);
   };
   notify(`Deleted ${name}.`, isWhole ? { name: 'Undo', run: undo } : undefined);
@@ -166,7 +167,13 @@ async function remove(key: string, entry: StoredEntry, { space, refresh }: Panel
 function discardButton(key: string, { space, refresh }: PanelContext): HTMLElement {
   const drafts = draftsOf(space.namespace);
   const discard = async (): Promise<void> => {
-    if (!(await isConfirmed('Discard your edits?', 'Discard'))) return;
+    if (
+      !(await isConfirmed(
+        `Discard your edits to ${key === NEW_KEY ? 'the new key' : shownKey(key)}?`,
+        'Discard',
+      ))
+    )
+      return;
     drafts.delete(key);
     await refresh(key === NEW_KEY ? undefined : key);
   };
@@ -175,7 +182,7 @@ function discardButton(key: string, { space, refresh }: PanelContext): HTMLEleme
 
 function summaryOf({ size, type, version, timestamp }: StoredEntry): string {
   return [
-    `${size.toLocaleString()} bytes`,
+    shownCount(size, 'byte'),
     ...(type === TYPES.hex ? [] : [type]),
     `version ${version.replaceAll('"', '')}`,
     `written ${shownTime(timestamp)}`,

@@ -32,6 +32,12 @@ export class Pager<Item> {
     return this.#load(this.#cursors);
   }
 
+  /** Reads and draws the first page, after the query has changed. */
+  restart(): Promise<void> {
+    this.#shown = '';
+    return this.#load([]);
+  }
+
   async #load(cursors: readonly string[]): Promise<void> {
     const load = ++this.#loads;
     this.#cursors = cursors;

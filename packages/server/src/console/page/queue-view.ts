@@ -1,12 +1,23 @@
-/** The Queues page: live counts, and the dead jobs of one queue. */
+/** The Queues page: live counts, and the jobs of one queue. */
 import { hexOfText } from './bytes.ts';
-import { button, element, isConfirmed, notify, shownTime, table } from './elements.ts';
+import {
+  button,
+  choice,
+  element,
+  isConfirmed,
+  notify,
+  report,
+  shownCount,
+  shownTime,
+  table,
+} from './elements.ts';
 import { jsonView, previewOf } from './json-view.ts';
 import { keepUpdated } from './keep-updated.ts';
 import type { KeySpace } from './key-space.ts';
 import { Pager } from './pager.ts';
 
 const COUNTS = ['waiting', 'delayed', 'running', 'dead'] as const;
+const TIME_TITLES = { waiting: 'Waiting since', delayed: 'Due', running: 'Started' } as const;
 const UPDATE_MS = 1000;
 
 interface Queue extends Readonly<Record<(typeof COUNTS)[number], number>> {
@@ -14,6 +25,17 @@ interface Queue extends Readonly<Record<(typeof COUNTS)[number], number>> {
   readonly folder: string;
   /** Set if counting stopped at this number. */
   readonly limit?: number;
+}
+
+interface LiveJob {
+  readonly id: string;
+  readonly attempts: number;
+  readonly at: number;
+  readonly data: unknown;
+}
+
+interface JobList {
+  refresh(): Promise<void>;
 }
 
 interface DeadJob {
@@ -30,17 +52,18 @@ export async function queueView(space: KeySpace, linked: string, signal: AbortSi
   const state = element('p', { role: 'alert' });
   const empty = element('p', { className: 'quiet' }, 'No queues have jobs.');
   const rows = element('tbody');
-  const panel = element('section', { className: 'dead-jobs' });
-  let jobs: Pager<DeadJob> | undefined;
+  const panel = element('section', { className: 'jobs' });
+  let jobs: JobList | undefined;
+  let shown: readonly Queue[] = [];
   let names = '';
   const update = async (): Promise<void> => {
     await queues.refresh();
     await jobs?.refresh();
   };
-  const rowOf = (queue: Queue): HTMLElement => {
+  const rowOf = (queue: Queue, index: number): HTMLElement => {
     const choose = (): Promise<void> => {
       history.replaceState(undefined, '', space.linkToName('queues', queue.name));
-      return (jobs = showDeadJobs(panel, space, queue, update)).refresh();
+      return (jobs = showJobs(panel, space, shown[index]!, update)).refresh();
     };
     const name = element('td', { className: 'key' }, button(queue.name, choose, { className: 'link' }));
     return element('tr', {}, name, ...COUNTS.map(() => element('td')));
@@ -51,11 +74,11 @@ export async function queueView(space: KeySpace, linked: string, signal: AbortSi
       // Replacing the rows for each new count would swallow clicks.
       const latest = items.map(({ folder }) => folder).join('');
       if (latest !== names) rows.replaceChildren(...items.map(rowOf));
-      names = latest;
+      [names, shown] = [latest, items];
       for (const [index, queue] of items.entries()) showCounts(rows.rows[index]!, queue);
       empty.hidden = items.length > 0;
       const first = items.find(({ name }) => name === linked) ?? items.find(({ dead }) => dead > 0);
-      if (first !== undefined) jobs ??= showDeadJobs(panel, space, first, update);
+      if (first !== undefined) jobs ??= showJobs(panel, space, first, update);
     },
   );
   await keepUpdated(update, state, UPDATE_MS, signal);
@@ -76,18 +99,74 @@ function showCounts({ cells }: HTMLTableRowElement, queue: Queue): void {
   }
 }
 
-function showDeadJobs(
-  panel: HTMLElement,
+/** Starts with the dead jobs, or else with the first state that has any. */
+function showJobs(panel: HTMLElement, space: KeySpace, queue: Queue, update: () => Promise<void>): JobList {
+  const states = choice('State', [
+    ['waiting', 'Waiting'],
+    ['delayed', 'Delayed'],
+    ['running', 'Running'],
+    ['dead', 'Dead'],
+  ]);
+  states.value = queue.dead > 0 ? 'dead' : (COUNTS.find((state) => queue[state] > 0) ?? 'waiting');
+  const heading = element('h2', {}, `Jobs in ${queue.name}`);
+  const row = element('div', { className: 'row' }, heading, states);
+  const show = (): JobList => {
+    const state = COUNTS[states.selectedIndex]!;
+    const [forAll, list] = [element('div'), element('div')];
+    const pager =
+      state === 'dead' ? deadJobs(list, forAll, space, queue, update) : liveJobs(list, space, queue, state);
+    // The list of states stays in place, so that it keeps the focus.
+    while (states.nextSibling !== null) states.nextSibling.remove();
+    row.append(forAll, pager.root);
+    row.nextSibling?.remove();
+    panel.append(list);
+    return pager;
+  };
+  panel.replaceChildren(row);
+  let jobs = show();
+  states.addEventListener('change', () => void (jobs = show()).refresh().catch(report));
+  return { refresh: () => jobs.refresh() };
+}
+
+function liveJobs(
+  list: HTMLElement,
+  space: KeySpace,
+  { name }: Queue,
+  state: keyof typeof TIME_TITLES,
+): Pager<LiveJob> {
+  const rowOf = ({ id, at, attempts, data }: LiveJob): HTMLElement =>
+    element(
+      'tr',
+      {},
+      element('td', { className: 'key' }, id),
+      element('td', {}, shownTime(at)),
+      element('td', {}, String(attempts)),
+      dataCell(data),
+    );
+  return new Pager<LiveJob>(
+    (query) => space.readForConsole('jobs', { name, state, ...query }),
+    (items) =>
+      list.replaceChildren(
+        items.length === 0
+          ? element('p', { className: 'quiet' }, `No ${state} jobs in ${name}.`)
+          : table(['Id', TIME_TITLES[state], 'Attempts', 'Data'], element('tbody', {}, ...items.map(rowOf))),
+      ),
+  );
+}
+
+function deadJobs(
+  list: HTMLElement,
+  forAll: HTMLElement,
   space: KeySpace,
   { name, folder }: Queue,
   update: () => Promise<void>,
 ): Pager<DeadJob> {
   const change = async (action: 'retry' | 'discard', ids: readonly string[]): Promise<void> => {
     const subject = ids.length === 1 ? `job ${ids[0]}` : `${ids.length} jobs`;
-    if (action === 'discard' && !(await isConfirmed(`Discard ${subject}? This cannot be undone.`, 'Discard')))
-      return;
+    const question = `Discard ${subject} from ${name}? This cannot be undone.`;
+    if (action === 'discard' && !(await isConfirmed(question, 'Discard'))) return;
     const count = await space.changeDeadJobs(action, name, ids);
-    const done = `${count} ${count === 1 ? 'job' : 'jobs'} ${action === 'retry' ? 'queued again' : 'discarded'}.`;
+    const done = `${shownCount(count, 'job')} in ${name} ${action === 'retry' ? 'queued again' : 'discarded'}.`;
     notify(
       count === ids.length ? done : `${done} ${ids.length - count} had already been retried or discarded.`,
     );
@@ -99,8 +178,7 @@ function showDeadJobs(
     const discard = button(`Discard${suffix}`, () => change('discard', ids), { className: 'danger' });
     return element('div', { className: 'actions' }, retry, discard);
   };
-  const [forAll, list] = [element('div'), element('div')];
-  const pager = new Pager<DeadJob>(
+  return new Pager<DeadJob>(
     (query) => space.readForConsole('dead-jobs', { name, ...query }),
     (items) => {
       const ids = items.map(({ id }) => id);
@@ -108,22 +186,17 @@ function showDeadJobs(
       forAll.replaceChildren(ids.length > 1 ? actionsFor(ids, ` these ${ids.length}`) : '');
       list.replaceChildren(
         ids.length === 0
-          ? element('p', { className: 'quiet' }, 'No dead jobs.')
+          ? element('p', { className: 'quiet' }, `No dead jobs in ${name}.`)
           : table(['Id', 'Failed', 'Attempts', 'Error', 'Data', ''], rows),
       );
     },
   );
-  const heading = element('h2', {}, `Dead jobs in ${name}`);
-  panel.replaceChildren(element('div', { className: 'row' }, heading, forAll, pager.root), list);
-  return pager;
 }
 
 function jobRow(
   { id, failedAt, attempts, error, code, data }: DeadJob,
   actions: HTMLElement | string,
 ): HTMLElement {
-  const details = element('details', {}, element('summary', {}, previewOf(data)));
-  details.addEventListener('toggle', () => details.append(jsonView(data)), { once: true });
   return element(
     'tr',
     {},
@@ -131,7 +204,13 @@ function jobRow(
     element('td', {}, shownTime(failedAt)),
     element('td', {}, String(attempts)),
     element('td', { className: 'key' }, code === undefined ? error : `${error} (${code})`),
-    element('td', { className: 'key' }, details),
+    dataCell(data),
     element('td', {}, actions),
   );
+}
+
+function dataCell(data: unknown): HTMLElement {
+  const details = element('details', {}, element('summary', {}, previewOf(data)));
+  details.addEventListener('toggle', () => details.append(jsonView(data)), { once: true });
+  return element('td', { className: 'key' }, details);
 }

@@ -15,18 +15,38 @@ export type ErrorDetails = Readonly<Record<string, string | number | boolean | u
 export interface CodedErrorOptions {
   readonly details?: ErrorDetails;
   readonly cause?: unknown;
+  /** What to do about the problem. The message becomes `problem; remedy`. */
+  readonly remedy?: string | undefined;
 }
 
 /** An operating error with a stable `code`; every code is listed in `docs/errors.md`. */
 export class CodedError<Code extends string = string> extends Error {
   readonly code: Code;
   readonly details: ErrorDetails;
+  /** The advice that ends the message, if it was given separately. */
+  declare readonly remedy?: string;
 
-  constructor(code: Code, message: string, options: CodedErrorOptions = {}) {
-    super(message, options.cause === undefined ? undefined : { cause: options.cause });
+  constructor(code: Code, problem: string, options: CodedErrorOptions = {}) {
+    const { cause, details, remedy } = options;
+    super(
+      remedy === undefined ? problem : `${problem}; ${remedy}`,
+      cause === undefined ? undefined : { cause },
+    );
     this.name = 'CodedError';
     this.code = code;
-    this.details = Object.freeze({ ...options.details });
+    this.details = Object.freeze({ ...details });
+    // Not enumerable, so that a printed error does not repeat it.
+    if (remedy !== undefined) Object.defineProperty(this, 'remedy', { value: remedy });
+  }
+
+  /** The message without {@link remedy}. */
+  get problem(): string {
+    return this.remedy === undefined ? this.message : this.message.slice(0, -`; ${this.remedy}`.length);
+  }
+
+  /** The same failure with advice that suits another caller, or with none. */
+  withRemedy(remedy: string | undefined): CodedError<Code> {
+    return new CodedError(this.code, this.problem, { details: this.details, cause: this.cause, remedy });
   }
 }
 

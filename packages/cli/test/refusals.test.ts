@@ -89,7 +89,7 @@ describe('a store that another process has open', () => {
       expect({ code, stdout }).toEqual({ code: 4, stdout: '' });
       expect(stderr).toMatch(/^error: [^\n]+ \(STORAGE_LOCKED\)\n$/);
       expect(stderr).toContain(`process ${holder.pid} `);
-      expect(stderr).toContain('. Stop that process, use --url if it is a server');
+      expect(stderr).toContain('; stop that process, use --url if it is a server');
       expect(stderr).not.toContain('open(path)');
     }
     const before = contents(dataDir);

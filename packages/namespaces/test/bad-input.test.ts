@@ -47,7 +47,7 @@ test('a second storage on one dataDir is not advised to use open', async () => {
   await using _ = await StorageManager.open(options);
   await expect(StorageManager.open(options)).rejects.toMatchObject({
     code: 'STORAGE_LOCKED',
-    message: expect.stringMatching(/this process \([^)]*\)\. Close the other StorageManager/),
+    message: expect.stringMatching(/this process \([^)]*\); close the other StorageManager/),
     details: { pid: process.pid },
   });
 });

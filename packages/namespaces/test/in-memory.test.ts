@@ -60,7 +60,7 @@ test('one storage at a time uses an autosave file, and versions increase from on
   const { version } = (await store.getEntry('a'))!;
   await expect(StorageManager.open(options)).rejects.toMatchObject({
     code: 'STORAGE_LOCKED',
-    message: expect.stringContaining('Close the other StorageManager'),
+    message: expect.stringContaining('close the other StorageManager'),
   });
   await first.stopManagerAutosave();
   await first.close();

@@ -188,7 +188,10 @@ test('mounts as Nitro makes them share a directory, and hold it from their first
   await root.watch((_, key) => heard.resolve(key));
 
   const holder = smallEngine(dataDir);
-  await expect(root.getItem('db:a')).rejects.toMatchObject({ code: 'STORAGE_LOCKED' });
+  await expect(root.getItem('db:a')).rejects.toMatchObject({
+    code: 'STORAGE_LOCKED',
+    remedy: expect.stringContaining('store option'),
+  });
   await holder.close();
 
   await Promise.all([root.setItem('db:a', 1), root.setItem('cache:a', 2, { ttl: 60 })]);

@@ -242,7 +242,7 @@ export function requireKeys(piece: Piece, keys: readonly Uint8Array[]): void {
   if (keyOf(piece, keys) !== undefined || keys.length === 0) return;
   const { name } = piece.header;
   const message = `the backup object ${name} is not encrypted, although a master key was given`;
-  throw backupFailure('BACKUP_WRONG_KEY', message, { object: name });
+  throw backupFailure('BACKUP_WRONG_KEY', message, { object: name, isEncrypted: false });
 }
 
 /** Whether a piece is encrypted as a new one would be. */

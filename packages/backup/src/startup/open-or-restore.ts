@@ -1,7 +1,7 @@
 /** How a server, and `open`, get their store when they have a backup. */
 import type { KvStore } from '@htkv/engine';
 import { finishReplacement } from '@htkv/engine/internal';
-import { errorCode } from '@htkv/state';
+import { errorCode, type CodedError } from '@htkv/state';
 
 import { restoreDirectory, type RestoreOptions } from '../restore/restore-directory.ts';
 import type { RestoreReport } from '../restore/restore-run.ts';
@@ -47,12 +47,16 @@ export async function openOrRestore<Store extends KvStore>(
 }
 
 function restoreIfAny(options: RestoreOptions): Promise<RestoreReport | undefined> {
-  return restoreDirectory(options).catch((error: Error) => {
+  return restoreDirectory(options).catch((error: CodedError) => {
     const from = typeof options.from === 'string' ? options.from : 'LOCATION';
     if (errorCode(error) === 'BACKUP_AMBIGUOUS')
-      error.message += `; run \`htkvctl restore --from ${from} --line LINE ${options.dataDir}\`, or delete the others with \`htkvctl backups prune --from ${from} --line OTHER\`, and start again`;
+      throw error.withRemedy(
+        `run \`htkvctl restore --from ${from} --line LINE ${options.dataDir}\`, or delete the others with \`htkvctl backups prune --from ${from} --line OTHER\`, and start again`,
+      );
     if (errorCode(error) === 'BACKUP_WRONG_KEY' && options.masterKey !== undefined)
-      error.message += `; provide the master key that the backup was written with. If it predates encryption, run \`htkvctl restore --from ${from} --allow-unencrypted ${options.dataDir}\`, and start again`;
+      throw error.withRemedy(
+        `provide the master key that the backup was written with. If it predates encryption, run \`htkvctl restore --from ${from} --allow-unencrypted ${options.dataDir}\`, and start again`,
+      );
     if (errorCode(error) !== 'BACKUP_NOT_FOUND') throw error;
     return undefined;
   });

@@ -1,6 +1,6 @@
 /** Restores one state of a continuous backup: into a new directory, or for a trial. */
 import type { RestorePoint, RestoreReport } from '@htkv/backup';
-import { errorCode, type SingleNodeEngine } from '@htkv/engine';
+import { CodedError, type SingleNodeEngine } from '@htkv/engine';
 
 import type { Bucket } from '../arguments/bucket.ts';
 import type { CommandContext } from '../context/command-context.ts';
@@ -46,21 +46,27 @@ export async function withPoint<Result>(
     // An interruption that came too late has stopped nothing.
     if (done !== undefined) return done.result;
     if ((error as Error).name === 'AbortError') throw interrupted();
-    if (errorCode(error) === 'BACKUP_WRONG_KEY') (error as Error).message = keyProblem(error as Error, point);
-    const hint = hints[errorCode(error) ?? ''];
-    if (hint !== undefined) (error as Error).message += `; ${hint}`;
-    throw error;
+    if (!(error instanceof CodedError)) throw error;
+    if (error.code === 'BACKUP_WRONG_KEY') throw keyFailure(error, point);
+    const hint = hints[error.code];
+    throw hint === undefined ? error : error.withRemedy(hint);
   }
   return done!.result;
 }
 
-function keyProblem({ message }: Error, { masterKey }: RestorePoint): string {
-  if (masterKey === undefined)
-    return 'the backup is encrypted; pass --master-key-file FILE or set HTKV_MASTER_KEY';
+function keyFailure(error: CodedError, { masterKey }: RestorePoint): CodedError {
+  const { code, details } = error;
   // This object may have been planted, so its name matters.
-  if (message.includes(' is not encrypted'))
-    return `${message}; if that is expected, pass --allow-unencrypted`;
-  return 'the backup is encrypted with a different master key; check the key, or after a rotation add --old-master-key-file';
+  if (details['isEncrypted'] === false)
+    return error.withRemedy('if that is expected, pass --allow-unencrypted');
+  const [problem, remedy] =
+    masterKey === undefined
+      ? ['the backup is encrypted', 'pass --master-key-file FILE or set HTKV_MASTER_KEY']
+      : [
+          'the backup is encrypted with a different master key',
+          'check the key, or after a rotation add --old-master-key-file',
+        ];
+  return new CodedError(code, problem, { details, remedy });
 }
 
 export async function restoreState(

@@ -137,12 +137,12 @@ function messageOf(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error);
   const code = errorCode(error);
   if (code === 'SERVER_TOKEN') return `${message}. With htkvctl, set HTKV_TOKEN to a valid token`;
-  if (code === 'STORAGE_LOCKED')
-    return message.replace(
-      /\. To share a directory, .*$/,
-      '. Stop that process, use --url if it is a server, or have it use open(), ' +
+  // A lock error without a remedy is a command's own, and has its advice already.
+  if (code === 'STORAGE_LOCKED' && error instanceof CodedError && error.remedy !== undefined)
+    return error.withRemedy(
+      'stop that process, use --url if it is a server, or have it use open(), ' +
         'which lets put, delete, import and queue write concurrently',
-    );
+    ).message;
   if (code === 'CRYPTO_KEY_UNKNOWN' && 'keyId' in ((error as CodedError).details ?? {}))
     return (
       'wrong master key: the users in this store were written with a different key; ' +

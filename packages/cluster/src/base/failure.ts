@@ -41,7 +41,7 @@ export class LogWentBack extends CodedError {
 /** The replica cannot be repaired in place. The next start copies that of another node. */
 export class NeedsRefill extends CodedError {
   constructor(code: 'CLUSTER_DIVERGED' | 'STORAGE_CORRUPT', found: string) {
-    super(code, `${found}; restart the node to copy the data from another node`);
+    super(code, found, { remedy: 'restart the node to copy the data from another node' });
   }
 }
 

@@ -1,8 +1,8 @@
 /** The first half of a start: connects, and returns a replica from which the log continues. */
 import { isDamage } from '@htkv/engine/internal';
-import { errorCode } from '@htkv/state';
+import { errorCode, type CodedError } from '@htkv/state';
 
-import { LogWentBack, messageOf } from '../base/failure.ts';
+import { LogWentBack } from '../base/failure.ts';
 import type { Log, LogServers, LogState } from '../log/log.ts';
 import { LOG_WENT_BACK } from '../replica/replica-directory.ts';
 import { Replica } from '../replica/replica.ts';
@@ -74,9 +74,9 @@ function openUnlessDamaged(startup: Startup): Replica | undefined {
     return startup.openReplica();
   } catch (error) {
     if (!startup.callsForRefill(error)) throw error;
-    // The advice after the first clause is for a store without other copies.
+    // The remedy is for a store without other copies.
     tasks.warn(
-      `this replica is damaged and will be copied from another node: ${messageOf(error).split(';')[0]}`,
+      `this replica is damaged and will be copied from another node: ${(error as CodedError).problem}`,
     );
     return undefined;
   }

@@ -3,9 +3,9 @@
  * has the form of system records whose keys begin with a byte that no system key begins with; see `docs/internals/format.md`.
  */
 import {
-  CodedError,
   serializeSnapshot,
   splitSystemKey,
+  type CodedError,
   type Entry,
   type RecordSource,
   type SnapshotPosition,
@@ -29,14 +29,11 @@ const LIST_MARK = 0xff;
 const LIST_KEY_BYTES = 6;
 const Item = { userKey: 0, systemKey: 1, unnamed: 2, uncertainUpToVersion: 3 } as const;
 
-const SKIP_HINT = 'use skipDamaged (--skip-damaged) to save all other keys';
-
-/** Adds the way on to the damage that ends a backup, once. */
+/** Gives the damage that ends a backup the remedy that lets it continue. */
 export function withSkipHint(error: CodedError): CodedError {
-  const { code, message, details, cause } = error;
-  return message.endsWith(SKIP_HINT)
-    ? error
-    : new CodedError(code, `${message}; ${SKIP_HINT}`, { details, cause });
+  return error.withRemedy(
+    'run htkvctl check to see what is affected, or use skipDamaged (--skip-damaged) to save all other keys',
+  );
 }
 
 /** Serializes `source`, whose records add to `skips` as they are read, and then that list. */

@@ -19,11 +19,9 @@ export function directoryOfStore(path: string): CodedError {
 /** Replaces the advice of `STORAGE_LOCKED` to use `open`, which cannot open the directories of a storage. */
 export function withLockAdvice(error: unknown): unknown {
   if (!(error instanceof CodedError) || error.code !== 'STORAGE_LOCKED') return error;
-  const message = error.message.replace(
-    /To share a directory, .*$/,
-    'Close the other StorageManager first. To share namespaces between processes, keep them in a shared store: StorageManager.open({ store: db.store })',
+  return error.withRemedy(
+    'close the other StorageManager first. To share namespaces between processes, keep them in a shared store: StorageManager.open({ store: db.store })',
   );
-  return new CodedError('STORAGE_LOCKED', message, { details: error.details, cause: error.cause });
 }
 
 export function namespaceNotFound(name: string): CodedError {
@@ -200,15 +198,15 @@ export function uncertainSnapshot(): CodedError {
 /** Names the namespace and the remedies, if `cause` reports a missing or wrong shard. */
 export function lostStore(name: string, cause: unknown): CodedError | undefined {
   if (!(cause instanceof CodedError)) return undefined;
-  const { code, message, details } = cause;
+  const { code, problem, details } = cause;
   if (code !== 'SHARDING_WRONG_SHARD' && code !== 'SHARDING_SHARD_MISSING') return undefined;
-  const advice =
+  const remedy =
     'put the shard back, restore a backup, ' +
     'or pass engine: { tolerateDamage: true } to use the other namespaces';
   return new CodedError(
     code,
     `a shard of the namespace ${JSON.stringify(name)} is missing from the data directory or was replaced ` +
-      `(${message.split(';')[0]}); ${advice}`,
-    { cause, details },
+      `(${problem})`,
+    { cause, details, remedy },
   );
 }

@@ -14,19 +14,19 @@ export function batchUnfinished(cause: unknown): CodedError {
 export function shardMissing(expected: number, found: number): CodedError {
   return new CodedError(
     'SHARDING_SHARD_MISSING',
-    `the store has ${expected} shards, but was opened with only ${found}; ` +
-      'pass all of them, or set the `open` option to a function that opens the others',
-    { details: { expected, found } },
+    `the store has ${expected} shards, but was opened with only ${found}`,
+    {
+      details: { expected, found },
+      remedy: 'pass all of them, or set the `open` option to a function that opens the others',
+    },
   );
 }
 
 export function wrongShard(index: number, found: string): CodedError {
-  return new CodedError(
-    'SHARDING_WRONG_SHARD',
-    `wrong store passed as shard ${index}: it is ${found}; ` +
-      'pass the existing shards in their original order, and only empty stores as new shards',
-    { details: { index, found } },
-  );
+  return new CodedError('SHARDING_WRONG_SHARD', `wrong store passed as shard ${index}: it is ${found}`, {
+    details: { index, found },
+    remedy: 'pass the existing shards in their original order, and only empty stores as new shards',
+  });
 }
 
 export function recordCorrupt(what: string, cause?: unknown): CodedError {

@@ -4,14 +4,6 @@
  */
 import { CodedError, errorCode } from '@htkv/base';
 
-const DAMAGE_REMEDY =
-  '; run htkvctl check to see what is affected, then restore a backup or run htkvctl salvage';
-
-/** The message of an error without the general remedy for damage, for places where that does not apply. */
-export function withoutRemedy(message: string): string {
-  return message.replace(DAMAGE_REMEDY, '');
-}
-
 /** Bytes of a file that was proven durable are invalid. `offset` is in bytes. */
 export function corrupt(
   path: string,
@@ -22,8 +14,9 @@ export function corrupt(
 ): CodedError {
   return new CodedError(
     'STORAGE_CORRUPT',
-    `${path} is damaged at byte ${offset}: expected ${expected}, found ${actual}${DAMAGE_REMEDY}`,
+    `${path} is damaged at byte ${offset}: expected ${expected}, found ${actual}`,
     {
+      remedy: 'run htkvctl check to see what is affected, then restore a backup or run htkvctl salvage',
       details: { path, offset, expected, actual },
       cause,
     },
@@ -48,11 +41,11 @@ export function isDamage(error: unknown): error is CodedError {
 }
 
 /** The error of damage that `tolerateDamage` would have got past, with that advice. */
-export function withToleranceAdvice({ code, message, details, cause }: CodedError): CodedError {
+export function withToleranceAdvice(error: CodedError): CodedError {
   const advice =
     'restore a backup, copy the readable records to a new store with htkvctl salvage, or read the undamaged ' +
     'keys with tolerateDamage: true (htkvctl --tolerate-damage, or TOLERATE_DAMAGE=true for the server)';
-  return new CodedError(code, `${withoutRemedy(message)}; ${advice}`, { details, cause });
+  return error.withRemedy(advice);
 }
 
 /** A file in the directory that this store did not write. */

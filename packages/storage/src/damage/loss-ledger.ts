@@ -2,9 +2,9 @@
  * Follows the records of a damaged log in order, and works out what each loss means in the end: whether it was the last write
  * of its key, and which other keys its commit had.
  */
-import { CodedError, toHex } from '@htkv/base';
+import { toHex, type CodedError } from '@htkv/base';
 
-import { corrupt, withoutRemedy } from '../base/failure.ts';
+import { corrupt } from '../base/failure.ts';
 import type { RecordHead } from '../format/record.ts';
 import type { LogDamage } from './segment-remains.ts';
 
@@ -24,9 +24,8 @@ export interface LogLoss {
 }
 
 export function errorOf({ path, offset, expected, actual }: LogDamage): CodedError {
-  const { code, message, details } = corrupt(path, offset, expected, actual);
   // This is reported by a salvage, which is the remedy.
-  return new CodedError(code, withoutRemedy(message), { details });
+  return corrupt(path, offset, expected, actual).withRemedy(undefined);
 }
 
 /** Identifies a key among both key spaces. */

@@ -6,7 +6,7 @@
  */
 import { CodedError } from '@htkv/base';
 
-import { isDamage, isShortage, withoutRemedy } from '../base/failure.ts';
+import { isDamage, isShortage } from '../base/failure.ts';
 import { CHECKPOINT_LOG_BYTES_MIN } from '../checkpoint/checkpoint-keeper.ts';
 import type { AddressSpace } from '../format/address.ts';
 import type { LogPosition } from '../format/checkpoint.ts';
@@ -221,8 +221,7 @@ const REFUSALS: ReadonlySet<string> = new Set([
 
 /** Why a checkpoint was not used. If the log itself is damaged, reading it will report that again. */
 function refusalOf(error: unknown): string {
-  if (error instanceof CodedError && REFUSALS.has(error.code) && !isShortage(error))
-    return withoutRemedy(error.message);
+  if (error instanceof CodedError && REFUSALS.has(error.code) && !isShortage(error)) return error.problem;
   throw error;
 }
 

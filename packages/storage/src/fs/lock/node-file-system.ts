@@ -79,9 +79,12 @@ function requireSyncPermission(directory: string): void {
     if (errorCode(cause) !== 'ERR_ACCESS_DENIED') return;
     throw new CodedError(
       'STORAGE_NOT_PERMITTED',
-      `cannot sync files in ${directory} under node --permission; ` +
-        'run without that flag, or open the store with readOnly: true',
-      { details: { path: directory }, cause },
+      `cannot sync files in ${directory} under node --permission`,
+      {
+        details: { path: directory },
+        cause,
+        remedy: 'run without that flag, or open the store with readOnly: true',
+      },
     );
   }
 }

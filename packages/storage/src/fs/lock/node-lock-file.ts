@@ -313,9 +313,10 @@ export interface LockFinding {
 function lockRefusal(path: string, lockFile: string, finding: LockFinding): CodedError {
   const { holder } = finding;
   const details = { path, pid: holder?.pid, host: holder?.host, since: holder?.since };
-  const advice =
-    "To share a directory, use open(path) from 'hightower-kv' in every program that opens it, or open(url) if a server holds it";
-  return new CodedError('STORAGE_LOCKED', `directory ${path} ${explain(finding, lockFile)}. ${advice}`, {
+  const remedy =
+    "to share a directory, use open(path) from 'hightower-kv' in every program that opens it, or open(url) if a server holds it";
+  return new CodedError('STORAGE_LOCKED', `directory ${path} ${explain(finding, lockFile)}`, {
+    remedy,
     details,
   });
 }

@@ -2,7 +2,7 @@
 import { CodedError, equalBytes } from '@htkv/base';
 
 import { crc32 } from '../../base/crc32.ts';
-import { corrupt, withoutRemedy, wrapFailure } from '../../base/failure.ts';
+import { corrupt, wrapFailure } from '../../base/failure.ts';
 import { decodeFileHeader, FileKind } from '../../format/file-header.ts';
 import { storeFileName } from '../../format/file-names.ts';
 import {
@@ -71,7 +71,7 @@ export class OrderReader implements SavedOrder {
       });
     } catch (error) {
       if (!(error instanceof CodedError)) throw error;
-      return withoutRemedy(error.message);
+      return error.problem;
     }
   }
 

@@ -76,7 +76,9 @@ describe('a directory that is something else', () => {
     writeFileSync(file, 'content');
     const { code, stderr } = await runCommand(['put', '-d', join(file, 'store'), 'key', 'value']);
     expect(code).toBe(1);
-    expect(stderr).toMatch(/^error: [^\n]+: ENOTDIR \(STORAGE_IO\)\n$/);
+    expect(stderr).toMatch(
+      /^error: [^\n]+ is a file \(ENOTDIR\); a store needs a directory \(STORAGE_IO\)\n$/,
+    );
   });
 });
 
@@ -144,6 +146,11 @@ test.runIf(has('ENOTDIR'))('restore explains when to use --from', async () => {
   const [file, target] = [join(folder, 'all.backup'), join(freshDirectory(), 'restored')];
   writeFileSync(file, '');
   expect((await runCommand(['restore', folder, target])).stderr).toContain('pass it with --from');
+  const missing = join(folder, 'missing');
+  expect((await runCommand(['restore', missing, target])).stderr).toBe(
+    `error: cannot read the backup ${missing}: no such file or directory (ENOENT) (CLI_INPUT)\n`,
+  );
+  expect((await runCommand(['restore', '--from', missing, target])).stderr).toContain('no such directory');
   expect((await runCommand(['restore', folder, file])).stderr).toContain('restore FILE DIR (CLI_INPUT)');
   expect((await runCommand(['check', file])).stderr).toContain(
     'restore it into a new directory (STORAGE_IO)',

@@ -144,7 +144,10 @@ function laterFormat(path: string, format: string): CodedError {
 }
 
 export function unreadable(path: string, cause: unknown): CodedError {
-  return new CodedError('STORAGE_IO', `cannot read the backup ${path} (${errorCode(cause)})`, {
+  const code = errorCode(cause);
+  const reason =
+    code === 'ENOENT' ? ': there is no such file' : code === 'EISDIR' ? ': it is a directory' : '';
+  return new CodedError('STORAGE_IO', `cannot read the backup ${path}${reason} (${code})`, {
     details: { path },
     cause,
   });

@@ -89,7 +89,12 @@ async function lockStart(dataDir: string): Promise<{ release(): void } | undefin
       if (isLocked && realTime.now() - aliveAt < PATIENCE_MS) continue;
       if (hasStore(dataDir)) return undefined;
       if (isLocked) throw cause;
-      throw new CodedError('STORAGE_IO', `cannot create a store in ${dataDir}: ${errorCode(cause)}`, {
+      const code = errorCode(cause);
+      const reason =
+        code === 'EEXIST' || code === 'ENOTDIR'
+          ? `the path, or a part of it, is a file (${code}); a store needs a directory`
+          : code;
+      throw new CodedError('STORAGE_IO', `cannot create a store in ${dataDir}: ${reason}`, {
         cause,
       });
     }

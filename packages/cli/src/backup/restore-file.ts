@@ -1,7 +1,7 @@
 /** Restores a backup file, with the progress and the error codes of the command line. */
 import type { FileRestoreOptions, FileRestoreReport } from '@htkv/backup';
 import { unpackFile } from '@htkv/backup/internal';
-import { errorCode, type CodedError } from '@htkv/engine';
+import { CodedError, errorCode } from '@htkv/engine';
 
 import type { CommandContext } from '../context/command-context.ts';
 import { say } from '../context/say.ts';
@@ -17,7 +17,10 @@ export async function restoreFile(
   const report = await withMeter(context, signal, (onBytes) => unpackFile(options, onBytes)).catch(
     (error: CodedError) => {
       if (errorCode(error) === 'EISDIR')
-        error.message = `${file} is a directory; to restore a continuous backup, pass it with --from`;
+        throw new CodedError('CLI_INPUT', `${file} is a directory`, {
+          cause: error,
+          remedy: 'to restore a continuous backup, pass it with --from',
+        });
       const isOfFile = errorCode(error) === 'STORAGE_IO' && error.details['path'] === file;
       throw isOfFile
         ? inputFailure(`cannot read the backup ${file}`, error.cause)

@@ -21,6 +21,7 @@ import {
 import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { grouped, tableOf } from '../print/plain-table.ts';
+import { counted } from '../terminal/counted.ts';
 import { inputFailure, interrupted } from '../terminal/failure.ts';
 import { interruptible } from '../terminal/interruption.ts';
 
@@ -125,7 +126,7 @@ async function print(
   await say(
     context,
     `${platform()} ${arch()}, ${processors.length} processors (${processors[0]?.model ?? 'unknown'}), ` +
-      `Node ${process.version}; ${options.keys} keys, values of ${options.valueBytes} bytes`,
+      `Node ${process.version}; ${counted(options.keys, 'keys')}, values of ${counted(options.valueBytes, 'bytes')}`,
   );
   const columns = [
     { title: 'measured', align: 'left' },

@@ -23,7 +23,7 @@ import { confirmOrRefuse } from '../context/prompts.ts';
 import { confirmDone, say } from '../context/say.ts';
 import { changeStoreAt, directoryOf, readStoreAt, type StoreLocation } from '../context/store-location.ts';
 import { grouped } from '../print/plain-table.ts';
-import { foldersCutBy, warnOfRawWrites } from '../store/raw-writes.ts';
+import { foldersCutBy, hasDocuments, warnOfRawWrites } from '../store/raw-writes.ts';
 import { allOption, hiddenIn, partsOf, showsAll, type AllOption } from '../store/visible-keys.ts';
 import { counted } from '../terminal/counted.ts';
 import { conditionFailed, keyNotFound, usage } from '../terminal/failure.ts';
@@ -39,6 +39,9 @@ interface DeleteOptions extends AllOption, EncodingOptions, JsonOption, BoundOpt
 const EXAMPLE = `htkvctl delete --data-dir ./kv-data greeting
 htkvctl delete --data-dir ./kv-data --if-version 7 greeting
 htkvctl delete --data-dir ./kv-data --prefix session:`;
+
+const RAW_KEYS_HINT =
+  'delete removes raw keys, so delete a value of db.put() or a document in your application';
 
 export const addDelete: CommandDefinition = (program, context) => {
   addEncodingOptions(
@@ -80,7 +83,8 @@ export const addDelete: CommandDefinition = (program, context) => {
           )
         )
           return store.delete(key, { ifVersion, durability: 'disk' });
-        if (ignoreMissing !== true) throw keyNotFound();
+        if (ignoreMissing !== true)
+          throw keyNotFound((await hasDocuments(store)) ? RAW_KEYS_HINT : undefined);
         return undefined;
       });
       if (json === true) await stdout.writeJson({ outcome: outcome ?? 'removed' });

@@ -286,7 +286,7 @@ async function writeAll(
         if (written > 0 && encoder.between !== undefined) await target.write(encoder.between);
         await target.write(encoder.encode({ ...entry, key }));
         written += 1;
-        await progress.at(written, total, `${written} entries`);
+        await progress.at(written, total, counted(written, 'entries'));
       }
     };
     const writeStore = async (store: KvStore): Promise<number> => {

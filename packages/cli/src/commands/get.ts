@@ -1,6 +1,5 @@
 /** `get`: prints the value of a key, byte for byte. */
 import type { Command } from 'commander';
-import type { KvStore } from '@htkv/engine';
 import { PLAIN_VALUES_FOLDER } from '@htkv/store/internal';
 
 import { keyArgument } from '../arguments/key-argument.ts';
@@ -15,6 +14,7 @@ import {
   type JsonOption,
 } from '../context/command-context.ts';
 import { jsonEntry } from '../print/json-entry.ts';
+import { hasDocuments } from '../store/raw-writes.ts';
 import { readValues } from '../store/read-values.ts';
 import { encodeBytes } from '../terminal/byte-encoding.ts';
 import { keyNotFound } from '../terminal/failure.ts';
@@ -43,7 +43,7 @@ export const addGet: CommandDefinition = (program, context) => {
       const entry = await readValues(context.io, location, async (store) => {
         const found = await store.getEntry(key);
         if (found !== undefined) return found;
-        throw keyNotFound((await hasPlainValues(store)) ? PLAIN_VALUES_HINT : undefined);
+        throw keyNotFound((await hasDocuments(store, PLAIN_VALUES_FOLDER)) ? PLAIN_VALUES_HINT : undefined);
       });
       const { value, version, timestamp, expiresAt } = entry;
       if (options.json === true) {
@@ -58,12 +58,3 @@ export const addGet: CommandDefinition = (program, context) => {
       if (stdout.isTerminal && !endsLine) await stdout.write('\n');
     });
 };
-
-/** Only decides on a hint, so a failure, such as that of a token with a narrow scope, must not replace the result. */
-async function hasPlainValues(store: KvStore): Promise<boolean> {
-  try {
-    return (await store.count({ prefix: PLAIN_VALUES_FOLDER, limit: 1 })) > 0;
-  } catch {
-    return false;
-  }
-}

@@ -12,6 +12,7 @@ import {
 } from '../context/command-context.ts';
 import { readStore } from '../context/open-store.ts';
 import { factsOf, grouped, readableBytes } from '../print/plain-table.ts';
+import { counted } from '../terminal/counted.ts';
 
 const EXAMPLE = `htkvctl inspect index ./kv-data`;
 
@@ -43,7 +44,10 @@ export function describeInspectIndex(inspect: Command, context: CommandContext):
         ['present', grouped(size)],
         ['deleted or expired', grouped(indexedKeys - size)],
         ['memory', `${readableBytes(indexBytes)}, ${bytesPerKey.toFixed(1)} bytes a key`],
-        ['built from', `${grouped(recovery.records)} records, ${readableBytes(recovery.bytes)} of log`],
+        [
+          'built from',
+          `${counted(grouped(recovery.records), 'records')}, ${readableBytes(recovery.bytes)} of log`,
+        ],
         ['opened in', `${openMs.toFixed(1)} ms`],
       ];
       await stdout.write(factsOf(facts, style));

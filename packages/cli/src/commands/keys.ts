@@ -25,6 +25,7 @@ import {
   showsAll,
   type AllOption,
 } from '../store/visible-keys.ts';
+import { counted } from '../terminal/counted.ts';
 import { printable } from '../terminal/printable.ts';
 
 interface KeysCommandOptions extends AllOption, EncodingOptions, JsonOption, BoundOptions {
@@ -121,7 +122,7 @@ async function printSpread(
   const part = async (title: string, lines: readonly string[]): Promise<void> => {
     await stdout.write(`${style.heading(title)}\n${lines.map((line) => `  ${line}\n`).join('')}`);
   };
-  await stdout.write(`${grouped(keySizes.total)} keys\n`);
+  await stdout.write(`${counted(grouped(keySizes.total), 'keys')}\n`);
   await part(`bytes of a key (${readableBytes(keySizes.bytes)} altogether)`, keySizes.lines());
   await part(`bytes of a value (${readableBytes(valueSizes.bytes)} altogether)`, valueSizes.lines());
   const shown = frequent.map(({ beginning, count }) => `${grouped(count)}  ${beginning}`);

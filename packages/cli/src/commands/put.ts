@@ -18,7 +18,7 @@ import {
 } from '../context/command-context.ts';
 import { confirmDone, say } from '../context/say.ts';
 import { changeStoreAt } from '../context/store-location.ts';
-import { warnOfRawWrites } from '../store/raw-writes.ts';
+import { hasDocuments, RAW_KEYS_NOTE, warnOfRawWrites } from '../store/raw-writes.ts';
 import { conditionFailed } from '../terminal/failure.ts';
 
 interface PutOptions extends EncodingOptions, JsonOption {
@@ -71,12 +71,15 @@ export const addPut: CommandDefinition = (program, context) => {
       const conditions = { ifAbsent, ifPresent, ifVersion };
       // A write that requires an existing key would fail in a new store.
       const createIfMissing = ifPresent !== true && ifVersion === undefined;
-      const outcome = await changeStoreAt(dataDir, createIfMissing, (store) =>
-        store.put(key, value, { durability: 'disk', ttl, expiresAt, ...conditions }),
-      );
+      const folder = managedFolderOf(key);
+      const { outcome, isHidden } = await changeStoreAt(dataDir, createIfMissing, async (store) => ({
+        outcome: await store.put(key, value, { durability: 'disk', ttl, expiresAt, ...conditions }),
+        isHidden: folder === undefined && (await hasDocuments(store)),
+      }));
       if (options.json === true) await stdout.writeJson({ outcome });
       if (outcome === 'conflict') throw conditionFailed();
-      await warnOfRawWrites(context, [managedFolderOf(key)]);
+      await warnOfRawWrites(context, [folder]);
+      if (isHidden) await say(context, RAW_KEYS_NOTE);
       if (options.json === true) return;
       await confirmDone(context, 'on disk');
     });

@@ -31,7 +31,7 @@ import { say } from '../context/say.ts';
 import { buildDirectory } from '../store/build-directory.ts';
 import { logSizeOf, logSizeOption, type LogSizeOption } from '../store/log-size.ts';
 import { counted } from '../terminal/counted.ts';
-import { usage } from '../terminal/failure.ts';
+import { inputFailure, usage } from '../terminal/failure.ts';
 import { isFile, pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
 import { interruptible, untilAborted } from '../terminal/interruption.ts';
 import type { InputStream } from '../terminal/io.ts';
@@ -137,7 +137,7 @@ async function fromFile(
   } = await interruptible(context.io, (signal) =>
     buildDirectory(target, async (dataDir, scratch) => {
       const path = name === STANDARD_STREAM ? undefined : pathOf(name, env);
-      if (path !== undefined && !statSync(path).isFIFO())
+      if (path !== undefined && !isPipe(path))
         return restoreFile(context, { file: path, dataDir, maxLogSize, signal });
       const file = await spool(path === undefined ? stdin : createReadStream(path), scratch, signal);
       return restoreFile(context, { file, dataDir, maxLogSize, signal }).catch((error: unknown) => {
@@ -162,6 +162,14 @@ async function fromFile(
     });
   else await say(context, counted(entries, `entries in ${target}, ${isWhole ? 'checked, ' : ''}on disk`));
   requireObjects(damages);
+}
+
+function isPipe(path: string): boolean {
+  try {
+    return statSync(path).isFIFO();
+  } catch (cause) {
+    throw inputFailure(`cannot read the backup ${path}`, cause);
+  }
 }
 
 async function fromContinuous(context: CommandContext, command: Command, directory: string): Promise<void> {

@@ -17,6 +17,7 @@ import type { ServerLocation } from '../context/store-location.ts';
 import { changeAuth, usersLocation, type AuthAccess } from '../store/auth-store.ts';
 import { askJson } from '../store/server-admin.ts';
 import { reportDamaged } from '../store/users.ts';
+import { counted } from '../terminal/counted.ts';
 import { usage } from '../terminal/failure.ts';
 
 interface RewrapCommandOptions extends JsonOption {
@@ -50,7 +51,11 @@ export const addRewrap: CommandDefinition = (program, context) => {
         : inDirectory(location, options, context));
       const { examined, rewrapped, discarded, failures } = report;
       if (options.json === true) await context.stdout.writeJson({ examined, rewrapped, discarded, failures });
-      else await say(context, `${examined} records, ${rewrapped} re-encrypted, ${discarded} discarded`);
+      else
+        await say(
+          context,
+          `${counted(examined, 'records')}, ${rewrapped} re-encrypted, ${discarded} discarded`,
+        );
       const errors = failures.map(
         ({ record, code }) =>
           new CodedError(

@@ -1,4 +1,4 @@
-/** Warns when `put`, `delete` or `import` changes keys that a collection or a queue maintains. */
+/** Warns when `put`, `delete` or `import` changes keys that a collection or a queue maintains, or that `open` does not show. */
 import { Buffer } from 'node:buffer';
 
 import { errorCode, type KvStore, type RangeOptions } from '@htkv/engine';
@@ -25,6 +25,22 @@ export function unlessForbidden<Result>(read: Result | Promise<Result>): Promise
     if (errorCode(error) !== 'SERVER_FORBIDDEN') throw error;
     return undefined;
   });
+}
+
+export const RAW_KEYS_NOTE =
+  'note: this command writes raw keys, which db.get() and collections do not see; ' +
+  'read them with db.store, or load the data in your application (see docs/recipes/bulk-changes.md)';
+
+/**
+ * Whether the store has values or collections, whose users may expect to find raw keys there. Only decides on a
+ * hint, so a failure, such as that of a token with a narrow scope, must not replace the result.
+ */
+export async function hasDocuments(store: KvStore, prefix = 'collections/'): Promise<boolean> {
+  try {
+    return (await store.count({ prefix, limit: 1 })) > 0;
+  } catch {
+    return false;
+  }
 }
 
 export async function warnOfRawWrites(

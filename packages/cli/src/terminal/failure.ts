@@ -2,6 +2,8 @@
  * The errors of the commands, and the one line that any error is printed as. A message never contains a key or a
  * value, and control characters in it, such as those of a file name, are escaped.
  */
+import { getSystemErrorMap } from 'node:util';
+
 import { CodedError, errorCode } from '@htkv/engine';
 import { withoutPassword } from '@htkv/store/internal';
 
@@ -109,7 +111,10 @@ export function malformedInput(location: string, problem: string): CodedError {
 /** Reading an input failed. */
 export function inputFailure(message: string, cause: unknown): CodedError {
   const reason = errorCode(cause) ?? 'unknown reason';
-  return new CodedError('CLI_INPUT', `${message} (${reason})`, { cause });
+  const words = [...getSystemErrorMap().values()].find(([code]) => code === reason)?.[1];
+  return new CodedError('CLI_INPUT', `${message}${words === undefined ? '' : `: ${words}`} (${reason})`, {
+    cause,
+  });
 }
 
 /** Writing the output failed, for another reason than that its reader closed it. */

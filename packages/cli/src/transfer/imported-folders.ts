@@ -3,20 +3,25 @@ import type { KvStore } from '@htkv/engine';
 import { managedFolderOf } from '@htkv/store/internal';
 import type { TransferEntry } from '@htkv/transfer/internal';
 
-import { unlessForbidden } from '../store/raw-writes.ts';
+import { hasDocuments, unlessForbidden } from '../store/raw-writes.ts';
 
 type Batches = AsyncIterable<readonly TransferEntry[]>;
 
 export class ImportedFolders {
   /** The folders that need a warning. */
   readonly suspect: Set<string> = new Set();
+  /** Whether raw keys go into a store that had values or collections, whose users will not see them. */
+  hasHiddenKeys = false;
   readonly #new: string[] = [];
 
   /** Passes the entries on, and looks at each folder before its first entry is written. */
   async *track(store: KvStore | undefined, batches: Batches): Batches {
+    const hadDocuments = store !== undefined && (await hasDocuments(store));
     for await (const entries of batches) {
       for (const { key, isLeftOut } of entries) {
-        const prefix = isLeftOut === true ? undefined : managedFolderOf(key);
+        if (isLeftOut === true) continue;
+        const prefix = managedFolderOf(key);
+        if (prefix === undefined && hadDocuments) this.hasHiddenKeys = true;
         if (prefix === undefined || this.suspect.has(prefix)) continue;
         this.suspect.add(prefix);
         const keys =

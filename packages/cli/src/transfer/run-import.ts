@@ -9,7 +9,8 @@ import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { changeStoreAt, directoryOf, readStoreAt, type StoreLocation } from '../context/store-location.ts';
 import { isForeignAuthRecord } from '../store/auth-keys.ts';
-import { warnOfRawWrites } from '../store/raw-writes.ts';
+import { RAW_KEYS_NOTE, warnOfRawWrites } from '../store/raw-writes.ts';
+import { counted } from '../terminal/counted.ts';
 import { inputFailure, keyTaken, usage } from '../terminal/failure.ts';
 import { EntryDigest } from './entry-digest.ts';
 import { hasExpired, importEntries, type Existing } from './import-entries.ts';
@@ -96,7 +97,7 @@ export const runImport: Run = async (context, request, notes, signal) => {
           if (resume !== undefined && digest !== undefined) {
             writeResumeFile(resume, { entries: durable, digest: digest.value, storeId });
           }
-          await progress.at(source.doneBytes(), source.totalBytes, `${durable} entries on disk`);
+          await progress.at(source.doneBytes(), source.totalBytes, counted(durable, 'entries on disk'));
         },
       });
       if (!signal.aborted) await folders.acceptNew(store);
@@ -109,9 +110,12 @@ export const runImport: Run = async (context, request, notes, signal) => {
     return { entries: count.done - skipped - kept - leftOut, expired, skipped, stale, existing: kept };
   } finally {
     await progress.end();
-    if (done > skip) await warnOfRawWrites(context, folders.suspect);
+    if (done > skip) await warnOf(context, folders);
     if (!isDone && done > 0) {
-      await say(context, `${done} entries of the file are on disk: continue with --skip ${done}`);
+      await say(
+        context,
+        `${counted(done, 'entries')} of the file ${done === 1 ? 'is' : 'are'} on disk: continue with --skip ${done}`,
+      );
     }
   }
 };
@@ -121,9 +125,14 @@ export const dryRun: Run = async (context, request, notes, signal) => {
   const folders = new ImportedFolders();
   const result = await countEntries(context, request, notes, signal, folders);
   await folders.acceptNew();
-  await warnOfRawWrites(context, folders.suspect);
+  await warnOf(context, folders);
   return result;
 };
+
+async function warnOf(context: CommandContext, folders: ImportedFolders): Promise<void> {
+  await warnOfRawWrites(context, folders.suspect);
+  if (folders.hasHiddenKeys) await say(context, RAW_KEYS_NOTE);
+}
 
 async function countEntries(
   context: CommandContext,
@@ -150,7 +159,7 @@ async function countEntries(
       entries += keys.length;
       read += some.length;
       for (const isThere of (await store?.hasMany(keys)) ?? []) if (isThere) existing += 1;
-      await progress.at(source.doneBytes(), source.totalBytes, `${read} entries read`);
+      await progress.at(source.doneBytes(), source.totalBytes, counted(read, 'entries read'));
     }
     const skipped = Math.min(request.skip, read);
     return { entries, expired, skipped, stale: 0, existing };

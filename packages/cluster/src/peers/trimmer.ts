@@ -34,7 +34,7 @@ export class Trimmer {
     const { length } = this.#members.list.nodes;
     if (copies > Math.max(COUNTED_MIN, length))
       tasks.warn(
-        `the cluster is set to ${copies} copies, but has only ${length} members; add nodes to store all copies`,
+        `the cluster is set to ${copies} copies, but has only ${length} ${length === 1 ? 'member' : 'members'}; add nodes to store all copies`,
       );
   }
 

@@ -3,6 +3,10 @@
  * A failed write or sync becomes one of two errors: certainly not committed, or unknown.
  */
 import { CodedError, errorCode } from '@htkv/state';
+import { isStoreReplaced } from '@htkv/storage/internal';
+
+const STORE_REPLACED =
+  'the data directory or one of its files was removed or replaced while the store was open';
 
 /** The engine was closed. Nothing was done. */
 export function engineClosed(cause?: unknown): CodedError {
@@ -36,7 +40,9 @@ export function replicaDirectory(path: string): CodedError {
 export function enginePoisoned(cause: unknown): CodedError {
   return new CodedError(
     'ENGINE_POISONED',
-    'not committed: writes are disabled after a failed write or sync; fix the cause and reopen the engine',
+    isStoreReplaced(cause)
+      ? `not committed: ${STORE_REPLACED}; open the store again`
+      : 'not committed: writes are disabled after a failed write or sync; fix the cause and reopen the engine',
     { cause },
   );
 }
@@ -46,7 +52,9 @@ export function commitUnknown(cause: unknown): CodedError {
   if (errorCode(cause) === 'ENGINE_COMMIT_UNKNOWN') return cause as CodedError;
   return new CodedError(
     'ENGINE_COMMIT_UNKNOWN',
-    'the write may or may not be committed: writing or syncing it to disk failed; reopen the engine, then read the key to find out',
+    isStoreReplaced(cause)
+      ? `the write may or may not be committed: ${STORE_REPLACED}; open the store again, then read the key to find out`
+      : 'the write may or may not be committed: writing or syncing it to disk failed; reopen the engine, then read the key to find out',
     { cause },
   );
 }

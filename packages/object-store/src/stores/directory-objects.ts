@@ -102,10 +102,12 @@ export class DirectoryObjects implements ObjectStore {
     try {
       return await call();
     } catch (cause) {
-      const reason = errorCode(cause) ?? 'unknown reason';
+      let reason = errorCode(cause) ?? 'unknown reason';
       let code = ['EACCES', 'EPERM', 'EROFS'].includes(reason) ? 'TIERING_DENIED' : 'TIERING_UNAVAILABLE';
-      if (reason === 'ENOENT' || reason === 'ENOTDIR')
+      if (reason === 'ENOENT' || reason === 'ENOTDIR') {
         code = action === 'read' ? 'TIERING_OBJECT_MISSING' : 'TIERING_BUCKET_MISSING';
+        reason = `there is no such ${action === 'read' ? 'file' : 'directory'} (${reason})`;
+      }
       throw new CodedError(code, `cannot ${action} ${what} in ${this.location}: ${reason}`, { cause });
     }
   }

@@ -84,7 +84,11 @@ export function addClusterRoutes(server: HttpServer, cluster: ClusterStore): voi
       const { node } = request.params as { readonly node: string };
       request.exchange.details = { node };
       if (!(await cluster.removeNode(node)))
-        throw new HttpFailure(404, 'SERVER_NOT_FOUND', 'the cluster has no such member');
+        throw new HttpFailure(
+          404,
+          'SERVER_NOT_FOUND',
+          `the cluster has no such member as ${JSON.stringify(node)}; list the nodes with htkvctl cluster status or GET /cluster`,
+        );
       return reply.code(204).send(undefined);
     },
   });

@@ -78,7 +78,12 @@ export async function importEntries(
   } catch (error) {
     if (errorCode(error) === undefined) throw error;
     const { status, code, message, headers } = responseTo(error);
-    const failure = new HttpFailure(status, code, `${message}; ${imported} entries were imported`, headers);
+    const failure = new HttpFailure(
+      status,
+      code,
+      `${message}; ${imported} ${imported === 1 ? 'entry was' : 'entries were'} imported`,
+      headers,
+    );
     throw Object.assign(failure, { cause: error });
   }
 }

@@ -31,7 +31,7 @@ export function partOf(
   throw new HttpFailure(
     416,
     'SERVER_RANGE',
-    `the requested range is outside the value, which is ${length} bytes long`,
+    `the requested range is outside the value, which is ${length} ${length === 1 ? 'byte' : 'bytes'} long`,
     {
       'content-range': `bytes */${length}`,
     },

@@ -113,6 +113,11 @@ const LOST_DIRECTORY: ReadonlyMap<string | undefined, string> = new Map([
   ],
 ]);
 
+/** Whether an error, or one of its causes, says that the files of an open store were removed or replaced. */
+export function isStoreReplaced(error: unknown): boolean {
+  return error instanceof CodedError ? isStoreReplaced(error.cause) : errorCode(error) === STORE_REPLACED;
+}
+
 /** Whether a read has failed because its file does not exist, or no longer. */
 export function isMissingFile(error: unknown): error is CodedError {
   return error instanceof CodedError && REMOVED_FILE_CODES.includes(errorCode(error.cause));
@@ -132,6 +137,11 @@ const EXPLAINED_CODES: ReadonlyMap<string | undefined, string> = new Map([
   ['EACCES', 'permission denied (EACCES); check the owner and mode of the file and its directory'],
   ['EBADF', 'the file is already closed (EBADF)'],
   ['EMFILE', 'too many open files (EMFILE); close some, or raise the limit with ulimit -n'],
+  [
+    'ENOENT',
+    'the file or its directory was removed, or never existed (ENOENT); if the store is open, open it again',
+  ],
+  ['ENOTDIR', 'the path, or a part of it, is a file (ENOTDIR); a store needs a directory'],
   ['EROFS', 'the file system is read-only (EROFS)'],
 ]);
 

@@ -5,6 +5,7 @@
  */
 import { CodedError } from '@htkv/base';
 
+import { counted } from '../base/counted.ts';
 import { isShortage } from '../base/failure.ts';
 import { finished } from '../base/steps.ts';
 import { recoverManifest } from '../damage/recover-manifest.ts';
@@ -225,7 +226,7 @@ function extentOfOpen(
     const last = walk.end;
     return last.end > entry.bytes ? { ...entry, bytes: last.end, chain: last.chain } : entry;
   }
-  const torn = `${verdict.tornBytes} bytes of an interrupted write`;
+  const torn = `${counted(verdict.tornBytes, 'bytes')} of an interrupted write`;
   if (verdict.tornBytes > 0) note(damageAt(path, end.end, 'the end of the log', torn));
   return { ...entry, bytes: end.end, chain: groups.at(-1)?.trailer.chain ?? chainStart(bytes) };
 }

@@ -7,6 +7,7 @@
  */
 import { equalBytes, errorCode } from '@htkv/base';
 
+import { counted } from '../base/counted.ts';
 import { isBadSector, wrapFailure } from '../base/failure.ts';
 import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';
 import type { NamedRecord } from '../format/damaged-item.ts';
@@ -198,8 +199,11 @@ function describe(
 
 function costOf(stretch: LostStretch | undefined): string {
   if (stretch === undefined) return '';
-  const count = stretch.records === Infinity ? 'an unknown number of' : `up to ${stretch.records}`;
-  return `: ${count} records whose keys cannot be read`;
+  const count =
+    stretch.records === Infinity
+      ? 'an unknown number of records'
+      : `up to ${counted(stretch.records, 'records')}`;
+  return `: ${count} whose keys cannot be read`;
 }
 
 /** Bounds what the gaps of a segment have lost. Gaps are asked for in log order. */

@@ -6,6 +6,7 @@
  * Durable data cannot be lost in a crash or rolled back on a full device. It ends with a complete group, and
  * so never inside a batch.
  */
+import { counted } from '../base/counted.ts';
 import { corrupt, wrapFailure } from '../base/failure.ts';
 import type { LogImage } from '../format/page-walk.ts';
 import { itemBytes } from '../format/record.ts';
@@ -146,7 +147,7 @@ export class LogCursor {
     const readUpTo = (count: number): void => {
       const read = segment.file.read(image.bytes.subarray(0, count), offset);
       if (read < count)
-        throw corrupt(segment.path, offset, `${count} bytes of the log`, 'the end of the file');
+        throw corrupt(segment.path, offset, `${counted(count, 'bytes')} of the log`, 'the end of the file');
     };
     try {
       readUpTo(bytes);

@@ -4,6 +4,7 @@
  * file with a valid header is complete. Each part has its own checksum, and lengths are compared with that of
  * the file before memory is allocated.
  */
+import { counted } from '../base/counted.ts';
 import { crc32 } from '../base/crc32.ts';
 import { decodeHeader, encodeHeader, FileKind, type FileIdentity, type Reading } from './file-header.ts';
 import { SLOT_COUNT_MAX } from './geometry.ts';
@@ -182,7 +183,11 @@ export function decodeCheckpointHeader(
   const { beginLastSequence, beginRecords, beginDeletes, endSegmentId, endBytes, endChain, ...own } = rest;
   const expected = checkpointBytes(own.cellCount, own.segmentCount);
   if (stated !== expected || fileBytes !== expected || own.segmentCount > SLOT_COUNT_MAX) {
-    return { kind: 'damaged', expected: `a checkpoint of ${expected} bytes`, actual: `${fileBytes} bytes` };
+    return {
+      kind: 'damaged',
+      expected: `a checkpoint of ${expected} bytes`,
+      actual: counted(fileBytes, 'bytes'),
+    };
   }
   const begin: CheckpointBegin = {
     segmentId: beginSegmentId,

@@ -3,6 +3,7 @@
  * generation is a new file that is written once and never changed; the newest valid one is current. Renaming
  * is not used.
  */
+import { counted } from '../base/counted.ts';
 import { crc32 } from '../base/crc32.ts';
 import {
   decodeFileHeader,
@@ -157,7 +158,11 @@ export function decodeManifest(bytes: Uint8Array): ManifestReading {
   const { fileBytes: stated, segmentCount, entriesChecksum, flags, slotLog2, ...numbers } = view.numbers;
   const fileBytes = MANIFEST_HEADER_BYTES + segmentCount * ENTRY_BYTES + 4;
   if (stated !== fileBytes || bytes.length !== fileBytes) {
-    return { kind: 'damaged', expected: `a manifest of ${fileBytes} bytes`, actual: `${bytes.length} bytes` };
+    return {
+      kind: 'damaged',
+      expected: `a manifest of ${fileBytes} bytes`,
+      actual: counted(bytes.length, 'bytes'),
+    };
   }
   const stored = new DataView(bytes.buffer, bytes.byteOffset).getUint32(fileBytes - 4, true);
   if (crc32(bytes.subarray(0, fileBytes - 4)) !== stored) {

@@ -3,6 +3,7 @@
  * It consists of a header, blocks of leaves, and a directory of the blocks, so that each can be read when it is
  * first needed. The header is written last, so a file with a valid header is complete.
  */
+import { counted } from '../base/counted.ts';
 import { crc32 } from '../base/crc32.ts';
 import {
   decodeHeader,
@@ -97,7 +98,11 @@ export function decodeOrderHeader(
   if (reading.kind === 'damaged') return reading;
   const { fileBytes: expected, directoryBytes } = reading.header;
   if (fileBytes === expected && ORDER_HEADER_BYTES + directoryBytes <= fileBytes) return reading;
-  return { kind: 'damaged', expected: `an ordered index of ${expected} bytes`, actual: `${fileBytes} bytes` };
+  return {
+    kind: 'damaged',
+    expected: `an ordered index of ${expected} bytes`,
+    actual: counted(fileBytes, 'bytes'),
+  };
 }
 
 /** The header that precedes the entries of a leaf. */

@@ -9,6 +9,7 @@
 import { equalBytes, errorCode } from '@htkv/base';
 import { Buffer } from 'node:buffer';
 
+import { counted } from '../base/counted.ts';
 import { corrupt, foreignFile, isDamage, wrapFailure } from '../base/failure.ts';
 import { UNCOUNTED } from '../damage/segment-remains.ts';
 import type { CheckpointHeader } from '../format/checkpoint.ts';
@@ -219,7 +220,7 @@ class CheckpointProgress {
     this.#isMoving = false;
     this.#index.endMoving();
     const found = this.#index.counts.keys;
-    if (found !== keys) throw this.#mismatch(path, `${found} keys instead of ${keys}`);
+    if (found !== keys) throw this.#mismatch(path, `${counted(found, 'keys')} instead of ${keys}`);
   }
 
   #mismatch(path: string, actual: string): Error {

@@ -4,6 +4,7 @@
  */
 import { errorCode, type CodedError } from '@htkv/base';
 
+import { counted } from '../base/counted.ts';
 import { crc32 } from '../base/crc32.ts';
 import { corrupt, isMissingFile, isShortage, wrapFailure } from '../base/failure.ts';
 import { requireValid, type Reading } from '../format/file-header.ts';
@@ -89,7 +90,7 @@ export class CheckedFile {
       if (read === target.length) return target;
       this.damaged(offset + read, `${target.length - read} more bytes`, 'the end of the file');
     } catch (error) {
-      this.damaged(offset, `${target.length} bytes`, reasonFor(errorCode(error)));
+      this.damaged(offset, counted(target.length, 'bytes'), reasonFor(errorCode(error)));
     }
     return undefined;
   }

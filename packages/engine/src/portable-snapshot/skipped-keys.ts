@@ -32,7 +32,7 @@ const Item = { userKey: 0, systemKey: 1, unnamed: 2, uncertainUpToVersion: 3 } a
 /** Gives the damage that ends a backup the remedy that lets it continue. */
 export function withSkipHint(error: CodedError): CodedError {
   return error.withRemedy(
-    'run htkvctl check to see what is affected, or use skipDamaged (--skip-damaged) to save all other keys',
+    'use skipDamaged (--skip-damaged) to save all other keys, or run htkvctl check to see what is affected',
   );
 }
 

@@ -27,7 +27,7 @@ export function unlessForbidden<Result>(read: Result | Promise<Result>): Promise
   });
 }
 
-export const RAW_KEYS_NOTE =
+export const RAW_KEYS_NOTE: string =
   'note: this command writes raw keys, which db.get() and collections do not see; ' +
   'read them with db.store, or load the data in your application (see docs/recipes/bulk-changes.md)';
 

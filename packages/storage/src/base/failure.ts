@@ -115,7 +115,8 @@ const LOST_DIRECTORY: ReadonlyMap<string | undefined, string> = new Map([
 
 /** Whether an error, or one of its causes, says that the files of an open store were removed or replaced. */
 export function isStoreReplaced(error: unknown): boolean {
-  return error instanceof CodedError ? isStoreReplaced(error.cause) : errorCode(error) === STORE_REPLACED;
+  if (error instanceof CodedError) return isStoreReplaced(error.cause);
+  return errorCode(error) === STORE_REPLACED || errorCode(error) === 'ENOENT';
 }
 
 /** Whether a read has failed because its file does not exist, or no longer. */

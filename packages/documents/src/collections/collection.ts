@@ -31,12 +31,12 @@ import {
 import type { ValueEntry } from './keyed-documents.ts';
 import { OpenCollection } from './open-collection.ts';
 
-interface KeyOption<Key> {
+export interface KeyOption<Key> {
   /** The key to use instead of a generated id. Not allowed if the collection has a `key` function. */
   readonly key?: Key | undefined;
 }
 
-interface WatchFilter<Key>
+export interface WatchFilter<Key>
   extends PartBounds<Key>, Pick<WatchOptions<Position>, 'since' | 'signal' | 'persistent'> {
   readonly key?: Key | undefined;
 }

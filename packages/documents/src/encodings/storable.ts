@@ -33,11 +33,7 @@ export function noFindings(): Findings {
 /** Throws a `TypeError` for a value that would not survive a round trip. */
 export function check(value: unknown, depth: number, found: Findings): void {
   if (typeof value !== 'object' || value === null) {
-    if (typeof value === 'string' && !value.isWellFormed())
-      throw new ArgumentTypeError(
-        'a string has an unpaired surrogate, as when it was cut inside an emoji; ' +
-          'call toWellFormed() on it before storing it',
-      );
+    if (typeof value === 'string') checkText(value, 'a string');
     if (typeof value === 'function' || typeof value === 'symbol') refuse(`a ${typeof value}`);
     found.hasByteOrderMark ||= typeof value === 'string' && value.startsWith('\ufeff');
     found.hasNegativeZero ||= Object.is(value, -0);
@@ -66,8 +62,8 @@ export function check(value: unknown, depth: number, found: Findings): void {
 }
 
 export function checkName(name: string, found: Findings): void {
-  if (name === '__proto__' || !name.isWellFormed())
-    refuse('a property name that is __proto__ or malformed Unicode');
+  if (name === '__proto__') refuse('a property named __proto__');
+  checkText(name, 'a property name');
   found.hasByteOrderMark ||= name.startsWith('\ufeff');
 }
 
@@ -90,6 +86,13 @@ export function counterpartOf(value: object): object | undefined {
   if (types.isDate(value)) return Date.prototype;
   if (types.isSet(value)) return Set.prototype;
   return types.isMap(value) ? Map.prototype : undefined;
+}
+
+function checkText(text: string, what: string): void {
+  if (text.isWellFormed()) return;
+  throw new ArgumentTypeError(
+    `${what} has an unpaired surrogate, as when it was cut inside an emoji; call toWellFormed() on it before storing it`,
+  );
 }
 
 function refuse(found: string): never {

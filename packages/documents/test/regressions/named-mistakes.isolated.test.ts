@@ -38,6 +38,16 @@ test('a key that has a part from elsewhere causes a warning, and moves only on r
   expect(await users.keys().toArray()).toEqual([['b', 1]]);
 });
 
+test('a key function that has no key for a stored document is reported', async () => {
+  const engine = trialEngine();
+  await (await collection(engine, 'users', { key: (user: User) => user.id })).put(ADA);
+  const users = await collection(engine, 'users', { key: (user: { name: string }) => user.name });
+  await expect(users.reencode({ applyKey: true })).rejects.toMatchObject({
+    code: 'DOCUMENTS_INVALID',
+    key: 1,
+  });
+});
+
 test('each undefined is traced to its source', async () => {
   const engine = trialEngine();
   const values = new PlainValues(engine);

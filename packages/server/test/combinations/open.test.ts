@@ -6,6 +6,7 @@ import { freshDirectory } from '@htkv/development/fresh-directory';
 import { rejectionOf } from '@htkv/development/results';
 import { forSeeds } from '@htkv/development/trials';
 import { SingleNodeEngine } from '@htkv/engine';
+import { StorageManager } from '@htkv/namespaces';
 import { open, type Database } from '@htkv/open';
 import { serveStore } from '@htkv/server';
 import { openShared } from '@htkv/shared-store';
@@ -256,4 +257,13 @@ describe.for(Object.keys(LOCATIONS))('%s', (name) => {
     ];
     expect(await Promise.all(late.map(rejectionOf))).toEqual(late.map(() => 'CLIENT_CLOSED'));
   });
+});
+
+test('the URL of a namespace has the statistics of its server', async () => {
+  const store = closedLater(await SingleNodeEngine.open({ dataDir: freshDirectory() }));
+  const namespaces = closedLater(await StorageManager.open({ store }));
+  await namespaces.createNamespace('shop');
+  const { url } = closedLater(await serveStore({ store, namespaces, port: 0, logLevel: 'silent' }));
+  const db = closedLater(await open(`${url}/ns/shop`));
+  expect(await db.stats()).toMatchObject({ keys: store.stats().size, isWritable: true });
 });

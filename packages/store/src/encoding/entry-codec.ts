@@ -211,7 +211,9 @@ function refusePromise(given: unknown, name: string): void {
 /** UTF-8 has no bytes for half of a surrogate pair. `'bytes'` takes text as the store below does. */
 function whole(bytes: BytesLike, encoding: unknown, name: string): BytesLike {
   if (typeof bytes !== 'string' || encoding === encodings.bytes || bytes.isWellFormed()) return bytes;
-  throw new ArgumentTypeError(`the ${name} must be well-formed Unicode, received an unpaired surrogate`);
+  throw new ArgumentTypeError(
+    `the ${name} must be well-formed Unicode, received an unpaired surrogate; call toWellFormed() on it`,
+  );
 }
 
 /** Adds `key` to `ENGINE_NOT_DECODABLE`. It is not enumerable, so that a logged error does not show it. */

@@ -121,10 +121,10 @@ test('statistics report the backup in every process, also in one without the opt
   const states = (): Promise<unknown[]> =>
     Promise.all([owner, guest].map(async (db) => (await db.stats()).backup));
   const healthy = { lagMs: 0, lastSuccessAt: expect.any(Number), failure: undefined };
-  await expect.poll(states, { timeout: 30_000 }).toEqual([healthy, healthy]);
+  await expect.poll(states).toEqual([healthy, healthy]);
   const put = vi.spyOn(backup.to, 'put').mockRejectedValue(new CodedError('TIERING_DENIED', 'denied'));
   await guest.put('a', 1);
   const failing = { failure: 'TIERING_DENIED', lagMs: expect.toSatisfy((lagMs: number) => lagMs > 0) };
-  await expect.poll(states, { timeout: 30_000 }).toMatchObject([failing, failing]);
+  await expect.poll(states).toMatchObject([failing, failing]);
   put.mockRestore();
 });

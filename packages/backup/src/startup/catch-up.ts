@@ -1,7 +1,7 @@
 /** Replaces a store that is behind its backup by the latest state, before anything is served. */
 import { SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { backupPortOf, isEngine, replaceStore, ShippingPort } from '@htkv/engine/internal';
-import { realTime, untilAborted } from '@htkv/store/internal';
+import { LinkedAbort, realTime, untilAborted } from '@htkv/store/internal';
 
 import { backupFailure } from '../base/failure.ts';
 import type { Catalog } from '../bucket/catalog.ts';
@@ -26,8 +26,8 @@ export async function findLag(store: KvStore, options: RestoreOptions): Promise<
     !engine && (await port?.ask('stats', signal))
       ? undefined
       : bucket.catalog().catch(() => bucket.catalog());
-  const stalled = new AbortController();
-  const signal = AbortSignal.any([stalled.signal, options.signal ?? stalled.signal]);
+  const stalled = new LinkedAbort(options.signal);
+  const { signal } = stalled;
   const check = (last: unknown): (() => void) =>
     realTime.later(STALL_CHECK_MS, () =>
       bucket.oldestPending === last ? stalled.abort() : (stop = check(bucket.oldestPending)),
@@ -35,6 +35,7 @@ export async function findLag(store: KvStore, options: RestoreOptions): Promise<
   let stop = check(null);
   const catalog = await untilAborted(list(), signal).catch(() => undefined);
   stop();
+  stalled.release();
   bucket.close();
   options.signal?.throwIfAborted();
   const standing = catalog && (engine ? standingOf(engine, catalog) : await inspect(options, catalog));

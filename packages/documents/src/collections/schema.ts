@@ -87,10 +87,11 @@ function validatorOfZod(schema: ZodSchema, own: StandardValidate): StandardValid
     const { data, error } = await schema.safeParseAsync(value);
     return error === undefined ? { value: data } : { issues: error.issues };
   };
+  const { _zod: internals } = schema;
   return (value) => {
     let run: Awaitable<ZodRun>;
     try {
-      run = schema._zod.run({ value, issues: [] }, { async: true });
+      run = internals.run({ value, issues: [] }, { async: true });
     } catch {
       return described(value);
     }

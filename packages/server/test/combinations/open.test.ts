@@ -3,6 +3,7 @@ import { HtkvKeyv } from '@htkv/adapters/keyv';
 import { HtkvLevel } from '@htkv/adapters/level';
 import { htkvDriver } from '@htkv/adapters/unstorage';
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { systemTime } from '@htkv/development/real-time';
 import { rejectionOf } from '@htkv/development/results';
 import { forSeeds } from '@htkv/development/trials';
 import { SingleNodeEngine } from '@htkv/engine';
@@ -100,7 +101,7 @@ describe.for(Object.keys(LOCATIONS))('%s', (name) => {
   test('an entry has a growing version and its expiry time, also in collections and transactions', async () => {
     const db = await openHere();
     const users = await db.collection<string>('users');
-    const expiresAt = Date.now() + 10 ** 9;
+    const expiresAt = systemTime() + 10 ** 9;
     await db.put('a', 1);
     const first = await db.getEntry('a');
     expect(first).toEqual({ value: 1, version: expect.any(Number), expiresAt: undefined });
@@ -123,7 +124,7 @@ describe.for(Object.keys(LOCATIONS))('%s', (name) => {
     const above = (least: number): unknown => expect.toSatisfy((bytes: number) => bytes > least);
     // A node of a cluster writes its files later.
     await expect
-      .poll(() => db.stats(), { timeout: 30_000 })
+      .poll(() => db.stats())
       .toEqual({
         keys: before.keys + 3,
         storedBytes: above(before.storedBytes),

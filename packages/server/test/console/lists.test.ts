@@ -1,5 +1,6 @@
 /** Proves that the pages of the console's lists hold each matching document or job once, in order. */
 import { openQueue } from '@htkv/coordination';
+import { systemTime } from '@htkv/development/real-time';
 import { collection } from '@htkv/documents';
 import { expect, test } from 'vitest';
 
@@ -75,7 +76,7 @@ test('each job is listed once, under its state', async () => {
   await using server = await served();
   const queue = openQueue(server.engine, 'é/mails');
   const ids = Array.from({ length: 60 }, (_, index) => `é/${index}`);
-  const due = Date.now() + 3_600_000;
+  const due = systemTime() + 3_600_000;
   await Promise.all(ids.map((id) => queue.add(id, { id })));
   await Promise.all(ids.map((id, at) => queue.add(id, { id: `later ${id}`, delay: 3_600_000 * (at + 1) })));
   const jobs = (state: string): Promise<Row[]> => rowsOf(server.url, 'jobs', { name: 'é/mails', state });

@@ -35,27 +35,30 @@ export function tagOf(array: TypedArray): number {
 
 /** The elements in little-endian order. They may be a view of the array. */
 export function bytesOf(array: TypedArray): Uint8Array {
-  const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
-  return endianness() === 'LE' ? bytes : reversed(bytes, array.BYTES_PER_ELEMENT);
+  return littleEndian(viewOf(array), array.BYTES_PER_ELEMENT);
 }
 
 /** A copy in this realm. */
 export function copyOfTypedArray(array: TypedArray): TypedArray {
-  const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
-  return new (classOf(array[Symbol.toStringTag]))(bytes.slice().buffer);
+  return arrayOf(array[Symbol.toStringTag], viewOf(array));
 }
 
 /** Throws in a runtime without this class. */
 export function float16ArrayOf(bytes: Uint8Array): TypedArray {
-  return new (classOf('Float16Array'))(
-    (endianness() === 'LE' ? new Uint8Array(bytes) : reversed(bytes, 2)).buffer,
-  );
+  return arrayOf('Float16Array', littleEndian(bytes, 2));
 }
 
-function classOf(name: string): TypedArrayClass {
-  return Reflect.get(globalThis, name) as TypedArrayClass;
+function viewOf(array: TypedArray): Uint8Array {
+  return new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
 }
 
-function reversed(bytes: Uint8Array, size: number): Uint8Array {
-  return bytes.map((_, at) => bytes[at ^ (size - 1)]!);
+/** Copies the bytes, so their alignment does not matter. */
+function arrayOf(className: string, bytes: Uint8Array): TypedArray {
+  const Class = Reflect.get(globalThis, className) as TypedArrayClass;
+  return new Class(new Uint8Array(bytes).buffer);
+}
+
+/** Converts between this machine's byte order and little-endian order, in either direction. */
+function littleEndian(bytes: Uint8Array, elementBytes: number): Uint8Array {
+  return endianness() === 'LE' ? bytes : bytes.map((_, at) => bytes[at ^ (elementBytes - 1)]!);
 }

@@ -8,7 +8,7 @@ import { bytesOf, float16ArrayOf, isTypedArray, tagOf } from './typed-arrays.ts'
 
 type Leaf = Date | NodeJS.TypedArray;
 
-/** The decoder drops a byte order mark at the start of a long text. A value with one has this tag, and a blank before each text. */
+/** The decoder drops a byte order mark at the start of a long string. A value with one has this tag, and a space before each string. */
 const PADDED_TEXTS = 0x68746b76;
 
 // Plain maps with the shortest headers and untagged byte strings, which any CBOR tool reads. A `Map` has tag 259.

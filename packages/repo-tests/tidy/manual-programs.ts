@@ -24,10 +24,10 @@ export function readmeProgram(): string {
 
 /** The whole program after each step. A step goes above the last line, and adds to the output. */
 export function tutorialSteps(): Program[] {
-  const [first = '', ...steps] = blocksOf('docs/start.md', 'js');
+  const [first = '', ...steps] = blocksOf('docs/start.md', 'ts');
   const outputs = blocksOf('docs/start.md', 'text');
   return outputs.map((_, index) => ({
-    name: 'shop.mjs',
+    name: 'shop.mts',
     text: first.replace(LAST_LINE, () => [...steps.slice(0, index), LAST_LINE].join('\n')),
     prints: outputs.slice(0, index + 1).join(''),
     isOrdered: true,

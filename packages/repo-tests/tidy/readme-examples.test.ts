@@ -3,9 +3,12 @@
  * the package that it belongs to.
  */
 
+import { realpathSync } from 'node:fs';
+import { join } from 'node:path';
+
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { forWorkspace } from './manual-programs.ts';
-import { listFiles, read, workspacePackages } from './repository.ts';
+import { blocksOf, forWorkspace, tutorialSteps } from './manual-programs.ts';
+import { listFiles, root, workspacePackages } from './repository.ts';
 import { TrialWorkspace } from './trial-workspace.ts';
 
 const members = workspacePackages().filter(({ directory }) => /^(packages|apps)\//.test(directory));
@@ -20,10 +23,15 @@ function homeOf(page: string, text: string): string {
   return directory === 'packages/coordination' || hasAdapters ? 'packages/server' : directory;
 }
 
+/** The tutorial's blocks are fragments, so its examples are the whole program after each step. */
+function examplesOf(page: string): string[] {
+  return page === 'docs/start.md' ? tutorialSteps().map(({ text }) => text) : blocksOf(page, 'ts');
+}
+
 const examples = listFiles((path) =>
   /^(?:README\.md|docs\/.*\.md|(?:packages|apps)\/[^/]+\/README\.md)$/.test(path),
 ).flatMap((page) =>
-  Array.from(read(page).matchAll(/^```ts\n([\s\S]*?)^```$/gm), ([, example = ''], index) => {
+  examplesOf(page).map((example, index) => {
     const text = forWorkspace(example);
     const directory = homeOf(page, text);
     return {
@@ -42,6 +50,8 @@ beforeAll(() => {
     members.map(({ label }) => label),
     { isBuilt: true },
   );
+  // The guide to collections has its reader install zod.
+  trial.link('packages/open', 'zod', realpathSync(join(root, 'packages/documents/node_modules/zod')));
   for (const { path, text } of examples) trial.write(path, text);
 });
 
@@ -60,7 +70,8 @@ afterEach(() => {
 
 afterAll(() => trial[Symbol.dispose]());
 
-test('there are examples, and the recipes are among them', () => {
+test('there are examples, and the tutorial and the recipes are among them', () => {
+  expect(examples.map(({ name }) => name)).toContain('docs/start.md, example 5');
   expect(examples.map(({ name }) => name)).toContain('docs/recipes/shop.md, example 1');
   expect(examples.length).toBeGreaterThanOrEqual(5);
 });
@@ -77,8 +88,8 @@ test('all of them compile', () => {
   expect(trial.typescript('examples.json')).toEqual({ passed: true, output: '' });
 });
 
-// The recipes run in `manual-programs.test.ts`, which also compares what they print.
-test.for(examples.filter(({ name }) => !name.startsWith('docs/recipes/')))('$name runs', ({ path }) => {
+// The tutorial and the recipes run in `manual-programs.test.ts`, which also compares what they print.
+test.for(examples.filter(({ name }) => !/^docs\/(start\.md|recipes\/)/.test(name)))('$name runs', ({ path }) => {
   const { passed, output } = trial.node(path);
   expect(output).not.toBe('');
   expect(passed, output).toBe(true);

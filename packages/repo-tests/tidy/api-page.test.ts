@@ -1,6 +1,7 @@
 /**
  * Proves that `docs/reference/api.md`, with the page for authors of replicas and tiers, names every call and every option that the
- * declarations of the engine have, and the defaults of the configuration that are plain values.
+ * declarations of the engine have, and the defaults of the configuration that are plain values. Also proves that
+ * `docs/reference/open.md` has a section for every member of `Database`.
  */
 
 import { expect, test } from 'vitest';
@@ -63,4 +64,16 @@ test('the defaults of the configuration are those of the engine', () => {
   for (const [name, value] of defaults) {
     expect(told.get(name)?.replaceAll('`', ''), name).toBe(value.replace('_', ','));
   }
+});
+
+test('every member of Database has a heading and a signature, and nothing else has', () => {
+  const interfaces = read('packages/open/src/database.ts').match(
+    /^(?:export )?interface (?:Database|ValueCalls)\b[^]*?^\}/gm,
+  );
+  expect(interfaces).toHaveLength(2);
+  const members = interfaces!.join('\n').matchAll(/^ {2}(?:readonly )?(\w+)[<(:?]/gm);
+  const sections = read('docs/reference/open.md').matchAll(/^### `db\.(\w+)`\n\n`\1[<(:]/gm);
+  const names = new Set(Array.from(members, ([, name]) => name));
+  expect(names.size).toBeGreaterThan(20);
+  expect(new Set(Array.from(sections, ([, name]) => name))).toEqual(names);
 });

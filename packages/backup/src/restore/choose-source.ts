@@ -1,6 +1,6 @@
 /**
  * Decides which keys `restorePrefix` copies into a view or a namespace: its own, or those of the root store, which makes the
- * target a scratch area. `docs/reference/continuous-backup.md` has the rules as a table.
+ * target a scratch area. `docs/internals/timelines.md` has the rules as a table.
  */
 import { prefixed, type KvStore } from '@htkv/engine';
 import { equalBytes, errorCode } from '@htkv/state';

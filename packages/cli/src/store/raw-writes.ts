@@ -29,7 +29,7 @@ export function unlessForbidden<Result>(read: Result | Promise<Result>): Promise
 
 export const RAW_KEYS_NOTE: string =
   'note: this command writes raw keys, which db.get() and collections do not see; ' +
-  'read them with db.store, or load the data in your application (see docs/recipes/bulk-changes.md)';
+  'read them with db.store, or load the data in your application (see docs/recipes/import.md)';
 
 /**
  * Whether the store has values or collections, whose users may expect to find raw keys there. Only decides on a

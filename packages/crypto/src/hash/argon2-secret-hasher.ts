@@ -2,7 +2,7 @@
  * Argon2id for passwords, the recommended hasher.
  *
  * The default costs are the lowest that current recommendations allow, so that a hash is fast everywhere, even if the
- * runtime has no Argon2 of its own. `docs/reference/crypto.md` has the figures and says when to raise them.
+ * runtime has no Argon2 of its own. `docs/reference/crypto.md` says when to raise them.
  */
 
 import { checkInteger, checkOptions } from '../keys/check-options.ts';

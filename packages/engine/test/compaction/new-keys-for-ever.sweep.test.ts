@@ -1,5 +1,5 @@
 /**
- * Proves the bounds of docs/reference/capacity.md for a service that never uses a key twice: a queue, sessions and lasting data,
+ * Proves the bounds of docs/internals/compaction.md for a service that never uses a key twice: a queue, sessions and lasting data,
  * with keys of any length, beside overlapping snapshots and over restarts. No deleted key comes back, and moving the
  * lasting data costs no more than the tombstones pay for.
  */

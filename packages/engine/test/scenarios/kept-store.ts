@@ -1,4 +1,4 @@
-/** A module that opens a store and may be loaded more than once, as `docs/errors.md` advises. */
+/** A module that opens a store and may be loaded more than once. */
 import { workerData } from 'node:worker_threads';
 import { SingleNodeEngine } from '@htkv/engine';
 

@@ -1,4 +1,4 @@
-/** The bounds on disk and index of `docs/reference/capacity.md`: the one that holds at any moment, and the one at rest. */
+/** The bounds on disk and index of `docs/internals/compaction.md`: the one that holds at any moment, and the one at rest. */
 import { DIRECTORY } from '../simulated-machine.ts';
 import type { Change } from './ledger.ts';
 import { SYSTEM, type Life } from './life.ts';

@@ -26,6 +26,10 @@ export const TABLES: readonly string[] = [
   'idle',
   'threads',
   'server',
+  'cluster',
+  'crypto',
+  'originals',
+  'index',
 ];
 export const RESULTS_FILE: string = join(import.meta.dirname, 'results', 'results.json');
 

@@ -1,41 +1,44 @@
-/**
- * Memory and speed with `indexMemoryBudget`. Prints the table of `docs/reference/capacity.md`.
- *
- * `pnpm bench:index [KEYS]`. Default: 5,000,000 keys of 15 characters in random order, with values of 32 bytes.
- */
+/** Memory and speed with `indexMemoryBudget`, for keys of 15 characters in random order and values of 32 bytes. */
 import assert from 'node:assert/strict';
-import { mkdtempDisposableSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { rmSync } from 'node:fs';
 
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 
-import { describeMachine } from './machine.ts';
-import { amount } from './report/markdown.ts';
+import type { Table } from './report/results.ts';
+import { alternate, mediansOf, timed } from './rounds.ts';
 import { keyOf, seededRandom } from './workloads/data.ts';
-
-const keys = Number(process.argv[2] ?? 5_000_000);
-if (!Number.isSafeInteger(keys) || keys < 1000)
-  throw new RangeError('KEYS must be an integer of at least 1000');
 
 const indexMemoryBudget = 16 * 2 ** 20;
 const SETTINGS: Readonly<Record<string, StoreConfig>> = {
   default: {},
-  '16 MiB': { indexMemoryBudget },
-  '16 MiB, `ordered: true`': { indexMemoryBudget, ordered: true },
+  '16 MiB, ordered': { indexMemoryBudget, ordered: true },
+  '16 MiB, unordered': { indexMemoryBudget },
 };
+const ROWS = [
+  { name: 'memory', title: 'index memory per key', unit: 'B' },
+  { name: 'load', title: 'load', unit: '/s' },
+  { name: 'gets', title: 'uniform gets', unit: '/s' },
+  { name: 'scans', title: 'scans of 50', unit: '/s' },
+  { name: 'count', title: 'counting all keys', unit: 'ms' },
+] as const;
 
-console.log(`${describeMachine(tmpdir())}\n`);
-console.log(
-  '| `indexMemoryBudget` | index bytes per key | load | random gets | ranges of 50 | `count` of all keys |',
-);
-console.log('| --- | --: | --: | --: | --: | --: |');
-for (const [name, config] of Object.entries(SETTINGS))
-  console.log(`| ${[name, ...(await measure(config))].join(' | ')} |`);
+/** An unordered store has no figures for ranges. */
+type Figures = Partial<Record<(typeof ROWS)[number]['name'], number>>;
 
-async function measure(settings: StoreConfig): Promise<string[]> {
-  using folder = mkdtempDisposableSync(join(tmpdir(), 'htkv-bench-'));
-  const config = { ...settings, dataDir: folder.path, maxSegmentSize: 16 * 2 ** 20 };
+export async function measureIndexBudget(dataDir: string, keys = 5_000_000, rounds = 1): Promise<Table> {
+  const runs = await alternate(rounds, Object.keys(SETTINGS), async (name) => {
+    const figures = await measure({ ...SETTINGS[name], dataDir, maxSegmentSize: 16 * 2 ** 20 }, keys);
+    rmSync(dataDir, { recursive: true });
+    return figures;
+  });
+  const rows = ROWS.map(({ name, title, unit }) => {
+    const measured = Object.entries(runs).filter(([, [first]]) => name in first!);
+    return { title, unit, figures: mediansOf(Object.fromEntries(measured), (run) => run[name]!) };
+  });
+  return { keys, rounds, rows, isUnranked: true };
+}
+
+async function measure(config: StoreConfig, keys: number): Promise<Figures> {
   const loadMs = await timed(async () => {
     await using loading = await SingleNodeEngine.open(config);
     const value = new Uint8Array(32);
@@ -46,23 +49,20 @@ async function measure(settings: StoreConfig): Promise<string[]> {
   });
   await using engine = await SingleNodeEngine.open(config);
   const random = seededRandom(1);
-  const rate = async (count: number, read: (key: string | Uint8Array) => unknown): Promise<string> => {
+  const rate = async (count: number, read: (key: string | Uint8Array) => unknown): Promise<number> => {
     const ms = await timed(() => {
       for (let done = 0; done < count; done += 1) assert.ok(read(keyOf(Math.floor(random() * keys), 'text')));
     });
-    return amount((1000 * count) / ms, '/s');
+    return (1000 * count) / ms;
   };
-  const figures = [amount((1000 * keys) / loadMs, '/s'), await rate(keys / 25, (key) => engine.get(key))];
+  const figures: Figures = {
+    load: (1000 * keys) / loadMs,
+    gets: await rate(keys / 25, (key) => engine.get(key)),
+  };
   if (engine.supports.ranges) {
-    figures.push(await rate(keys / 1000, (gte) => [...engine.entries({ gte, limit: 50 })].length));
-    figures.push(amount(await timed(() => assert.equal(engine.count({ prefix: 'user:' }), keys)), 'ms'));
-  } else figures.push('', '');
+    figures.scans = await rate(keys / 1000, (gte) => [...engine.entries({ gte, limit: 50 })].length);
+    figures.count = await timed(() => assert.equal(engine.count({ prefix: 'user:' }), keys));
+  }
   const { indexBytes, orderedBytes, coldIndex } = engine.stats();
-  return [((indexBytes + orderedBytes + (coldIndex?.footerBytes ?? 0)) / keys).toFixed(1), ...figures];
-}
-
-async function timed(work: () => unknown): Promise<number> {
-  const start = performance.now();
-  await work();
-  return performance.now() - start;
+  return { ...figures, memory: (indexBytes + orderedBytes + (coldIndex?.footerBytes ?? 0)) / keys };
 }

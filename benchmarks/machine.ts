@@ -3,6 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, statfsSync } from 'node:fs';
 import { cpus } from 'node:os';
 
+import { etcdVersion } from './cluster/etcd.ts';
+
 /** Magic numbers of the file systems that stores are usually on, as `statfs` gives them on Linux. */
 const FILE_SYSTEMS: ReadonlyMap<number, string> = new Map([
   [0xef53, 'ext4'],
@@ -29,5 +31,8 @@ export function peerVersions(): Record<string, string> {
     versions[name] = (JSON.parse(manifest) as { readonly version: string }).version;
   }
   const redis = /v=(\S+)/.exec(String(spawnSync('redis-server', ['--version']).stdout))?.[1];
-  return redis === undefined ? versions : { ...versions, Redis: redis };
+  for (const [name, version] of Object.entries({ Redis: redis, etcd: etcdVersion() })) {
+    if (version !== undefined) versions[name] = version;
+  }
+  return versions;
 }

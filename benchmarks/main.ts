@@ -6,12 +6,16 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
-import { readArguments, TABLES, type Arguments } from './command-line.ts';
+import { measureCluster, missingClusterPrograms } from './cluster/measure.ts';
+import { readArguments, type Arguments } from './command-line.ts';
+import { measureCrypto } from './crypto.ts';
 import { measureIdle } from './idle.ts';
+import { measureIndexBudget } from './index-budget.ts';
 import { cgroupProblem } from './limited/cgroup.ts';
 import { LIMITED_STORES, measureLimited } from './limited/measure.ts';
 import { describeMachine, peerVersions } from './machine.ts';
 import { measureOpen, OPEN_STORES } from './open/measure.ts';
+import { measureOriginals } from './originals/measure.ts';
 import { measureProcesses } from './processes/measure.ts';
 import { sizeOf, tableOf } from './report/markdown.ts';
 import type { Results, Table } from './report/results.ts';
@@ -30,17 +34,19 @@ try {
 }
 
 async function run(given: Arguments): Promise<void> {
-  const missing = given.tables.includes('server') ? missingPrograms() : [];
-  if (missing.length > 0) {
-    throw new RangeError(
-      `the table server needs ${missing.join(', ')}: install that, or name the other tables`,
-    );
+  for (const [name, find] of Object.entries({ server: missingPrograms, cluster: missingClusterPrograms })) {
+    const missing = given.tables.includes(name) ? find() : [];
+    if (missing.length > 0) {
+      throw new RangeError(
+        `the table ${name} needs ${missing.join(', ')}: install that, or name the other tables`,
+      );
+    }
   }
   const root = mkdtempSync(join(tmpdir(), 'htkv-bench-'));
   const tables: Record<string, Table> = {};
   const date = new Date().toISOString().slice(0, 10);
   const about = { machine: describeMachine(root), date, versions: peerVersions() };
-  const hasAllRows = given.only.length === 0 && given.stores.length === Object.keys(STORES).length;
+  const isComplete = given.only.length === 0 && given.stores.length === Object.keys(STORES).length;
   console.log(about.machine);
   mkdirSync(dirname(given.out), { recursive: true });
   try {
@@ -55,7 +61,6 @@ async function run(given: Arguments): Promise<void> {
       const seconds = Math.round((performance.now() - start) / 1000);
       console.log(`\n${name}: ${sizeOf(table)}, in ${seconds} s\n\n${tableOf(table)}`);
       tables[name] = table;
-      const isComplete = hasAllRows && Object.keys(tables).length === TABLES.length;
       const results: Results = { ...about, isComplete, tables };
       // After each table, so that an interrupted run leaves what it has measured.
       writeFileSync(given.out, `${JSON.stringify(results, undefined, 2)}\n`);
@@ -69,6 +74,10 @@ async function measure(name: string, directory: string, given: Arguments): Promi
   if (name === 'server') return measureServer(directory, given.keys, given.rounds);
   if (name === 'idle') return measureIdle(directory, given.keys, given.rounds);
   if (name === 'threads') return measureThreads(directory, given.keys, given.rounds);
+  if (name === 'cluster') return measureCluster(directory, given.keys, given.rounds);
+  if (name === 'index') return measureIndexBudget(directory, given.keys, given.rounds);
+  if (name === 'crypto') return measureCrypto(given.rounds);
+  if (name === 'originals') return measureOriginals(directory, given.rounds);
   const known = SUITES[name]?.stores ?? (name === 'limited' ? LIMITED_STORES : OPEN_STORES);
   const stores = known.filter((store) => given.stores.includes(store));
   if (stores.length === 0) throw new RangeError(`expected --stores from ${known.join(', ')} for ${name}`);

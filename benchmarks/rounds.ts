@@ -33,3 +33,10 @@ export function mediansOf<Result>(
 export function median(values: ArrayLike<number>): number {
   return Float64Array.from(values).sort()[(values.length - 1) >> 1] ?? Number.NaN;
 }
+
+/** The duration of `work` in milliseconds. */
+export async function timed(work: () => unknown): Promise<number> {
+  const start = performance.now();
+  await work();
+  return performance.now() - start;
+}

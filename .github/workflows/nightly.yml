@@ -64,7 +64,7 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
-      - run: sudo apt-get update && sudo apt-get install -y wrk redis-server
+      - run: sudo apt-get update && sudo apt-get install -y wrk redis-server etcd-server
       - run: npx -y pnpm@12 bench
 
   audit:

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
+import { timed } from '../rounds.ts';
 import type { Contestant, Target } from './contestant.ts';
 
-export const KEYS = 10_000;
-export const VALUE_BYTES = 100;
+const VALUE_BYTES = 100;
 
 /** How long a restarted server gets to catch up. Until then a log server also claims to lead. */
 const REJOIN_MS = 5000;
@@ -16,16 +16,18 @@ const run = promisify(execFile);
 
 export class Load {
   readonly #program: string;
+  readonly #keys: number;
 
-  private constructor(program: string) {
+  private constructor(program: string, keys: number) {
     this.#program = program;
+    this.#keys = keys;
   }
 
   /** Compiles the client into `directory`. */
-  static async build(directory: string): Promise<Load> {
+  static async build(directory: string, keys: number): Promise<Load> {
     const program = join(directory, 'client');
     await run('go', ['build', '-o', program, join(import.meta.dirname, 'client.go')]);
-    return new Load(program);
+    return new Load(program, keys);
   }
 
   async fill(contestant: Contestant): Promise<void> {
@@ -44,19 +46,17 @@ export class Load {
     return Number(await this.#run({ ...target, url }, { task, clients, seconds }));
   }
 
-  /** Seconds from the kill of the leader to the first put that succeeds, to a tenth. */
-  async failoverSeconds(contestant: Contestant): Promise<number> {
+  /** The time from the kill of the leader to the first put that succeeds. */
+  async failoverMs(contestant: Contestant): Promise<number> {
     const { target, restart } = await contestant.killLeader();
-    const killedAt = performance.now();
-    await this.#run(target, { task: 'probe' });
-    const seconds = Math.round((performance.now() - killedAt) / 100) / 10;
+    const ms = await timed(() => this.#run(target, { task: 'probe' }));
     await restart();
     await sleep(REJOIN_MS);
-    return seconds;
+    return ms;
   }
 
   async #run({ store, url, token }: Target, options: object): Promise<string> {
-    const all = { store, url, keys: KEYS, 'value-bytes': VALUE_BYTES, ...options };
+    const all = { store, url, keys: this.#keys, 'value-bytes': VALUE_BYTES, ...options };
     const words = Object.entries(all).map(([name, value]) => `-${name}=${value}`);
     return (await run(this.#program, words, { env: { HTKV_TOKEN: token } })).stdout;
   }

@@ -10,14 +10,14 @@ import type { Scenario } from './scenario.ts';
 import { putAll, randomKeys, type WriterStart } from './writer.ts';
 
 export const HIGHTOWER: readonly Scenario[] = [
-  puts('puts of 64 B', '260 k/s', 1024, 16, 64),
-  puts('puts of 512 B', '140 k/s', 1024, 16, 512),
-  puts('puts of 4 KB', '40 k/s', 1024, 32, 4096),
-  gets('gets of 4,096 keys', '2.9 M/s', false),
-  gets('the same after reopening', '3.2 M/s', true),
+  puts('puts of 64 B', 260_000, 1024, 16, 64),
+  puts('puts of 512 B', 140_000, 1024, 16, 512),
+  puts('puts of 4 KB', 40_000, 1024, 32, 4096),
+  gets('gets of 4,096 keys', 2_900_000, false),
+  gets('the same after reopening', 3_200_000, true),
   {
     title: 'compaction of 20,000 puts and 4,000 deletes',
-    published: '118 ms',
+    published: 118,
     async prepare(dataDir, stack) {
       let engine: SingleNodeEngine | undefined;
       stack.defer(() => engine?.close());
@@ -34,26 +34,26 @@ export const HIGHTOWER: readonly Scenario[] = [
       };
     },
   },
-  prefix('prefix with 1,000 of 10,000 keys', '11.3 ms', (engine) => engine.getPrefix('app:user:')),
-  prefix('the same by a full scan', '13.1 ms', (engine) =>
+  prefix('prefix with 1,000 of 10,000 keys', 11.3, (engine) => engine.getPrefix('app:user:')),
+  prefix('the same by a full scan', 13.1, (engine) =>
     [...engine.entries()].filter(([key]) => key.length === 'app:user:00000000'.length),
   ),
-  puts('puts of 256 B, no worker', '400 k/s', 4096, 32, 256, 0),
-  writers(1, 256, '220 k/s'),
-  writers(2, 256, '330 k/s'),
-  writers(4, 256, '510 k/s'),
-  writers(8, 256, '470 k/s'),
+  puts('puts of 256 B, no worker', 400_000, 4096, 32, 256, 0),
+  writers(1, 256, 220_000),
+  writers(2, 256, 330_000),
+  writers(4, 256, 510_000),
+  writers(8, 256, 470_000),
 ];
 
 export const RSKV: readonly Scenario[] = [
-  writers(1, 1024, '27.7 k/s'),
-  writers(4, 1024, '109 k/s'),
-  writers(8, 1024, '169 k/s'),
+  writers(1, 1024, 27_700),
+  writers(4, 1024, 109_000),
+  writers(8, 1024, 169_000),
 ];
 
 function puts(
   title: string,
-  published: string,
+  published: number,
   operations: number,
   keyBytes: number,
   valueBytes: number,
@@ -71,7 +71,7 @@ function puts(
   };
 }
 
-function gets(title: string, published: string, reopens: boolean): Scenario {
+function gets(title: string, published: number, reopens: boolean): Scenario {
   const keys = randomKeys(4096, 16);
   return {
     title,
@@ -95,7 +95,7 @@ function gets(title: string, published: string, reopens: boolean): Scenario {
 
 function prefix(
   title: string,
-  published: string,
+  published: number,
   query: (engine: SingleNodeEngine) => readonly unknown[],
 ): Scenario {
   return {
@@ -113,7 +113,7 @@ function prefix(
 }
 
 /** Worker threads that share one engine and divide the puts among them. */
-function writers(threads: number, valueBytes: number, published: string): Scenario {
+function writers(threads: number, valueBytes: number, published: number): Scenario {
   const operations = 4096;
   return {
     title: `puts of ${valueBytes.toLocaleString('en')} B, ${threads} ${threads === 1 ? 'worker' : 'workers'}`,

@@ -10,7 +10,7 @@ const KEYS = Array.from({ length: 10_000 }, (_, key) => `key_${key}`);
 const VALUE = randomBytes(256);
 const KEYS_PER_SAMPLE = 200;
 /** Its README says "single-digit to low double-digit" microseconds for a call. */
-const PER_CALL = 'about 100 k/s';
+const PER_CALL = 100_000;
 
 export const RKVS: readonly Scenario[] = [1, 4, 16].flatMap((shardCount) => [
   calls('get', PER_CALL, shardCount, async (namespace, keys) => {
@@ -19,15 +19,15 @@ export const RKVS: readonly Scenario[] = [1, 4, 16].flatMap((shardCount) => [
   calls('set', PER_CALL, shardCount, async (namespace, keys) => {
     for (const key of keys) await namespace.set(key, VALUE);
   }),
-  calls(`${KEYS_PER_SAMPLE} concurrent calls, 20 % sets`, 'none', shardCount, (namespace, keys) =>
+  calls(`${KEYS_PER_SAMPLE} concurrent calls, 20 % sets`, undefined, shardCount, (namespace, keys) =>
     Promise.all(keys.map((key, index) => (index % 5 === 0 ? namespace.set(key, VALUE) : namespace.get(key)))),
   ),
-  calls(`sets in batches of ${KEYS_PER_SAMPLE}`, 'none', shardCount, setAll),
+  calls(`sets in batches of ${KEYS_PER_SAMPLE}`, undefined, shardCount, setAll),
 ]);
 
 function calls(
   name: string,
-  published: string,
+  published: number | undefined,
   shardCount: number,
   run: (namespace: Namespace, keys: readonly string[]) => Promise<unknown>,
 ): Scenario {

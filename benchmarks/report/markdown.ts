@@ -11,8 +11,13 @@ import {
 } from './results.ts';
 
 /** The best figure of each row is bold. */
-export function tableOf(table: Pick<Table, 'rows' | 'comparesEach'>): string {
+export function tableOf(table: Omit<Table, 'rounds'>): string {
   const names = Object.keys(table.rows[0]!.figures);
+  if (table.isUnranked === true) {
+    const cells = ({ figures, unit }: Row): string[] =>
+      names.map((name) => (name in figures ? amount(figures[name]!, unit) : ''));
+    return aligned([['', ...names], ...table.rows.map((row) => [row.title, ...cells(row)])]);
+  }
   const rivals = table.comparesEach === true ? names.slice(1) : [];
   const variants = oursOf(table.rows[0]!).slice(1);
   const ratios =
@@ -48,7 +53,8 @@ export function lossesOf({ rows }: Table): string {
 }
 
 export function sizeOf({ keys, rounds }: Table): string {
-  return `${keys.toLocaleString('en')} keys, ${rounds === 1 ? 'one round' : `medians of ${rounds} rounds`}`;
+  const method = rounds === 1 ? 'one round' : `medians of ${rounds} rounds`;
+  return keys === undefined ? method : `${keys.toLocaleString('en')} keys, ${method}`;
 }
 
 /** With three digits: 1.25 M/s, 340 k/s, 15.2 ms. */

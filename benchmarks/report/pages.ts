@@ -1,25 +1,21 @@
 /** What the repository shows of a run: the charts, and the passages of pages between `<!-- measured: NAME -->` and `<!-- end -->`. */
-import { TABLES } from '../command-line.ts';
 import { chartOf } from './chart.ts';
 import { lossesOf, sizeOf, tableOf, times } from './markdown.ts';
-import { geometricMean, peersOf, ratioOf, type Results, type Row, type Table } from './results.ts';
+import { geometricMean, type Results, type Row, type Table } from './results.ts';
 
-const PAGES = ['README.md', 'docs/reference/benchmarks.md', 'docs/operate/sizing.md'];
+const BENCHMARKS = 'docs/reference/benchmarks.md';
+const PAGES = ['README.md', BENCHMARKS];
 const PASSAGE = /(?<=<!-- measured: (\w+) -->\n)[^]*?(?=<!-- end -->)/g;
 
-/** The rows of the README, with default settings: what the store does best, and what it does worst. */
-const SUMMARY: readonly (readonly [table: string, title: string, label: string])[] = [
-  ['applications', 'load', 'load'],
-  ['applications', 'C: only gets', 'gets'],
-  ['applications', 'A: 50 % updates', 'half gets, half updates'],
-  ['bytes', 'durable puts, 1,000 in flight', 'durable puts, 1,000 in flight'],
-  ['bytes', 'durable puts, one at a time', 'durable puts, one at a time'],
-  ['large', 'gets of a hot 8 % (109 MB)', 'hot gets beyond the memory budget'],
-  ['limited', 'sustained overwrites', 'overwrites, 512 MiB for each store'],
-  ['large', 'uniform gets', 'uniform gets beyond the memory budget'],
-  ['large', 'scans of 50', 'scans beyond the memory budget'],
-  ['applications', 'opening after the load', 'opening'],
-];
+/** The rows of the table `open` that the README shows, with their labels there: reads and writes, from the best to the worst. */
+const SUMMARY: Readonly<Record<string, string>> = {
+  get: 'get',
+  'index page of 20': 'page of 20 documents by index',
+  'os: update': 'update without sync',
+  'disk, 64 clients: put': 'durable put, 64 clients',
+  'disk, 64 clients: transfer': 'durable transaction, 64 clients',
+  'disk, 64 clients: job': 'durable job, 64 clients',
+};
 
 /** The text of each file, by its path in the repository. `read` returns the present text of a page. */
 export function publishedFiles(results: Results, read: (path: string) => string): Record<string, string> {
@@ -43,42 +39,34 @@ export function publishedFiles(results: Results, read: (path: string) => string)
 
 function passageOf(name: string, results: Results): string {
   if (name === 'summary') return summaryOf(results);
-  if (name === 'budget') return gainOf(results.tables['large']!);
   if (name === 'run') {
     const versions = Object.entries(results.versions).map((peer) => peer.join(' '));
     return `${results.machine}; ${results.date}. Peers: ${versions.join(', ')}.`;
   }
   const table = results.tables[name];
-  if (table === undefined) {
-    if (!TABLES.includes(name)) throw new RangeError(`there is no table named ${name}`);
-    return 'The published run does not include this table.';
-  }
-  // These have no peer.
-  const losses = name === 'threads' || name === 'backup' ? '' : `\n\n${lossesOf(table)}`;
-  return `${sizeOf(table)}:\n\n${tableOf(table)}${losses}`;
-}
-
-/** How much faster each workload is with a budget that holds the log. */
-function gainOf({ rows }: Table): string {
-  const gains = rows
-    .filter((row) => row.unit === '/s')
-    .map((row) => `| ${row.title} | ${times(ratioOf(row, 'htkv+2GiB', 'htkv'))} |`);
-  return ['| | with 2 GiB, to the default |', '|---|--:|', ...gains].join('\n');
+  if (table === undefined) throw new RangeError(`there is no table named ${name}`);
+  const size = table.keys === undefined ? '' : `${sizeOf(table)}:\n\n`;
+  const hasPeers = table.isUnranked !== true && name !== 'threads' && name !== 'backup';
+  return size + tableOf(table) + (hasPeers ? `\n\n${lossesOf(table)}` : '');
 }
 
 function summaryOf({ machine, tables }: Results): string {
-  const rows = SUMMARY.map(([name, title, label]): Row => {
-    const row = tables[name]?.rows.find((each) => each.title === title);
-    if (row === undefined) throw new RangeError(`expected a row "${title}" in the table ${name}`);
-    const figures = ['htkv', ...peersOf(row)].map((store) => [store, row.figures[store]!] as const);
-    const keys = tables[name]!.keys.toLocaleString('en');
-    return { title: `${label} (${keys} keys)`, unit: row.unit, figures: Object.fromEntries(figures) };
+  const application = tables['open']!;
+  const rows = Object.entries(SUMMARY).map(([title, label]): Row => {
+    const row = application.rows.find((each) => each.title === title);
+    if (row === undefined) throw new RangeError(`the table open has no row "${title}"`);
+    return { title: label, unit: row.unit, figures: row.figures };
   });
-  const mean = times(geometricMean(tables['applications']!)!);
+  const count = application.rows.filter((row) => row.isInMean === true).length;
+  const [ofOpen, ofEngine] = [application, tables['applications']!].map((table) =>
+    times(geometricMean(table)!),
+  );
   return [
     tableOf({ rows }),
     '',
-    `A ratio above 1 is a win. Over a load, YCSB A to F and a queue, the geometric mean is ${mean} the best peer of each.`,
+    `The geometric mean of [all ${count} workloads](${BENCHMARKS}#an-application-on-open) is **${ofOpen}** the best peer of each.`,
     `Measured on ${machine}.`,
+    '',
+    `The low-level engine, with synchronous calls on strings, runs [YCSB, a load and a queue](${BENCHMARKS}#the-engine) at ${ofEngine} the best peer.`,
   ].join('\n');
 }

@@ -1,7 +1,7 @@
 /** The results file of a run, and the ratios that follow from it. */
 
 /** Higher is better for rates, lower for times and sizes. */
-export type Unit = '/s' | 'ms' | 'MiB';
+export type Unit = '/s' | 'ms' | 'MiB' | 'B';
 
 export interface Row {
   readonly title: string;
@@ -16,11 +16,13 @@ export interface Row {
 }
 
 export interface Table {
-  readonly keys: number;
+  readonly keys?: number;
   readonly rounds: number;
   readonly rows: readonly Row[];
   /** Its rates are compared with each other contestant, not only with the best. */
   readonly comparesEach?: boolean;
+  /** Its columns are not rivals, so it has no ratios, and a row may omit a column. */
+  readonly isUnranked?: boolean;
 }
 
 export interface Results {
@@ -30,7 +32,7 @@ export interface Results {
   readonly date: string;
   /** The versions of the peers. */
   readonly versions: Readonly<Record<string, string>>;
-  /** Has every table, workload and store. */
+  /** Each of its tables has every workload and store. */
   readonly isComplete: boolean;
   readonly tables: Readonly<Record<string, Table>>;
 }
@@ -43,6 +45,21 @@ export interface Comparison {
 }
 
 const YARDSTICK = 'Map';
+
+/** Joins the results of several calls. Throws unless they are from one machine, and each table was measured once. */
+export function joinParts(parts: readonly Results[]): Results {
+  return parts.reduce((whole, part) => {
+    if (part.machine !== whole.machine) throw new RangeError('the results are from different machines');
+    const repeated = Object.keys(part.tables).find((name) => name in whole.tables);
+    if (repeated !== undefined) throw new RangeError(`the table ${repeated} was measured more than once`);
+    return {
+      ...whole,
+      versions: { ...whole.versions, ...part.versions },
+      isComplete: whole.isComplete && part.isComplete,
+      tables: { ...whole.tables, ...part.tables },
+    };
+  });
+}
 
 /** The first contestant, and its variants such as `htkv+2GiB`. */
 export function oursOf({ figures }: Row): string[] {

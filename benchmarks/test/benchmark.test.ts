@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
+import { missingClusterPrograms } from '../cluster/measure.ts';
 import { readArguments, TABLES } from '../command-line.ts';
 import { cgroupProblem } from '../limited/cgroup.ts';
 import type { Results } from '../report/results.ts';
@@ -25,8 +26,28 @@ function run(program: string, ...given: string[]): SpawnSyncReturns<string> {
   });
 }
 
+function contestantsOf(table: string, title: string): number {
+  // An unordered store has no ranges, and RKVS published no figures for batches and concurrent calls.
+  if (table === 'index') return /scans|counting/.test(title) ? 2 : 3;
+  if (table === 'originals') return /batches|concurrent/.test(title) ? 1 : 2;
+  return (
+    {
+      crypto: 1,
+      threads: 2,
+      backup: 2,
+      server: 3,
+      cluster: 3,
+      open: 3,
+      processes: 3,
+      large: 5,
+      sustained: 5,
+    }[table] ?? 4
+  );
+}
+
 test.for(TABLES)('the table %s has a figure of each contestant in each row', (name, { skip }) => {
   if (name === 'server' && missingPrograms().length > 0) skip();
+  if (name === 'cluster' && missingClusterPrograms().length > 0) skip();
   if (name === 'limited' && cgroupProblem() !== undefined) skip();
   const directory = mkdtempSync(join(tmpdir(), 'htkv-results-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
@@ -38,9 +59,7 @@ test.for(TABLES)('the table %s has a figure of each contestant in each row', (na
   expect(rows.length).toBeGreaterThan(1);
   for (const { title, figures } of rows) {
     expect(stdout).toContain(`| ${title}`);
-    expect(Object.values(figures).filter((figure) => figure > 0)).toHaveLength(
-      { threads: 2, backup: 2, server: 3, open: 3, processes: 3, large: 5, sustained: 5 }[name] ?? 4,
-    );
+    expect(Object.values(figures).filter((figure) => figure > 0)).toHaveLength(contestantsOf(name, title));
   }
   expect(run('publish.ts', out).stderr).toContain('expected a run of applications, large');
 });
@@ -96,7 +115,7 @@ test.for([
   ['--rounds 0', 'expected --rounds from 1 to 100, got 0'],
   [
     'gets',
-    'expected tables from applications, large, bytes, sustained, backup, open, processes, limited, idle, threads, server, got gets',
+    'expected tables from applications, large, bytes, sustained, backup, open, processes, limited, idle, threads, server, cluster, crypto, originals, index, got gets',
   ],
   [
     'large --only a',

@@ -3,15 +3,36 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
+import { TABLES } from '../command-line.ts';
 import { lossesOf, tableOf } from '../report/markdown.ts';
 import { publishedFiles } from '../report/pages.ts';
-import type { Results, Table } from '../report/results.ts';
+import { joinParts, type Results, type Table } from '../report/results.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 
 test('the pages and charts are those of published.json', () => {
   const files = publishedFiles(JSON.parse(read('benchmarks/published.json')) as Results, read);
   for (const [path, text] of Object.entries(files)) expect(read(path)).toBe(text);
+});
+
+test('the benchmarks page shows every table', () => {
+  const page = read('docs/reference/benchmarks.md');
+  expect(TABLES.filter((name) => !page.includes(`<!-- measured: ${name} -->`))).toEqual([]);
+});
+
+test('the parts of a run are from one machine, and repeat no table', () => {
+  const table = { rounds: 1, rows: [] };
+  const first: Results = {
+    machine: 'one',
+    date: '2026-01-31',
+    versions: {},
+    isComplete: true,
+    tables: { open: table },
+  };
+  const second = { ...first, isComplete: false, tables: { idle: table } };
+  expect(joinParts([first, second])).toEqual({ ...second, tables: { open: table, idle: table } });
+  expect(() => joinParts([first, { ...second, machine: 'other' }])).toThrow('different machines');
+  expect(() => joinParts([first, first])).toThrow('the table open was measured more than once');
 });
 
 test('ratios are to the best peer of each row, and losses are named', () => {

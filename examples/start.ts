@@ -1,61 +1,68 @@
-/** The demo: runs two examples in separate processes, reopens their store, and suggests what to try next. */
+/** The demo: runs the README's program, kills it before it closes the store, and shows that its document and its job survived. */
+import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { styleText } from 'node:util';
+import { inspect, styleText } from 'node:util';
 
-import { SingleNodeEngine } from 'hightower-kv';
+import { open } from 'hightower-kv';
 
-const dataDir = mkdtempSync(join(tmpdir(), 'htkv-start-'));
+const folder = mkdtempSync(join(tmpdir(), 'htkv-start-'));
+const dataDir = join(folder, 'data');
+const readme = readFileSync(join(import.meta.dirname, '../README.md'), 'utf8');
+const program = /^```ts\s+([^]*?)^```/m.exec(readme)![1]!;
 
-heading('Hightower KV: a store inside your process, in one directory on disk');
-console.log(`  This one lives in ${dataDir}\n`);
+show("1. The README's program: a collection, a transaction and a job", program);
+show('2. It runs, and is killed with SIGKILL before db.close()', runUntilKilled());
 
-heading('1. Put, get, delete', 'examples/basic-kv.ts');
-runExample('basic-kv.ts');
-
-heading('2. Prefixes and ranges', 'examples/prefix-queries.ts');
-runExample('prefix-queries.ts');
-
-heading('3. Both processes have ended. Opened again, here is what they left on disk');
-const start = performance.now();
-const engine = await SingleNodeEngine.open({ dataDir });
-const openMs = (performance.now() - start).toFixed(1);
-const decoder = new TextDecoder();
-for (const [key, value] of engine.entries())
-  console.log(`  ${decoder.decode(key)} => ${decoder.decode(value)}`);
-const { size, recovery, durableSequence, lastSequence } = engine.stats();
-await engine.close();
-const durable = durableSequence === lastSequence ? 'all of it durable' : `durable up to ${durableSequence}`;
-console.log(
-  `\n  Opened in ${openMs} ms: ${size} keys from ${recovery.records} records, ${recovery.bytes} bytes of log, ${durable}\n`,
+const db = await open(dataDir);
+const users = await db.collection('users', { key: (user: { id: number }) => user.id });
+const mails = db.queue<{ to: string }>('mails');
+const { waiting } = await mails.counts();
+assert.equal(waiting, 1);
+show(
+  '3. Another process opens the store',
+  `user 1: ${inspect(await users.get(1))}`,
+  `waiting jobs: ${waiting}`,
 );
 
-heading('Try next');
-const directory = /^[\w./:\\-]+$/.test(dataDir) ? dataDir : JSON.stringify(dataDir);
-for (const words of [
-  `list --data-dir ${directory}`,
-  `put --data-dir ${directory} greeting hello`,
-  `get --data-dir ${directory} greeting`,
-  `segments ${directory}`,
-  '--help',
-]) {
-  console.log(`  npx -y pnpm@12 htkvctl ${words}`);
-}
-console.log('\n  The tutorial is docs/start.md, and the index of the manual docs/README.md');
+const sent = Promise.withResolvers<string>();
+const worker = mails.work((mail) => sent.resolve(mail.to));
+const recipient = await sent.promise;
+await worker.close();
+show('4. A worker runs the job', `mail to: ${recipient}`, `waiting jobs: ${(await mails.counts()).waiting}`);
+await db.close();
 
-/** Runs an example in a child process and prints its output. */
-function runExample(file: string): void {
-  const { status, stdout, error } = spawnSync(process.execPath, [join(import.meta.dirname, file), dataDir], {
+const directory = /^[\w./:\\-]+$/.test(dataDir) ? dataDir : JSON.stringify(dataDir);
+show(
+  'Try next',
+  `npx -y pnpm@12 htkvctl collection list --data-dir ${directory}`,
+  `npx -y pnpm@12 htkvctl collection get --data-dir ${directory} users 1`,
+  'npx -y pnpm@12 htkvctl --help',
+  '',
+  `The store is in ${dataDir}`,
+  'The tutorial is docs/start.md, and more programs are listed in examples/README.md',
+);
+
+/** Returns the program's output. */
+function runUntilKilled(): string {
+  const text = program
+    .replace("'hightower-kv'", () => JSON.stringify(import.meta.resolve('hightower-kv')))
+    .replace('await db.close();', "process.kill(process.pid, 'SIGKILL');");
+  writeFileSync(join(folder, 'app.mts'), text);
+  const { signal, stdout, error } = spawnSync(process.execPath, ['app.mts'], {
+    cwd: folder,
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   if (error !== undefined) throw error;
-  console.log(stdout.replaceAll(/^(?=.)/gm, '  '));
-  if (status !== 0) process.exit(1);
+  // Windows reports an exit code instead of a signal.
+  if (process.platform !== 'win32') assert.equal(signal, 'SIGKILL');
+  return stdout;
 }
 
-function heading(words: string, file?: string): void {
-  console.log(styleText('bold', words) + (file === undefined ? '' : styleText('dim', `  (${file})`)));
+function show(heading: string, ...lines: string[]): void {
+  const body = lines.join('\n').trimEnd();
+  console.log(`${styleText('bold', heading)}\n${body.replaceAll(/^(?=.)/gm, '  ')}\n`);
 }

@@ -1,10 +1,10 @@
 /**
- * Proves that a newcomer's first steps work: each example runs alone on a directory of its own, the first look runs
- * them both and reads what they left, and every command that it says to try next does what it says, on that store.
+ * Proves that a newcomer's first steps work: each example runs alone on a directory of its own, the demo kills
+ * the README's program and reads what it left, and every command that it says to try next does what it says, on that store.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { IS_FULL_SCALE, someOf } from '@htkv/development/trials';
@@ -59,15 +59,14 @@ test.for(someOf('examples', EXAMPLES))(
 );
 
 test.runIf(IS_FULL_SCALE)(
-  'the first look shows the examples, reads what they left, and its next steps work',
+  "the demo shows the README's program, finds its data after a kill, and its next steps work",
   async () => {
     const printed = runExample('start.ts');
-    const dataDir = directoryIn(printed, /This one lives in (.+)$/m);
-    for (const line of EXAMPLES.flatMap(({ says }) => says)) expect(printed).toContain(`  ${line}\n`);
-    expect(printed).toMatch(/^ {2}alpha => echo$/m);
-    expect(printed).toMatch(
-      /^ {2}Opened in \d+\.\d ms: 9 keys from 12 records, \d+ bytes of log, all of it durable$/m,
-    );
+    const dataDir = directoryIn(printed, /The store is in (.+)$/m);
+    onTestFinished(() => rmSync(dirname(dataDir), { recursive: true }));
+    expect(printed).toMatch(/^1\. .*\n {2}import \{ open \} from 'hightower-kv';\n/);
+    expect(printed).toMatch(/^ {2}user 1: \{ id: 1, email: 'ada@example.com'.*\n {2}waiting jobs: 1$/m);
+    expect(printed).toContain('  mail to: ada@example.com\n  waiting jobs: 0\n');
     expect(printed).not.toContain('\u001b');
 
     const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
@@ -88,10 +87,8 @@ test.runIf(IS_FULL_SCALE)(
     }
     expect(commands.flat()).toContain(dataDir);
     expect(outputs).toEqual([
-      ['list', expect.stringContaining('alpha\techo\n')],
-      ['put', ''],
-      ['get', 'hello'],
-      ['segments', expect.stringMatching(/^segment-00001 entries:13 bytes:\d+\n$/)],
+      ['collection', expect.stringMatching(/^users\s+1\b/m)],
+      ['collection', expect.stringContaining('"email":"ada@example.com"')],
       ['--help', expect.stringContaining('Exit codes:')],
     ]);
   },

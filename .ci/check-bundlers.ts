@@ -9,19 +9,21 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 import { checkBundlers } from './applications/bundlers.ts';
-import { checkCluster, checkJest, checkVitest } from './applications/processes.ts';
+import { checkCluster, checkCommonJs, checkJest, checkVitest } from './applications/processes.ts';
 import { addApplication, createProject } from './applications/project.ts';
-import { checkNext, checkSvelteKit } from './applications/web-frameworks.ts';
+import { checkNext, checkNuxt, checkSvelteKit } from './applications/web-frameworks.ts';
 import { runScript } from '../packages/repo-tests/runner/run-command.ts';
 
 /** Each check receives a copy of the fixture of the same name. */
 const CASES: Readonly<Record<string, (directory: string) => void | Promise<void>>> = {
   cluster: checkCluster,
+  commonjs: checkCommonJs,
   jest: checkJest,
   vitest: checkVitest,
   bundlers: checkBundlers,
   sveltekit: checkSvelteKit,
   next: checkNext,
+  nuxt: checkNuxt,
 };
 
 await runScript(async () => {

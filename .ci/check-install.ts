@@ -57,10 +57,10 @@ await runScript(async () => {
   }
 });
 
-/** Types the first shell lines of the README in the clone `source`, and returns the project that they make. */
+/** Types the installation commands of the README in the clone `source`, and returns the project that they make. */
 function installAsReadmeSays(source: string): string {
   mkdirSync(newcomer.HOME);
-  const lines = /^```sh.*\n([\s\S]*?)^```$/m.exec(read('README.md'))![1]!;
+  const lines = /^```sh.*\n(npm install [\s\S]*?)^```$/m.exec(read('README.md'))![1]!;
   const output = runCommand('sh', ['-ec', `${lines}npm pkg set type=module\npwd`], {
     directory: source,
     environment: newcomer,

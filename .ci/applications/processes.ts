@@ -1,14 +1,24 @@
 /** Checks that test files and cluster workers can all open the same directory, and that none of their writes is lost. */
 import assert from 'node:assert/strict';
-import { copyFileSync } from 'node:fs';
+import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { runNode } from './project.ts';
+import { guideModule } from './readme-module.ts';
 import { installTools } from '../install-tools.ts';
 
 export function checkCluster(directory: string): void {
   runNode(directory, 'main.js');
   assertSignUps(directory, 4);
+}
+
+/** The guide's CommonJS module, and its ES module compiled to CommonJS as tsx does it. */
+export function checkCommonJs(directory: string): void {
+  for (const name of ['db.js', 'db.cjs']) writeFileSync(join(directory, name), guideModule(name));
+  const esbuild = join(installTools('loaders'), 'node_modules/esbuild/bin/esbuild');
+  runNode(directory, esbuild, 'db.js', '--format=cjs', '--outfile=compiled.cjs');
+  for (const module of ['./db.cjs', './compiled.cjs']) runNode(directory, 'main.cjs', module);
+  assertSignUps(directory, 2);
 }
 
 export function checkJest(directory: string): void {

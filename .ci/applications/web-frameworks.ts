@@ -1,12 +1,13 @@
 /**
- * Checks Next.js and SvelteKit, both with Tailwind: the development server, a reload, the build and the production server.
+ * Checks Nuxt, and Next.js and SvelteKit with Tailwind: the development server, a reload, the build and the production server.
  * Each request counts a sign-up, so consecutive numbers show that all routes and processes share one store.
  */
 import assert from 'node:assert/strict';
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { deploy, runNode } from './project.ts';
+import { guideModule } from './readme-module.ts';
 import { type Get, HOST, withServer } from './web-server.ts';
 import { THREADS_RUN, writeProgram } from '../bundled-program.ts';
 import { until } from '../../packages/repo-tests/development/real-time.ts';
@@ -31,12 +32,24 @@ export async function checkSvelteKit(directory: string): Promise<void> {
   await withServer(directory, ['build/index.js'], (get) => checkRoutes(get, 5));
 }
 
+export async function checkNuxt(directory: string): Promise<void> {
+  const nuxt = '../node_modules/nuxt/bin/nuxt.mjs';
+  const module = 'server/utils/db.js';
+  mkdirSync(join(directory, 'server/utils'));
+  writeFileSync(join(directory, module), `${guideModule('db.js')}export const revision = 'original';\n`);
+  await checkDevelopment(directory, [nuxt, 'dev', '--host', HOST], module);
+  runNode(directory, nuxt, 'build');
+  await withServer(directory, [join(deploy(directory, '.output'), 'server/index.mjs')], (get) =>
+    checkRoutes(get, 5),
+  );
+}
+
 /** Makes four sign-ups, and edits the module that opens the store after the second. The store is never closed. */
-function checkDevelopment(directory: string, command: readonly string[]): Promise<void> {
+function checkDevelopment(directory: string, command: readonly string[], path = 'db.js'): Promise<void> {
   return withServer(directory, command, async (get) => {
     assert.equal(await get('/revision'), 'original');
     await checkRoutes(get, 1);
-    const module = join(directory, 'db.js');
+    const module = join(directory, path);
     // Replaced atomically, so that the server never loads an empty file.
     writeFileSync(`${module}.new`, readFileSync(module, 'utf8').replace('original', 'edited'));
     renameSync(`${module}.new`, module);

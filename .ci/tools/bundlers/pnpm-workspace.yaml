@@ -6,3 +6,4 @@ minimumReleaseAge: 1440
 trustPolicy: no-downgrade
 allowBuilds:
   sharp: false
+  esbuild: false

@@ -8,7 +8,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { getReleaseLine, listVersions } from './changelog.ts';
+import { listVersions, sectionsOf } from './changelog.ts';
 import { readManifest } from '../packages/build/manifest.ts';
 import { root, runCommand, runScript } from '../packages/repo-tests/runner/run-command.ts';
 import { type Manifest, read, workspacePackages } from '../packages/repo-tests/tidy/repository.ts';
@@ -75,14 +75,13 @@ function addChangeset(program: Manifest, releases: readonly Release[]): void {
 function versionWholePackage({ releases, changesets }: Plan): void {
   const version = raise(readManifest(root).version, largestBump(releases));
   replaceIn('package.json', /(?<="version": ")[^"]+/, version);
-  const sections = BUMPS.flatMap((bump) => {
-    const lines = changesets
-      .filter((changeset) => changeset.releases.length > 0 && largestBump(changeset.releases) === bump)
-      .map(getReleaseLine);
-    const title = `${bump[0]!.toUpperCase()}${bump.slice(1)} Changes`;
-    return lines.length === 0 ? [] : [`### ${title}`, lines.join('\n')];
-  });
-  const entry = [`## ${version}`, `Contains ${listVersions(releases)}.`, ...sections].join('\n\n');
+  const notes = changesets
+    .filter((changeset) => changeset.releases.length > 0)
+    .map((changeset) => ({
+      summary: changeset.summary,
+      isFeature: largestBump(changeset.releases) !== 'patch',
+    }));
+  const entry = [`## ${version}`, ...sectionsOf(notes), `Contains ${listVersions(releases)}.`].join('\n\n');
   replaceIn('CHANGELOG.md', /^(?=## )/m, `${entry}\n\n`);
 }
 

@@ -16,6 +16,7 @@ publicHoistPattern:
   - '@types/node'
   - '@vitest/coverage-v8'
   - classic-level
+  - csv-parse
   - fast-check
   - node
   - oxfmt
@@ -26,6 +27,7 @@ publicHoistPattern:
   - turbo
   - typescript
   - vitest
+  - zod
 
 # One version of each shared development dependency, exact, for the whole workspace.
 catalog:
@@ -56,6 +58,7 @@ catalog:
   classic-level: 3.0.0
   cli-table3: 0.6.5
   commander: 15.1.0
+  csv-parse: 7.0.3
   fast-check: 4.10.2
   fastify: 5.12.10
   keyv: 5.6.0

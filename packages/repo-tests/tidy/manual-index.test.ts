@@ -37,6 +37,12 @@ test('the index lists every page once, except those that forward', () => {
   );
 });
 
+test('the pages to start with never name the class of the engine', () => {
+  const start = listed.slice(0, listed.indexOf('docs/operate/production.md') + 1);
+  expect(start).toContain('docs/guide/transactions.md');
+  expect(start.filter((path) => read(path).includes('SingleNodeEngine'))).toEqual([]);
+});
+
 test('llms.txt is current', async () => {
   await expect(llmsText()).toMatchFileSnapshot(join(root, 'llms.txt'));
 });

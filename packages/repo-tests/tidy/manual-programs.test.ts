@@ -1,41 +1,12 @@
 /**
- * Proves that the programs of the README, the tutorial and the recipes print what their pages show, in a project that has
- * nothing but our packages, and that each can be run again on the store that it has left.
+ * Proves that the programs of the README, the tutorial and the recipes print what their pages show, and
+ * that each can be run again on the store that it has left.
  */
 
-import { execFileSync } from 'node:child_process';
-import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-
-import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
-import { blocksOf, forWorkspace, readmeProgram, recipes, tutorialSteps } from './manual-programs.ts';
-import { root } from './repository.ts';
-
-class Project {
-  readonly #directory = freshDirectory();
-
-  constructor() {
-    mkdirSync(join(this.#directory, 'node_modules'));
-    symlinkSync(join(root, 'packages'), join(this.#directory, 'node_modules/@htkv'), 'junction');
-  }
-
-  run({ name, text }: { readonly name: string; readonly text: string }): string {
-    writeFileSync(join(this.#directory, name), forWorkspace(text));
-    return this.node(name);
-  }
-
-  node(...words: string[]): string {
-    const options = ['--conditions=built', '--disable-warning=ExperimentalWarning'];
-    return execFileSync(process.execPath, [...options, ...words], {
-      cwd: this.#directory,
-      encoding: 'utf8',
-      stdio: 'pipe',
-      env: { ...process.env, FORCE_COLOR: '0', HTKV_CONFIG: '' },
-    });
-  }
-}
+import { blocksOf, readmeProgram, recipes, tutorialSteps } from './manual-programs.ts';
+import { Project } from './manual-project.ts';
 
 test('the program of the README prints what its comments say, twice', () => {
   const project = new Project();
@@ -49,15 +20,13 @@ test('the program of the README prints what its comments say, twice', () => {
 test('the tutorial prints what it shows after each step, its backup restores, and it runs again', () => {
   const project = new Project();
   const steps = tutorialSteps();
-  expect(steps).toHaveLength(blocksOf('docs/start.md', 'js').length);
+  expect(steps).toHaveLength(blocksOf('docs/start.md', 'ts').length);
   // The page has the reader run the first step twice.
   for (const [index, step] of [steps[0]!, ...steps].entries()) {
     expect(project.run(step)).toBe(step.prints.replace('run 1', `run ${index + 1}`));
   }
 
-  const commands = blocksOf('docs/start.md', 'sh syntax').join('').trim().split('\n');
-  const htkvctl = join(root, 'apps/htkvctl/dist/bin.js');
-  for (const line of commands) project.node(htkvctl, ...line.replace('npx htkvctl ', '').split(' '));
+  project.htkvctl(blocksOf('docs/start.md', 'sh syntax').join(''));
 
   const whole = steps.at(-1)!;
   const restored = { ...whole, text: whole.text.replace('./tea-shop', './tea-shop-restored') };
@@ -66,10 +35,10 @@ test('the tutorial prints what it shows after each step, its backup restores, an
 });
 
 test.for(recipes())('the recipe $name prints what its page shows, and runs again', (recipe) => {
-  const project = new Project();
+  const project = new Project(recipe.libraries);
   const lines = (text: string): string[] =>
     recipe.isOrdered ? text.split('\n') : text.split('\n').toSorted();
-  expect(recipe.text).not.toMatch(/ from '(?!node:|hightower-kv\b)/);
+  expect(recipe.text.match(/(?<= from ')(?!node:|hightower-kv\b)[^']+/g) ?? []).toEqual(recipe.libraries);
   expect(lines(project.run(recipe))).toEqual(lines(recipe.prints));
   expect(project.run(recipe)).not.toBe('');
 });
@@ -80,21 +49,24 @@ test.for([
     name: 'cache-beside-a-database',
     does: 'tells an empty title from a missing row',
     from: 'for (let request',
-    text: `rename(1, ''); console.log([titleOf(1), titleOf(1), titleOf(3), titleOf(3)]); await store.close();`,
+    text: `await rename(1, ''); console.log([await titleOf(1), await titleOf(1), await titleOf(3), await titleOf(3)]); await cache.close();`,
     prints: `[ '', '', undefined, undefined ]`,
   },
   {
-    name: 'scheduled-jobs',
-    does: 'sleeps without a job, and with one that is due in a month',
-    from: 'await Promise.all([add',
-    text: `const sleeps = [];
-      const setTimeout = (wake, ms) => { sleeps.push(ms); setImmediate(wake); };
-      await nextChance(); await add('later', 30 * 86_400_000); await nextChance();
-      console.log(sleeps); await db.close();`,
-    prints: '[ 1000, 1000 ]',
+    name: 'import',
+    does: 'reads the files of Windows, and rejects what it would misread',
+    from: '// Sample data',
+    text: String.raw`const header = 'sku,name,cents\r\n';
+      const many = Array.from({ length: 1001 }, (_, sku) => sku + ',"Thé\r\nvert",1\r\n').join('');
+      for (const content of ['\uFEFF' + header + many, header + 'a,Tea,', header + 'a,Tea,1.000', Buffer.from(header + 'a,Thé,1', 'latin1')]) {
+        writeFileSync('case.csv', content);
+        await load(csvRows('case.csv')).catch((error) => console.log(error.code ?? error.message.split(':')[0]));
+      }
+      await db.close();`,
+    prints: '1001 read, 1001 in the collection\nrecord 1\nrecord 1\nERR_ENCODING_INVALID_ENCODED_DATA',
   },
   {
-    name: 'service-registration',
+    name: 'leader-election',
     does: 'registers again after a loss, and keeps services apart',
     from: 'const withdrawFirst',
     text: `const withdrawals = [await register('api', 'a', 'one'), await register('api/v2', 'b', 'two')];
@@ -118,5 +90,5 @@ test.for([
   const recipe = recipes().find((each) => each.name === `${name}.mts`)!;
   expect(recipe.text).toContain(from);
   const program = { name: recipe.name, text: recipe.text.slice(0, recipe.text.indexOf(from)) + text };
-  expect(new Project().run(program)).toBe(`${prints}\n`);
+  expect(new Project(recipe.libraries).run(program)).toBe(`${prints}\n`);
 });

@@ -15,6 +15,11 @@ export interface Program {
   readonly isOrdered: boolean;
 }
 
+export interface Recipe extends Program {
+  /** What the page has the reader install. */
+  readonly libraries: readonly string[];
+}
+
 const LAST_LINE = 'await db.close();\n';
 
 /** The README's program as JavaScript, which every supported Node runs without a flag. */
@@ -34,12 +39,13 @@ export function tutorialSteps(): Program[] {
   }));
 }
 
-export function recipes(): Program[] {
+export function recipes(): Recipe[] {
   return listFiles((path) => path.startsWith('docs/recipes/')).map((page) => ({
     name: `${basename(page, '.md')}.mts`,
     text: blocksOf(page, 'ts')[0]!,
     prints: blocksOf(page, 'text')[0]!,
     isOrdered: !/in\ssome\sorder:/.test(read(page)),
+    libraries: /`npm install (.+?)`/.exec(read(page))?.[1]!.split(' ') ?? [],
   }));
 }
 

@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { exists, listFiles, read } from './repository.ts';
+import { exists, isSource, listFiles, read } from './repository.ts';
 
 /** Pages without code blocks and inline code, in which `#` and `[]()` mean something else. */
 function prose(text: string): string {
@@ -67,6 +67,12 @@ test('every repository path in the manual exists', () => {
     // Benchmarks create this folder.
     .filter((path) => !path.startsWith('benchmarks/results'));
   expect(named.length).toBeGreaterThan(20);
+  expect(named.filter((path) => !exists(path))).toEqual([]);
+});
+
+test('every page that a message or a comment in the source names exists', () => {
+  const named = listFiles(isSource).flatMap((path) => read(path).match(/\bdocs\/[\w/-]+\.md/g) ?? []);
+  expect(named).toContain('docs/reference/open.md');
   expect(named.filter((path) => !exists(path))).toEqual([]);
 });
 

@@ -3,12 +3,9 @@
  * the package that it belongs to.
  */
 
-import { realpathSync } from 'node:fs';
-import { join } from 'node:path';
-
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { blocksOf, forWorkspace, tutorialSteps } from './manual-programs.ts';
-import { listFiles, root, workspacePackages } from './repository.ts';
+import { listFiles, workspacePackages } from './repository.ts';
 import { TrialWorkspace } from './trial-workspace.ts';
 
 const members = workspacePackages().filter(({ directory }) => /^(packages|apps)\//.test(directory));
@@ -50,8 +47,6 @@ beforeAll(() => {
     members.map(({ label }) => label),
     { isBuilt: true },
   );
-  // The guide to collections has its reader install zod.
-  trial.link('packages/open', 'zod', realpathSync(join(root, 'packages/documents/node_modules/zod')));
   for (const { path, text } of examples) trial.write(path, text);
 });
 
@@ -89,8 +84,11 @@ test('all of them compile', () => {
 });
 
 // The tutorial and the recipes run in `manual-programs.test.ts`, which also compares what they print.
-test.for(examples.filter(({ name }) => !/^docs\/(start\.md|recipes\/)/.test(name)))('$name runs', ({ path }) => {
-  const { passed, output } = trial.node(path);
-  expect(output).not.toBe('');
-  expect(passed, output).toBe(true);
-});
+test.for(examples.filter(({ name }) => !/^docs\/(start\.md|recipes\/)/.test(name)))(
+  '$name runs',
+  ({ path }) => {
+    const { passed, output } = trial.node(path);
+    expect(output).not.toBe('');
+    expect(passed, output).toBe(true);
+  },
+);

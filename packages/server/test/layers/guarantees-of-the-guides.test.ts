@@ -49,7 +49,10 @@ describe.for(LOCATIONS)('in %s', (location) => {
     await (await db.collection('users', { key })).put({ id: 1, name: 'a' });
     const users = await db.collection('users', {
       key,
-      indexes: { name: { of: (user: User) => user.name, unique: true }, size: (user: User) => user.name.length },
+      indexes: {
+        name: { of: (user: User) => user.name, unique: true },
+        size: (user: User) => user.name.length,
+      },
     });
     expect(await users.by.size.count({ eq: 1 })).toBe(1);
     expect(await rejectionOf(users.add({ id: 1, name: 'b' }))).toBe('DOCUMENTS_EXISTS');

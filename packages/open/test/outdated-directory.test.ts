@@ -9,7 +9,7 @@ import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
 import { CodedError, open, type Database, type OpenOptions } from '@htkv/open';
 import { MemoryObjects } from '@htkv/tiering/testing';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 const SMALL = { memoryBudget: 2 ** 22, ballastBytes: 0 };
 const OUTDATED = { code: 'BACKUP_OUTDATED' };
@@ -189,4 +189,21 @@ test('a directory that alternates between two locations stays current in both', 
   const [one, other, directory] = [{ to: new MemoryObjects() }, { to: new MemoryObjects() }, newPath()];
   for (const backup of [one, other, one, other, other, one]) await add(backup, directory);
   expect([await add(one), await add(other)]).toEqual([7, 6]);
+});
+
+test('a store warns if its backup has vanished since the last start, as on a volume that is not mounted', async () => {
+  const [backup, directory] = [{ to: newPath() }, newPath()];
+  const emitWarning = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => emitWarning.mockRestore());
+  const warnings = (): unknown[] =>
+    emitWarning.mock.calls.filter(([message]) => String(message).includes('backed up before'));
+  await add(undefined, directory);
+  await add(backup, directory);
+  await add(backup, directory);
+  expect(warnings()).toEqual([]);
+
+  renameSync(backup.to, newPath());
+  await add(backup, directory);
+  expect(warnings()).toEqual([[expect.any(String), expect.objectContaining({ code: 'BACKUP_NOT_FOUND' })]]);
+  expect(await add(backup)).toBe(5);
 });

@@ -482,16 +482,18 @@ export class Shipper {
 
   /** Checks a placement against the contents of the bucket, which a listing does not show, and enters the resulting state. */
   async #moveTo(proposed: Placement, catalog: Catalog): Promise<Placement> {
-    const { bucket, onNotice } = this.#context;
+    const { port, bucket, onNotice } = this.#context;
     const { line, state } = this.#record.progress;
     if (proposed.line !== line) await this.#listings.requireLastUpload(catalog);
-    // At the start, the store may have been given another bucket.
-    if (
-      this.#listings.last !== undefined &&
-      state !== undefined &&
-      !catalog.objects.some((object) => object.line === line)
-    )
-      onNotice(objectMissing(`${line}/*`));
+    if (state !== undefined && !catalog.objects.some((object) => object.line === line)) {
+      if (this.#listings.last !== undefined) onNotice(objectMissing(`${line}/*`));
+      // At the start, the store may have been given another location on purpose, so this is not a failure.
+      else if (catalog.objects.length === 0)
+        port.environment.warn?.(
+          `this store has been backed up before, but ${bucket.location} has no backup, so a new one starts there. Unless you changed the location, check that its volume is mounted`,
+          'BACKUP_NOT_FOUND',
+        );
+    }
     const tip = proposed.branch && (await this.#readTip(catalog, proposed.branch));
     if (tip === undefined) await requireCurrentKey(bucket, catalog, proposed.progress.family);
     const isTipLost = tip === undefined && proposed.branch !== undefined;

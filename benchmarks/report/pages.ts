@@ -7,7 +7,7 @@ const BENCHMARKS = 'docs/reference/benchmarks.md';
 const PAGES = ['README.md', BENCHMARKS];
 const PASSAGE = /(?<=<!-- measured: (\w+) -->\n)[^]*?(?=<!-- end -->)/g;
 
-/** The rows of the table `open` that the README shows, with their labels there: reads and writes, from the best to the worst. */
+/** The rows of the table `open` that the README shows, with their labels there: reads and writes, wins and losses. */
 const SUMMARY: Readonly<Record<string, string>> = {
   get: 'get',
   'index page of 20': 'page of 20 documents by index',

@@ -48,17 +48,16 @@ const YARDSTICK = 'Map';
 
 /** Joins the results of several calls. Throws unless they are from one machine, and each table was measured once. */
 export function joinParts(parts: readonly Results[]): Results {
-  return parts.reduce((whole, part) => {
-    if (part.machine !== whole.machine) throw new RangeError('the results are from different machines');
-    const repeated = Object.keys(part.tables).find((name) => name in whole.tables);
-    if (repeated !== undefined) throw new RangeError(`the table ${repeated} was measured more than once`);
-    return {
-      ...whole,
-      versions: { ...whole.versions, ...part.versions },
-      isComplete: whole.isComplete && part.isComplete,
-      tables: { ...whole.tables, ...part.tables },
-    };
-  });
+  const first = parts[0]!;
+  if (parts.some(({ machine }) => machine !== first.machine))
+    throw new RangeError('the results are from different machines');
+  const tables: Record<string, Table> = {};
+  for (const [name, table] of parts.flatMap((part) => Object.entries(part.tables))) {
+    if (name in tables) throw new RangeError(`the table ${name} was measured more than once`);
+    tables[name] = table;
+  }
+  const versions = Object.fromEntries(parts.flatMap((part) => Object.entries(part.versions)));
+  return { ...first, versions, isComplete: parts.every((part) => part.isComplete), tables };
 }
 
 /** The first contestant, and its variants such as `htkv+2GiB`. */

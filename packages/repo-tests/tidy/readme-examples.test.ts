@@ -15,9 +15,9 @@ function homeOf(page: string, text: string): string {
   const member = members.find(({ directory }) => page === `${directory}/README.md`);
   const name = /from '@htkv\/(?!engine|state|crypto)([\w-]+)/.exec(text)?.[1] ?? 'engine';
   const directory = member?.directory ?? `packages/${name}`;
-  // The server's tests depend on both `coordination` and the engine, and on both `open` and the adapters.
-  const hasAdapters = directory === 'packages/open' && text.includes('@htkv/adapters');
-  return directory === 'packages/coordination' || hasAdapters ? 'packages/server' : directory;
+  // The server's tests depend on both `coordination` and the engine, and on both `open` and the layers beside it.
+  const hasLayer = directory === 'packages/open' && /@htkv\/(adapters|namespaces)/.test(text);
+  return directory === 'packages/coordination' || hasLayer ? 'packages/server' : directory;
 }
 
 /** The tutorial's blocks are fragments, so its examples are the whole program after each step. */

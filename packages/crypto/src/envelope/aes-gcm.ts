@@ -1,6 +1,6 @@
 /**
- * AES-256-GCM (NIST SP 800-38D) on the runtime's own implementation, which is about five times as fast for small
- * messages and twenty times for pages as one in JavaScript; `docs/reference/benchmarks.md` has the figures.
+ * AES-256-GCM (NIST SP 800-38D) on the runtime's own implementation, which is several times as fast as
+ * one in JavaScript; `docs/reference/benchmarks.md` has the figures.
  */
 
 import { createCipheriv, createDecipheriv, createSecretKey } from 'node:crypto';

@@ -35,6 +35,9 @@ export async function checkSvelteKit(directory: string): Promise<void> {
 export async function checkNuxt(directory: string): Promise<void> {
   const nuxt = '../node_modules/nuxt/bin/nuxt.mjs';
   const module = 'server/utils/db.js';
+  // The development server resolves JavaScript files outside `server` incorrectly.
+  for (const name of ['sign-up.js', 'readme.js'])
+    renameSync(join(directory, name), join(directory, 'server', name));
   mkdirSync(join(directory, 'server/utils'));
   writeFileSync(join(directory, module), `${guideModule('db.js')}export const revision = 'original';\n`);
   await checkDevelopment(directory, [nuxt, 'dev', '--host', HOST], module);

@@ -33,18 +33,26 @@ export async function withServer(
   }
   try {
     await until(() => log.includes(origin) || server.exitCode !== null || server.signalCode !== null);
-    await check(async (path) => {
-      const response = await fetch(origin + path, { headers: { connection: 'close' } });
-      const body = await response.text();
-      if (!response.ok) throw new Error(`GET ${path} returned status ${response.status}`);
-      return body;
-    });
+    await check((path) => bodyOf(origin + path));
   } catch (error) {
     throw new Error(`${command.join(' ')}: ${String(error)}\n${log}`, { cause: error });
   } finally {
     server.kill();
     await closed;
   }
+}
+
+async function bodyOf(url: string): Promise<string> {
+  let body = '';
+  await until(async () => {
+    const response = await fetch(url, { headers: { connection: 'close' } });
+    body = await response.text();
+    // Nuxt's development server responds with 503 until it has compiled the application.
+    if (!response.ok && response.status !== 503)
+      throw new Error(`GET ${url} returned status ${response.status}: ${body}`);
+    return response.ok;
+  });
+  return body;
 }
 
 /** The standalone server of Next.js treats port 0 as 3000, so the port is chosen here. */

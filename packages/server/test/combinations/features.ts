@@ -271,10 +271,15 @@ async function backupFiles({ store, directory, start, maintain, use }: Cell): Pr
   assert.equal(restored.getString('filed'), 'value');
 }
 
+/** The cells of a column share their store, which would warn if each gave it a new, empty location. */
+function backupLocation(directory: string): string {
+  return join(directory, '../backup');
+}
+
 async function continuousBackups({ store, peer, directory, start, maintain, use }: Cell): Promise<void> {
   const errors: Error[] = [];
   const options = {
-    to: join(directory, 'bucket'),
+    to: backupLocation(directory),
     intervalMs: 20,
     onFailure: (error: Error) => void errors.push(error),
   };
@@ -300,7 +305,7 @@ async function continuousBackups({ store, peer, directory, start, maintain, use 
 }
 
 async function prefixRestores({ store, root, tier, directory, start, maintain, use }: Cell): Promise<void> {
-  const from = join(directory, 'bucket');
+  const from = backupLocation(directory);
   // A store without a continuous backup can still restore from that of another.
   const source = root ?? use(await openScratch(directory));
   await (root === undefined ? source : store).putMany([

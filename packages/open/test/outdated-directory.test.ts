@@ -202,8 +202,18 @@ test('a store warns if its backup has vanished since the last start, as on a vol
   await add(backup, directory);
   expect(warnings()).toEqual([]);
 
-  renameSync(backup.to, newPath());
-  await add(backup, directory);
-  expect(warnings()).toEqual([[expect.any(String), expect.objectContaining({ code: 'BACKUP_NOT_FOUND' })]]);
-  expect(await add(backup)).toBe(5);
+  const warning = [expect.any(String), expect.objectContaining({ code: 'BACKUP_NOT_FOUND' })];
+  let hidden = newPath();
+  mkdirSync(hidden);
+  // The second time, the mount point still has the backup that was written there the first time.
+  for (const change of ['unmounted', 'mounted', 'unmounted again', 'mounted again']) {
+    const shown = hidden;
+    hidden = newPath();
+    renameSync(backup.to, hidden);
+    renameSync(shown, backup.to);
+    emitWarning.mockClear();
+    await add(backup, directory);
+    expect({ change, warnings: warnings() }).toEqual({ change, warnings: [warning] });
+  }
+  expect(await add(backup)).toBe(8);
 });

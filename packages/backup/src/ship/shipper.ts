@@ -488,9 +488,9 @@ export class Shipper {
     if (state !== undefined && !catalog.objects.some((object) => object.line === line)) {
       if (this.#listings.last !== undefined) onNotice(objectMissing(`${line}/*`));
       // At the start, the store may have been given another location on purpose, so this is not a failure.
-      else if (catalog.objects.length === 0)
+      else
         port.environment.warn?.(
-          `this store has been backed up before, but ${bucket.location} has no backup, so a new one starts there. Unless you changed the location, check that its volume is mounted`,
+          `this store has been backed up before, but its latest backup is not in ${bucket.location}, so a new timeline starts there. Unless you changed the location, check that its volume is mounted`,
           'BACKUP_NOT_FOUND',
         );
     }

@@ -40,7 +40,7 @@ export async function checkNuxt(directory: string): Promise<void> {
     renameSync(join(directory, name), join(directory, 'server', name));
   mkdirSync(join(directory, 'server/utils'));
   writeFileSync(join(directory, module), `${guideModule('db.js')}export const revision = 'original';\n`);
-  await checkDevelopment(directory, [nuxt, 'dev', '--host', HOST], module);
+  await checkDevelopment(directory, [nuxt, 'dev', '--host', HOST], { path: module, compilingStatus: 503 });
   runNode(directory, nuxt, 'build');
   await withServer(directory, [join(deploy(directory, '.output'), 'server/index.mjs')], (get) =>
     checkRoutes(get, 5),
@@ -48,8 +48,12 @@ export async function checkNuxt(directory: string): Promise<void> {
 }
 
 /** Makes four sign-ups, and edits the module that opens the store after the second. The store is never closed. */
-function checkDevelopment(directory: string, command: readonly string[], path = 'db.js'): Promise<void> {
-  return withServer(directory, command, async (get) => {
+function checkDevelopment(
+  directory: string,
+  command: readonly string[],
+  { path = 'db.js', compilingStatus }: { path?: string; compilingStatus?: number } = {},
+): Promise<void> {
+  const check = async (get: Get): Promise<void> => {
     assert.equal(await get('/revision'), 'original');
     await checkRoutes(get, 1);
     const module = join(directory, path);
@@ -58,7 +62,8 @@ function checkDevelopment(directory: string, command: readonly string[], path = 
     renameSync(`${module}.new`, module);
     await until(async () => (await get('/revision')) === 'edited');
     await checkRoutes(get, 3);
-  });
+  };
+  return withServer(directory, command, check, compilingStatus);
 }
 
 async function checkRoutes(get: Get, firstNumber: number): Promise<void> {

@@ -13,11 +13,15 @@ export const HOST = '127.0.0.1';
 /** Turns a hang into a failure that includes the server's log. */
 const HANG_MS = 10 * 60_000;
 
-/** Starts Node with `command`, calls `check` once it listens on `$PORT`, and stops it. */
+/**
+ * Starts Node with `command`, calls `check` once it listens on `$PORT`, and stops it. Requests are repeated while the server
+ * responds with `compilingStatus`.
+ */
 export async function withServer(
   directory: string,
   command: readonly string[],
   check: (get: Get) => Promise<void>,
+  compilingStatus?: number,
 ): Promise<void> {
   const port = await freePort();
   const origin = `http://${HOST}:${port}`;
@@ -33,7 +37,7 @@ export async function withServer(
   }
   try {
     await until(() => log.includes(origin) || server.exitCode !== null || server.signalCode !== null);
-    await check((path) => bodyOf(origin + path));
+    await check((path) => bodyOf(origin + path, compilingStatus));
   } catch (error) {
     throw new Error(`${command.join(' ')}: ${String(error)}\n${log}`, { cause: error });
   } finally {
@@ -42,13 +46,12 @@ export async function withServer(
   }
 }
 
-async function bodyOf(url: string): Promise<string> {
+async function bodyOf(url: string, compilingStatus: number | undefined): Promise<string> {
   let body = '';
   await until(async () => {
     const response = await fetch(url, { headers: { connection: 'close' } });
     body = await response.text();
-    // Nuxt's development server responds with 503 until it has compiled the application.
-    if (!response.ok && response.status !== 503)
+    if (!response.ok && response.status !== compilingStatus)
       throw new Error(`GET ${url} returned status ${response.status}: ${body}`);
     return response.ok;
   });

@@ -53,7 +53,7 @@ jobs:
   benchmarks:
     name: Benchmarks
     runs-on: ubuntu-latest
-    timeout-minutes: 75
+    timeout-minutes: 150
     permissions:
       contents: read
     steps:
@@ -65,6 +65,8 @@ jobs:
           node-version: 24
           package-manager-cache: false
       - run: sudo apt-get update && sudo apt-get install -y wrk redis-server etcd-server
+      - run: npx -y pnpm@12 install --frozen-lockfile
+      - run: npx -y pnpm@12 exec node packages/repo-tests/runner/install-nats-server.ts
       - run: npx -y pnpm@12 bench
 
   audit:

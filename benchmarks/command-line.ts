@@ -58,6 +58,17 @@ export function readArguments(given: readonly string[]): Arguments {
   };
 }
 
+/** The given options that cannot change a table, because its contestants, rows or sizes are fixed. */
+export function inapplicableOptions(table: string, { stores, only, keys }: Arguments): string[] {
+  const hasWorkloads = workloadsOf(table).length > 0;
+  const hasStores = hasWorkloads || ['processes', 'limited'].includes(table);
+  return [
+    ...(stores.length < Object.keys(STORES).length && !hasStores ? ['--stores'] : []),
+    ...(only.length > 0 && !hasWorkloads ? ['--only'] : []),
+    ...(keys !== undefined && ['crypto', 'originals'].includes(table) ? ['--keys'] : []),
+  ];
+}
+
 function workloadsOf(table: string): readonly { readonly name: string }[] {
   return table === 'open' ? [...WORKLOADS, ...COLD_WORKLOADS] : (SUITES[table]?.workloads ?? []);
 }

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
 import { measureCluster, missingClusterPrograms } from './cluster/measure.ts';
-import { readArguments, type Arguments } from './command-line.ts';
+import { inapplicableOptions, readArguments, type Arguments } from './command-line.ts';
 import { measureCrypto } from './crypto.ts';
 import { measureIdle } from './idle.ts';
 import { measureIndexBudget } from './index-budget.ts';
@@ -56,6 +56,7 @@ async function run(given: Arguments): Promise<void> {
         console.log(`\n${name}: skipped, ${problem}`);
         continue;
       }
+      for (const option of inapplicableOptions(name, given)) console.log(`${name}: ${option} does not apply`);
       const start = performance.now();
       const table = await measure(name, join(root, name), given);
       const seconds = Math.round((performance.now() - start) / 1000);

@@ -39,12 +39,12 @@ export async function measureOpen(
     {
       await using running = new AsyncDisposableStack();
       const contestants = new Map(stores.map((store) => [store, running.use(start(store))]));
-      for (const { name, title, isInMean } of WORKLOADS.filter(isChosen)) {
+      for (const { name, title } of WORKLOADS.filter(isChosen)) {
         const timings = await alternate(2 * TURNS, stores, (store, turn) =>
           contestants.get(store)!.run({ workload: name, turn }),
         );
         for (const store of stores)
-          runs[store]![round]!.push({ title, isInMean, ...summaryOf(timings[store]!, TURNS) });
+          runs[store]![round]!.push({ title, ...summaryOf(timings[store]!, TURNS) });
       }
     }
     for (const { name, title } of COLD_WORKLOADS.filter(isChosen)) {
@@ -64,6 +64,7 @@ function summaryOf(timings: readonly Timing[], warmUpTurns: number): Omit<Measur
     timings.slice(warmUpTurns).reduce((sum, timing) => sum + timing[of], 0);
   return {
     unit: '/s',
+    isInMean: true,
     figure: (1000 * total('operations')) / total('ms'),
     cpuMicroseconds: total('cpuMicroseconds') / total('operations'),
     digest: crc32(timings.map(({ digest }) => digest).join()),

@@ -57,14 +57,13 @@ function summaryOf({ machine, tables }: Results): string {
     if (row === undefined) throw new RangeError(`the table open has no row "${title}"`);
     return { title: label, unit: row.unit, figures: row.figures };
   });
-  const count = application.rows.filter((row) => row.isInMean === true).length;
   const [ofOpen, ofEngine] = [application, tables['applications']!].map((table) =>
     times(geometricMean(table)!),
   );
   return [
     tableOf({ rows }),
     '',
-    `The geometric mean of [all ${count} workloads](${BENCHMARKS}#an-application-on-open) is **${ofOpen}** the best peer of each.`,
+    `The geometric mean of [all ${application.rows.length} workloads](${BENCHMARKS}#an-application-on-open) is **${ofOpen}** the best peer of each.`,
     `Measured on ${machine}.`,
     '',
     `The low-level engine, with synchronous calls on strings, runs [YCSB, a load and a queue](${BENCHMARKS}#the-engine) at ${ofEngine} the best peer.`,

@@ -10,9 +10,9 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { missingClusterPrograms } from '../cluster/measure.ts';
-import { readArguments, TABLES } from '../command-line.ts';
+import { inapplicableOptions, readArguments, TABLES } from '../command-line.ts';
 import { cgroupProblem } from '../limited/cgroup.ts';
-import type { Results } from '../report/results.ts';
+import type { Results, Row } from '../report/results.ts';
 import { missingPrograms } from '../server/measure.ts';
 import type { Data, Store } from '../stores/store.ts';
 import { rowsOf } from '../workloads/compare.ts';
@@ -20,49 +20,44 @@ import { makeValues, seededRandom, zipfian } from '../workloads/data.ts';
 import { Driver } from '../workloads/driver.ts';
 import { SUITES } from '../workloads/suites.ts';
 
+const PUBLISHED = join(import.meta.dirname, '../published.json');
+
 function run(program: string, ...given: string[]): SpawnSyncReturns<string> {
   return spawnSync(process.execPath, [join(import.meta.dirname, '..', program), ...given], {
     encoding: 'utf8',
   });
 }
 
-function contestantsOf(table: string, title: string): number {
-  // An unordered store has no ranges, and RKVS published no figures for batches and concurrent calls.
-  if (table === 'index') return /scans|counting/.test(title) ? 2 : 3;
-  if (table === 'originals') return /batches|concurrent/.test(title) ? 1 : 2;
-  return (
-    {
-      crypto: 1,
-      threads: 2,
-      backup: 2,
-      server: 3,
-      cluster: 3,
-      open: 3,
-      processes: 3,
-      large: 5,
-      sustained: 5,
-    }[table] ?? 4
-  );
+function readRows(path: string, table: string): readonly Row[] {
+  return (JSON.parse(readFileSync(path, 'utf8')) as Results).tables[table]!.rows;
 }
 
-test.for(TABLES)('the table %s has a figure of each contestant in each row', (name, { skip }) => {
-  if (name === 'server' && missingPrograms().length > 0) skip();
-  if (name === 'cluster' && missingClusterPrograms().length > 0) skip();
-  if (name === 'limited' && cgroupProblem() !== undefined) skip();
-  const directory = mkdtempSync(join(tmpdir(), 'htkv-results-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  const out = join(directory, 'results.json');
-  const { stdout, stderr, status } = run('main.ts', name, '--keys', '2000', '--rounds', '1', '--out', out);
-  expect({ stderr, status }).toEqual({ stderr: '', status: 0 });
+/** What does not depend on the machine or on the number of keys. */
+function outlineOf({ title, unit, isInMean, figures }: Row): object {
+  return { title: title.replace(/ \([\d.]+ MB\)$/, ''), unit, isInMean, contestants: Object.keys(figures) };
+}
 
-  const { rows } = (JSON.parse(readFileSync(out, 'utf8')) as Results).tables[name]!;
-  expect(rows.length).toBeGreaterThan(1);
-  for (const { title, figures } of rows) {
-    expect(stdout).toContain(`| ${title}`);
-    expect(Object.values(figures).filter((figure) => figure > 0)).toHaveLength(contestantsOf(name, title));
-  }
-  expect(run('publish.ts', out).stderr).toContain('expected a run of applications, large');
-});
+test.for(TABLES)(
+  'the table %s has the published rows, with a figure of each contestant',
+  (name, { skip }) => {
+    if (name === 'server' && missingPrograms().length > 0) skip();
+    if (name === 'cluster' && missingClusterPrograms().length > 0) skip();
+    if (name === 'limited' && cgroupProblem() !== undefined) skip();
+    const directory = mkdtempSync(join(tmpdir(), 'htkv-results-'));
+    onTestFinished(() => rmSync(directory, { recursive: true }));
+    const out = join(directory, 'results.json');
+    const { stdout, stderr, status } = run('main.ts', name, '--keys', '2000', '--rounds', '1', '--out', out);
+    expect({ stderr, status }).toEqual({ stderr: '', status: 0 });
+
+    const rows = readRows(out, name);
+    expect(rows.map(outlineOf)).toEqual(readRows(PUBLISHED, name).map(outlineOf));
+    for (const { title, figures } of rows) {
+      expect(stdout).toContain(`| ${title}`);
+      expect(Math.min(...Object.values(figures))).toBeGreaterThan(0);
+    }
+    expect(run('publish.ts', out).stderr).toContain('expected a run of applications, large');
+  },
+);
 
 test('the table with a memory limit is skipped if it cannot have a cgroup', () => {
   const directory = mkdtempSync(join(tmpdir(), 'htkv-no-cgroup-'));
@@ -127,4 +122,12 @@ test.for([
   ],
 ] as const)('the arguments %s are refused', ([given, message]) => {
   expect(() => readArguments(given.split(' '))).toThrow(message);
+});
+
+test('options that do not apply to a table are named', () => {
+  const given = readArguments('--stores htkv --only load --keys 1000 --rounds 1'.split(' '));
+  expect(
+    ['open', 'large', 'limited', 'cluster', 'crypto'].map((table) => inapplicableOptions(table, given)),
+  ).toEqual([[], [], ['--only'], ['--stores', '--only'], ['--stores', '--only', '--keys']]);
+  expect(inapplicableOptions('crypto', readArguments([]))).toEqual([]);
 });

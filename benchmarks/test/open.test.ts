@@ -52,11 +52,3 @@ test('a digest tells a date from its string, and rejects a missing document', ()
   expect(digestOf([JSON.parse(JSON.stringify(order))])).not.toBe(digestOf([order]));
   expect(() => digestOf([order, undefined])).toThrow('a document that was written is missing');
 });
-
-test('the mean covers the load, five reads, and five writes at each durability', () => {
-  const writes = ['put', 'update', 'add', 'transfer', 'job'];
-  expect(WORKLOADS.filter(({ isInMean }) => isInMean).map(({ name }) => name)).toEqual([
-    ...'load get key unique page scan'.split(' '),
-    ...['os', 'disk'].flatMap((durability) => writes.map((write) => `${durability}-${write}`)),
-  ]);
-});

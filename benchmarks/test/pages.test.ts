@@ -9,10 +9,15 @@ import { publishedFiles } from '../report/pages.ts';
 import { joinParts, type Results, type Table } from '../report/results.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+const published = JSON.parse(read('benchmarks/published.json')) as Results;
 
 test('the pages and charts are those of published.json', () => {
-  const files = publishedFiles(JSON.parse(read('benchmarks/published.json')) as Results, read);
+  const files = publishedFiles(published, read);
   for (const [path, text] of Object.entries(files)) expect(read(path)).toBe(text);
+});
+
+test('the mean of the application covers its whole table', () => {
+  expect(published.tables['open']!.rows.filter((row) => row.isInMean !== true)).toEqual([]);
 });
 
 test('the benchmarks page shows every table', () => {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 
 const root = new URL('../../../', import.meta.url);
 const table = readFileSync(new URL('docs/internals/durability-tests.md', root), 'utf8');
-const named = Array.from(table.matchAll(/`((?:storage|engine)\/test\/[\w/-]+)`/g), ([, path]) => path!);
+const named = Array.from(table.matchAll(/`((?:storage|engine|open)\/test\/[\w/-]+)`/g), ([, path]) => path!);
 
 test('every test that is named exists', () => {
   expect(named.length).toBeGreaterThan(20);

@@ -56,6 +56,18 @@ test.for([
   expect(await add(undefined, directory)).toBe(kind.includes('unshipped') ? 3 : 2);
 });
 
+test.for(['never', 'elsewhere'])(
+  'another store, backed up %s, is refused while a process has it open without the backup',
+  async (kind) => {
+    const [backup, directory] = [newPath(), newPath()];
+    await add(backup);
+    await add(kind === 'never' ? undefined : newPath(), directory);
+    await using owner = await open(directory, { ...SMALL, timeoutMs: 9 });
+    await expect(add(backup, directory)).rejects.toMatchObject({ code: 'BACKUP_UNRELATED' });
+    expect([await owner.get('count'), await add(backup)]).toEqual([1, 2]);
+  },
+);
+
 test('a refused directory supersedes the backup once it is copied through a file', async () => {
   const { backup, directory } = await moved();
   const [file, dataDir] = [newPath(), newPath()];

@@ -2,9 +2,10 @@
 import { continuousBackup, listBackups, restoreBackup, verifyBackup } from '@htkv/backup';
 import { until } from '@htkv/development/real-time';
 import { prefixed } from '@htkv/engine';
+import { backupPortOf } from '@htkv/engine/internal';
 import { StorageManager } from '@htkv/namespaces';
 import { openShared, type SharedStore } from '@htkv/shared-store';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 import { freshDirectory } from './fresh-directory.ts';
 
@@ -59,7 +60,13 @@ test('a guest is told that the owner runs no backup, and ships once it is the ow
   await using storage = await StorageManager.open({ store: guest });
   for (const part of [storage as never, prefixed(guest, 'a/'), guest.system('any')])
     await expect(continuousBackup(part, { to })).rejects.toMatchObject({ code: 'BACKUP_UNSUPPORTED' });
-  await using backup = await continuousBackup(guest, { to, ...MANUAL });
+  const ask = vi.spyOn(backupPortOf(guest)!, 'ask');
+  const asked = Promise.withResolvers<number>();
+  const onFailure = (): void => asked.resolve(ask.mock.calls.length);
+  await using backup = await continuousBackup(guest, { to, ...MANUAL, onFailure });
+  // It asks once a second, and gives an owner that has never shipped two seconds.
+  expect(await asked.promise).toBeLessThanOrEqual(4);
+  expect(backup.stats().failure?.code).toBe('BACKUP_INCOMPLETE');
   await expect(continuousBackup(guest, { to })).rejects.toMatchObject({ code: 'BACKUP_RUNNING' });
   await guest.put('a', '1');
   await expect(backup.flush()).rejects.toMatchObject({ code: 'BACKUP_INCOMPLETE' });

@@ -101,13 +101,17 @@ export function familyIn(
   const ofCluster =
     logId === undefined ? undefined : lines.findLast((line) => parseLine(line).writer === writerOf(logId));
   const family = ofCluster === undefined ? recorded : parseLine(ofCluster).family;
-  if (!hasBackup(catalog) || lines.some((line) => parseLine(line).family === family))
-    return { family, ofCluster };
+  if (!isUnrelated(catalog, family)) return { family, ofCluster };
   const advice = 'restore that backup first, or give this store a location of its own';
   throw backupFailure(
     'BACKUP_UNRELATED',
     `${location} already contains the backup of another store; ${advice}`,
   );
+}
+
+/** Whether the location has a backup, but none of this family. */
+export function isUnrelated(catalog: Catalog, family: string): boolean {
+  return hasBackup(catalog) && !catalog.objects.some(({ line }) => parseLine(line).family === family);
 }
 
 /** The progress once `state` is in the bucket. */

@@ -39,6 +39,8 @@ const TICK_MS = 1000;
 const RETRY_MS_MAX = 30_000;
 /** A change of the turn takes less. */
 const PATIENCE_MS = 20_000;
+/** The owner of a directory starts its backup as it opens, if at all. */
+const FIRST_PATIENCE_MS = 2000;
 const STORE_CLOSED = new Set(['CLIENT_CLOSED', 'CLUSTER_CLOSED']);
 const NO_STATS: BackupStats = {
   isShipping: false,
@@ -197,7 +199,8 @@ class RelayedBackup implements ContinuousBackup {
       return;
     }
     this.#missedAt ??= askedAt;
-    if (this.#failure === undefined && this.#monotonic - this.#missedAt >= PATIENCE_MS)
+    const patienceMs = this.#known === NO_STATS && !this.#port.seat ? FIRST_PATIENCE_MS : PATIENCE_MS;
+    if (this.#failure === undefined && this.#monotonic - this.#missedAt >= patienceMs)
       this.#fail(noShipper());
   }
 

@@ -13,7 +13,10 @@ import { standingOf, type Standing } from './standing.ts';
 /** A listing may take any time, but is given up if two checks find the same request pending. */
 const STALL_CHECK_MS = 2500;
 
-/** Resolves with the listing that shows `store` to be outdated; undefined if it is not, or the bucket cannot be listed. */
+/**
+ * Resolves with the listing that shows `store` to be outdated; undefined if it is not, or the bucket cannot be listed. In a guest,
+ * rejects with `BACKUP_UNRELATED`, which an owner finds when it starts shipping.
+ */
 export async function findLag(store: KvStore, options: RestoreOptions): Promise<Catalog | undefined> {
   const port = backupPortOf(store);
   const engine = isEngine(store) ? store : await port?.claim();
@@ -39,7 +42,13 @@ export async function findLag(store: KvStore, options: RestoreOptions): Promise<
   bucket.close();
   options.signal?.throwIfAborted();
   const standing = catalog && (engine ? standingOf(engine, catalog) : await inspect(options, catalog));
-  return standing === 'current' ? undefined : catalog;
+  if (standing === 'unrelated' && !engine)
+    throw backupFailure(
+      'BACKUP_UNRELATED',
+      `${bucket.location} contains the backup of another store, and the process that owns ${options.dataDir} runs no backup. ` +
+        'If it created the store instead of restoring it, stop it, move the directory aside, and give all processes the same backup option; otherwise check the location',
+    );
+  return standing === 'behind' || standing === 'diverged' ? catalog : undefined;
 }
 
 /** Call it with the store closed. Undefined if another process has caught up. Rejects with `BACKUP_OUTDATED`. */
@@ -49,7 +58,7 @@ export async function catchUp(options: RestoreOptions, catalog: Catalog): Promis
     // Another process may have written before this one had the lock.
     const standing = await inspect(options, catalog);
     if (standing === 'diverged') throw new Error('the backup cannot restore all data that the directory has');
-    return standing === 'current' ? undefined : restoreDirectory({ ...options, dataDir: directory });
+    return standing === 'behind' ? restoreDirectory({ ...options, dataDir: directory }) : undefined;
   }).catch((cause: Error) => {
     signal?.throwIfAborted();
     const message =

@@ -5,11 +5,14 @@ import { ShippingPort } from '@htkv/engine/internal';
 import type { Catalog } from '../bucket/catalog.ts';
 import { isOfCluster, newToken, nextState, parseLine, parseState } from '../format/names.ts';
 import { ProgressRecord } from '../ship/progress-record.ts';
-import { conflictsOnceShipped, fork } from '../ship/reconcile.ts';
+import { conflictsOnceShipped, fork, isUnrelated } from '../ship/reconcile.ts';
 import { classify } from '../timelines/classify.ts';
 
-/** `behind`: the backup can restore everything that the store has. `diverged`: it cannot, so the store must not be replaced. */
-export type Standing = 'current' | 'behind' | 'diverged';
+/**
+ * `behind`: the backup can restore everything that the store has. `diverged`: it cannot, so the store must not be replaced.
+ * `unrelated`: it is the backup of another store.
+ */
+export type Standing = 'current' | 'behind' | 'diverged' | 'unrelated';
 
 /** A store is outdated if its first write would cause a conflict. One that ships meanwhile may be ahead of `listed`, but not behind it. */
 export function standingOf(engine: SingleNodeEngine, listed: Catalog): Standing {
@@ -18,7 +21,7 @@ export function standingOf(engine: SingleNodeEngine, listed: Catalog): Standing 
   const { progress, position, directory } = new ProgressRecord(engine, port, 0);
   const catalog = classify(listed, { kept: [progress.line, progress.parent?.line] });
   const latest = catalog.branches.at(-1);
-  // Shipping reports the backup of another store.
+  if (isUnrelated(catalog, progress.family)) return 'unrelated';
   if (record?.isOwn !== true || latest === undefined || parseLine(latest.line).family !== progress.family)
     return 'current';
   const writer = { progress, position, directory, now, logId: undefined, historyAfter: 0, token: newToken() };

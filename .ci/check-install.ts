@@ -118,7 +118,7 @@ function useProject(project: string): void {
     ['--eval', `require('./node_modules/hightower-kv/dist/engine/index.cjs').SingleNodeEngine.name`],
     inProject,
   );
-  const platform = ['--types', '', '--target', 'es2024', '--lib', 'es2024,esnext.disposable,dom'];
+  const platform = ['--types', '', '--target', 'es2024', '--lib', 'es2024,dom'];
   for (const [file, module] of Object.entries({ 'types.ts': 'nodenext', 'types.cts': 'node16' })) {
     const options = ['--noEmit', '--strict', '--module', module, ...platform, file];
     runTool('typescript/bin/tsc', options, { directory: project });

@@ -121,7 +121,7 @@ function checkTypes(project: string, names: readonly string[], types: readonly s
   const imports = names.map((name, index) => `export * as entry${index} from '${name}';\n`);
   writeFileSync(join(project, 'consumer.ts'), imports.join(''));
   const flags = ['--noEmit', '--strict', '--exactOptionalPropertyTypes', '--module', 'nodenext', ...types];
-  const platform = ['--target', 'es2024', '--lib', 'es2024,esnext.disposable,dom'];
+  const platform = ['--target', 'es2024', '--lib', 'es2024,dom'];
   runTool('typescript/bin/tsc', [...flags, ...platform, 'consumer.ts'], { directory: project });
 }
 

@@ -135,13 +135,18 @@ function addTypes(context: PluginContext, ending: string): void {
 
 /** The types that a source declares; the sources that they name are added to `found`. */
 function typesOf(path: string, found: Set<string>, ending: string): string {
-  const { code, errors } = isolatedDeclarationSync(path, readFileSync(path, 'utf8'), { stripInternal: true });
+  const source = readFileSync(path, 'utf8');
+  const { code, errors } = isolatedDeclarationSync(path, source, { stripInternal: true });
   if (errors.length > 0) throw new Error(`${path}: ${errors[0]!.message}`);
-  return code.replace(/(?<=\b(?:from |import\(|import )")(?!node:)[^"]+/g, (name) => {
-    if (peers.includes(name)) return name;
-    const target = sources[name] ?? join(dirname(path), name);
-    found.add(target);
-    const place = posix.relative(posix.dirname(publishedName(path)), publishedName(target));
-    return `${place.startsWith('.') ? place : `./${place}`}.${ending}`;
-  });
+  // Unlike tsc, rolldown drops these.
+  const references = source.match(/^\/\/\/ <reference .*\n/gm) ?? [];
+  return [...references, code]
+    .join('')
+    .replace(/(?<=\b(?:from |import\(|import )")(?!node:)[^"]+/g, (name) => {
+      if (peers.includes(name)) return name;
+      const target = sources[name] ?? join(dirname(path), name);
+      found.add(target);
+      const place = posix.relative(posix.dirname(publishedName(path)), publishedName(target));
+      return `${place.startsWith('.') ? place : `./${place}`}.${ending}`;
+    });
 }

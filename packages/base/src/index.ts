@@ -1,3 +1,4 @@
+/// <reference lib="esnext.disposable" preserve="true" />
 export { assert, InvariantError, unreachable } from './assert.ts';
 export {
   compareBytes,

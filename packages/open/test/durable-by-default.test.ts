@@ -11,7 +11,7 @@ test.for(['owner', 'guest'])('each write of the %s is durable when it resolves',
   const opening = vi.spyOn(SingleNodeEngine, 'open');
   onTestFinished(() => opening.mockRestore());
   const directory = freshDirectory();
-  await using _owner = await open(directory, CONFIG);
+  await using _ = await open(directory, CONFIG);
   const engine = await (opening.mock.results[0]!.value as Promise<SingleNodeEngine>);
   // Handles with different options do not share a connection.
   await using db = await open(directory, role === 'owner' ? CONFIG : { ...CONFIG, timeoutMs: 60_000 });

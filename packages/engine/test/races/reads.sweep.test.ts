@@ -2,7 +2,7 @@
  * Proves that a read without the lock validates every answer: each reading call, of a key in each state, is overtaken
  * by each action of another thread, at each point at which that is possible.
  */
-import { forCases, IS_FULL_SCALE } from '@htkv/development/trials';
+import { forCases } from '@htkv/development/trials';
 import { SingleNodeEngine } from '@htkv/engine';
 import { describe, expect, test } from 'vitest';
 
@@ -124,7 +124,7 @@ async function tryAll(
     states.filter((state) => actor.states?.includes(state) ?? true).map((state) => ({ state, actor })),
   );
   let total = 0;
-  await forCases(name, races, 1, ({ state, actor }) => {
+  const tried = await forCases(name, races, 1, ({ state, actor }) => {
     const stage = stageFor(state);
     const key = stage.keyOf(state);
     try {
@@ -135,7 +135,7 @@ async function tryAll(
       throw new Error(`a key ${state}, while ${actor.name}: ${(error as Error).message}`, { cause: error });
     }
   });
-  if (IS_FULL_SCALE) expect(total).toBeGreaterThan(races.length);
+  if (tried === races.length) expect(total).toBeGreaterThan(races.length);
 }
 
 function stageFor(state: KeyState): ReadStage {

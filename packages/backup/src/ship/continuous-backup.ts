@@ -78,7 +78,9 @@ const CLOSE_RETRY_MS = 250;
 /** Once all writes are shipped, `close` abandons a request after this time, or a fifth of its timeout if that is more. */
 const STALL_MS_MIN = 2000;
 /** A backup that has protected no new write for this long reports a failure. */
-export const UNPROTECTED_MS_MAX = 1000;
+const UNPROTECTED_MS_MAX = 1000;
+/** Within this time after its start, a backup either works or has reported a failure. */
+export const STARTUP_MS_MAX: number = 2 * UNPROTECTED_MS_MAX;
 const UNPROTECTED = {
   code: 'BACKUP_INCOMPLETE',
   message:

@@ -18,6 +18,7 @@ import {
   incomplete,
   reporterOf,
   startBackup,
+  STARTUP_MS_MAX,
   type BackupStats,
   type ContinuousBackup,
   type ContinuousBackupOptions,
@@ -39,8 +40,6 @@ const TICK_MS = 1000;
 const RETRY_MS_MAX = 30_000;
 /** A change of the turn takes less. */
 const PATIENCE_MS = 20_000;
-/** The owner of a directory starts its backup as it opens, if at all. */
-const FIRST_PATIENCE_MS = 2000;
 const STORE_CLOSED = new Set(['CLIENT_CLOSED', 'CLUSTER_CLOSED']);
 const NO_STATS: BackupStats = {
   isShipping: false,
@@ -199,7 +198,9 @@ class RelayedBackup implements ContinuousBackup {
       return;
     }
     this.#missedAt ??= askedAt;
-    const patienceMs = this.#known === NO_STATS && !this.#port.seat ? FIRST_PATIENCE_MS : PATIENCE_MS;
+    const hasSeenBackup = this.#known !== NO_STATS;
+    // Unlike a cluster, the owner of a directory starts its backup as it opens, if at all.
+    const patienceMs = hasSeenBackup || this.#port.seat ? PATIENCE_MS : STARTUP_MS_MAX;
     if (this.#failure === undefined && this.#monotonic - this.#missedAt >= patienceMs)
       this.#fail(noShipper());
   }

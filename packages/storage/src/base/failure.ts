@@ -194,14 +194,12 @@ export function wrapFailure(path: string, operation: string, error: unknown): Co
 }
 
 /**
- * Whether an operation failed before anything was written or synced: a file could not be created, or could
- * not be opened although it exists.
+ * Whether an operation failed before anything was written or synced, and may succeed later: a file could not be
+ * created or opened, although the store still has its directory and files.
  */
 export function isBeforeWriting({ code, details, cause }: CodedError): boolean {
-  if (code !== 'STORAGE_IO' || LOST_DIRECTORY.has(errorCode(cause))) return false;
-  return (
-    details['operation'] === 'create' || (details['operation'] === 'open' && errorCode(cause) !== 'ENOENT')
-  );
+  if (code !== 'STORAGE_IO' || isStoreReplaced(cause) || errorCode(cause) === OTHER_WRITER) return false;
+  return details['operation'] === 'create' || details['operation'] === 'open';
 }
 
 /** Whether an operation failed for lack of space, and left everything as it was. */

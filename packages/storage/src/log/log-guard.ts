@@ -5,15 +5,17 @@
  *   space.
  * - A file could not be opened or created, perhaps for lack of descriptors: the open group is rolled back,
  *   and the next write tries again.
- * - Any other failure: the state of the last group is unknown, and the store refuses writes until it is
- *   opened again.
+ * - Any other failure, including a lost directory: the state of the last group is unknown, and the store
+ *   refuses writes until it is opened again.
  */
 import { CodedError, errorCode, InvariantError } from '@htkv/base';
 
 import {
   ioFailure,
   isBeforeWriting,
+  isMissingFile,
   isNoSpaceFailure,
+  isRefusal,
   noSpace,
   STORE_REPLACED,
   storeEnded,
@@ -155,10 +157,14 @@ export class LogGuard {
     });
   }
 
-  /** Opens the last segment for writing, before {@link reopen}. A failure changes nothing, and needs no handling. */
+  /** Opens the last segment for writing, before {@link reopen}. A refusal changes nothing, and needs no rollback. */
   openLastFile(): void {
     const { last } = this.#context.segments;
-    if (last?.state === SegmentState.active) void last.writableFile;
+    try {
+      if (last?.state === SegmentState.active) void last.writableFile;
+    } catch (error) {
+      throw isRefusal(error) ? error : this.handleFailure(error);
+    }
   }
 
   /**
@@ -184,7 +190,8 @@ export class LogGuard {
   missingFile(): CodedError | undefined {
     const { segments, fileSystem, poison } = this.#context;
     const { active } = segments;
-    if (active === undefined) return undefined;
+    // The first write may have found a file missing before any segment became active.
+    if (active === undefined) return isMissingFile(poison.failure) ? poison.failure : undefined;
     let cause: unknown;
     try {
       const file = fileSystem.open(active.path, 'read');

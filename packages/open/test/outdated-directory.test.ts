@@ -51,7 +51,9 @@ test.for([
   if (kind.includes('restored'))
     vi.spyOn(from, 'read').mockRejectedValue(new CodedError('TIERING_DENIED', 'denied'));
   const owner = kind.includes('open') ? await open(directory, { ...SMALL, timeoutMs: 9 }) : undefined;
-  await expect(add(backup, directory)).rejects.toMatchObject(OUTDATED);
+  const adding = add(backup, directory);
+  await expect(adding).rejects.toMatchObject(OUTDATED);
+  await expect(adding).rejects.toThrow(owner ? /\)\. Stop that process/ : 'move the directory aside');
   await owner?.close();
   expect(await add(undefined, directory)).toBe(kind.includes('unshipped') ? 3 : 2);
 });

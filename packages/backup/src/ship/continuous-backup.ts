@@ -401,6 +401,6 @@ export function unsupported(what: string): Error {
 }
 
 export function incomplete(cause: Error): Error {
-  const message = `the backup stopped before all writes were uploaded: ${cause.message}. Once that is resolved, start it again on the same directory to upload the rest`;
+  const message = `the backup stopped before all writes were uploaded: ${cause.message}. Once that is resolved, start it again on the same directory to upload the rest; if the directory is lost, restore the backup`;
   return backupFailure('BACKUP_INCOMPLETE', message, {}, cause);
 }

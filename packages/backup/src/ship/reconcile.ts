@@ -102,7 +102,8 @@ export function familyIn(
     logId === undefined ? undefined : lines.findLast((line) => parseLine(line).writer === writerOf(logId));
   const family = ofCluster === undefined ? recorded : parseLine(ofCluster).family;
   if (!isUnrelated(catalog, family)) return { family, ofCluster };
-  const advice = 'restore that backup first, or give this store a location of its own';
+  const advice =
+    'to continue from that backup, move the data directory aside and restore the backup; to keep this store, give it a location of its own';
   throw backupFailure(
     'BACKUP_UNRELATED',
     `${location} already contains the backup of another store; ${advice}`,

@@ -1,6 +1,7 @@
 /** Replaces a store that is behind its backup by the latest state, before anything is served. */
 import { SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { backupPortOf, isEngine, replaceStore, ShippingPort } from '@htkv/engine/internal';
+import { CodedError } from '@htkv/state';
 import { LinkedAbort, realTime, untilAborted } from '@htkv/store/internal';
 
 import { backupFailure } from '../base/failure.ts';
@@ -61,9 +62,12 @@ export async function catchUp(options: RestoreOptions, catalog: Catalog): Promis
     return standing === 'behind' ? restoreDirectory({ ...options, dataDir: directory }) : undefined;
   }).catch((cause: Error) => {
     signal?.throwIfAborted();
-    const message =
-      `${dataDir} lacks writes that its backup has, and cannot catch up: ${cause.message}. To continue from the backup, ` +
-      'move the directory aside; to continue from the directory, copy it with `htkvctl backup` and `htkvctl restore`, and start on that copy';
+    const explanation =
+      cause instanceof CodedError && cause.code === 'STORAGE_LOCKED'
+        ? `${cause.problem}. Stop that process, and give all processes the same backup option`
+        : `${cause.message}. To continue from the backup, move the directory aside; ` +
+          'to continue from the directory, copy it with `htkvctl backup` and `htkvctl restore`, and start on that copy';
+    const message = `${dataDir} lacks writes that its backup has, and cannot catch up: ${explanation}`;
     throw backupFailure('BACKUP_OUTDATED', message, { path: dataDir }, cause);
   });
 }

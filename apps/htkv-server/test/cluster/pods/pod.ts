@@ -18,17 +18,27 @@ import { RESOLV_CONF, shell, type PodNetwork } from './pod-network.ts';
 export interface PodOptions {
   readonly name: string;
   readonly set: StatefulSet;
-  /** The directory that the Dockerfile calls `/app`. */
+  /** The directory that the Dockerfile calls `/app`, in the root of its checkout. */
   readonly app: string;
   readonly secret: Variables;
   readonly network: PodNetwork;
 }
 
-const IMAGES: Record<string, { readonly entrypoint: readonly string[]; readonly env: Variables }> = {
-  nats: { entrypoint: ['nats-server'], env: {} },
-  'htkv-server': {
-    entrypoint: ['node', 'dist/htkv-server.js'],
-    env: { DATA_DIR: '/data', HTTP_HOST: '*' },
+interface Image {
+  readonly entrypoint: readonly string[];
+  readonly env: Variables;
+}
+
+const IMAGES: Record<string, (app: string) => Image> = {
+  nats: () => ({ entrypoint: ['nats-server'], env: {} }),
+  // Each release has its own defaults.
+  'htkv-server': (app) => {
+    const dockerfile = readFileSync(join(app, '../apps/htkv-server/deploy/Dockerfile'), 'utf8');
+    const pairs = dockerfile.match(/(?<=^ENV ).*/gm)!.flatMap((line) => line.split(' '));
+    return {
+      entrypoint: JSON.parse(/^ENTRYPOINT (.*)/m.exec(dockerfile)![1]!) as string[],
+      env: Object.fromEntries(pairs.map((pair) => pair.split('=') as [string, string])),
+    };
   },
 };
 
@@ -53,7 +63,7 @@ export class Pod {
     const { name, set, secret } = options;
     this.options = options;
     [this.#container] = set.template.spec.containers;
-    const image = IMAGES[this.#container.image]!;
+    const image = IMAGES[this.#container.image]!(options.app);
     const { command = image.entrypoint, args = [] } = this.#container;
     this.#env = { PATH: '/opt:/usr/bin:/usr/sbin', ...image.env, ...variablesOf(set, name, secret) };
     // The script waits for a line, which says that its network is connected.

@@ -2,6 +2,8 @@
 import { rmSync, statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { peakResidentBytes } from '@htkv/development/peak-memory';
+
 import type { Unit } from '../report/results.ts';
 import { STORES } from '../stores/all.ts';
 import { makeValues } from './data.ts';
@@ -58,7 +60,7 @@ if (hasSizes === true) {
   run.push(
     { title: 'opening after the load', unit: 'ms', figure: openingMs },
     { title: 'files after the load', unit: 'MiB', figure: diskBytes / MIB },
-    { title: 'peak resident memory', unit: 'MiB', figure: (process.resourceUsage().maxRSS * 1024) / MIB },
+    { title: 'peak resident memory', unit: 'MiB', figure: peakResidentBytes() / MIB },
   );
 }
 console.log(JSON.stringify(run));

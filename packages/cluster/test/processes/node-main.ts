@@ -1,6 +1,7 @@
 /** A node as a process of its own: opens a store with the options in its argument, and makes the calls that its parent sends. */
 import { ClusterStore, type ClusterOptions } from '@htkv/cluster';
 import { FileObjects } from '@htkv/development/file-objects';
+import { peakResidentBytes } from '@htkv/development/peak-memory';
 import { errorCode } from '@htkv/engine';
 import { TieredStore } from '@htkv/tiering';
 
@@ -56,9 +57,7 @@ async function serve(): Promise<Error> {
     });
   }
   const make = async ({ method, words }: Call): Promise<unknown> =>
-    method === 'peakBytes'
-      ? process.resourceUsage().maxRSS * 1024
-      : Reflect.apply(store[method], store, words);
+    method === 'peakBytes' ? peakResidentBytes() : Reflect.apply(store[method], store, words);
   process.on('message', (call: Call) => {
     void make(call).then(
       (result) => send({ id: call.id, result }),

@@ -44,6 +44,7 @@ export class SimulatedMachine implements ObjectStore {
   readonly #random: SeededRandom;
   readonly #timers = new Set<{ readonly due: number; readonly task: () => void }>();
   #disk: MemoryFileSystem;
+  #requests = 0;
 
   constructor(world: Surroundings, disk: MemoryFileSystem = new MemoryFileSystem()) {
     this.#world = world;
@@ -92,6 +93,14 @@ export class SimulatedMachine implements ObjectStore {
       this.#world.now += Math.min(left, STEP_MS);
       this.runTimers();
       for (let turn = 0; turn < 2; turn += 1) await new Promise((resolve) => setImmediate(resolve));
+    }
+  }
+
+  /** Resolves once requests no longer follow each other. Each takes one turn of the event loop, and its caller may yield for more. */
+  async untilIdle(): Promise<void> {
+    for (let seen = -1; seen !== this.#requests;) {
+      seen = this.#requests;
+      for (let turn = 0; turn < 4; turn += 1) await new Promise((resolve) => setImmediate(resolve));
     }
   }
 
@@ -145,6 +154,7 @@ export class SimulatedMachine implements ObjectStore {
 
   async #request<Result>(name: string, execute: () => Result, delay?: () => void): Promise<Result> {
     const failure = new CodedError('TIERING_UNAVAILABLE', 'simulated');
+    this.#requests += 1;
     await new Promise((resolve) => setImmediate(resolve));
     if (this.isDead) throw failure;
     await this.onRequest?.(name);

@@ -507,7 +507,11 @@ export class World implements Surroundings {
     for (const store of stores) {
       await this.#expectRestored(store.promise!.line, store.promise!.commit);
       // A restore that was cut off would keep the line from being pruned, for a day.
-      await this.#busy(store, 8, this.#keepMs / 3);
+      for (let round = 0; round < 8; round += 1) {
+        await this.#busy(store, 1, this.#keepMs / 3);
+        // Simulated hours take a few turns, so the deletions of one upkeep could outlast all rounds.
+        await store.machine.untilIdle();
+      }
       await this.#stop(store);
       await this.#busy(store, 1, 1);
       await this.#stop(store);

@@ -27,7 +27,6 @@ const POINT_READS: Record<string, Read> = {
   hasMany: (reader, key) => reader.hasMany([key]),
   getEntry: (reader, key) => reader.getEntry(key),
   readEntry: (reader, key) => reader.readEntry(Buffer.from(key)),
-  getHeader: (reader, key) => reader.getHeader(Buffer.from(key)),
   getHeld: (reader, key) => reader.getHeld(key),
 };
 

@@ -130,7 +130,6 @@ test('every call of a closed engine says ENGINE_CLOSED', async () => {
     versions: () => engine.versions(),
     system: () => engine.system('package'),
     fullEntries: () => engine.fullEntries(),
-    getHeader: () => engine.getHeader(new Uint8Array(1)),
     getHeld: () => engine.getHeld('k'),
     heldEntries: () => engine.heldEntries(),
     heads: () => engine.heads(),

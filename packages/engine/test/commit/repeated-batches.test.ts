@@ -32,7 +32,7 @@ function conditionOf(random: SeededRandom, engine: SingleNodeEngine): KeyConditi
 }
 
 test.for(['one', 'two'])('seed %s: repeats and full writes agree', (seed) => {
-  const random = new SeededRandom(`direct writer ${seed}`);
+  const random = new SeededRandom(`repeated batches ${seed}`);
   const machines = [0, 1, 2].map(() => new SimulatedMachine({ isManual: true }));
   // With a clock of its own, an engine never repeats.
   const full = machines[0]!.open({ clock: () => machines[0]!.now });
@@ -45,8 +45,8 @@ test.for(['one', 'two'])('seed %s: repeats and full writes agree', (seed) => {
     const conditions = Array.from({ length: random.below(3) }, () => conditionOf(random, full));
     const expected = full.commitSync(commands, { atomic: 'allOrNothing', conditions });
     expect(reported.commitSync(commands, { atomic: 'allOrNothing', conditions })).toEqual(expected);
-    expect(direct.directWriter.allOrNothing(commands, conditions)).toBe(expected.applied);
-    void direct.directWriter.whenDone('memory');
+    const outcomes = direct.submitSync({ type: 'batch', commands, atomic: 'allOrNothing', conditions });
+    expect(outcomes).toEqual(expected.outcomes);
     results.add(expected.applied);
     if (random.chance(0.1)) for (const machine of machines) machine.now += 1;
   }
@@ -56,12 +56,9 @@ test.for(['one', 'two'])('seed %s: repeats and full writes agree', (seed) => {
 
 test('each caller of a group has a promise of its own, with its own result', async () => {
   const machine = new SimulatedMachine({ isManual: true });
-  const { directWriter } = machine.open();
-  const done = [1, 2].map((byte) => {
-    directWriter.single({ type: 'set', key: Uint8Array.of(byte), value: Uint8Array.of(byte) });
-    return directWriter.whenDone('disk', byte);
-  });
+  const engine = machine.open();
+  const done = [engine.put('a', '1'), engine.delete('a'), engine.put('b', '2')];
   expect(done[0]).not.toBe(done[1]);
-  expect(await machine.runUntil(Promise.all(done))).toEqual([1, 2]);
-  expect(machine.afterPowerLoss().open().size).toBe(2);
+  expect(await machine.runUntil(Promise.all(done))).toEqual(['applied', 'removed', 'applied']);
+  expect(machine.afterPowerLoss().open().size).toBe(1);
 });

@@ -8,7 +8,7 @@ test.for([1, 7, 600])('it grows during batches of %i values', (batch) => {
   const { memory } = engine.parts.store.context;
   engine.putSync('key 0', valueOf(0, 10));
   const snapshot = engine.snapshot();
-  expect(memory.ring.byteLength + memory.cacheTable!.byteLength).toBeLessThan(2 * MEBIBYTE);
+  expect(memory.ring.byteLength + memory.cacheCells.byteLength).toBeLessThan(2 * MEBIBYTE);
 
   for (let first = 1; first < 600; first += batch)
     engine.putManySync(

@@ -60,6 +60,22 @@ describe('no thread joins', () => {
     expect(error.message).toContain('handle must be the value that share() returned, received');
   });
 
+  test('to memory of another layout, which stays as it is', async () => {
+    const { store } = shared.handle;
+    const control = new SharedArrayBuffer(store.memory.control.byteLength);
+    const handle = { ...shared.handle, store: { ...store, memory: { ...store.memory, control } } };
+    await expect(JoinedThread.join(handle)).rejects.toMatchObject({
+      code: 'STORAGE_NOT_SHARED',
+      message: expect.stringContaining('same version'),
+    });
+    expect(new Int32Array(control).some((word) => word !== 0)).toBe(false);
+  });
+
+  test('of a release that compares no layout, because the handle lacks what it requires', () => {
+    expect(shared.handle.store.memory).not.toHaveProperty('readCache');
+    expect(shared.handle.store.memory).not.toHaveProperty('cacheTable');
+  });
+
   test('where threads cannot write to each other', async () => {
     const runtime = process.getBuiltinModule('node:worker_threads');
     const { postMessageToThread } = runtime;

@@ -10,7 +10,7 @@ import type { StartRunner } from '../commit/background-commit.ts';
 import { CommitJobCell } from '../commit/commit-job.ts';
 import { systemThread } from '../fs/node-system-thread.ts';
 import { registerThread } from '../threads/registration.ts';
-import { controlMemoryOf } from '../threads/shared-memory.ts';
+import { controlMemoryOf, requireLayout } from '../threads/shared-memory.ts';
 import { Field } from '../threads/store-fields.ts';
 import { ThreadSlots } from '../threads/thread-slots.ts';
 import { LogStore, type OpenedStore } from './log-store.ts';
@@ -27,6 +27,7 @@ const MAIN_THREAD = 0;
  */
 export function attachStore(handle: StoreHandle, surroundings: ThreadSurroundings): LogStore {
   if (isMainThread) throw notShared('attach() must be called in a worker thread');
+  requireLayout(handle.memory.control);
   const shared = controlMemoryOf(handle.memory, handle.identity.pageLog2);
   if (shared.block.peek(Field.isClosed) === 1) throw storeEnded();
   const cell = new CommitJobCell(shared);

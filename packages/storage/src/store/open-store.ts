@@ -235,7 +235,14 @@ function commitRunnerStart(
   return (onDone) => {
     const { ring, pageTable, control } = memory;
     // Both indexes may move to other memory while the runner exists; it only uses the log.
-    const given = { ring, pageTable, index: NO_ARRAY, ordered: NO_ARRAY, control };
+    const given = {
+      ring,
+      pageTable,
+      control,
+      index: NO_ARRAY,
+      ordered: NO_ARRAY,
+      cacheCells: new ArrayBuffer(0),
+    };
     return startCommitRunner({ ...given, pageLog2, directory, store: name, syncIntervalMs, claim }, onDone);
   };
 }

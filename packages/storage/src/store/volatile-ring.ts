@@ -13,10 +13,10 @@ const GAIN_BYTES_MIN = 24 * 1024 * 1024;
 
 /** Allocates the full ring of a store that has started small, and the table of its read cache. Throws `STORAGE_NO_MEMORY`. */
 export function enlargeRing({ growth, memory, reader }: StoreContext): ArrayBuffer | SharedArrayBuffer {
-  const { ring, cacheTable } = memory.fullBytes!;
+  const { ring, cacheCells } = memory.fullBytes!;
   leftMemory.collectIfOver();
-  memory.cacheTable = allocateOrRefuse(growth!.allocate, cacheTable);
-  reader.cache.useTable(memory.cacheTable);
+  memory.cacheCells = allocateOrRefuse(growth!.allocate, cacheCells);
+  reader.cache.useTable(memory.cacheCells);
   return (memory.ring = allocateOrRefuse(growth!.allocate, ring));
 }
 

@@ -8,7 +8,7 @@ import type { StoreIdentity } from '../../src/base/store-identity.ts';
 import { CommitJobCell } from '../../src/commit/commit-job.ts';
 import type { CommitMemory, CommitRunner } from '../../src/commit/commit-runner.ts';
 import type { FileSystem } from '../../src/fs/file-system.ts';
-import { readCacheOf, tablesOf, type StoreMemory } from '../../src/index/store-memory.ts';
+import { tablesOf, type StoreMemory } from '../../src/index/store-memory.ts';
 import { scanDirectory } from '../../src/segment/directory-scan.ts';
 import { scanManifests } from '../../src/segment/manifest-files.ts';
 import { LogStore, type OpenedStore } from '../../src/store/log-store.ts';
@@ -57,7 +57,7 @@ export class SharedStore {
     const { first, second } = tablesOf(this.memory);
     return [
       ring,
-      readCacheOf(this.memory),
+      this.memory.cacheCells,
       pageTable.buffer,
       index.buffer,
       first,
@@ -177,10 +177,10 @@ export class SharedStoreTemplate {
     for (const [index, buffer] of this.#buffers.entries()) {
       new Uint8Array(this.#copies[index]!).set(new Uint8Array(buffer));
     }
-    const [ring, cacheTable, pageTable, words, first, second, ordered, control] = this.#copies;
+    const [ring, cacheCells, pageTable, words, first, second, ordered, control] = this.#copies;
     const memory = {
       ring: ring!,
-      cacheTable: cacheTable!,
+      cacheCells: cacheCells!,
       pageTable: arrayOver(pageTable!),
       index: arrayOver(words!),
       indexTables: { first: first!, second: second! },

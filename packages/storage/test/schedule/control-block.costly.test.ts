@@ -38,8 +38,8 @@ interface Block {
 type BlockClass = new (values: Float64Array, flips: Int32Array, flipsAt: number, leading: number) => Block;
 
 const WORD_BY_WORD: Change = [
-  'this.#values.copyWithin(to, from, from + this.#fields);',
-  'for (let field = 0; field < this.#fields; field += 1) this.#values[to + field] = this.#values[from + field];',
+  'this.values.copyWithin(to, from, from + this.#fields);',
+  'for (let field = 0; field < this.#fields; field += 1) this.values[to + field] = this.values[from + field];',
 ];
 
 async function loadBlock(...changes: readonly Change[]): Promise<BlockClass> {
@@ -151,7 +151,7 @@ test.for<[fault: string, extent: Extent, ...change: Change]>([
   [
     'a transition that is not repeated in the other copy',
     { turns: [2], readers: 0, preemptions: 0, deaths: 0 },
-    'this.#values[to + field] = this.#values[from + field]!;',
+    'this.values[to + field] = this.values[from + field]!;',
     '',
   ],
   [
@@ -166,7 +166,7 @@ test.for<[fault: string, extent: Extent, ...change: Change]>([
     'const after = this.#flip();',
     'const before = this.#flips[this.#flipsAt]; const after = (before + 1) | 0; ' +
       'for (let index = 0; index < this.#stagedCount; index += 1) { const field = this.#staged[index]; ' +
-      'this.#values[(before & 1) * this.#fields + field] = this.#values[(after & 1) * this.#fields + field]; } ' +
+      'this.values[(before & 1) * this.#fields + field] = this.values[(after & 1) * this.#fields + field]; } ' +
       'this.#flip();',
   ],
   [

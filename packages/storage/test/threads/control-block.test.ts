@@ -15,8 +15,8 @@ class Memory {
   readonly #flips = new Int32Array(3);
 
   /** The block as one more thread has it. */
-  block(): ControlBlock {
-    return new ControlBlock(this.#values, this.#flips, 1);
+  block(leading = 0): ControlBlock {
+    return new ControlBlock(this.#values, this.#flips, 1, leading);
   }
 
   /** Undoes what `step` does to the values; the count stays as it leaves it. */
@@ -171,6 +171,33 @@ test('a transition of leading fields that is dropped, or left by a thread that i
   expect(() => block.stage(3, 1)).toThrow('stages no others');
   block.drop();
   expect(valuesOf(block)).toEqual([0, 2, 0, 0, 0]);
+});
+
+test('transitions of few leading fields, of all, and of others keep each other, whichever threads make them or die', () => {
+  const random = new SeededRandom('leading fields');
+  const memory = new Memory();
+  // Fields 0 to 2 are leading ones, followed by the block's own and one other.
+  const blocks = [memory.block(4), memory.block(4), memory.block(4)];
+  const published = [0, 0, 0, 0, 0];
+  let turn = 0;
+  for (let step = 1; step < 4000; step += 1) {
+    if (random.chance(0.3)) turn = random.below(blocks.length);
+    const block = blocks[turn]!;
+    const changed = random.below(4);
+    const field = changed === 0 ? random.pick([0, 1, 2, 4]) : random.below(changed);
+    if (changed > 0) block.stageLeading(changed);
+    block.stage(field, step);
+    if (random.chance(0.9)) {
+      block.publish();
+      published[field] = step;
+      if (changed > 0) published[3]! += 1;
+    } else {
+      // Only the thread that takes the lock over repairs.
+      blocks[turn] = memory.block(4);
+      random.pick(blocks).drop();
+    }
+    expect(peeked(block), `step ${step}`).toEqual(published);
+  }
 });
 
 test('a field can be read while the block is written to', () => {

@@ -1,10 +1,14 @@
 /** Proves that a batch has the same result as the first write of a millisecond and as a repeat, with and without a report. */
+import { resultOf } from '@htkv/development/results';
+import { scaled } from '@htkv/development/trials';
 import type { SingleNodeEngine } from '@htkv/engine';
 import type { KeyCondition, SingleCommand } from '@htkv/state';
 import { SeededRandom } from '@htkv/storage/testing';
+import type { SingleInput } from '@htkv/store';
 import { expect, test } from 'vitest';
 
-import { SimulatedMachine } from '../simulated-machine.ts';
+import { SimulatedThreads } from '../races/simulated-threads.ts';
+import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 
 const keyOf = (random: SeededRandom): Uint8Array => Uint8Array.of(random.below(12));
 
@@ -38,7 +42,7 @@ test.for(['one', 'two'])('seed %s: repeats and full writes agree', (seed) => {
   const full = machines[0]!.open({ clock: () => machines[0]!.now });
   const [reported, direct] = [machines[1]!.open(), machines[2]!.open()];
   const results = new Set<boolean>();
-  for (let round = 0; round < 2000; round += 1) {
+  for (let round = 0; round < scaled(2000); round += 1) {
     const commands = Array.from({ length: 1 + random.below(4) }, () =>
       commandOf(random, full, machines[0]!.now),
     );
@@ -61,4 +65,52 @@ test('each caller of a group has a promise of its own, with its own result', asy
   expect(done[0]).not.toBe(done[1]);
   expect(await machine.runUntil(Promise.all(done))).toEqual(['applied', 'removed', 'applied']);
   expect(machine.afterPowerLoss().open().size).toBe(1);
+});
+
+const set = (key: string): SingleInput => ({ type: 'set', key, value: 'v' });
+
+test('a repeat takes a key for absent from the moment that it expires', () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open();
+  engine.putSync('key', 'v', { ttl: 1 });
+  const isAbsent = (): boolean => {
+    engine.putSync('first of its millisecond', '');
+    return engine.commitSync([set('other')], { conditions: [{ key: 'key' }] }).applied;
+  };
+  expect(isAbsent()).toBe(false);
+  machine.now += 1;
+  expect(isAbsent()).toBe(true);
+});
+
+test('the first system keys are announced by a manifest, also in a repeat', () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open();
+  const manifests = (): string[] => machine.disk.list(DIRECTORY).filter((name) => /manifest/i.test(name));
+  engine.submitBatchSync([set('a'), set('b')]);
+  const before = manifests();
+  engine.submitBatchSync([set('a'), set('b')]);
+  expect(manifests()).toEqual(before);
+  engine.system('test').commitSync([set('a'), set('b')]);
+  expect(manifests()).not.toEqual(before);
+});
+
+test('a repeat continues after the versions of other threads', () => {
+  const threads = new SimulatedThreads();
+  const main = threads.open({}).engine;
+  const engines = [main, threads.attach(main.share()).engine];
+  const versions = [0, 1, 0, 1, 0, 1].flatMap(
+    (thread, round) => engines[thread]!.commitSync([set(`a${round}`), set(`b${round}`)]).versions,
+  );
+  expect(versions).toEqual(versions.map((_, index) => versions[0]! + index));
+});
+
+test('flush reports a lost write that only a refused repeat has waited for', async () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open();
+  engine.putSync('written', 'v', { durability: 'os' });
+  engine.putSync('lost', 'v');
+  machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', effect: 'prefix' });
+  const refused = engine.commit([set('other')], { conditions: [{ key: 'lost' }], durability: 'os' });
+  expect(await machine.runUntil(resultOf(refused))).toBe('STORAGE_NO_SPACE');
+  expect(await machine.runUntil(resultOf(engine.flush()))).toBe('STORAGE_NO_SPACE');
 });

@@ -6,6 +6,7 @@ import { forCases } from '@htkv/development/trials';
 import { SingleNodeEngine } from '@htkv/engine';
 import { describe, expect, test } from 'vitest';
 
+import { lentEntries, lentValue, lentValues } from '../lent-text.ts';
 import { interruptEverywhere, type Race } from './interrupted-read.ts';
 import { ACTORS, compact, type Actor } from './read-actors.ts';
 import { evictAll, ReadStage, STATES, type KeyState } from './read-stage.ts';
@@ -94,13 +95,14 @@ describe.for(Object.entries(READS))('%s', ([name, read]) => {
   });
 });
 
-test('readValues of the engine, which snapshots lack', () =>
-  tryAll(
-    'readValues',
-    RECORD_STATES,
-    ACTORS,
-    (key) => (engine) => () => engine.readValues([Buffer.from(key), Buffer.from('absent')]),
-  ));
+test.for<[string, Read]>([
+  ['readValues', (engine, key) => engine.readValues([Buffer.from(key), Buffer.from('absent')])],
+  ['takeValue', lentValue],
+  ['takeValues', (engine, key) => lentValues(engine, [key, 'absent'])],
+  ['takeRange', (engine, prefix) => lentEntries(engine, { prefix })],
+])('%s of the engine, which snapshots lack', ([name, read]) =>
+  tryAll(name, RECORD_STATES, ACTORS, (key) => (engine) => () => read(engine, key)),
+);
 
 test.for<[string, Read]>([
   ['get', POINT_READS['get']!],

@@ -90,7 +90,7 @@ test('the first system keys are announced by a manifest, also in a repeat', () =
   const before = manifests();
   engine.submitBatchSync([set('a'), set('b')]);
   expect(manifests()).toEqual(before);
-  engine.system('test').commitSync([set('a'), set('b')]);
+  engine.submitBatchSync(['a', 'b'].map((key) => ({ ...set(key), system: 'test' })));
   expect(manifests()).not.toEqual(before);
 });
 

@@ -31,7 +31,11 @@ export interface PutCall extends Conditions {
   readonly kind: 'put';
   readonly value: Value;
   readonly version?: number | undefined;
+  /** Two moments between which the entry expires. Only reads take that into account. */
+  readonly expiry?: Expiry | undefined;
 }
+
+type Expiry = readonly [earliest: number, latest: number];
 
 export interface DeleteCall extends Conditions {
   readonly kind: 'delete';
@@ -76,6 +80,7 @@ interface State {
   readonly version: number;
   /** Otherwise the version is some number greater than `version`. */
   readonly isExact: boolean;
+  readonly expiry?: Expiry | undefined;
 }
 
 interface Configuration {
@@ -87,6 +92,7 @@ interface Configuration {
   readonly length: number;
 }
 
+const NEVER: Expiry = [Infinity, Infinity];
 const NOTHING: State = { value: undefined, version: 0, isExact: true };
 
 /** The first key whose calls have no legal order; `undefined` if all have one. Every key begins absent. */
@@ -158,9 +164,15 @@ function candidates(
 function apply(state: State, operation: Operation): State | undefined {
   const { call, result } = operation;
   if (call.kind === 'get') {
-    if (result === 'absent' || typeof result === 'string')
-      return state.value === undefined ? state : undefined;
-    return state.value === result.value ? atVersion(state, result.version) : undefined;
+    const [earliest, latest] = state.expiry ?? NEVER;
+    if (result === 'absent' || typeof result === 'string') {
+      if (state.value === undefined) return state;
+      // An entry that was found expired stays so.
+      return operation.returnedAt >= earliest ? { ...state, value: undefined } : undefined;
+    }
+    return state.value === result.value && operation.invokedAt <= latest
+      ? atVersion(state, result.version)
+      : undefined;
   }
   const isPresent = state.value !== undefined;
   const isRefused = (call.ifAbsent === true && isPresent) || (call.ifPresent === true && !isPresent);
@@ -175,26 +187,27 @@ function apply(state: State, operation: Operation): State | undefined {
   if (result === 'ignoredStale') return call.version === undefined ? undefined : notBelow(met, call.version);
   if (result !== 'unknown' && (result === 'applied') !== (call.kind === 'put')) return undefined;
   const value = call.kind === 'put' ? call.value : undefined;
+  const expiry = call.kind === 'put' ? call.expiry : undefined;
   const lowest = met.isExact ? met.version : met.version + 1;
   if (call.version !== undefined) {
-    return call.version > lowest ? { value, version: call.version, isExact: true } : undefined;
+    return call.version > lowest ? { value, version: call.version, isExact: true, expiry } : undefined;
   }
   // A delete of what is absent need not leave a newer tombstone.
   const floor = value === undefined && !isPresent ? lowest - 1 : lowest;
-  return { value, version: floor, isExact: false };
+  return { value, version: floor, isExact: false, expiry };
 }
 
 /** The state whose version is `version`, if one is named. */
 function atVersion(state: State, version: number | undefined): State | undefined {
   if (version === undefined) return state;
   if (state.isExact) return state.version === version ? state : undefined;
-  return version > state.version ? { value: state.value, version, isExact: true } : undefined;
+  return version > state.version ? { ...state, version, isExact: true } : undefined;
 }
 
 /** The state whose version is `version` or higher. */
 function notBelow(state: State, version: number): State | undefined {
   if (state.isExact) return state.version >= version ? state : undefined;
-  return { value: state.value, version: Math.max(state.version, version - 1), isExact: false };
+  return { ...state, version: Math.max(state.version, version - 1), isExact: false };
 }
 
 function orderOf(configuration: Configuration): Operation[] {

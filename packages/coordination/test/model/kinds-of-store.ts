@@ -13,12 +13,17 @@ export const KINDS = ['an engine', 'a namespace', 'a shared store', 'a server', 
 
 const CONFIG = { memoryBudget: 2 ** 26, ballastBytes: 0 };
 
-export async function openTwo(kind: (typeof KINDS)[number]): Promise<[KvStore, KvStore]> {
+export async function openTwo(kind: (typeof KINDS)[number] | 'shards'): Promise<[KvStore, KvStore]> {
   if (kind === 'a cluster') {
     const log = new MemoryLog();
     const open = (node: string): Promise<KvStore> =>
       use(ClusterStore.open({ dataDir: freshDirectory(), node, log, create: {}, engine: CONFIG }));
     return [await open('a'), await open('b')];
+  }
+  if (kind === 'shards') {
+    const storage = await use(StorageManager.open({ dataDir: freshDirectory(), engine: CONFIG }));
+    const { store } = await storage.createNamespace('app', { shardCount: 3 });
+    return [store, store];
   }
   const config = { ...CONFIG, dataDir: freshDirectory() };
   if (kind === 'a shared store') return [await use(openShared(config)), await use(openShared(config))];

@@ -2,6 +2,7 @@
 import { errorOf, resultOfSync } from '@htkv/development/results';
 import { scaled } from '@htkv/development/trials';
 import { encodings, type KeyPart } from '@htkv/store';
+import { endOfParts, lendJoined, lendTuple, tupleAt } from '@htkv/store/internal';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 
@@ -111,5 +112,22 @@ test('any bytes are a tuple, or no tuple by name', () => {
       if (result !== 'ENGINE_NOT_DECODABLE') expect(result).toBeInstanceOf(Array);
     }),
     { numRuns: scaled(2_000) },
+  );
+});
+
+test('a tuple between other bytes is written, measured and read like one alone', () => {
+  // Some prefixes outgrow the memory that is reused.
+  const around = fc.oneof(fc.uint8Array({ maxLength: 8 }), fc.uint8Array({ minLength: 240, maxLength: 260 }));
+  fc.assert(
+    fc.property(around, tuple, around, (prefix, parts, rest) => {
+      const own = bytesOf(parts);
+      const whole = Uint8Array.from([...prefix, ...own, 0, ...rest]);
+      const [start, end] = [prefix.length, prefix.length + own.length];
+      expect(lendTuple(prefix, parts, true)).toEqual(whole.slice(0, end + 1));
+      expect(lendJoined(prefix, whole, start, end)).toEqual(whole.slice(0, end));
+      expect(endOfParts(whole, start, whole.length)).toBe(end);
+      expect(tupleAt(whole, start, end)).toEqual(encodings.tuple.decode(own));
+    }),
+    { numRuns: scaled(500) },
   );
 });

@@ -10,7 +10,7 @@ import { strict as assert } from 'node:assert';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
 import { SimulatedThreads } from './simulated-threads.ts';
-import { KEY, VALUE_BEFORE, type WriteCall } from './write-calls.ts';
+import { DERIVED, KEY, SOURCE, VALUE_BEFORE, type WriteCall } from './write-calls.ts';
 import type { WriteEvent, WriteScene } from './write-events.ts';
 
 export interface WriteRace {
@@ -123,7 +123,9 @@ function isMade(disk: MemoryFileSystem): boolean {
     memoryBudget: 2 ** 20,
   });
   try {
-    return engine.getString(KEY) !== VALUE_BEFORE;
+    const value = engine.getString(KEY);
+    assert.ok(value !== DERIVED || engine.has(SOURCE), 'the write rests on one that was rolled back');
+    return value !== VALUE_BEFORE;
   } finally {
     engine.closeSync();
   }

@@ -1,8 +1,13 @@
 /** Every writing call of an engine. Each changes the entry of {@link KEY}, whose value is `1` before. */
-import type { DurabilityOption, SingleNodeEngine } from '@htkv/engine';
+import { CodedError, type DurabilityOption, type SingleNodeEngine } from '@htkv/engine';
+import { utf8 } from '@htkv/state';
+import { DIRECT_COMMITS } from '@htkv/store/internal';
 
 export const KEY = 'key';
 export const VALUE_BEFORE = '1';
+/** {@link KEY} gets this value only from a call that has read the key {@link SOURCE}, and must not outlive that. */
+export const DERIVED = 'derived';
+export const SOURCE = 'source';
 
 export type WriteCall = (engine: SingleNodeEngine, options: DurabilityOption) => unknown;
 
@@ -51,6 +56,8 @@ export const WRITE_CALLS: Readonly<Record<string, WriteCall>> = {
   clearSync: (engine, options) => engine.clearSync(RANGE, options),
   applyEntry: (engine, options) =>
     engine.applyEntry([{ ...SET, version: 1000, timestamp: 1 }], undefined, options),
+  'direct commit after a read': (engine, options) => commitDerived(engine, options, false),
+  'direct commit after a read, with conditions': (engine, options) => commitDerived(engine, options, true),
 };
 
 /** Calls that make a write at level `memory`, and then wait for level `disk`. */
@@ -69,3 +76,20 @@ export const WAITING_CALLS: Readonly<Record<string, WriteCall>> = {
     engine.closeSync();
   },
 };
+
+/** The write that it reads is not durable yet, so a rollback can come between the read and the commit. */
+function commitDerived(
+  engine: SingleNodeEngine,
+  { durability }: DurabilityOption,
+  hasConditions: boolean,
+): Promise<void> {
+  const direct = engine[DIRECT_COMMITS];
+  engine.putSync(SOURCE, '');
+  const { stamp } = direct;
+  const version = engine.getEntry(SOURCE)?.version;
+  const conditions = hasConditions ? [{ key: utf8(SOURCE), version }] : undefined;
+  const commands = [{ type: 'set', key: utf8(KEY), value: utf8(DERIVED) }] as const;
+  const done = version === undefined ? undefined : direct.commit(commands, durability, { stamp, conditions });
+  if (done === undefined) throw new CodedError('ENGINE_CONFLICT', 'the source was rolled back');
+  return done;
+}

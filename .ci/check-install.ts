@@ -141,6 +141,11 @@ async function compareRuntimes(project: string): Promise<void> {
   const examples: readonly { name: string; text: string; isOrdered?: boolean }[] = [
     ...ofClone,
     tutorialSteps().at(-1)!,
+    // The examples read too little for readers to be generated.
+    {
+      name: 'reading.ts',
+      text: read('packages/open/test/reading-program.ts').replace('@htkv/open', 'hightower-kv'),
+    },
     // Not every runtime has SQLite.
     ...recipes().filter(({ text }) => !text.includes('node:sqlite')),
   ];
@@ -162,6 +167,8 @@ async function compareRuntimes(project: string): Promise<void> {
     if (output !== said[0]!.output) {
       throw new Error(`expected the examples to say in ${runtime}\n${said[0]!.output}\ngot\n${output}`);
     }
+    if (!output.includes('with generated readers'))
+      throw new Error(`expected ${runtime} to generate readers`);
     if (output.includes('NaN')) throw new Error(`expected the examples to compute numbers, got\n${output}`);
     console.log(`${runtime}: ${examples.length} examples work`);
   }

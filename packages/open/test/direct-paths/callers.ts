@@ -1,0 +1,126 @@
+/** Concurrent callers that run one step at a time, and the time that they see. Nothing in their order depends on the machine. */
+import type { Random } from '@htkv/development/damage';
+import { KeyLocks, Priorities, realTime } from '@htkv/store/internal';
+import { vi } from 'vitest';
+
+/** Those of turns, claims and key locks. Shorter ones belong to commits, which real files wait for. */
+const TIMER_MS_MIN = 50;
+const START = 1_800_000_000_000;
+
+export interface CallResult {
+  readonly call: string;
+  /** The number of the step. */
+  endedIn?: number;
+  result?: unknown;
+  error?: Record<string, unknown>;
+}
+
+export class Callers implements Disposable {
+  readonly results: CallResult[] = [];
+  readonly #paused: { readonly ticket: number; readonly resume: () => void }[] = [];
+  readonly #timers = new Set<{ readonly at: number; readonly task: () => void }>();
+  #step = 0;
+  #tickets = 0;
+  #waiting = 0;
+
+  constructor() {
+    const { later } = realTime;
+    vi.useFakeTimers({ toFake: ['Date'], now: START });
+    // Queues tidy up at random.
+    vi.spyOn(Math, 'random').mockReturnValue(0.5);
+    vi.spyOn(realTime, 'now').mockImplementation(() => Date.now() - START);
+    vi.spyOn(realTime, 'later').mockImplementation((delayMs, task) => {
+      if (delayMs < TIMER_MS_MIN) return later(delayMs, task);
+      const timer = { at: Date.now() + delayMs, task };
+      this.#timers.add(timer);
+      return () => void this.#timers.delete(timer);
+    });
+    this.#pauseAfter(KeyLocks.prototype, 'lock');
+    this.#pauseAfter(Priorities.prototype, 'admit');
+  }
+
+  get paused(): number {
+    return this.#paused.length;
+  }
+
+  /** Whether any caller waits for a key lock or a claim. */
+  get areWaiting(): boolean {
+    return this.#waiting > 0;
+  }
+
+  /** Resolves when the call has ended. */
+  async start(name: string, call: (pause: () => Promise<void>) => Promise<unknown>): Promise<void> {
+    const ticket = (this.#tickets += 1);
+    const record: CallResult = { call: `${this.#step}: ${name}` };
+    this.results.push(record);
+    try {
+      record.result = await call(() => this.#pause(ticket));
+    } catch (error) {
+      const { name: type, code, message, key, index, details } = error as Record<string, unknown>;
+      record.error = { type, code, message, key, index, details };
+    }
+    record.endedIn = this.#step;
+  }
+
+  resumeOne(random: Random): void {
+    this.#paused.sort((one, other) => one.ticket - other.ticket);
+    this.#paused.splice(random.below(this.#paused.length), 1)[0]!.resume();
+  }
+
+  /** Moves the clock. Timers that are due run when the step ends. */
+  pass(ms: number): void {
+    vi.setSystemTime(Date.now() + ms);
+  }
+
+  /** Resolves when every caller has ended, pauses, or waits for one that does. */
+  async endStep(): Promise<void> {
+    await settle();
+    for (const timer of this.#timers) {
+      if (timer.at > Date.now()) continue;
+      this.#timers.delete(timer);
+      timer.task();
+      await settle();
+    }
+    this.#step += 1;
+  }
+
+  async finishAll(random: Random): Promise<void> {
+    while (this.paused > 0) {
+      this.resumeOne(random);
+      await this.endStep();
+    }
+  }
+
+  [Symbol.dispose](): void {
+    vi.restoreAllMocks();
+    vi.useRealTimers();
+  }
+
+  #pause(ticket: number): Promise<void> {
+    return new Promise((resume) => void this.#paused.push({ ticket, resume }));
+  }
+
+  /** Callers that are woken together would race, and the shorter path would win. So they pause first. */
+  #pauseAfter(prototype: object, name: string): void {
+    const methods = prototype as Record<string, (...given: unknown[]) => Promise<unknown>>;
+    const original = methods[name]!;
+    const wait = async (self: unknown, given: unknown[]): Promise<unknown> => {
+      const [ticket, step] = [(this.#tickets += 1), this.#step];
+      this.#waiting += 1;
+      try {
+        return await original.apply(self, given);
+      } finally {
+        if (this.#step !== step) await this.#pause(ticket);
+        this.#waiting -= 1;
+      }
+    };
+    vi.spyOn(methods, name).mockImplementation(function (this: unknown, ...given) {
+      return wait(this, given);
+    });
+  }
+}
+
+async function settle(): Promise<void> {
+  do await realTime.nextTurn();
+  while (process.getActiveResourcesInfo().includes('Immediate'));
+}

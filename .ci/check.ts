@@ -29,6 +29,11 @@ const gates: readonly Gate[] = [
   { name: 'released', of: 'build', command: ['node', '.ci/check-released.ts'] },
   { name: 'browser', of: 'build', command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'browser'] },
   { name: 'tidy', of: 'build', command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'tidy'] },
+  {
+    name: 'path-length',
+    of: 'build',
+    command: ['node', '--conditions=built', 'benchmarks/path-length/check.ts'],
+  },
   { name: 'lint', of: 'sources', command: ['pnpm', 'lint'] },
   { name: 'types', of: 'sources', command: ['pnpm', 'types'] },
   { name: 'boundaries', of: 'sources', command: ['pnpm', 'boundaries'] },

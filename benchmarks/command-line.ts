@@ -21,6 +21,8 @@ export interface Arguments {
 export const TABLES: readonly string[] = [
   ...Object.keys(SUITES),
   'open',
+  'quiet',
+  'path',
   'processes',
   'limited',
   'idle',
@@ -59,13 +61,14 @@ export function readArguments(given: readonly string[]): Arguments {
 }
 
 /** The given options that cannot change a table, because its contestants, rows or sizes are fixed. */
-export function inapplicableOptions(table: string, { stores, only, keys }: Arguments): string[] {
+export function inapplicableOptions(table: string, { stores, only, keys, rounds }: Arguments): string[] {
   const hasWorkloads = workloadsOf(table).length > 0;
-  const hasStores = hasWorkloads || ['processes', 'limited'].includes(table);
+  const hasStores = hasWorkloads || ['quiet', 'processes', 'limited'].includes(table);
   return [
     ...(stores.length < Object.keys(STORES).length && !hasStores ? ['--stores'] : []),
     ...(only.length > 0 && !hasWorkloads ? ['--only'] : []),
-    ...(keys !== undefined && ['crypto', 'originals'].includes(table) ? ['--keys'] : []),
+    ...(keys !== undefined && ['path', 'crypto', 'originals'].includes(table) ? ['--keys'] : []),
+    ...(rounds !== undefined && table === 'path' ? ['--rounds'] : []),
   ];
 }
 

@@ -1,6 +1,4 @@
 /** An application on `open`, beside the same application on lmdb and on SQLite. The stores take turns within each row. */
-import { fork } from 'node:child_process';
-import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
@@ -9,17 +7,11 @@ import type { Table } from '../report/results.ts';
 import { alternate } from '../rounds.ts';
 import { rowsOf } from '../workloads/compare.ts';
 import type { Measurement } from '../workloads/run-store.ts';
-import type { Step } from './program.ts';
+import { startContestant, type Contestant } from './contestant.ts';
 import type { Timing } from './runner.ts';
 import { COLD_WORKLOADS, LOAD, TURNS, WORKLOADS } from './workloads.ts';
 
 export const OPEN_STORES: readonly string[] = ['htkv', 'lmdb', 'SQLite'];
-
-const PROGRAM = join(import.meta.dirname, 'program.ts');
-
-interface Contestant extends AsyncDisposable {
-  run(step: Step): Promise<Timing>;
-}
 
 /** `only` has names of workloads, or is empty for all. The load always runs. */
 export async function measureOpen(
@@ -68,24 +60,5 @@ function summaryOf(timings: readonly Timing[], warmUpTurns: number): Omit<Measur
     figure: (1000 * total('operations')) / total('ms'),
     cpuMicroseconds: total('cpuMicroseconds') / total('operations'),
     digest: crc32(timings.map(({ digest }) => digest).join()),
-  };
-}
-
-function startContestant(store: string, directory: string, keys: number): Contestant {
-  const child = fork(PROGRAM, [store, directory, String(keys)]);
-  const exit = once(child, 'exit');
-  return {
-    async run(step) {
-      child.send(step);
-      const timing = await Promise.race([once(child, 'message'), exit.then(() => undefined)]);
-      if (timing === undefined) throw new Error(`${store} failed in the workload ${step.workload}`);
-      return timing[0] as Timing;
-    },
-    async [Symbol.asyncDispose]() {
-      if (!child.connected) return;
-      child.disconnect();
-      const [code] = await exit;
-      if (code !== 0) throw new Error(`${store} failed to close`);
-    },
   };
 }

@@ -1,6 +1,6 @@
 /**
- * The process of one store: `program.ts STORE DIRECTORY RECORDS`. It answers each {@link Step} from its parent with a
- * `Timing`, and closes the store when the parent disconnects.
+ * The process of one store: `program.ts STORE DIRECTORY RECORDS`. It answers each {@link Step} from its parent with its
+ * figures, and closes the store when the parent disconnects.
  */
 import { on } from 'node:events';
 
@@ -10,7 +10,7 @@ import { COLD_WORKLOADS, WORKLOADS } from './workloads.ts';
 
 export interface Step {
   readonly workload: string;
-  /** Absent for a first second. */
+  /** Absent for a first second, and for the workload `quiet`. */
   readonly turn?: number;
 }
 
@@ -26,11 +26,13 @@ const [store, directory, records] = process.argv.slice(2);
 const { open } = await APPLICATIONS[store!]!();
 const runner = new Runner(open, directory!, Number(records));
 
-for await (const [{ workload, turn }] of steps) {
-  const isNamed = ({ name }: { readonly name: string }): boolean => name === workload;
-  const timing = await (turn === undefined
-    ? runner.runFirstSecond(COLD_WORKLOADS.find(isNamed)!)
-    : runner.runTurn(WORKLOADS.find(isNamed)!, turn));
-  process.send!(timing);
-}
+for await (const [step] of steps) process.send!(await run(step));
 await runner.close();
+
+function run({ workload, turn }: Step): Promise<object> {
+  const isNamed = ({ name }: { readonly name: string }): boolean => name === workload;
+  if (workload === 'quiet') return runner.serveQuietly();
+  return turn === undefined
+    ? runner.runFirstSecond(COLD_WORKLOADS.find(isNamed)!)
+    : runner.runTurn(WORKLOADS.find(isNamed)!, turn);
+}

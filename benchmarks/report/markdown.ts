@@ -60,7 +60,7 @@ export function sizeOf({ keys, rounds }: Table): string {
 /** With three digits: 1.25 M/s, 340 k/s, 15.2 ms. */
 export function amount(figure: number, unit: Unit): string {
   const rounded = Number(figure.toPrecision(3));
-  if (unit !== '/s') return `${rounded.toLocaleString('en')} ${unit}`;
+  if (unit !== '/s') return `${rounded.toLocaleString('en')} ${unit}`.trimEnd();
   if (rounded >= 1e6) return `${(rounded / 1e6).toPrecision(3)} M/s`;
   return rounded >= 1e3 ? `${(rounded / 1e3).toPrecision(3)} k/s` : `${rounded} /s`;
 }

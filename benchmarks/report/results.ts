@@ -1,7 +1,7 @@
 /** The results file of a run, and the ratios that follow from it. */
 
-/** Higher is better for rates, lower for times and sizes. */
-export type Unit = '/s' | 'ms' | 'MiB' | 'B';
+/** Higher is better for rates, lower for times, sizes and counts, which have no unit. */
+export type Unit = '/s' | 'ms' | 'us' | 'MiB' | 'B' | '';
 
 export interface Row {
   readonly title: string;

@@ -21,6 +21,22 @@ import { Driver } from '../workloads/driver.ts';
 import { SUITES } from '../workloads/suites.ts';
 
 const PUBLISHED = join(import.meta.dirname, '../published.json');
+const READS = ['get', 'document by key', 'document by unique index', 'index page of 20', 'scan of 50'];
+const WRITES = ['put', 'update', 'add', 'transfer'];
+/** The rows of the tables that the published run does not have. */
+const UNPUBLISHED: Readonly<Record<string, readonly Row[]>> = {
+  quiet: [...READS, ...WRITES].map((title) => ({
+    title,
+    unit: 'us',
+    isInMean: true,
+    figures: { htkv: 1, lmdb: 1, SQLite: 1 },
+  })),
+  path: [...READS, 'load with two indexes', ...WRITES, 'job'].map((title) => ({
+    title,
+    unit: '',
+    figures: { calls: 1, functions: 1, promises: 1 },
+  })),
+};
 
 function run(program: string, ...given: string[]): SpawnSyncReturns<string> {
   return spawnSync(process.execPath, [join(import.meta.dirname, '..', program), ...given], {
@@ -28,8 +44,8 @@ function run(program: string, ...given: string[]): SpawnSyncReturns<string> {
   });
 }
 
-function readRows(path: string, table: string): readonly Row[] {
-  return (JSON.parse(readFileSync(path, 'utf8')) as Results).tables[table]!.rows;
+function readRows(path: string, table: string): readonly Row[] | undefined {
+  return (JSON.parse(readFileSync(path, 'utf8')) as Results).tables[table]?.rows;
 }
 
 /** What does not depend on the machine or on the number of keys. */
@@ -49,8 +65,8 @@ test.for(TABLES)(
     const { stdout, stderr, status } = run('main.ts', name, '--keys', '2000', '--rounds', '1', '--out', out);
     expect({ stderr, status }).toEqual({ stderr: '', status: 0 });
 
-    const rows = readRows(out, name);
-    expect(rows.map(outlineOf)).toEqual(readRows(PUBLISHED, name).map(outlineOf));
+    const rows = readRows(out, name)!;
+    expect(rows.map(outlineOf)).toEqual((readRows(PUBLISHED, name) ?? UNPUBLISHED[name]!).map(outlineOf));
     for (const { title, figures } of rows) {
       expect(stdout).toContain(`| ${title}`);
       expect(Math.min(...Object.values(figures))).toBeGreaterThan(0);
@@ -110,7 +126,7 @@ test.for([
   ['--rounds 0', 'expected --rounds from 1 to 100, got 0'],
   [
     'gets',
-    'expected tables from applications, large, bytes, sustained, backup, open, processes, limited, idle, threads, server, cluster, crypto, originals, index, got gets',
+    'expected tables from applications, large, bytes, sustained, backup, open, quiet, path, processes, limited, idle, threads, server, cluster, crypto, originals, index, got gets',
   ],
   [
     'large --only a',
@@ -127,7 +143,17 @@ test.for([
 test('options that do not apply to a table are named', () => {
   const given = readArguments('--stores htkv --only load --keys 1000 --rounds 1'.split(' '));
   expect(
-    ['open', 'large', 'limited', 'cluster', 'crypto'].map((table) => inapplicableOptions(table, given)),
-  ).toEqual([[], [], ['--only'], ['--stores', '--only'], ['--stores', '--only', '--keys']]);
+    ['open', 'large', 'limited', 'cluster', 'crypto', 'quiet', 'path'].map((table) =>
+      inapplicableOptions(table, given),
+    ),
+  ).toEqual([
+    [],
+    [],
+    ['--only'],
+    ['--stores', '--only'],
+    ['--stores', '--only', '--keys'],
+    ['--only'],
+    ['--stores', '--only', '--keys', '--rounds'],
+  ]);
   expect(inapplicableOptions('crypto', readArguments([]))).toEqual([]);
 });

@@ -1,0 +1,28 @@
+/** The recorded number of function calls of each row of the table `path`, and what exceeds it. */
+import { join } from 'node:path';
+
+import type { Table } from '../report/results.ts';
+
+/** By the title of the row. */
+export type Budgets = Readonly<Record<string, number>>;
+
+export const BUDGETS_FILE: string = join(import.meta.dirname, 'budgets.json');
+
+const GROWTH_MAX = 1.2;
+
+export function budgetsOf({ rows }: Table): Budgets {
+  return Object.fromEntries(rows.map(({ title, figures }) => [title, Math.round(figures['calls']!)]));
+}
+
+/** A sentence for each row that is more than a fifth over its budget, has none, or was not counted. */
+export function violationsOf(table: Table, budgets: Budgets): string[] {
+  const counted = budgetsOf(table);
+  return Object.keys({ ...budgets, ...counted }).flatMap((title) => {
+    const [calls, budget] = [counted[title], budgets[title]];
+    if (budget === undefined) return `"${title}" has no budget`;
+    if (calls === undefined || calls === 0) return `"${title}" was not counted`;
+    return calls > budget * GROWTH_MAX
+      ? `"${title}" makes ${calls} calls, more than a fifth over its budget of ${budget}`
+      : [];
+  });
+}

@@ -18,9 +18,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { Condition, Period, Recording } from './recording-member.ts';
 
 const CALLS = 2000;
-/** So many periods of a condition must have had a read from the files. On a busy machine, that takes more rounds. */
-const PERIODS_MIN = 5;
-const ROUNDS_MAX = 40;
+const ROUNDS_MAX = 100;
 
 const hasChangeFile = (dataDir: string): boolean =>
   readdirSync(dataDir).some((name) => name.startsWith('LOCK.changes-'));
@@ -68,21 +66,26 @@ function periodsWithFileReads(recordings: Recording[]): Period[] {
   return periods.filter(([from, to]) => reads.some((at) => from < at && at < to));
 }
 
-test.runIf(has('linux')).for(['compaction', 'reordering', 'expiry', 'a full disk'] as const)(
-  'the history of three processes is linearizable under %s',
-  async (condition) => {
-    await forSeeds(`cached histories under ${condition}`, 1, async (seed) => {
-      const members = await start(3, freshDirectory(), seed, condition);
-      const recordings: Recording[] = [];
-      for (let round = 0; round < ROUNDS_MAX; round += 1) {
-        recordings.push(...(await Promise.all(members.map(run))));
-        if (round > 0 && periodsWithFileReads(recordings).length >= PERIODS_MIN) break;
-      }
-      await check(members, recordings);
-      expect(periodsWithFileReads(recordings).length).toBeGreaterThanOrEqual(PERIODS_MIN);
-    });
-  },
-);
+// So many periods of a condition must have had a read from the files. On a busy machine, that takes more rounds.
+test.runIf(has('linux')).for([
+  ['compaction', 10],
+  ['reordering', 10],
+  ['expiry', 50],
+  ['a full disk', 12],
+] as const)('the history of three processes is linearizable under %s', async ([condition, periodsMin]) => {
+  await forSeeds(`cached histories under ${condition}`, 1, async (seed) => {
+    const members = await start(3, freshDirectory(), seed, condition);
+    const recordings: Recording[] = [];
+    let periods = 0;
+    for (let round = 0; round < ROUNDS_MAX && periods < periodsMin; round += 1) {
+      const latest = await Promise.all(members.map(run));
+      recordings.push(...latest);
+      periods += periodsWithFileReads(latest).length;
+    }
+    await check(members, recordings);
+    expect(periods).toBeGreaterThanOrEqual(periodsMin);
+  });
+});
 
 test.runIf(has('linux'))(
   'the history of four processes is linearizable while owners are killed',

@@ -8,7 +8,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { setImmediate } from 'node:timers/promises';
 
 import type { Operation } from '@htkv/development/linearizable';
-import { moment, systemTime } from '@htkv/development/real-time';
+import { jitterSync, moment, systemTime } from '@htkv/development/real-time';
 import type { SharedOptions } from '@htkv/shared-store';
 
 import { randomNumbers } from './random-numbers.ts';
@@ -37,7 +37,7 @@ const OPTIONS = {
 } satisfies Record<string, Partial<SharedOptions>>;
 
 const KEYS = 12;
-const CALLERS = 2;
+const CALLERS = 4;
 const SET_BACK_MS = 3000;
 /** For so long a write is repeated with the next owner, which a stopped process on a busy machine may exceed. */
 const REPEATABLE_MS = 110_000;
@@ -75,16 +75,17 @@ Object.assign(fs, {
   },
   writeSync(...given: unknown[]): unknown {
     const write = (): unknown => Reflect.apply(writeSync, fs, given);
-    if (canFill && below(100) === 0)
-      shortage ??= { from: moment(), writes: 1 + below(8), hasRoomForChanges: below(4) > 0 };
+    if (canFill && below(50) === 0)
+      shortage ??= { from: moment(), writes: 1 + below(4), hasRoomForChanges: below(4) > 0 };
     if (shortage === undefined || (shortage.hasRoomForChanges && given[1] instanceof Int32Array))
       return write();
     if ((shortage.writes -= 1) === 0) {
       recording.periods.push([shortage.from, moment()]);
       shortage = undefined;
     }
-    // Records that are rolled back may have reached the file.
-    if (below(2) === 0) write();
+    // Records that are rolled back may have reached the file, where guests get time to find them.
+    if (below(4) > 0) write();
+    jitterSync(1);
     throw Object.assign(new Error('no space left on device'), { code: 'ENOSPC' });
   },
 });

@@ -10,7 +10,7 @@ import { strict as assert } from 'node:assert';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
 import { SimulatedThreads } from './simulated-threads.ts';
-import { DERIVED, KEY, SOURCE, VALUE_BEFORE, type WriteCall } from './write-calls.ts';
+import { KEY, SOURCE, VALUE_BEFORE, type WriteCall } from './write-calls.ts';
 import type { WriteEvent, WriteScene } from './write-events.ts';
 
 export interface WriteRace {
@@ -18,6 +18,8 @@ export interface WriteRace {
   readonly level: Durability;
   /** Whether the call also fails for the writes of other threads, or for reasons of its own, as `close` does. */
   readonly isForStore: boolean;
+  /** Whether it is one of `DEPENDENT_CALLS`. */
+  readonly isDependent: boolean;
   /** A worker shares the store with the main thread; `alone` is a main thread that has only its commit thread. */
   readonly thread: 'alone' | 'worker';
   /** The awaited writes of its thread when the call begins. If they are partly written, the call commits the rest first. */
@@ -81,6 +83,10 @@ async function interruptAt(race: WriteRace, point: number): Promise<string | und
       `the call has failed with ${code}, but its write was made, ${place}`,
     );
   }
+  if (race.isDependent && isMade(threads.disk.killed())) {
+    const hasSource = readFrom(threads.disk.killed(), (engine) => engine.has(SOURCE));
+    assert.ok(hasSource, `the write was made, but the one that it has read was rolled back, ${place}`);
+  }
   return wasReached ? (code ?? 'returned') : undefined;
 }
 
@@ -118,14 +124,16 @@ function onEachHold(engine: SingleNodeEngine, listener: () => void): void {
 }
 
 function isMade(disk: MemoryFileSystem): boolean {
+  return readFrom(disk, (engine) => engine.getString(KEY) !== VALUE_BEFORE);
+}
+
+function readFrom(disk: MemoryFileSystem, read: (engine: SingleNodeEngine) => boolean): boolean {
   const engine = new SimulatedMachine({ disk, isManual: true }).open({
     readOnly: true,
     memoryBudget: 2 ** 20,
   });
   try {
-    const value = engine.getString(KEY);
-    assert.ok(value !== DERIVED || engine.has(SOURCE), 'the write rests on one that was rolled back');
-    return value !== VALUE_BEFORE;
+    return read(engine);
   } finally {
     engine.closeSync();
   }

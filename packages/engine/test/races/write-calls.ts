@@ -5,8 +5,6 @@ import { DIRECT_COMMITS } from '@htkv/store/internal';
 
 export const KEY = 'key';
 export const VALUE_BEFORE = '1';
-/** {@link KEY} gets this value only from a call that has read the key {@link SOURCE}, and must not outlive that. */
-export const DERIVED = 'derived';
 export const SOURCE = 'source';
 
 export type WriteCall = (engine: SingleNodeEngine, options: DurabilityOption) => unknown;
@@ -56,8 +54,6 @@ export const WRITE_CALLS: Readonly<Record<string, WriteCall>> = {
   clearSync: (engine, options) => engine.clearSync(RANGE, options),
   applyEntry: (engine, options) =>
     engine.applyEntry([{ ...SET, version: 1000, timestamp: 1 }], undefined, options),
-  'direct commit after a read': (engine, options) => commitDerived(engine, options, false),
-  'direct commit after a read, with conditions': (engine, options) => commitDerived(engine, options, true),
 };
 
 /** Calls that make a write at level `memory`, and then wait for level `disk`. */
@@ -77,8 +73,14 @@ export const WAITING_CALLS: Readonly<Record<string, WriteCall>> = {
   },
 };
 
+/** Calls that change {@link KEY} because they have read {@link SOURCE}, and so must not outlive that key. */
+export const DEPENDENT_CALLS: Readonly<Record<string, WriteCall>> = {
+  'direct commit': (engine, options) => commitAfterRead(engine, options, false),
+  'direct commit with conditions': (engine, options) => commitAfterRead(engine, options, true),
+};
+
 /** The write that it reads is not durable yet, so a rollback can come between the read and the commit. */
-function commitDerived(
+function commitAfterRead(
   engine: SingleNodeEngine,
   { durability }: DurabilityOption,
   hasConditions: boolean,
@@ -88,7 +90,8 @@ function commitDerived(
   const { stamp } = direct;
   const version = engine.getEntry(SOURCE)?.version;
   const conditions = hasConditions ? [{ key: utf8(SOURCE), version }] : undefined;
-  const commands = [{ type: 'set', key: utf8(KEY), value: utf8(DERIVED) }] as const;
+  // A store takes deletes even after a rollback on a full device.
+  const commands = [{ type: 'delete', key: utf8(KEY) }] as const;
   const done = version === undefined ? undefined : direct.commit(commands, durability, { stamp, conditions });
   if (done === undefined) throw new CodedError('ENGINE_CONFLICT', 'the source was rolled back');
   return done;

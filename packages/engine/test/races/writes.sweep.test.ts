@@ -7,7 +7,7 @@ import { SingleNodeEngine, type Durability } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
 import { interruptEverywhere, type WriteRace } from './interrupted-write.ts';
-import { WAITING_CALLS, WRITE_CALLS, type WriteCall } from './write-calls.ts';
+import { DEPENDENT_CALLS, WAITING_CALLS, WRITE_CALLS, type WriteCall } from './write-calls.ts';
 import { EVENTS } from './write-events.ts';
 
 const LEVELS = ['memory', 'os', 'disk'] as const;
@@ -35,16 +35,19 @@ test('every writing call is tried', () => {
   expect(Object.keys(WRITE_CALLS)).toEqual(expect.arrayContaining(calls));
 });
 
-test.for(Object.entries(WRITE_CALLS))('%s', ([name, call]) => tryAll(name, call, LEVELS));
+test.for(Object.entries({ ...WRITE_CALLS, ...DEPENDENT_CALLS }))('%s', ([name, call]) =>
+  tryAll(name, call, LEVELS),
+);
 
 test.for(Object.entries(WAITING_CALLS))('%s', ([name, call]) => tryAll(name, call, ['disk']));
 
 async function tryAll(name: string, call: WriteCall, levels: readonly Durability[]): Promise<void> {
   const situations = REPRESENTATIVES.has(name) ? [...SITUATIONS, ...MORE_SITUATIONS] : SITUATIONS;
   const isForStore = name === 'flush' || name === 'closeSync';
+  const isDependent = name in DEPENDENT_CALLS;
   const races = situations.flatMap((situation) =>
     EVENTS.filter(({ needsOther }) => needsOther !== true || situation.thread !== 'alone').flatMap((event) =>
-      levels.map((level): WriteRace => ({ ...situation, call, level, event, isForStore })),
+      levels.map((level): WriteRace => ({ ...situation, call, level, event, isForStore, isDependent })),
     ),
   );
   await forCases(name, races, 1, async (race) => {

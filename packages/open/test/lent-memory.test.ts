@@ -69,10 +69,12 @@ test('migrate and index functions may read and write, and their errors own their
     return result;
   };
   const failing = new Set<number>();
+  let migrations = 0;
   const items = await db.collection('items', {
     key,
     version: 1,
     migrate: (item: Item): Item => {
+      migrations += 1;
       if (failing.has(disturbed(item).serial)) throw new Error('cannot be migrated');
       return item;
     },
@@ -83,7 +85,10 @@ test('migrate and index functions may read and write, and their errors own their
   });
   await items.ready();
   for (const source of [items, items.by.serial, items.by.rank]) {
+    migrations = 0;
     const { items: found, keys } = await source.page();
+    // The general path would correct a read whose memory was overwritten, and migrate again.
+    expect(migrations).toBe(ITEMS.length);
     expect(isDeepStrictEqual([found, keys], [ITEMS, ITEMS.map(key)])).toBe(true);
   }
   failing.add(3);

@@ -12,12 +12,15 @@ import { open } from '@htkv/open';
 const ROUNDS = 100;
 
 let generated = 0;
+const generate = (target: FunctionConstructor, parts: string[]): object => {
+  const made = Reflect.construct(target, parts);
+  if (parts.at(-1)!.includes('readShape')) generated += 1;
+  return made;
+};
+// Bun removes the `new` of `new Function`.
 globalThis.Function = new Proxy(Function, {
-  construct(target, parts: string[]) {
-    const made = Reflect.construct(target, parts);
-    if (parts.at(-1)!.includes('readShape')) generated += 1;
-    return made;
-  },
+  construct: generate,
+  apply: (target, _, parts: string[]) => generate(target, parts),
 });
 
 const items = Array.from({ length: 10 }, (_, id) => ({

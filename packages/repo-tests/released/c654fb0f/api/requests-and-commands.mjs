@@ -2,6 +2,8 @@
 import { finish, freshFolder, holds, includes, loadFirst } from '../lib/earlier.mjs';
 
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { join } from 'node:path';
 
 const { htkvctl } = await loadFirst('lib/htkvctl.mjs');
@@ -53,9 +55,11 @@ await holds('the statistics of a server with a backup', async () => {
 });
 
 await holds("a proxy's page is not taken for a value", async () => {
-  const fetch = async () => new Response('<h1>Sign in</h1>', { headers: { 'content-type': 'text/html' } });
-  await using client = new HttpStore('http://127.0.0.1', { fetch, timeoutMs: 1000 });
+  await using proxy = createServer((_, response) => response.writeHead(200, { 'content-type': 'text/html', connection: 'close' }).end('<h1>Sign in</h1>'));
+  await once(proxy.listen(0, LOOPBACK.host), 'listening');
+  const url = `http://${LOOPBACK.host}:${proxy.address().port}`;
+  await using client = new HttpStore(url);
   await assert.rejects(client.get('a'), { code: 'CLIENT_NO_STORE' });
-  assert.throws(() => new HttpStore('http://127.0.0.1', { fetch, timeoutMs: -1 }));
+  assert.throws(() => new HttpStore(url, { timeoutMs: -1 }));
 });
 finish();

@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
+import { jitter } from '@htkv/development/real-time';
 import { expect, onTestFinished, test } from 'vitest';
 
 import { violationsOf } from '../path-length/budgets.ts';
@@ -20,12 +21,11 @@ async function count(isStalled: boolean): Promise<unknown> {
   const child = spawn(process.execPath, [PROGRAM, directory, '4000'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
-  let signals = 0;
-  const stall = (): boolean => child.kill((signals += 1) % 2 === 1 ? 'SIGSTOP' : 'SIGCONT');
-  const timer = isStalled ? setInterval(stall, STALL_MS) : undefined;
-  const [rows] = await Promise.all([json(child.stdout), once(child, 'exit')]).finally(() =>
-    clearInterval(timer),
-  );
+  const ended = Promise.all([json(child.stdout), once(child, 'exit')]);
+  if (isStalled)
+    for (let signals = 0; child.kill(signals % 2 === 0 ? 'SIGSTOP' : 'SIGCONT'); signals += 1)
+      await jitter(STALL_MS);
+  const [rows] = await ended;
   return rows;
 }
 

@@ -107,8 +107,9 @@ test('a repeat continues after the versions of other threads', () => {
 test('flush reports a lost write that only a refused repeat has waited for', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open();
-  engine.putSync('written', 'v', { durability: 'os' });
+  for (const key of ['a', 'b', 'c']) engine.putSync(key, 'written', { durability: 'os' });
   engine.putSync('lost', 'v');
+  expect(engine.parts.committer.hasUnwatched).toBe(true);
   machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', effect: 'prefix' });
   const refused = engine.commit([set('other')], { conditions: [{ key: 'lost' }], durability: 'os' });
   expect(await machine.runUntil(resultOf(refused))).toBe('STORAGE_NO_SPACE');

@@ -9,7 +9,7 @@ import {
   type SnapshotEngine,
 } from '@htkv/store/internal';
 
-import type { Writes } from '../write/writes.ts';
+import type { Writes } from './writes.ts';
 
 interface Context {
   readonly store: LogStore;

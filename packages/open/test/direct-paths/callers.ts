@@ -19,16 +19,17 @@ export class Callers implements Disposable {
   readonly results: CallResult[] = [];
   readonly #paused: { readonly ticket: number; readonly resume: () => void }[] = [];
   readonly #timers = new Set<{ readonly at: number; readonly task: () => void }>();
+  #now = START;
   #step = 0;
   #tickets = 0;
   #waiting = 0;
 
   constructor() {
     const { later } = realTime;
-    vi.useFakeTimers({ toFake: ['Date'], now: START });
+    vi.spyOn(Date, 'now').mockImplementation(() => this.#now);
     // Queues tidy up at random.
     vi.spyOn(Math, 'random').mockReturnValue(0.5);
-    vi.spyOn(realTime, 'now').mockImplementation(() => Date.now() - START);
+    vi.spyOn(realTime, 'now').mockImplementation(() => this.#now - START);
     vi.spyOn(realTime, 'later').mockImplementation((delayMs, task) => {
       if (delayMs < TIMER_MS_MIN) return later(delayMs, task);
       const timer = { at: Date.now() + delayMs, task };
@@ -69,7 +70,7 @@ export class Callers implements Disposable {
 
   /** Moves the clock. Timers that are due run when the step ends. */
   pass(ms: number): void {
-    vi.setSystemTime(Date.now() + ms);
+    this.#now += ms;
   }
 
   /** Resolves when every caller has ended, pauses, or waits for one that does. */
@@ -93,7 +94,6 @@ export class Callers implements Disposable {
 
   [Symbol.dispose](): void {
     vi.restoreAllMocks();
-    vi.useRealTimers();
   }
 
   #pause(ticket: number): Promise<void> {

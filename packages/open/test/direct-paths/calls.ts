@@ -13,6 +13,7 @@ const EMAILS = Array.from({ length: 9 }, (_, number) => `user${number}@example.c
 const TAGS = ['a', 'b', 'c\u0001'];
 /** The second is too long only with the prefix of its collection. */
 const BAD_KEYS = [null, 'k'.repeat(KEY_BYTES_MAX - 4), 'k'.repeat(KEY_BYTES_MAX), '\ud800', Number.NaN, [1]];
+const OPTIONS = [undefined, undefined, { ttl: 500 }, { ttl: Infinity }];
 const BAD_OPTIONS = [
   { ttl: -1 },
   { ttl: 1, expiresAt: 4e12 },
@@ -75,8 +76,9 @@ export const WRITES: Calls = {
   'add a user': (random) => (scene) => scene.users.add(userOf(random), optionsOf(random)),
   'put users': (random) => (scene) =>
     scene.users.putMany([userOf(random), ...several(random, () => userOf(random))], optionsOf(random)),
+  // With invalid options and an invalid result, a transaction reports the other error.
   'update a user': (random) =>
-    withKey(random, (key, { users }) => users.update(key, changeOf(random), optionsOf(random))),
+    withKey(random, (key, { users }) => users.update(key, changeOf(random), random.pick(OPTIONS))),
   'delete a user': (random) => withKey(random, (key, { users }) => users.delete(key)),
   'update a note': (random) => (scene) => scene.notes.update(random.below(NOTES), (note) => note),
   'add a job': (random) => (scene) => scene.jobs.add(random.below(100), { id: `job ${random.below(20)}` }),
@@ -134,7 +136,8 @@ export function pausingCalls(hasRaces: boolean): Calls {
         db.transaction(
           async (tx) => {
             const own = users.in(tx);
-            if (await own.has(other)) await own.update(other, change);
+            // The entries that a write repeats decide which later reads see a newer state.
+            if ((await own.has(other)) && hasRaces) await own.update(other, change);
             await pause();
             await own.put(user);
             if (fails) throw new RangeError('changed its mind');
@@ -240,7 +243,7 @@ function changeOf(random: Random): (user: User) => User {
 }
 
 function optionsOf(random: Random): object | undefined {
-  return seldom(random, BAD_OPTIONS) ?? random.pick([undefined, undefined, { ttl: 500 }, { ttl: Infinity }]);
+  return seldom(random, BAD_OPTIONS) ?? random.pick(OPTIONS);
 }
 
 function several<Item>(random: Random, item: () => Item): Item[] {

@@ -68,7 +68,6 @@ export async function runProgram(
   const changes = await watched;
   const versions = hasRaces ? changes.map(({ version }) => version) : undefined;
   const observed = {
-    results: callers.results,
     changes: changes
       .map((change) => shown(change, versions))
       .filter(({ key }) => hasRaces || !key.includes(INDEX_MARK)),
@@ -82,7 +81,9 @@ export async function runProgram(
   // Which of several duplicates a write finds first depends on the entries that it repeats.
   for (const { error } of callers.results)
     if (!hasRaces && error?.['code'] === 'DOCUMENTS_NOT_UNIQUE') delete error['key'];
-  return { observed, directCalls: spies.map(({ mock }) => mock.calls.length) };
+  // In the order of their ends, the first difference is the cause of the others.
+  const results = callers.results.toSorted((one, other) => one.endedIn! - other.endedIn!);
+  return { observed: { results, ...observed }, directCalls: spies.map(({ mock }) => mock.calls.length) };
 }
 
 interface Stage {
@@ -127,8 +128,9 @@ async function takeStep(random: Random, stage: Stage): Promise<void> {
   else if (kind < 25)
     for (let count = 0; count < 4; count += 1)
       void start(random.pick([WRITES, WRITES, READS]), random, stage);
-  else if (kind < 27) {
-    // The second write is made, or the time passes, between the reads of the first and its commit.
+  else if (kind < 27 && guest === undefined) {
+    // The second write is made, or the time passes, between the reads of the first and its commit. Beside a guest, only the
+    // general path would then be refused, and get a turn.
     interruptions.inIndex = random.pick([() => void start(WRITES, random, stage), () => callers.pass(600)]);
     void start(only(WRITES, /user/), random, stage);
     interruptions.inIndex = undefined;

@@ -32,7 +32,7 @@ export class Callers implements Disposable {
     vi.spyOn(realTime, 'now').mockImplementation(() => this.#now - START);
     vi.spyOn(realTime, 'later').mockImplementation((delayMs, task) => {
       if (delayMs < TIMER_MS_MIN) return later(delayMs, task);
-      const timer = { at: Date.now() + delayMs, task };
+      const timer = { at: this.#now + delayMs, task };
       this.#timers.add(timer);
       return () => void this.#timers.delete(timer);
     });
@@ -77,7 +77,7 @@ export class Callers implements Disposable {
   async endStep(): Promise<void> {
     await settle();
     for (const timer of this.#timers) {
-      if (timer.at > Date.now()) continue;
+      if (timer.at > this.#now) continue;
       this.#timers.delete(timer);
       timer.task();
       await settle();

@@ -47,6 +47,10 @@ for (const location of [':memory:', directory]) {
     if (round < 10 || round >= ROUNDS - 10)
       deepStrictEqual([found, pages[0]!.items, pages[1]!.items], [[item, item], items, items]);
   }
+  // It has a file of its own, and the commit thread commits it.
+  const large = 'large'.repeat(100_000);
+  await db.put('large', large);
+  deepStrictEqual(await db.get('large'), large);
   await db.close();
 }
 rmSync(directory, { recursive: true });

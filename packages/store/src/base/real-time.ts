@@ -9,6 +9,8 @@ type Cancel = () => void;
 export interface RealTime {
   /** Monotonic milliseconds. */
   readonly now: () => number;
+  /** Milliseconds since the epoch, counted from the start of the process. It does not follow a system clock that is set. */
+  readonly sinceEpoch: () => number;
   /** Runs `task` before the event loop continues. */
   readonly nextTick: (task: Task) => void;
   /** Runs `task` in the next turn of the event loop. */
@@ -30,7 +32,7 @@ const { setTimeout, clearTimeout, setImmediate } = node?.getBuiltinModule?.('nod
 /** Browsers have no `setImmediate`. */
 const startImmediate: (task: Task) => unknown = setImmediate ?? setTimeout;
 const nextTick = node?.nextTick;
-let clock: { now(): number } | undefined;
+let clock: { readonly timeOrigin: number; now(): number } | undefined;
 
 const startTimer =
   node?.getBuiltinModule !== undefined && [setTimeout, clearTimeout].some(isFakeTimer)
@@ -39,6 +41,7 @@ const startTimer =
 
 export const realTime: RealTime = {
   now: () => (clock ??= (node?.getBuiltinModule?.('node:perf_hooks') ?? globalThis).performance).now(),
+  sinceEpoch: () => realTime.now() + clock!.timeOrigin,
   nextTick:
     nextTick === undefined || isFakeTimer(nextTick) ? (task) => void Promise.resolve().then(task) : nextTick,
   soon: isFakeTimer(setImmediate)

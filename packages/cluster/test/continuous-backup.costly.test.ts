@@ -21,8 +21,13 @@ const entries = (prefix: string): [string, string][] =>
     prefix.padEnd(index % 10 === 0 ? 300_000 : 1000, `${index}`),
   ]);
 
-async function open(log: MemoryLog, node: string, dataDir = freshDirectory()): Promise<ClusterStore> {
-  const options = { create: {}, copies: 1, engine: ENGINE, timeoutMs: 600_000, onWarning: () => undefined };
+async function open(
+  log: MemoryLog,
+  node: string,
+  dataDir = freshDirectory(),
+  engine = ENGINE,
+): Promise<ClusterStore> {
+  const options = { create: {}, copies: 1, engine, timeoutMs: 600_000, onWarning: () => undefined };
   const store = await ClusterStore.open({ dataDir, log, node, ...options });
   onTestFinished(async () => {
     log.rejoin(node);
@@ -79,6 +84,24 @@ test('a node that has dropped values ships them all, and the next one continues 
   await atB.flush();
   expect(atB.stats()).toMatchObject({ snapshots: 0, gaps: 0, failure: undefined });
   expect(await listBackups({ from: objects })).toMatchObject([{ snapshots: 1, ranges: [{}] }]);
+  await expectRestored(objects, b);
+});
+
+test('a node continues the backup at once, although it has not synced the commits that are in it', async () => {
+  const [log, objects] = [new MemoryLog(), new MemoryObjects()];
+  const engine = { ...ENGINE, fsyncIntervalMs: 60_000 };
+  const [a, b] = [await open(log, 'a'), await open(log, 'b', undefined, engine)];
+  const atA = await ship(a, objects);
+  await atA.flush();
+  await a.put('key', 'shipped');
+  await atA.close();
+  // A read applies all earlier commits.
+  await b.get('key');
+  const failures: Error[] = [];
+  const atB = await continuousBackup(b, { to: objects, onFailure: (error) => void failures.push(error) });
+  await atB.flush();
+  expect([atB.stats().isShipping, failures]).toEqual([true, []]);
+  await atB.close();
   await expectRestored(objects, b);
 });
 

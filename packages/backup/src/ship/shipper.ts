@@ -482,7 +482,7 @@ export class Shipper {
 
   /** Checks a placement against the contents of the bucket, which a listing does not show, and enters the resulting state. */
   async #moveTo(proposed: Placement, catalog: Catalog): Promise<Placement> {
-    const { port, bucket, onNotice } = this.#context;
+    const { engine, port, bucket, onNotice } = this.#context;
     const { line, state } = this.#record.progress;
     if (proposed.line !== line) await this.#listings.requireLastUpload(catalog);
     if (state !== undefined && !catalog.objects.some((object) => object.line === line)) {
@@ -504,6 +504,9 @@ export class Shipper {
       placement.kind === 'streaming' &&
       tip === undefined &&
       !(await isBaseReadable(bucket, catalog, linksOf(placement.progress)[0]));
+    // A node syncs only once a second, so it may have applied the commits of the tip without being durable up to them.
+    if (port.isReplica && tip !== undefined && tip.sequence > engine.commitLog.durableSequence)
+      await port.sync();
     this.#enter(placement, tip);
     this.#clock.noteListing(catalog, placement.line);
     if (hasUnreadableBase) this.#schedule.requireFirst(AT_ONCE);

@@ -87,3 +87,8 @@ function isIoFailure(cause: unknown): cause is CodedError {
 function isNoSpace(cause: unknown): cause is CodedError {
   return errorCode(cause) === 'STORAGE_NO_SPACE';
 }
+
+/** The result of a call that returns a promise without being an async function, and has thrown. */
+export function rejected(error: Error): Promise<never> {
+  return Promise.reject(error);
+}

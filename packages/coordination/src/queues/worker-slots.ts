@@ -16,9 +16,6 @@ export class WorkerSlots {
   #freeTurns: number;
   /** The jobs that wait for a turn, in the order of their claims. */
   readonly #waiting: ((mayStart: boolean) => void)[] = [];
-  /** The number of jobs that wait for the result of {@link takeTurn}, and the result of the last one. */
-  #unanswered = 0;
-  #lastAnswer: Promise<boolean> | undefined;
   #isClosed = false;
   #onIdle: (() => void) | undefined;
 
@@ -47,16 +44,12 @@ export class WorkerSlots {
     this.free += 1;
   }
 
-  /**
-   * False for a job that was claimed ahead, if the worker closes first, and for one that `isOutdated` after waiting. Jobs get their
-   * answers in the order of the calls.
-   */
-  takeTurn(isAhead: boolean, isOutdated: () => Promise<boolean>): boolean | Promise<boolean> {
+  /** False for a job that was claimed ahead, if the worker closes first. Jobs get their turns in the order of the calls. */
+  takeTurn(isAhead: boolean): boolean | Promise<boolean> {
     if (isAhead && this.#isClosed) return false;
-    const turn = this.#freeTurns > 0 || new Promise<boolean>((resolve) => this.#waiting.push(resolve));
-    if (turn === true) this.#freeTurns -= 1;
-    if (turn === true && this.#unanswered === 0) return true;
-    return (this.#lastAnswer = this.#answer(turn, isOutdated, this.#lastAnswer));
+    if (this.#freeTurns === 0) return new Promise((resolve) => this.#waiting.push(resolve));
+    this.#freeTurns -= 1;
+    return true;
   }
 
   /** After closing, it is also called for the jobs that got no turn; no job waits for one then. */
@@ -71,17 +64,5 @@ export class WorkerSlots {
     this.#isClosed = true;
     for (const refuse of this.#waiting.splice(0)) refuse(false);
     if (this.#busy > 0) await new Promise<void>((resolve) => (this.#onIdle = resolve));
-  }
-
-  async #answer(
-    turn: true | Promise<boolean>,
-    isOutdated: () => Promise<boolean>,
-    earlier: Promise<boolean> | undefined,
-  ): Promise<boolean> {
-    this.#unanswered += 1;
-    const mayStart = (await turn) && !(await isOutdated());
-    await earlier;
-    this.#unanswered -= 1;
-    return mayStart;
   }
 }

@@ -1,7 +1,9 @@
 /** What the tests of queues ask of the engine below them. */
 import { setImmediate } from 'node:timers/promises';
 
+import { openQueue } from '@htkv/coordination';
 import type { SingleNodeEngine } from '@htkv/engine';
+import { expect, vi } from 'vitest';
 
 /** Lets the workers do all they can without time passing. */
 export async function settleOn(engine: SingleNodeEngine): Promise<void> {
@@ -13,14 +15,14 @@ export async function settleOn(engine: SingleNodeEngine): Promise<void> {
   }
 }
 
-/** The number of keys, without changes to the counts that cancel each other and so vanish in the next fold. */
-export function keysLeftIn(engine: SingleNodeEngine): number {
-  const changes = engine
-    .entries({ prefix: 'queues/' })
-    .toArray()
-    .filter(([key]) => Buffer.from(key).includes('/counts/'));
-  const totals = changes.map(([, value]) =>
-    value.length === 0 ? -1 : Number.parseInt(Buffer.from(value).toString()),
-  );
-  return engine.size - (totals.reduce((sum, total) => sum + total, 0) === 0 ? changes.length : 0);
+/** The number of keys once a later job has merged the changes to the counts. */
+export async function keysLeftIn(engine: SingleNodeEngine, name = 'mails'): Promise<number> {
+  using _ = vi.spyOn(Math, 'random').mockReturnValue(0);
+  const queue = openQueue(engine, name);
+  const { promise: started, resolve } = Promise.withResolvers<unknown>();
+  await queue.add('later');
+  const worker = queue.work(resolve);
+  expect(await started).toBe('later');
+  await worker.close();
+  return engine.size;
 }

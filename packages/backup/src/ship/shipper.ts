@@ -482,7 +482,7 @@ export class Shipper {
 
   /** Checks a placement against the contents of the bucket, which a listing does not show, and enters the resulting state. */
   async #moveTo(proposed: Placement, catalog: Catalog): Promise<Placement> {
-    const { engine, port, bucket, onNotice } = this.#context;
+    const { port, bucket, onNotice } = this.#context;
     const { line, state } = this.#record.progress;
     if (proposed.line !== line) await this.#listings.requireLastUpload(catalog);
     if (state !== undefined && !catalog.objects.some((object) => object.line === line)) {
@@ -504,23 +504,27 @@ export class Shipper {
       placement.kind === 'streaming' &&
       tip === undefined &&
       !(await isBaseReadable(bucket, catalog, linksOf(placement.progress)[0]));
-    // A node syncs only once a second, so it may have applied the commits of the tip without being durable up to them.
-    if (port.isReplica && tip !== undefined && tip.sequence > engine.commitLog.durableSequence)
-      await port.sync();
+    if (port.isReplica && tip !== undefined) await this.#requireDurable(tip.sequence);
     this.#enter(placement, tip);
     this.#clock.noteListing(catalog, placement.line);
     if (hasUnreadableBase) this.#schedule.requireFirst(AT_ONCE);
     return placement;
   }
 
-  #enter({ kind, line, head, progress, position }: Placement, tip: PieceHeader | undefined): void {
-    const { engine, port, bucket, onNotice } = this.#context;
-    const record = this.#record;
-    if (port.isReplica && tip !== undefined && tip.sequence > engine.commitLog.durableSequence)
+  /** A node syncs only once a second, so it may have applied the commits up to `sequence` without being durable up to them. */
+  async #requireDurable(sequence: number): Promise<void> {
+    const { engine, port } = this.#context;
+    if (sequence > engine.commitLog.durableSequence) await port.sync();
+    if (sequence > engine.commitLog.durableSequence)
       throw backupFailure(
         'BACKUP_INCOMPLETE',
         'this node has not yet applied all commits that are already in the backup; wait for it to catch up',
       );
+  }
+
+  #enter({ kind, line, head, progress, position }: Placement, tip: PieceHeader | undefined): void {
+    const { port, bucket, onNotice } = this.#context;
+    const record = this.#record;
     this.#requireRunning();
     const notice = tip === undefined ? checkDroppedKey(bucket, record.progress.encryptedAt) : undefined;
     if (notice !== undefined) onNotice(notice);

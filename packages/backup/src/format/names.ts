@@ -80,6 +80,8 @@ const ABANDONED = new RegExp(String.raw`^(${LINE})/(${STATE})_(${STATE})\.abando
 const MISDATED = new RegExp(String.raw`^(${LINE})/(\d{1,16})_(\d{1,16})\.misdated$`);
 /** Begins the token of a state that has only bookkeeping since its timeline forked. */
 const UNCHANGED = '000000';
+/** In place of the writer in the name of a hold. No token begins like it. */
+const HOLD = '000000000000';
 const LEASE = /^restoring-(\d+)-[0-9a-f]{12}$/;
 
 /** Before the first snapshot of each line. */
@@ -127,6 +129,18 @@ export function beginOf(line: string): number {
 /** The nodes of a cluster all have one history, so their line cannot fork. */
 export function isOfCluster(line: string): boolean {
   return parseLine(line).writer.startsWith('log');
+}
+
+/**
+ * A hold is a timeline that has only forks, as a store leaves it that is killed before its first upload. So earlier releases
+ * also keep the timelines that it forks from, until `time` has expired.
+ */
+export function holdName(time: number, family: string): string {
+  return lineName({ begin: time, family, writer: HOLD });
+}
+
+export function isHold(line: string): boolean {
+  return parseLine(line).writer === HOLD;
 }
 
 export function changesName({ line, from, to }: Span): string {

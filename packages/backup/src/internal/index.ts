@@ -11,6 +11,6 @@ export type { CopiedEntry } from '../restore/copy-range.ts';
 export { withRestored } from '../restore/restore-directory.ts';
 export { startBackup } from '../ship/continuous-backup.ts';
 export { awaitFirstUpload } from '../startup/first-upload.ts';
-export { openOrRestore } from '../startup/open-or-restore.ts';
+export { openOrRestore, type RestoreReason } from '../startup/open-or-restore.ts';
 export { joinBackup } from '../startup/shared-backup.ts';
 export { openSharedDirectory } from '../startup/shared-directory.ts';

@@ -6,13 +6,12 @@
  */
 import { errorCode } from '@htkv/state';
 
-import { objectDamaged } from '../base/failure.ts';
 import type { Branch, Catalog, Step, StoredObject } from '../bucket/catalog.ts';
 import type { Bucket } from '../bucket/open-bucket.ts';
-import { changesName, parseName } from '../format/names.ts';
-import { OBJECT_BYTES, piecesOf } from '../format/piece.ts';
+import { changesName } from '../format/names.ts';
+import { OBJECT_BYTES } from '../format/piece.ts';
 import { dependenciesOf, isComplete } from '../timelines/restore-path.ts';
-import type { SnapshotChecks } from './snapshot-checks.ts';
+import { readVerified, type SnapshotChecks } from './snapshot-checks.ts';
 
 type Objects = Pick<Bucket, 'read' | 'put' | 'remove'>;
 
@@ -100,7 +99,7 @@ async function merge(bucket: Objects, steps: readonly Step[]): Promise<void> {
   const merged = new Uint8Array(steps.reduce((sum, { bytes }) => sum + bytes, 0));
   let length = 0;
   for (let first = 0; first < steps.length; first += READS_AT_ONCE) {
-    const reads = steps.slice(first, first + READS_AT_ONCE).map((step) => verified(bucket, step));
+    const reads = steps.slice(first, first + READS_AT_ONCE).map((step) => readVerified(bucket, step));
     for (const bytes of await Promise.all(reads)) {
       merged.set(bytes, length);
       length += bytes.length;
@@ -108,17 +107,4 @@ async function merge(bucket: Objects, steps: readonly Step[]): Promise<void> {
   }
   await bucket.put(changesName({ ...steps[0]!, to: steps.at(-1)!.to }), merged.subarray(0, length));
   for (const { name } of steps) await bucket.remove(name);
-}
-
-/** The bytes of a step, if its pieces are whole and lead from its first state to its last. */
-async function verified(bucket: Objects, step: Step): Promise<Uint8Array> {
-  const bytes = await bucket.read(step);
-  let reached: string | undefined = step.from.id;
-  for await (const { header } of piecesOf(step.name, bytes)) {
-    const span = parseName(header.name);
-    reached = span?.from.id === reached ? span?.to.id : undefined;
-  }
-  if (reached !== step.to.id)
-    throw objectDamaged(step.name, 'it holds the wrong changes (its contents do not match its name)');
-  return bytes;
 }

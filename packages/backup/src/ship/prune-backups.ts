@@ -8,6 +8,7 @@ import { checkBoolean } from '../base/check-options.ts';
 import { backupFailure, shownTime } from '../base/failure.ts';
 import type { Catalog } from '../bucket/catalog.ts';
 import { BUCKET_OPTION_NAMES, openBucket } from '../bucket/open-bucket.ts';
+import { beginOf, isHold } from '../format/names.ts';
 import { chooseBranch } from '../restore/choose-branch.ts';
 import type { BackupSource } from '../restore/list-backups.ts';
 import { classify, type Timelines } from '../timelines/classify.ts';
@@ -16,6 +17,7 @@ import {
   CRASHED_AFTER_MS,
   deletionOrder,
   expiredLines,
+  hasNewHold,
   isLeaseLive,
   KEEP_MS,
   linesOf,
@@ -74,15 +76,17 @@ export async function pruneBackups(options: PruneOptions): Promise<PruneReport> 
         `a restore is running; try again when it has finished. If it was killed, its lease expires at ${shownTime(Math.max(...leases) + CRASHED_AFTER_MS)}`,
       );
     await new SnapshotChecks(bucket).requireWithout(catalog, lines, line === undefined ? keptFrom : Infinity);
+    if (lines.length > 0 && hasNewHold(catalog, await bucket.catalog()))
+      throw backupFailure('BACKUP_IN_USE', 'a store has just been restored from the backup; try again');
     if (dryRun !== true) for (const { name } of objects) await bucket.remove(name);
     return {
-      lines,
+      lines: lines.filter((each) => !isHold(each)),
       objects: objects.length,
       bytes: objects.reduce((sum, { bytes }) => sum + bytes, 0),
       warnings:
         line === undefined
           ? sparedWarnings(expiredLines(catalog, now - keepMs, now), lines)
-          : warningsFor(catalog, line),
+          : [...holdWarnings(catalog, line), ...warningsFor(catalog, line)],
     };
   } finally {
     bucket.close();
@@ -90,10 +94,18 @@ export async function pruneBackups(options: PruneOptions): Promise<PruneReport> 
 }
 
 function sparedWarnings(expired: readonly string[], deleted: readonly string[]): string[] {
-  const spared = expired.filter((line) => !deleted.includes(line));
+  const spared = expired.filter((line) => !deleted.includes(line) && !isHold(line));
   if (spared.length === 0) return [];
   return [
     `These timelines appear to have expired, but are kept in case the system clock has jumped forward: ${spared.join(', ')}. If the clock is correct, delete them by name, or choose a shorter retention period.`,
+  ];
+}
+
+function holdWarnings({ links }: Catalog, line: string): string[] {
+  const hold = links.findLast((link) => isHold(link.line) && link.other === line);
+  if (hold === undefined) return [];
+  return [
+    `${line} has writes that were removed from a directory at ${shownTime(beginOf(hold.line))}. Deleting it permanently discards them.`,
   ];
 }
 

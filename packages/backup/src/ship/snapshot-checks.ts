@@ -1,11 +1,19 @@
-/** Reads a snapshot before pruning deletes what a restore could use in its place. Verifying its checksums requires no key. */
+/** Reads a snapshot or changes before another copy of their data is deleted. Verifying their checksums requires no key. */
 import type { CodedError } from '@htkv/state';
 
 import { backupFailure, isLoss, objectDamaged } from '../base/failure.ts';
-import type { Catalog, Snapshot } from '../bucket/catalog.ts';
+import type { Branch, Catalog, Snapshot, Step } from '../bucket/catalog.ts';
 import type { Bucket } from '../bucket/open-bucket.ts';
+import { parseName } from '../format/names.ts';
 import { piecesOf } from '../format/piece.ts';
-import { baseOf, intactPathTo, isComplete, type Stretch } from '../timelines/restore-path.ts';
+import {
+  baseOf,
+  intactPathTo,
+  isComplete,
+  stepsOf,
+  type RestorePath,
+  type Stretch,
+} from '../timelines/restore-path.ts';
 
 export class SnapshotChecks {
   readonly #bucket: Bucket;
@@ -53,7 +61,16 @@ export class SnapshotChecks {
     }
   }
 
-  async #requirePath(catalog: Catalog, last: Stretch): Promise<void> {
+  /** Reads all that a restore of the tip of `branch` needs. Undefined if the listing lacks some of it. Rejects with `BACKUP_DAMAGED`. */
+  async requireReadable(catalog: Catalog, branch: Branch): Promise<RestorePath | undefined> {
+    const path = await this.#requirePath(catalog, { branch, end: branch.tip, until: Infinity });
+    if (path === undefined) return undefined;
+    for (const step of stepsOf(path)) await readVerified(this.#bucket, step);
+    for (const fork of path.forks) await this.#bucket.lastPiece(fork);
+    return path;
+  }
+
+  async #requirePath(catalog: Catalog, last: Stretch): Promise<RestorePath | undefined> {
     const tried = new Set<Snapshot>();
     const isUsable = (snapshot: Snapshot): boolean => isComplete(snapshot) && !tried.has(snapshot);
     let damage: CodedError | undefined;
@@ -61,9 +78,23 @@ export class SnapshotChecks {
       const path = intactPathTo(catalog, last, isUsable);
       if (path === undefined) break;
       damage = await this.damageOf(path.snapshot);
-      if (damage === undefined) return;
+      if (damage === undefined) return path;
       tried.add(path.snapshot);
     }
     if (damage !== undefined) throw damage;
+    return undefined;
   }
+}
+
+/** The bytes of a step, if its pieces are whole and lead from its first state to its last. */
+export async function readVerified(bucket: Pick<Bucket, 'read'>, step: Step): Promise<Uint8Array> {
+  const bytes = await bucket.read(step);
+  let reached: string | undefined = step.from.id;
+  for await (const { header } of piecesOf(step.name, bytes)) {
+    const span = parseName(header.name);
+    reached = span?.from.id === reached ? span?.to.id : undefined;
+  }
+  if (reached !== step.to.id)
+    throw objectDamaged(step.name, 'it holds the wrong changes (its contents do not match its name)');
+  return bytes;
 }

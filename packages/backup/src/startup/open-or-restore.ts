@@ -3,26 +3,32 @@ import type { KvStore } from '@htkv/engine';
 import { finishReplacement } from '@htkv/engine/internal';
 import { errorCode, type CodedError } from '@htkv/state';
 
+import { locationWord, shellWord } from '../base/shell-words.ts';
 import { restoreDirectory, type RestoreOptions } from '../restore/restore-directory.ts';
 import type { RestoreReport } from '../restore/restore-run.ts';
-import { catchUp, findLag } from './catch-up.ts';
+import { findLag, replaceOutdated } from './catch-up.ts';
+
+/** Why a store was restored. One that was `superseded` had writes that the latest state lacks. */
+export type RestoreReason = 'missing' | 'behind' | 'superseded';
 
 export interface Opener<Store> {
   /** Opens the store with these options in addition to its own. */
   readonly open: (options: { readonly createIfMissing?: false }) => Promise<Store>;
   /** Called if the store was missing or outdated; without a report if the location has no backup either. */
-  readonly onRestore: (report: RestoreReport | undefined, wasOutdated: boolean) => void;
+  readonly onRestore: (report: RestoreReport | undefined, was: RestoreReason) => void;
+  /** Called with the warning for a superseded store, just before it is replaced. */
+  readonly onRemoval: (warning: string) => void;
   /** Replaces the restore of a directory that has no store; `error` is the failure to open it. */
   readonly onMissing?: ((error: unknown) => Promise<Store>) | undefined;
 }
 
 /**
- * Opens the store in `dataDir`, and restores it first if it is missing or behind its backup. A new store is created only if the
+ * Opens the store in `dataDir`, and restores it first if it is missing or outdated. A new store is created only if the
  * location is known to have no backup, so a failure leaves the directory without one.
  */
 export async function openOrRestore<Store extends KvStore>(
   options: RestoreOptions,
-  { open, onRestore, onMissing }: Opener<Store>,
+  { open, onRestore, onRemoval, onMissing }: Opener<Store>,
 ): Promise<Store> {
   await finishReplacement(options.dataDir);
   let store: Store;
@@ -32,7 +38,7 @@ export async function openOrRestore<Store extends KvStore>(
     // A restore that was killed leaves an incomplete store. The next one refuses any other.
     if (errorCode(error) !== 'STORAGE_NOT_FOUND' && errorCode(error) !== 'STORAGE_INCOMPLETE') throw error;
     if (onMissing !== undefined) return onMissing(error);
-    onRestore(await restoreIfAny(options), false);
+    onRestore(await restoreIfAny(options), 'missing');
     return open({});
   }
   const catalog = await findLag(store, options).catch(async (error: unknown) => {
@@ -41,21 +47,21 @@ export async function openOrRestore<Store extends KvStore>(
   });
   if (catalog === undefined) return store;
   await store.close();
-  const report = await catchUp(options, catalog);
-  if (report !== undefined) onRestore(report, true);
+  const replaced = await replaceOutdated(options, catalog, onRemoval);
+  if (replaced !== undefined) onRestore(replaced.report, replaced.was);
   return open({ createIfMissing: false });
 }
 
 function restoreIfAny(options: RestoreOptions): Promise<RestoreReport | undefined> {
   return restoreDirectory(options).catch((error: CodedError) => {
-    const from = typeof options.from === 'string' ? options.from : 'LOCATION';
+    const [from, dataDir] = [locationWord(options.from), shellWord(options.dataDir)];
     if (errorCode(error) === 'BACKUP_AMBIGUOUS')
       throw error.withRemedy(
-        `run \`htkvctl restore --from ${from} --line LINE ${options.dataDir}\`, or delete the others with \`htkvctl backups prune --from ${from} --line OTHER\`, and start again`,
+        `run \`htkvctl restore --from ${from} --line LINE ${dataDir}\`, or delete the others with \`htkvctl backups prune --from ${from} --line OTHER\`, and start again`,
       );
     if (errorCode(error) === 'BACKUP_WRONG_KEY' && options.masterKey !== undefined)
       throw error.withRemedy(
-        `provide the master key that the backup was written with. If it predates encryption, run \`htkvctl restore --from ${from} --allow-unencrypted ${options.dataDir}\`, and start again`,
+        `provide the master key that the backup was written with. If it predates encryption, run \`htkvctl restore --from ${from} --allow-unencrypted ${dataDir}\`, and start again`,
       );
     if (errorCode(error) !== 'BACKUP_NOT_FOUND') throw error;
     return undefined;

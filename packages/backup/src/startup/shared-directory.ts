@@ -10,7 +10,7 @@ import { hasMembers, realTime } from '@htkv/store/internal';
 
 import { backupFailure, objectDamaged } from '../base/failure.ts';
 import { openBucket } from '../bucket/open-bucket.ts';
-import { clockWarnings, type RestoreReport } from '../restore/restore-run.ts';
+import { clockWarnings } from '../restore/restore-run.ts';
 import { checkBackupOptions, reporterOf, type ContinuousBackupOptions } from '../ship/continuous-backup.ts';
 import { openOrRestore, type Opener } from './open-or-restore.ts';
 
@@ -31,9 +31,10 @@ export async function openSharedDirectory<Store extends KvStore>(
   await prepareLocation(backup, dataDir);
   const lock = await lockStart(dataDir);
   const { to: from, s3, masterKey, onFailure } = backup;
+  const { warn, systemTime } = nodeEnvironment();
   const report = reporterOf(onFailure, nodeEnvironment());
-  const onRestore = (restored: RestoreReport | undefined, wasOutdated: boolean): void => {
-    const { warn, systemTime } = nodeEnvironment();
+  const onRemoval = (warning: string): void => warn?.(warning, 'BACKUP_OUTDATED');
+  const onRestore: Opener<Store>['onRestore'] = (restored, was) => {
     if (restored === undefined) {
       warn?.(
         `the backup location has nothing to restore, so ${dataDir} starts as an empty store. Unless this is its first start, check the location in the backup option`,
@@ -41,7 +42,7 @@ export async function openSharedDirectory<Store extends KvStore>(
       );
       return;
     }
-    if (wasOutdated) warn?.(`${dataDir} was behind its backup, and has caught up`, 'BACKUP_OUTDATED');
+    if (was === 'behind') warn?.(`${dataDir} was behind its backup, and has caught up`, 'BACKUP_OUTDATED');
     for (const message of clockWarnings(+restored.at, systemTime()))
       report(backupFailure('BACKUP_OUT_OF_RANGE', message));
     for (const name of restored.damaged)
@@ -52,7 +53,7 @@ export async function openSharedDirectory<Store extends KvStore>(
     () => void writeFile(join(dataDir, LOCK_FOLDER, HEARTBEAT_FILE), '.').catch(() => undefined),
   );
   try {
-    return await openOrRestore({ from, s3, masterKey, dataDir, maxLogSize }, { open, onRestore });
+    return await openOrRestore({ from, s3, masterKey, dataDir, maxLogSize }, { open, onRestore, onRemoval });
   } finally {
     stopHeartbeat();
     lock?.release();

@@ -7,12 +7,17 @@ import { isOfCluster, newToken, nextState, parseLine, parseState } from '../form
 import { ProgressRecord } from '../ship/progress-record.ts';
 import { conflictsOnceShipped, fork, isUnrelated } from '../ship/reconcile.ts';
 import { classify } from '../timelines/classify.ts';
+import type { Point } from '../timelines/descent.ts';
 
 /**
- * `behind`: the backup can restore everything that the store has. `diverged`: it cannot, so the store must not be replaced.
- * `unrelated`: it is the backup of another store.
+ * `replaceable`: the backup can restore everything that the store has, as the state `shipped`; its latest state may lack some
+ * of that. `diverged`: it cannot, so the store must not be replaced. `unrelated`: it is the backup of another store.
  */
-export type Standing = 'current' | 'behind' | 'diverged' | 'unrelated';
+export type Standing =
+  | { readonly kind: 'current' | 'diverged' | 'unrelated' }
+  | { readonly kind: 'replaceable'; readonly shipped: Point };
+
+const CURRENT: Standing = { kind: 'current' };
 
 /** A store is outdated if its first write would cause a conflict. One that ships meanwhile may be ahead of `listed`, but not behind it. */
 export function standingOf(engine: SingleNodeEngine, listed: Catalog): Standing {
@@ -21,23 +26,25 @@ export function standingOf(engine: SingleNodeEngine, listed: Catalog): Standing 
   const { progress, position, directory } = new ProgressRecord(engine, port, 0);
   const catalog = classify(listed, { kept: [progress.line, progress.parent?.line] });
   const latest = catalog.branches.at(-1);
-  if (isUnrelated(catalog, progress.family)) return 'unrelated';
+  if (isUnrelated(catalog, progress.family)) return { kind: 'unrelated' };
   if (record?.isOwn !== true || latest === undefined || parseLine(latest.line).family !== progress.family)
-    return 'current';
+    return CURRENT;
   const writer = { progress, position, directory, now, logId: undefined, historyAfter: 0, token: newToken() };
   const placement = fork(catalog, progress.family, writer);
   const { parent } = placement.progress;
   // A restore of a chosen time, timeline or file goes back on purpose.
-  if (parent === undefined || parent.listed !== undefined || parent.isFromFile === true) return 'current';
-  if (conflictsOnceShipped(catalog, placement, nextState(placement.head, now)).length === 0) return 'current';
+  if (parent === undefined || parent.listed !== undefined || parent.isFromFile === true) return CURRENT;
+  if (conflictsOnceShipped(catalog, placement, nextState(placement.head, now)).length === 0) return CURRENT;
   // Each side of an existing conflict keeps running until an operator chooses.
-  const { id, index } = parseState(parent.state);
+  const state = parseState(parent.state);
   const isAtEnd = catalog.branches.some(
-    ({ line, tip }) => line === parent.line && (tip.id === id || tip.index < index),
+    ({ line, tip }) => line === parent.line && (tip.id === state.id || tip.index < state.index),
   );
-  if (isAtEnd && catalog.conflicts.includes(parent.line)) return 'current';
+  if (isAtEnd && catalog.conflicts.includes(parent.line)) return CURRENT;
   const shipped = parent.base?.sequence ?? -1;
   const hasShipped = port.lastSequence <= shipped + Number(record.sequence > shipped);
   // A fork needs no snapshot exactly if the state at which it begins can be restored.
-  return hasShipped && placement.kind === 'streaming' && !isOfCluster(latest.line) ? 'behind' : 'diverged';
+  return hasShipped && placement.kind === 'streaming' && !isOfCluster(latest.line)
+    ? { kind: 'replaceable', shipped: { line: parent.line, state } }
+    : { kind: 'diverged' };
 }

@@ -1,6 +1,6 @@
 /** Which whole timelines may be deleted, and in which order. Pure. */
 import type { Catalog } from '../bucket/catalog.ts';
-import { beginOf, isUnchanged, misdatedName } from '../format/names.ts';
+import { beginOf, isHold, isUnchanged, misdatedName } from '../format/names.ts';
 import type { Timelines } from './classify.ts';
 import { dependenciesOf, intactPathTo } from './restore-path.ts';
 
@@ -21,7 +21,8 @@ export function expiredLines(catalog: Timelines, keptFrom: number, now: number):
   const unfinished = [...objects, ...links].filter(
     (each) =>
       !finished.has(each.line) &&
-      ('to' in each ? each.to.time : beginOf(each.line)) > Math.min(keptFrom, now - CRASHED_AFTER_MS),
+      ('to' in each ? each.to.time : beginOf(each.line)) >
+        (isHold(each.line) ? keptFrom : Math.min(keptFrom, now - CRASHED_AFTER_MS)),
   );
   const needed = new Set([
     ...[...kept, ...unfinished].map(({ line }) => line),
@@ -31,11 +32,21 @@ export function expiredLines(catalog: Timelines, keptFrom: number, now: number):
   const written = new Set(branches.filter(({ tip }) => !isUnchanged(tip)).map(({ line }) => line));
   for (const { line, other } of links.toReversed())
     if (needed.has(line) && !written.has(line)) needed.add(other);
-  const expired = linesOf(catalog).filter((line) => !needed.has(line));
+  // The successors of a held timeline stay too, or its last state would pass for the state at their times.
+  const held = links.filter(({ line }) => isHold(line) && needed.has(line));
+  const expired = linesOf(catalog).filter(
+    (line) =>
+      !needed.has(line) && !(finished.has(line) && held.some(({ other }) => beginOf(other) < beginOf(line))),
+  );
   return [
     ...expired.filter((line) => !finished.has(line)).toReversed(),
     ...expired.filter((line) => finished.has(line)),
   ];
+}
+
+/** Whether a start has put a hold on a timeline between two listings. */
+export function hasNewHold(before: Catalog, after: Catalog): boolean {
+  return after.links.some(({ line, name }) => isHold(line) && before.links.every((old) => old.name !== name));
 }
 
 /** Also those that have nothing to restore. Oldest first. */

@@ -1,5 +1,5 @@
 /** What a state is restored from: a snapshot, and changes that may lead through the ancestors of its timeline. Pure. */
-import type { Branch, Catalog, Snapshot, StoredLink } from '../bucket/catalog.ts';
+import type { Branch, Catalog, Snapshot, Step, StoredLink } from '../bucket/catalog.ts';
 import type { Link, State } from '../format/names.ts';
 
 /** The commits of a branch up to the state `end`, without those after the time `until`. */
@@ -47,13 +47,15 @@ export function intactPathTo(
   isUsable: (snapshot: Snapshot) => boolean = isComplete,
 ): RestorePath | undefined {
   const path = pathTo(catalog, last, isUsable);
-  const isIntact = path?.stretches.every(({ branch, end }, index) => {
-    const start = index === 0 ? path.snapshot.state : branch.root;
-    return branch.steps.every(
-      ({ kind, from, to }) => kind === 'changes' || to.index <= start.index || from.index >= end.index,
-    );
+  return path !== undefined && stepsOf(path).every(({ kind }) => kind === 'changes') ? path : undefined;
+}
+
+/** The steps that follow the snapshot of a path. */
+export function stepsOf({ snapshot, stretches }: RestorePath): Step[] {
+  return stretches.flatMap(({ branch, end }, index) => {
+    const start = index === 0 ? snapshot.state : branch.root;
+    return branch.steps.filter(({ from, to }) => to.index > start.index && from.index < end.index);
   });
-  return isIntact === true ? path : undefined;
 }
 
 /** The intact path to the commit at which a timeline without a first snapshot has forked. */

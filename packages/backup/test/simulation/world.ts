@@ -10,8 +10,10 @@ import { SeededRandom } from '@htkv/storage/testing';
 import { RECEIPT_KEYS } from '@htkv/store/internal';
 
 import { catalogOf } from '../../src/bucket/catalog.ts';
+import { Bucket } from '../../src/bucket/open-bucket.ts';
 import { parseName } from '../../src/format/names.ts';
 import { runRestore } from '../../src/restore/restore-run.ts';
+import { holdLostWrites } from '../../src/startup/hold-timeline.ts';
 import { standingOf, type Standing } from '../../src/startup/standing.ts';
 import { lineageOf, Model, type ModelCommit } from './model.ts';
 import { SimulatedMachine, type Surroundings } from './simulated-machine.ts';
@@ -88,7 +90,7 @@ export class World implements Surroundings {
       [4, 'deploy', (store) => this.#deploy(store)],
       [2, 'overlap', (store) => this.#overlap(store)],
       [2, 'failed rollout', (store) => this.#failRollout(store)],
-      [3, 'return', (store) => this.#return(store)],
+      [5, 'return', (store) => this.#return(store)],
       [1, 'clock step', (store) => this.#stepClock(store)],
       [3, 'listing', (store) => this.#misList(store)],
       [10, 'restore', () => this.#checkSomeTime()],
@@ -206,7 +208,7 @@ export class World implements Surroundings {
     await this.#kill(store);
     store.machine = new SimulatedMachine(this, machine.copyOfDisk());
     store.engine = store.machine.open();
-    if (!this.#mayHaveForked) assert.equal(this.#standingOf(store.engine), 'current');
+    if (!this.#mayHaveForked) assert.equal(this.#standingOf(store.engine).kind, 'current');
   }
 
   async #kill(store: Store): Promise<void> {
@@ -313,7 +315,10 @@ export class World implements Surroundings {
     assert.equal(await this.#restore({}), commit);
   }
 
-  /** A service moves to another host and back. The first disk is served only if it lacks nothing, and replaced only if that loses nothing. */
+  /**
+   * A service moves to another host, perhaps to an earlier time, and back. The first disk is served only if it lacks nothing, and
+   * replaced only if the latest state or a held timeline has its commits.
+   */
   async #return(first: Store): Promise<void> {
     if (skips('returns', this.#mayHaveForked)) return;
     const { line, commit: shipped } = await this.#flushSurely(first);
@@ -321,22 +326,37 @@ export class World implements Surroundings {
     if (isStopped) await this.#stop(first);
     if (this.random.chance(0.3)) this.#model.write(first.engine, this.random, (this.now += 1));
     await this.#retire(first);
-    const next = await this.#successor({});
+    const at = this.random.chance(0.5) ? this.#someTime(first.promise!)?.at : undefined;
+    const next = await this.#successor({ at });
     await this.#write(next, this.random.below(3));
-    const { commit: latest } = await this.#flushSurely(next);
+    await this.#flushSurely(next);
+    if (this.random.chance(0.5)) await this.#pass(this.#keepMs * 2);
+    const { line: restored, commit: latest } = next.promise!;
     await this.#retire(next);
 
     const store = this.#add(new SimulatedMachine(this, first.machine.copyOfDisk()));
     const [own, standing] = [this.#model.headOf(store.engine), this.#standingOf(store.engine)];
-    assert.equal(standing === 'current', lineageOf(own).includes(latest));
-    if (standing === 'behind') assert.equal(await this.#restore({ line }), own);
-    if (standing === 'diverged') assert.ok(own !== shipped || !isStopped);
-    if (standing !== 'current') await this.#retire(store);
-    const served = standing === 'current' ? store : await this.#successor({});
+    const isCurrent = standing.kind === 'current';
+    if (at === undefined) assert.equal(isCurrent, lineageOf(own).includes(latest));
+    let held: string | undefined;
+    const { now } = this;
+    if (standing.kind === 'replaceable') {
+      assert.equal(await this.#restore({ line }), own);
+      const bucket = new Bucket(store.machine, this.#masterKey ? [this.#masterKey] : [], false);
+      held = await holdLostWrites(bucket, { shipped: standing.shipped, restored, now });
+      if (!lineageOf(latest).includes(own)) assert.equal(held, line);
+      if (at === undefined) assert.equal(held, undefined);
+    }
+    if (standing.kind === 'diverged' && at === undefined) assert.ok(own !== shipped || !isStopped);
+    if (!isCurrent) await this.#retire(store);
+    const served = isCurrent ? store : await this.#successor({});
     await this.#write(served, 1);
     const { commit } = await this.#flushSurely(served);
     assert.ok(lineageOf(commit).includes(latest));
     assert.equal(await this.#restore({}), commit);
+    if (skips('held timelines', held === undefined)) return;
+    await this.#busy(served, 5, Math.floor((now + this.#keepMs - this.now) / 5) - 1000);
+    assert.equal(await this.#restore({ line }), own);
   }
 
   #standingOf(engine: SingleNodeEngine): Standing {

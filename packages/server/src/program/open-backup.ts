@@ -1,6 +1,7 @@
 /** The continuous backup of the program: what it does before the store is opened, and how it starts. Only this loads its code. */
 import type { MasterKeys } from '@htkv/auth';
 import type { ContinuousBackup, RestoreReport } from '@htkv/backup';
+import type { RestoreReason } from '@htkv/backup/internal';
 import { CodedError, errorCode, type KvStore, type SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 
 import type { BackupSettings } from './backup-settings.ts';
@@ -18,9 +19,15 @@ export const LAST_SHIPPING = { timeoutMs: 4000 } as const;
 /** What is reported although shipping continues. */
 const NOTICES = new Set(['BACKUP_GAP', 'BACKUP_DAMAGED', 'BACKUP_AMBIGUOUS', 'BACKUP_WRONG_KEY']);
 
+const RESTORE_REASONS: Record<RestoreReason, string> = {
+  missing: 'had no store',
+  behind: 'was behind its backup',
+  superseded: 'was superseded',
+};
+
 /**
  * Opens the store. A directory without one is filled from the backup, or gets a new store only if the backup is known to be
- * empty; so a start that is refused leaves it empty. A store that is behind its backup catches up.
+ * empty; so a start that is refused leaves it empty. An outdated store is replaced.
  */
 export async function openOrRestore(
   store: StoreConfig & { readonly dataDir: string },
@@ -33,8 +40,8 @@ export async function openOrRestore(
   const { dataDir } = store;
   const open = (more: StoreConfig): Promise<SingleNodeEngine> => openEngine({ ...store, ...more }, warn);
   const shared = await import('@htkv/backup/internal');
-  const onRestore = (report: RestoreReport | undefined, wasOutdated: boolean): void => {
-    for (const warning of warningsOf(dataDir, from, report, wasOutdated)) warn(warning);
+  const onRestore = (report: RestoreReport | undefined, was: RestoreReason): void => {
+    for (const warning of warningsOf(dataDir, from, report, was)) warn(warning);
   };
   const create = async (error: unknown): Promise<SingleNodeEngine> => {
     if (errorCode(error) !== 'STORAGE_NOT_FOUND') throw error;
@@ -42,7 +49,10 @@ export async function openOrRestore(
     return open({});
   };
   const onMissing = backup.restores ? undefined : create;
-  return shared.openOrRestore({ from, s3, masterKey, dataDir, signal }, { open, onRestore, onMissing });
+  return shared.openOrRestore(
+    { from, s3, masterKey, dataDir, signal },
+    { open, onRestore, onRemoval: warn, onMissing },
+  );
 }
 
 /** Undefined without `BACKUP_URL`. Rejects as `continuousBackup` does. */
@@ -81,7 +91,7 @@ function warningsOf(
   dataDir: string,
   from: string,
   report: RestoreReport | undefined,
-  wasOutdated: boolean,
+  was: RestoreReason,
 ): string[] {
   if (report === undefined)
     return [`${dataDir} has no store and ${from} has no backup, so an empty store is created`];
@@ -89,7 +99,7 @@ function warningsOf(
     'the restored store does not offload values to the cold tier, because the original store still owns ' +
     'the bucket; once the original is no longer in use, run `htkvctl tier take-over`';
   return [
-    `${dataDir} ${wasOutdated ? 'was behind its backup' : 'had no store'}, and is restored from ${from} as of ${report.at.toISOString()}`,
+    `${dataDir} ${RESTORE_REASONS[was]}, and is restored from ${from} as of ${report.at.toISOString()}`,
     ...report.warnings,
     ...(report.hasValuesOutside ? [ofTier] : []),
   ];

@@ -1,4 +1,5 @@
 /** Proves that the server does not serve a directory that is behind its backup. */
+import { listBackups, restoreBackup } from '@htkv/backup';
 import { SingleNodeEngine } from '@htkv/engine';
 import { runServer } from '@htkv/server';
 import { expect, test } from 'vitest';
@@ -39,4 +40,18 @@ test('it catches up, also without BACKUP_RESTORE, and refuses a directory with u
   const said = await serve({ BACKUP_URL, DATA_DIR: second });
   expect(said).toContain('cannot catch up');
   expect(said).not.toContain('is served at');
+});
+
+test('it says that writes were removed if the latest state has gone back', async () => {
+  const [BACKUP_URL, first, second] = [freshDirectory(), freshDirectory(), freshDirectory()];
+  for (let start = 0; start < 2; start += 1) {
+    await add(first);
+    await serve({ BACKUP_URL, DATA_DIR: first });
+  }
+  const { line, ranges } = (await listBackups({ from: BACKUP_URL }))[0]!;
+  await restoreBackup({ from: BACKUP_URL, at: ranges[0]!.from, dataDir: second });
+  await serve({ BACKUP_URL, DATA_DIR: second });
+  const said = await serve({ BACKUP_URL, DATA_DIR: first });
+  expect(said).toMatch(new RegExp(`writes were removed .* --line ${line} `));
+  expect([said.includes('behind'), await add(first)]).toEqual([false, 2]);
 });

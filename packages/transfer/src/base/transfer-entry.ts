@@ -72,7 +72,7 @@ export function checkedEntry(entry: TransferEntry): TransferEntry {
 
 /** {@link bytesOf} for a value, which an option can take as JSON. */
 export function valueBytesOf(member: unknown, encoding: ByteEncoding, names: OptionNames): Uint8Array {
-  return bytesOf(member, encoding, 'value', `; use ${names.jsonValues} to store it as JSON`);
+  return bytesOf(member, encoding, 'value', `; use ${names.jsonValues} to store it as JSON under a raw key`);
 }
 
 /** Decodes a text, or takes bytes as they are. Throws {@link EntryFault}. */

@@ -20,6 +20,7 @@ import {
 } from './foreign-json.ts';
 import type { ImportNotes } from '../base/import-notes.ts';
 import { JsonValues } from './json-values.ts';
+import { documentFault, wrapperFault, wrapperFaultOfMap } from './shape-advice.ts';
 import { RecordEntries, type FileRecord, type RecordOptions } from '../parser/record-entries.ts';
 import { isObject, type Members, type TransferEntry } from '../base/transfer-entry.ts';
 
@@ -46,6 +47,7 @@ const NO_JSON = /\b(?:NaN|Infinity|None|True|False|undefined)\b/;
 const { rawJSON: rawJson } = JSON as unknown as { readonly rawJSON: (text: string) => object };
 
 export class JsonEntries implements EntryParser {
+  readonly #options: JsonOptions;
   readonly #notes: ImportNotes;
   readonly #records: RecordEntries;
   readonly #values: JsonValues;
@@ -57,12 +59,14 @@ export class JsonEntries implements EntryParser {
   #buffered: JsonRecord[] = [];
   #bufferedCharacters = 0;
   #isArray = false;
+  #first: JsonRecord | undefined;
   /** An entry had the member `expiration`, whose meaning depends on the form. */
   #hasExpiration = false;
   /** The first value, if it may be an object of keys and values. It is one only if no other value follows. */
   #map: JsonRecord | undefined;
 
   constructor(options: JsonOptions, notes: ImportNotes) {
+    this.#options = options;
     this.#notes = notes;
     this.#form = options.form ?? ((options.key ?? options.value) === undefined ? undefined : 'json');
     this.#isGuessed = this.#form === undefined;
@@ -85,12 +89,22 @@ export class JsonEntries implements EntryParser {
     if (this.#buffered.length > 0) this.#decide();
     const map = this.#map;
     if (map === undefined) return;
-    for (const entry of located(map.location, () => this.#records.entriesOfMap(map))) entries.push(entry);
+    for (const entry of located(map.location, () => this.#entriesOfMap(map))) entries.push(entry);
+  }
+
+  #entriesOfMap(map: JsonRecord): TransferEntry[] {
+    try {
+      return this.#records.entriesOfMap(map);
+    } catch (error) {
+      if (!(error instanceof EntryFault)) throw error;
+      throw wrapperFaultOfMap(error, map.members) ?? error;
+    }
   }
 
   #take(record: JsonRecord, isInArray: boolean): void {
     const { members } = record;
     this.#count += 1;
+    if (this.#count === 1) [this.#first, this.#isArray] = [record, isInArray];
     if (this.#map !== undefined) this.#add(this.#map);
     if (this.#isEtcdResponse(members)) this.#takeResponse(record);
     else if (
@@ -154,7 +168,7 @@ export class JsonEntries implements EntryParser {
   #entryOf(record: JsonRecord): TransferEntry {
     if (this.#isGuessed && this.#form === 'json') this.#reconsider(record.members);
     const form = this.#form ?? 'json';
-    if (form === 'json') return this.#records.entryOf(record);
+    if (form === 'json') return this.#plainEntry(record);
     if (this.#isGuessed && form === 'cloudflare' && isOrdinary(record.members))
       return this.#records.entryOf(record);
     const members =
@@ -167,6 +181,18 @@ export class JsonEntries implements EntryParser {
       `the entry does not match the ${form} format detected for this file`,
       this.#choice(form),
     );
+  }
+
+  #plainEntry(record: JsonRecord): TransferEntry {
+    try {
+      return this.#records.entryOf(record);
+    } catch (error) {
+      if (!(error instanceof EntryFault)) throw error;
+      const { members } = record;
+      const wrapper =
+        record === this.#first ? wrapperFault(members, this.#options, this.#isArray) : undefined;
+      throw wrapper ?? documentFault(error, members) ?? error;
+    }
   }
 
   /** Changes to Cloudflare's form for a late entry that needs it, unless earlier entries would have been stored differently. */

@@ -183,7 +183,7 @@ export function missingFault(
 }
 
 /** The name of the member that is `wanted`, ignoring case. */
-function nameIn(members: Members, wanted: string): string | undefined {
+export function nameIn(members: Members, wanted: string): string | undefined {
   if (Object.hasOwn(members, wanted)) return wanted;
   return Object.keys(members).find((name) => name.toLowerCase() === wanted.toLowerCase());
 }

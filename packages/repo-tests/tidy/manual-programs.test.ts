@@ -58,12 +58,35 @@ test.for([
     from: '// Sample data',
     text: String.raw`const header = 'sku,name,cents\r\n';
       const many = Array.from({ length: 1001 }, (_, sku) => sku + ',"Thé\r\nvert",1\r\n').join('');
-      for (const content of ['\uFEFF' + header + many, header + 'a,Tea,', header + 'a,Tea,1.000', Buffer.from(header + 'a,Thé,1', 'latin1')]) {
+      for (const content of ['\uFEFF' + header + many, header + 'a,Tea,', header + 'a,Tea,1.000']) {
         writeFileSync('case.csv', content);
         await load(csvRows('case.csv')).catch((error) => console.log(error.code ?? error.message.split(':')[0]));
       }
       await db.close();`,
-    prints: '1001 read, 1001 in the collection\nrecord 1\nrecord 1\nERR_ENCODING_INVALID_ENCODED_DATA',
+    prints: '1001 read, 1001 in the collection\nrecord 1\nrecord 1',
+  },
+  {
+    name: 'import',
+    does: 'reads other encodings and wrapped records once the advice of its errors is followed',
+    from: '// Sample data',
+    text: String.raw`const csv = 'sku,name,cents\r\na,Thé €,1';
+      const wrapped = '{"total":1,"items":[{"sku":"a","name":"Thé €","cents":1}]}';
+      for (const [content, encoding] of [
+        [Buffer.from(csv.replace('€', '\x80'), 'latin1'), 'windows-1252'],
+        [Buffer.from('\uFEFF' + csv, 'utf16le'), 'utf-16le'],
+        [Buffer.from(csv, 'utf16le'), 'utf-16le'],
+      ] as const) {
+        writeFileSync('case.csv', content);
+        await load(csvRows('case.csv')).catch((error) => console.log(error.message.includes(encoding)));
+        await load(csvRows('case.csv', ',', encoding));
+        console.log((await products.get('a'))?.name);
+      }
+      writeFileSync('case.json', wrapped);
+      await jsonRows('case.json').catch((error) => console.log(error.message.includes('pass the field')));
+      await load(await jsonRows('case.json', 'items'));
+      console.log((await products.get('a'))?.name);
+      await db.close();`,
+    prints: 'true\n1 read, 1 in the collection\nThé €\n'.repeat(4).trimEnd(),
   },
   {
     name: 'leader-election',

@@ -12,8 +12,9 @@ import { blocksOf } from './manual-programs.ts';
 import { Project } from './manual-project.ts';
 
 const PAGE = 'docs/operate/production.md';
-const VARIABLES = { DATA_DIR: './data', BACKUP_URL: './backup', HOST: '127.0.0.1', PORT: '0' };
-const DRILL = blocksOf(PAGE, 'sh syntax')[0]!.replace('$BACKUP_URL', VARIABLES.BACKUP_URL);
+const VARIABLES = { DATA_DIR: './data', BACKUP_URL: undefined, HOST: '127.0.0.1', PORT: '0' };
+/** As a shell expands it without `BACKUP_URL`. */
+const DRILL = blocksOf(PAGE, 'sh syntax')[0]!.replace(/\$\{BACKUP_URL:-(.*?)\}/, '$1');
 
 interface Service {
   /** Expects status 200, and resolves with the body. */

@@ -1,7 +1,7 @@
 /** Fills the directory of a restore completely or not at all. */
 import { fillDirectory } from '@htkv/engine/internal';
 import { ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
-import { shown } from '@htkv/store/internal';
+import { reasonOf, shown } from '@htkv/store/internal';
 
 import { backupFailure } from './failure.ts';
 
@@ -14,7 +14,7 @@ export async function fillTarget<Result>(
     throw new ArgumentTypeError(`dataDir must be the path of a directory, received ${shown(dataDir)}`);
   const unusable = (cause: unknown): Error => {
     const code = errorCode(cause) === 'ENOSPC' ? 'STORAGE_NO_SPACE' : 'STORAGE_IO';
-    return new CodedError(code, `cannot restore into ${dataDir}: ${errorCode(cause)}`, {
+    return new CodedError(code, `cannot restore into ${dataDir}: ${reasonOf(cause)}`, {
       details: { path: dataDir },
       cause,
     });

@@ -6,7 +6,7 @@ import { nodeEnvironment, type KvStore } from '@htkv/engine';
 import { makeDirectory, parseStoreFileName, UNFINISHED_FILE_NAME } from '@htkv/engine/internal';
 import type { ObjectStore } from '@htkv/object-store/internal';
 import { CodedError, errorCode } from '@htkv/state';
-import { hasMembers, realTime } from '@htkv/store/internal';
+import { hasMembers, realTime, reasonOf } from '@htkv/store/internal';
 
 import { backupFailure, objectDamaged } from '../base/failure.ts';
 import { openBucket } from '../bucket/open-bucket.ts';
@@ -94,7 +94,7 @@ async function lockStart(dataDir: string): Promise<{ release(): void } | undefin
       const reason =
         code === 'EEXIST' || code === 'ENOTDIR'
           ? `the path, or a part of it, is a file (${code}); a store needs a directory`
-          : code;
+          : reasonOf(cause);
       throw new CodedError('STORAGE_IO', `cannot create a store in ${dataDir}: ${reason}`, {
         cause,
       });

@@ -239,7 +239,8 @@ async function status(run: Run): Promise<void> {
       ['failed jobs', grouped(failures)],
     );
   }
-  if (failure !== undefined) facts.push(['failing', withoutControls(`${failure.message} (${failure.code})`)]);
+  if (failure !== undefined)
+    facts.push(['failing', withoutControls(`${failure.message} (${failure.code ?? 'INTERNAL_ERROR'})`)]);
   await print(run, found, factsOf(facts, context.style));
 }
 

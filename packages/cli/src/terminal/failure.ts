@@ -5,7 +5,7 @@
 import { getSystemErrorMap } from 'node:util';
 
 import { CodedError, errorCode } from '@htkv/engine';
-import { withoutPassword } from '@htkv/store/internal';
+import { reasonOf, withoutPassword } from '@htkv/store/internal';
 
 import { withoutControls } from './printable.ts';
 
@@ -110,7 +110,7 @@ export function malformedInput(location: string, problem: string): CodedError {
 
 /** Reading an input failed. */
 export function inputFailure(message: string, cause: unknown): CodedError {
-  const reason = errorCode(cause) ?? 'unknown reason';
+  const reason = reasonOf(cause);
   const words = [...getSystemErrorMap().values()].find(([code]) => code === reason)?.[1];
   return new CodedError('CLI_INPUT', `${message}${words === undefined ? '' : `: ${words}`} (${reason})`, {
     cause,
@@ -119,7 +119,7 @@ export function inputFailure(message: string, cause: unknown): CodedError {
 
 /** Writing the output failed, for another reason than that its reader closed it. */
 export function outputFailure(cause: unknown): CodedError {
-  const reason = errorCode(cause) ?? 'unknown reason';
+  const reason = reasonOf(cause);
   const { path } = (cause ?? {}) as { readonly path?: unknown };
   const where = reason === 'ENOENT' && typeof path === 'string' ? `, at ${path}` : '';
   return new CodedError('CLI_OUTPUT', `cannot write the output: ${reason}${where}`, { cause });

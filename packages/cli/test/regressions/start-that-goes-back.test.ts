@@ -17,12 +17,13 @@ const HOUR_MS = 3_600_000;
 const keepMs = 4 * HOUR_MS;
 const OUTDATED = { code: 'BACKUP_OUTDATED' };
 const newPath = (): string => join(freshDirectory(), "Ada's data");
-const pass = (milliseconds: number): void => void vi.setSystemTime(Date.now() + milliseconds);
+const pass = (milliseconds: number): void => void vi.setSystemTime((now += milliseconds));
+let now = Date.UTC(2026, 5);
 let warnings: string[] = [];
 let onWarning: () => void;
 
 beforeEach(() => {
-  vi.useFakeTimers({ toFake: ['Date'] });
+  vi.useFakeTimers({ toFake: ['Date'], now });
   [warnings, onWarning] = [[], () => undefined];
   vi.spyOn(process, 'emitWarning').mockImplementation((message, options) => {
     if ((options as { code?: string } | undefined)?.code !== OUTDATED.code) return;
@@ -50,7 +51,7 @@ async function run(directory: string, backup: Backup, keys = ''): Promise<string
 async function rolledBack<To extends string | MemoryObjects>(to: To) {
   const [live, copy] = [newPath(), newPath()];
   await run(live, { to }, 'abc');
-  await restoreBackup({ from: to, at: Date.now() - 1500, dataDir: copy });
+  await restoreBackup({ from: to, at: now - 1500, dataDir: copy });
   await run(copy, { to });
   return { to, live, copy, line: (await listBackups({ from: to }))[0]!.line };
 }
@@ -83,7 +84,7 @@ test.for([
   const first = kind.includes('timeline') ? newPath() : live;
   const isOneObject = kind.includes('within');
   await run(first, to, isOneObject ? 'abc' : 'a');
-  const at = Date.now() - (isOneObject ? 1500 : 0);
+  const at = now - (isOneObject ? 1500 : 0);
   await runCommand(['backup', '-d', first, file]);
   pass(1000);
   if (!isOneObject) await run(live, to, 'bc');
@@ -111,7 +112,7 @@ test('a directory loses nothing if the rollback keeps its state, or it has only 
   await run(idle, to);
   await run(old, to, 'b');
   await run(newPath(), to, 'cd');
-  await restoreBackup({ from: to, at: Date.now() - 500, dataDir: copy });
+  await restoreBackup({ from: to, at: now - 500, dataDir: copy });
   await run(copy, to);
   expect([await run(old, to), await run(idle, to)]).toEqual(['abc', 'abc']);
   expect(warnings).toEqual([old, idle].map((each) => `${each} was behind its backup, and has caught up`));
@@ -138,7 +139,7 @@ test.for(['the store', 'htkvctl'])(
 test('the parent of a held timeline stays if that needs it, and so do the times after it', async () => {
   const [to, live, copy] = [new MemoryObjects(), newPath(), newPath()];
   await run(newPath(), { to }, 'a');
-  const at = Date.now();
+  const at = now;
   pass(1000);
   await run(live, { to }, 'bc');
   const { line } = (await listBackups({ from: to }))[1]!;
@@ -171,7 +172,7 @@ test.for(['is refused', 'comes after pruning', 'would keep damaged changes'])(
     await run(live, { to }, 'bc');
     const changes = [...to.objects.keys()].findLast((name) => name.endsWith('.changes'))!;
     const { line } = (await listBackups({ from: to }))[0]!;
-    await restoreBackup({ from: to, at: Date.now() - 2000, dataDir: copy });
+    await restoreBackup({ from: to, at: now - 2000, dataDir: copy });
     await run(copy, { to });
     const put = to.put.bind(to);
     vi.spyOn(to, 'put').mockImplementation(async (name, ...rest) => {

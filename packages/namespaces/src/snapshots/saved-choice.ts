@@ -1,5 +1,5 @@
 /** Decides which namespace of a snapshot is loaded, and with which settings. */
-import { errorCode } from '@htkv/state';
+import { reasonOf } from '@htkv/store/internal';
 
 import type { LoadOptions } from '../base/call-options.ts';
 import { namespaceNotSaved, snapshotDamaged } from '../base/failure.ts';
@@ -35,10 +35,6 @@ export function checkSaved(
   try {
     return checkNamespaceConfig(config, defaults);
   } catch (error) {
-    throw snapshotDamaged(
-      path,
-      `the namespace settings saved in it are invalid (${errorCode(error)}); see the error's cause`,
-      error,
-    );
+    throw snapshotDamaged(path, `the namespace settings saved in it are invalid (${reasonOf(error)})`, error);
   }
 }

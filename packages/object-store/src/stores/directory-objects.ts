@@ -5,6 +5,7 @@ import { mkdir, open, readdir, rename, rm, stat, type FileHandle } from 'node:fs
 import { dirname, join } from 'node:path';
 import { replaceFile, retriedAsync, syncDirectory } from '@htkv/engine/internal';
 import { CodedError, errorCode } from '@htkv/state';
+import { reasonOf } from '@htkv/store/internal';
 
 import type { ObjectStore } from '../base/object-store.ts';
 
@@ -102,7 +103,7 @@ export class DirectoryObjects implements ObjectStore {
     try {
       return await call();
     } catch (cause) {
-      let reason = errorCode(cause) ?? 'unknown reason';
+      let reason = reasonOf(cause);
       let code = ['EACCES', 'EPERM', 'EROFS'].includes(reason) ? 'TIERING_DENIED' : 'TIERING_UNAVAILABLE';
       if (reason === 'ENOENT' || reason === 'ENOTDIR') {
         code = action === 'read' ? 'TIERING_OBJECT_MISSING' : 'TIERING_BUCKET_MISSING';

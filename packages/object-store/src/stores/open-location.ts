@@ -2,9 +2,9 @@
 import { resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { makeDirectory } from '@htkv/engine/internal';
-import { ArgumentRangeError, ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError, CodedError } from '@htkv/state';
 import { checkKnownOptions } from '@htkv/store';
-import { hasMembers, shown } from '@htkv/store/internal';
+import { hasMembers, reasonOf, shown } from '@htkv/store/internal';
 
 import { DirectoryObjects } from './directory-objects.ts';
 import type { ObjectStore } from '../base/object-store.ts';
@@ -54,7 +54,7 @@ export async function openLocation(
   try {
     if (dataDir !== undefined) makeDirectory(directory);
   } catch (cause) {
-    throw new CodedError('TIERING_BUCKET_MISSING', `cannot create ${directory}: ${errorCode(cause)}`, {
+    throw new CodedError('TIERING_BUCKET_MISSING', `cannot create ${directory}: ${reasonOf(cause)}`, {
       cause,
     });
   }

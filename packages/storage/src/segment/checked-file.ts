@@ -65,7 +65,7 @@ export class CheckedFile {
     } catch (error) {
       const failure = wrapFailure(path, 'open', error);
       if (isShortage(error)) throw failure;
-      found({ ...damageOf(failure, path), expected: 'a file', actual: reasonFor(errorCode(error)) });
+      found({ ...damageOf(failure, path), expected: 'a file', actual: reasonFor(error) });
       return undefined;
     }
   }
@@ -76,7 +76,7 @@ export class CheckedFile {
     try {
       return this.#file.size();
     } catch (error) {
-      this.damaged(0, 'a file', reasonFor(errorCode(error)));
+      this.damaged(0, 'a file', reasonFor(error));
       return 0;
     }
   }
@@ -90,7 +90,7 @@ export class CheckedFile {
       if (read === target.length) return target;
       this.damaged(offset + read, `${target.length - read} more bytes`, 'the end of the file');
     } catch (error) {
-      this.damaged(offset, counted(target.length, 'bytes'), reasonFor(errorCode(error)));
+      this.damaged(offset, counted(target.length, 'bytes'), reasonFor(error));
     }
     return undefined;
   }
@@ -135,8 +135,9 @@ export class CheckedFile {
   }
 }
 
-function reasonFor(code = 'an unknown failure'): string {
-  return code === 'ENOENT' ? 'no file' : `an unreadable file: ${code}`;
+function reasonFor(error: unknown): string {
+  const code = errorCode(error);
+  return code === 'ENOENT' ? 'no file' : `an unreadable file: ${code ?? String(error)}`;
 }
 
 /** Damage as found, before the affected keys are known. */

@@ -82,6 +82,8 @@ catalog:
   vitest: 5.1.0
   yaml: 2.9.1
   zod: 4.6.7
+  arktype: 3.0.7
+  valibot: 1.6.0
 
 # The tests of Keyv name test runners, and a database with native code, that they do not import.
 overrides:

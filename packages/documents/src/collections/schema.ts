@@ -24,20 +24,21 @@ export interface Schema<Input, Output> {
   };
 }
 
-/** Returns what is to be stored. Throws, or rejects with, `DOCUMENTS_INVALID`. No promise unless the schema returns one. */
-export type Validate = (document: unknown) => Awaitable<unknown>;
+/**
+ * Returns what is to be stored. Throws, or rejects with, `DOCUMENTS_INVALID`. No promise unless the schema returns one. A caller
+ * that would discard a promise passes `canWait: false`.
+ */
+export type Validate = (document: unknown, canWait?: boolean) => Awaitable<unknown>;
 
-interface ZodRun {
-  readonly value: unknown;
-  readonly issues: unknown[];
-}
-
+/** The documented methods that zod 4 and `zod/mini` have in common. */
 interface ZodSchema {
-  readonly _zod: { run(payload: ZodRun, context: { readonly async: true }): Awaitable<ZodRun> };
+  check(
+    observe: (context: { readonly value: unknown; readonly issues: readonly unknown[] }) => void,
+  ): ZodSchema;
   safeParseAsync(value: unknown): Promise<{ data?: unknown; error?: { readonly issues: readonly Issue[] } }>;
 }
 
-type StandardValidate = Schema<unknown, unknown>['~standard']['validate'];
+type Run = (value: unknown, canWait?: boolean) => Awaitable<Validation<unknown>>;
 
 export const WITHOUT_SCHEMA: Validate = present;
 
@@ -49,17 +50,19 @@ export function validatorOf(schema: Schema<unknown, unknown> | undefined): Valid
     throw new ArgumentTypeError(
       'schema must implement Standard Schema version 1, as zod and valibot schemas do',
     );
-  const own: StandardValidate = (value) => standard.validate(value);
-  const validate = isZod4(schema) ? validatorOfZod(schema, own) : own;
-  const outputFor = (copy: unknown): Awaitable<unknown> => {
-    const result = validate(copy);
-    return isPromise(result) ? Promise.resolve(result).then(outputOf) : outputOf(result);
-  };
+  const own: Run = (value) => standard.validate(value);
+  const validate = isZod(schema) ? validatorOfZod(schema, own) : own;
   // The caller may change its document before an asynchronous schema has finished, so that schema gets a copy.
   let isAsynchronous = false;
-  return (document) => {
-    if (isAsynchronous) return outputFor(copyOf(present(document)));
-    const first = validate(present(document));
+  const outputFor = (copy: unknown, canWait?: boolean): Awaitable<unknown> => {
+    const result = validate(copy, canWait);
+    if (isPromise(result)) return Promise.resolve(result).then(outputOf);
+    isAsynchronous = false;
+    return outputOf(result);
+  };
+  return (document, canWait) => {
+    if (isAsynchronous) return outputFor(copyOf(present(document)), canWait);
+    const first = validate(present(document), canWait);
     if (!isPromise(first)) return outputOf(first);
     isAsynchronous = true;
     const copy = copyOf(document);
@@ -73,32 +76,51 @@ export function validatorOf(schema: Schema<unknown, unknown> | undefined): Valid
   };
 }
 
-function isZod4(schema: object): schema is ZodSchema {
-  const { _zod: internals, safeParseAsync } = schema as Partial<ZodSchema>;
-  return typeof internals?.run === 'function' && typeof safeParseAsync === 'function';
+function isZod(schema: object): schema is ZodSchema {
+  const {
+    check,
+    safeParseAsync,
+    '~standard': standard,
+  } = schema as Partial<ZodSchema> & {
+    readonly '~standard': { readonly vendor?: string };
+  };
+  return standard.vendor === 'zod' && typeof check === 'function' && typeof safeParseAsync === 'function';
 }
 
 /**
- * zod's own `validate` first tries a synchronous run and drops its promises, so a refinement that rejects would end the process.
- * This run allows promises, and returns none unless it meets one. Only a second run can describe its issues.
+ * zod's standard `validate` first tries a synchronous run and drops its promises, so an asynchronous refinement runs twice, and
+ * ends the process if it rejects. `safeParseAsync` does neither, but is slower, and defers even synchronous transforms of
+ * `zod/mini`. So `validate` serves a schema that has been synchronous so far, and a caller that cannot wait for an unknown one.
  */
-function validatorOfZod(schema: ZodSchema, own: StandardValidate): StandardValidate {
-  const described = async (value: unknown): Promise<Validation<unknown>> => {
-    const { data, error } = await schema.safeParseAsync(value);
-    return error === undefined ? { value: data } : { issues: error.issues };
-  };
-  const { _zod: internals } = schema;
-  return (value) => {
-    let run: Awaitable<ZodRun>;
-    try {
-      run = internals.run({ value, issues: [] }, { async: true });
-    } catch {
-      return described(value);
+function validatorOfZod(schema: ZodSchema, own: Run): Run {
+  let isSynchronous: boolean | undefined;
+  let accepted: Validation<unknown> | undefined;
+  // The last check runs before `safeParseAsync` returns, unless something was deferred.
+  const observed = schema.check(({ value, issues }) => {
+    if (issues.length === 0) accepted = { value };
+  });
+  return (value, canWait = true) => {
+    if (isSynchronous ?? !canWait) {
+      const result = own(value);
+      isSynchronous = isPromise(result) ? undefined : true;
+      // A rejection proves nothing: zod also reports in this way that a synchronous transform has thrown.
+      if (isPromise(result)) result.then(() => (isSynchronous = false), ignore);
+      return result;
     }
-    if (!isPromise(run)) return run.issues.length === 0 ? { value: run.value } : own(value);
-    return run.then((ended) => (ended.issues.length === 0 ? { value: ended.value } : described(value)));
+    accepted = undefined;
+    const parsed = observed.safeParseAsync(value);
+    const result = accepted;
+    accepted = undefined;
+    if (result === undefined)
+      return parsed.then(({ data, error }) =>
+        error === undefined ? { value: data } : { issues: error.issues },
+      );
+    isSynchronous ??= true;
+    return result;
   };
 }
+
+function ignore(): void {}
 
 /** `issues` is not enumerable, and not in the message: what a schema says may quote the value. */
 export function invalid(
@@ -123,7 +145,7 @@ function outputOf(result: Validation<unknown>): unknown {
 function present(document: unknown): unknown {
   if (document !== undefined && !isPromise(document)) return document;
   // Avoid an unhandled rejection: the caller gets this error instead.
-  if (document instanceof Promise) document.catch(() => undefined);
+  if (document instanceof Promise) document.catch(ignore);
   const message =
     document === undefined
       ? 'a document is required, received undefined; to remove one, call delete()'

@@ -44,8 +44,8 @@ test('expiresAt in seconds warns', async () => {
 test('a string for a numeric key and a range as JSON warn, and keep their results', async () => {
   const users = await collection(openEngine(), 'users', { key: (user: { id: number }) => user.id });
   await users.put({ id: 1 });
-  const miss = (key: string) => async () => expect(await users.get(key as never)).toBeUndefined();
-  expect(await warningsOf(miss('2'))).toEqual([]);
+  const miss = (key: unknown) => async () => expect(await users.get(key as never)).toBeUndefined();
+  expect(await warningsOf(miss(2))).toEqual([]);
   expect(await warningsOf(miss('1'))).toEqual([{ code: 'HTKV_KEY_TYPE' }]);
   expect(await warningsOf(() => expect(JSON.stringify(users.values())).toBe('{}'))).toEqual([
     { code: 'HTKV_RANGE_AS_JSON' },

@@ -1,12 +1,12 @@
 /** Refuses ranges with which `clear` would delete more than the caller has meant. */
-import { types } from 'node:util';
 import { ArgumentTypeError, prefixEnd } from '@htkv/state';
-import { boundsOf, checkRange, encodings, type KeyPart, type KvStore, type RangeOptions } from '@htkv/store';
+import { boundsOf, checkRange, encodings, type KvStore, type RangeOptions } from '@htkv/store';
 import { encodeTuple } from '@htkv/store/internal';
 
 import { copyOf } from '../encodings/structured.ts';
 import { restOf } from '../indexes/cursor.ts';
 import { TEXT_PREFIX_ADVICE, textPrefixOf } from '../indexes/text-prefixes.ts';
+import { typeOf } from '../indexes/tuple-shapes.ts';
 import { BOUNDS, partsOf, SELECTORS, undefinedBound } from './keys.ts';
 
 type KeyReader = Pick<KvStore, 'keys'>;
@@ -69,10 +69,4 @@ async function checkTypes(store: KeyReader, range: object, within: RangeOptions)
       }
     }
   }
-}
-
-function typeOf(part: KeyPart): string {
-  if (typeof part !== 'object') return typeof part;
-  if (part === null) return 'null';
-  return types.isDate(part) ? 'Date' : 'bytes';
 }

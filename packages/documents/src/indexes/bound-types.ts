@@ -1,106 +1,93 @@
 /**
- * Terms are sorted by type first, so a bound of another type selects everything or nothing. That is worth a warning. A `Date`
- * is compared as text where the index has dates as text, as JSON makes them.
+ * Warns of queries whose bounds do not have the shape of an index's terms. A `Date` is compared as text where the index has dates as
+ * text, as JSON makes them.
  */
 import { types } from 'node:util';
 import { joinBytes } from '@htkv/state';
-import { encodings, type KeyPart, type KvStore } from '@htkv/store';
+import { encodings, type KvStore } from '@htkv/store';
 import { encodeTuple } from '@htkv/store/internal';
 
 import type { Terms } from './definitions.ts';
 import { termBytesOf, type Index } from './layout.ts';
 import { TextPrefixes } from './text-prefixes.ts';
+import { compareShape, ISO_DATE, ShapeWarnings, typeOf } from './tuple-shapes.ts';
 
 /** Bounds by name, and other options of a range. */
 export type TermRange = Readonly<Record<string, unknown>>;
 
-const ISO_DATE = /^(?:\d{4}|[+-]\d{6})-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
-
 export class BoundTypes {
   readonly #root: KvStore;
-  /** Lists of types that the index is known to have. */
-  readonly #confirmed = new Set<string>(['']);
+  /** By the name of a bound: the lists of types that need no further check. */
+  readonly #confirmed = new Map<string, Set<string>>();
   readonly #prefixes = new TextPrefixes();
-  #hasWarned = false;
+  readonly #subject: string;
+  readonly #warnings: ShapeWarnings;
 
-  constructor(root: KvStore) {
+  constructor(root: KvStore, name: string) {
     this.#root = root;
+    this.#subject = `the values in the index ${JSON.stringify(name)}`;
+    this.#warnings = new ShapeWarnings(this.#subject);
   }
 
-  /** Whether the index has had terms with the types of all bounds. */
+  /** Whether the types of all bounds have been compared with the index. */
   areConfirmed(range: TermRange): boolean {
     for (const name in range) {
       const bound = range[name];
-      if (Array.isArray(bound) && !this.#confirmed.has(typesOf(bound as Terms))) return false;
+      if (!Array.isArray(bound) || bound.length === 0) continue;
+      if (this.#confirmed.get(name)?.has(typesOf(bound as Terms)) !== true) return false;
     }
     return true;
   }
 
   /** Warns, in the background, of a string as the prefix of compound terms. */
   checkPrefix(index: Index, range: object): void {
-    void this.#prefixes.check(range, `the values in the index ${JSON.stringify(index.name)}`, (prefix) =>
-      this.#lastTerms(index, encodeTuple([prefix]).subarray(0, -1)),
+    void this.#prefixes.check(
+      range,
+      this.#subject,
+      async (prefix) => (await this.#lastTerms(index, encodeTuple([prefix]).subarray(0, -1), 1))[0],
     );
   }
 
-  /** The range that the program has meant. Reads an entry or two for each part of a bound. */
+  /** The range that the program has meant. Reads one entry for a bound that fits, and a few for each part of another. */
   async adapted(index: Index, range: TermRange): Promise<TermRange> {
     const adapted = { ...range };
     for (const [name, bound] of Object.entries(range))
-      if (Array.isArray(bound)) adapted[name] = await this.#adaptedBound(index, bound as Terms);
+      if (!this.areConfirmed({ [name]: bound }))
+        adapted[name] = await this.#adaptedBound(index, name, bound as Terms);
     return adapted;
   }
 
-  async #adaptedBound(index: Index, bound: Terms): Promise<Terms> {
-    if (this.#confirmed.has(typesOf(bound))) return bound;
-    const parts = [...bound];
-    let isConfirmed = true;
-    for (const [at, part] of bound.entries()) {
-      if (typeOf(part) === 'other') continue;
-      const before = encodeTuple(parts.slice(0, at));
-      const sample = (await this.#lastTerms(index, before))?.[at];
-      if (sample !== undefined && typeOf(sample) === typeOf(part)) continue;
-      isConfirmed = false;
-      if (sample === undefined || typeOf(sample) === 'other') continue;
-      if (await this.#lastTerms(index, joinBytes(before, encodeTuple([part]).subarray(0, 1)))) continue;
-      const isDateText = types.isDate(part) && typeof sample === 'string' && ISO_DATE.test(sample);
-      if (isDateText) parts[at] = part.toISOString();
-      this.#warn(index, part, sample, isDateText);
+  async #adaptedBound(index: Index, name: string, bound: Terms): Promise<Terms> {
+    const shape = await compareShape(name, bound, (start, limit) => this.#lastTerms(index, start, limit));
+    if (shape === 'unknown') return bound;
+    if (shape !== 'fits') {
+      const [part, stored] = [bound[shape.at], shape.stored[shape.at]];
+      if (types.isDate(part) && typeof stored === 'string' && ISO_DATE.test(stored)) {
+        const message =
+          `a query bound is a Date, but ${this.#subject} are strings, so the bound was converted ` +
+          'to an ISO date string; pass date.toISOString() to avoid this warning';
+        this.#warnings.emit('HTKV_BOUND_TYPE', message);
+        return this.#adaptedBound(index, name, bound.with(shape.at, part.toISOString()));
+      }
+      this.#warnings.report('HTKV_BOUND_TYPE', name, bound, shape);
+      // Another query may find dates as text.
+      if (bound.some(types.isDate)) return bound;
     }
-    if (isConfirmed) this.#confirmed.add(typesOf(bound));
-    return parts;
+    this.#confirmed.set(name, (this.#confirmed.get(name) ?? new Set<string>()).add(typesOf(bound)));
+    return bound;
   }
 
-  /** The terms of the last entry that begins with these bytes. */
-  async #lastTerms(index: Index, start: Uint8Array): Promise<Terms | undefined> {
+  /** The terms of the last entries that begin with these bytes. */
+  async #lastTerms(index: Index, start: Uint8Array, limit: number): Promise<Terms[]> {
     try {
-      const range = { prefix: joinBytes(index.prefix, start), reverse: true, limit: 1 };
-      const [entry] = await this.#root.entries(range).toArray();
-      return entry && encodings.tuple.decode(termBytesOf(index, ...entry));
+      const range = { prefix: joinBytes(index.prefix, start), reverse: true, limit };
+      const entries = await this.#root.entries(range).toArray();
+      return entries.map((entry) => encodings.tuple.decode(termBytesOf(index, ...entry)));
     } catch {
       // The query reports what is wrong with the entries in its own range.
-      return undefined;
+      return [];
     }
   }
-
-  #warn({ name }: Index, part: KeyPart, sample: KeyPart, isDateText: boolean): void {
-    if (this.#hasWarned) return;
-    this.#hasWarned = true;
-    const effect = isDateText
-      ? 'the bound was converted to an ISO date string; pass date.toISOString() to avoid this warning'
-      : 'the bound matches everything or nothing; convert it to the indexed type';
-    process.emitWarning(
-      `a query bound is a ${typeOf(part)}, ` +
-        `but the index ${JSON.stringify(name)} contains a ${typeOf(sample)}, so ${effect}`,
-      { code: 'HTKV_BOUND_TYPE' },
-    );
-  }
-}
-
-/** `null`, booleans and bytes are `other`: programs use them as bounds below or above all terms. */
-function typeOf(part: KeyPart): string {
-  if (typeof part === 'object') return types.isDate(part) ? 'Date' : 'other';
-  return typeof part === 'boolean' ? 'other' : typeof part;
 }
 
 function typesOf(bound: Terms): string {

@@ -63,7 +63,10 @@ test.for([['a-1'], [7], [['ada', 7]]] as const)(
     }
     const { stdout: documents } = await runCommand(['collection', 'export', '-d', source, 'orders']);
     const { stderr } = await importOf(documents, [], target);
-    const words = /"htkvctl (export [^"]*)"/.exec(stderr)![1]!.replace('NAME', 'orders').split(' ');
+    const words = /^(?:(?!--json-values).)*"htkvctl (export [^"]*)"/
+      .exec(stderr)![1]!
+      .replace('NAME', 'orders')
+      .split(' ');
     await importOf((await runCommand([...words, '-d', source])).stdout, [], target);
     await using db = await openApplication(target);
     expect(await (await db.collection('orders', options)).get(id)).toEqual(order);

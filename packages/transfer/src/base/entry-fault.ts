@@ -12,8 +12,13 @@ export function malformedInput(location: string, problem: string): MalformedFile
 
 /** A malformed entry. The reader of the file adds the location to make a `MalformedFile` of it. */
 export class EntryFault extends Error {
+  readonly problem: string;
+  readonly remedy: string | undefined;
+
   constructor(problem: string, remedy?: string) {
     super(remedy === undefined ? problem : `${problem}; ${remedy}`);
+    this.problem = problem;
+    this.remedy = remedy;
   }
 
   at(location: string): Error {

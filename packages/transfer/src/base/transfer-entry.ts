@@ -72,15 +72,15 @@ export function checkedEntry(entry: TransferEntry): TransferEntry {
 
 /** {@link bytesOf} for a value, which an option can take as JSON. */
 export function valueBytesOf(member: unknown, encoding: ByteEncoding, names: OptionNames): Uint8Array {
-  return bytesOf(member, encoding, 'value', `; use ${names.jsonValues} to store it as JSON under a raw key`);
+  return bytesOf(member, encoding, 'value', `use ${names.jsonValues} to store it as JSON under a raw key`);
 }
 
 /** Decodes a text, or takes bytes as they are. Throws {@link EntryFault}. */
-export function bytesOf(member: unknown, encoding: ByteEncoding, name: string, hint = ''): Uint8Array {
+export function bytesOf(member: unknown, encoding: ByteEncoding, name: string, remedy?: string): Uint8Array {
   if (member instanceof Uint8Array) return member;
   if (member === undefined) throw new EntryFault(`the ${name} is missing`);
   if (typeof member !== 'string') {
-    throw new EntryFault(`the ${name} must be a string, received ${kindOf(member)}${hint}`);
+    throw new EntryFault(`the ${name} must be a string, received ${kindOf(member)}`, remedy);
   }
   // The file was decoded as UTF-8, so U+FFFD is an ordinary character here.
   if (encoding === 'utf8') return Buffer.from(member, 'utf8');

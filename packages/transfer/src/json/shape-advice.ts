@@ -44,10 +44,13 @@ export function documentFault(fault: EntryFault, members: Members): EntryFault |
     (typeof key !== 'string' || typeof value !== 'string') &&
     Object.keys(members).every((name) => DOCUMENT_MEMBERS.has(name));
   if (!isDocument) return undefined;
-  return new EntryFault(
-    `${fault.message}. If this is the output of "htkvctl collection export", no option imports it into a collection; ` +
-      'import the output of "htkvctl export --prefix collections/NAME/" instead',
-  );
+  const copy =
+    'this is the output of "htkvctl collection export", it cannot be imported; ' +
+    'to copy the collection, import the output of "htkvctl export --prefix collections/NAME/"';
+  // The more likely remedy comes first.
+  if (!isObject(value)) return new EntryFault(`${fault.message}. If ${copy}`);
+  const otherwise = fault.remedy === undefined ? '' : `. Otherwise ${fault.remedy}`;
+  return new EntryFault(fault.problem, `if ${copy}${otherwise}`);
 }
 
 /** The largest group of objects in `value` that have the field `key`. */

@@ -132,8 +132,8 @@ export function isOfCluster(line: string): boolean {
 }
 
 /**
- * A hold is a timeline that has only forks, as a store leaves it that is killed before its first upload. So earlier releases
- * also keep the timelines that it forks from, until `time` has expired.
+ * A hold is a timeline that has only forks, as a store leaves it that is killed before its first upload. So pruning,
+ * also by earlier releases, keeps the timelines that it forks from, until `time` has expired and is a day old.
  */
 export function holdName(time: number, family: string): string {
   return lineName({ begin: time, family, writer: HOLD });

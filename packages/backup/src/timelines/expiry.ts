@@ -21,8 +21,7 @@ export function expiredLines(catalog: Timelines, keptFrom: number, now: number):
   const unfinished = [...objects, ...links].filter(
     (each) =>
       !finished.has(each.line) &&
-      ('to' in each ? each.to.time : beginOf(each.line)) >
-        (isHold(each.line) ? keptFrom : Math.min(keptFrom, now - CRASHED_AFTER_MS)),
+      ('to' in each ? each.to.time : beginOf(each.line)) > Math.min(keptFrom, now - CRASHED_AFTER_MS),
   );
   const needed = new Set([
     ...[...kept, ...unfinished].map(({ line }) => line),

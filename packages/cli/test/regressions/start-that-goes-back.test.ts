@@ -13,8 +13,8 @@ import { runCommand } from '../captured-io.ts';
 
 type Backup = OpenOptions['backup'];
 
-const HOUR_MS = 3_600_000;
-const keepMs = 4 * HOUR_MS;
+const DAY_MS = 86_400_000;
+const keepMs = 4 * DAY_MS;
 const OUTDATED = { code: 'BACKUP_OUTDATED' };
 const newPath = (): string => join(freshDirectory(), "Ada's data");
 const pass = (milliseconds: number): void => void vi.setSystemTime((now += milliseconds));
@@ -56,10 +56,10 @@ async function rolledBack<To extends string | MemoryObjects>(to: To) {
   return { to, live, copy, line: (await listBackups({ from: to }))[0]!.line };
 }
 
-/** Writes every hour, because pruning takes a longer pause for a step of the clock. */
-async function work(directory: string, backup: Backup, hours: number): Promise<void> {
-  for (let hour = 0; hour < hours; hour += 1) {
-    pass(HOUR_MS - 1000);
+/** Writes every day, because pruning takes a longer pause for a step of the clock. */
+async function work(directory: string, backup: Backup, days: number): Promise<void> {
+  for (let day = 0; day < days; day += 1) {
+    pass(DAY_MS - 1000);
     await run(directory, backup, 'z');
   }
 }
@@ -124,9 +124,9 @@ test.for(['the store', 'htkvctl'])(
     const { to, live, copy, line } = await rolledBack(newPath());
     await work(copy, to, 7);
     expect((await pruneBackups({ from: to, keepMs, dryRun: true })).lines).toEqual([line]);
-    const workAndPrune = async (hours: number): Promise<void> => {
-      await work(live, { to, keepMs, prune: by === 'the store' }, hours);
-      if (by === 'htkvctl') await runCommand(['backups', 'prune', '--from', to, '--keep', '4h', '--yes']);
+    const workAndPrune = async (days: number): Promise<void> => {
+      await work(live, { to, keepMs, prune: by === 'the store' }, days);
+      if (by === 'htkvctl') await runCommand(['backups', 'prune', '--from', to, '--keep', '4d', '--yes']);
     };
     await workAndPrune(4);
     expect(await run(await followWarning(), undefined)).toBe('abc');

@@ -4,6 +4,7 @@
  * work, the same writes and the same result.
  */
 import { errorCode, type SingleInput } from '@htkv/engine';
+import { nextAttempt } from '@htkv/store/internal';
 
 import { ownedKeyIds, revocation } from '../api-keys/owned-keys.ts';
 import { revokeDespiteFaults } from '../api-keys/revoke-despite-faults.ts';
@@ -57,7 +58,7 @@ export class PasswordLogin {
     const { hasher, options, emit } = this.#context;
     const bytes = newPasswordBytes(newPassword, options.passwordForm);
     // Retries if the password was changed or rehashed in between.
-    for (;;) {
+    for (let attempt = 1; ; attempt = nextAttempt(attempt)) {
       const user = await this.#matching(username, oldPassword, source);
       if (user === undefined) return false;
       await requireGoodPassword(options, newPassword, user.username);

@@ -1,9 +1,12 @@
-/** The writes that workers and locks make for themselves. Leases make up for one that is lost, so closing may give it up. */
+/**
+ * The writes that workers and locks make for themselves. They have the deadline of a lease, so they wait for no reservation. Leases
+ * make up for one that is lost, so closing may give it up.
+ */
 import type { KvStore } from '@htkv/store';
-import { isPrefixedView, type StoreHooks } from '@htkv/store/internal';
+import { isPrefixedView, urgently, type StoreHooks } from '@htkv/store/internal';
 
 /** `write` must call the store before it first awaits. */
 export function inBackground<Result>(store: KvStore, write: () => Promise<Result>): Promise<Result> {
   const whole = isPrefixedView(store) ? store.whole.store : store;
-  return (whole as StoreHooks).inBackground?.(write) ?? write();
+  return urgently(() => (whole as StoreHooks).inBackground?.(write) ?? write());
 }

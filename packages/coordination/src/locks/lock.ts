@@ -9,6 +9,7 @@ import {
   commitWithReceipt,
   isPrefixedView,
   joinTransaction,
+  nextAttempt,
   type AnyTransaction,
   type PrefixedTransaction,
 } from '@htkv/store/internal';
@@ -89,7 +90,7 @@ class HeldLock implements Lock {
     const { store, key } = this.#claim;
     commitWithReceipt(lent, lentOptions);
     const [commands, options] = withOwnBytes([lent, lentOptions] as const);
-    for (;;) {
+    for (let attempt = 1; ; attempt = nextAttempt(attempt)) {
       await this.#lease.renewing;
       this.signal.throwIfAborted();
       const version = this.#version;

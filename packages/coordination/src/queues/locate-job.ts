@@ -1,5 +1,6 @@
 /** Finds a job by its id, in a transaction. It reads as little as possible there, so that other jobs cause no conflict. */
 import type { KvStore, StoreTransaction } from '@htkv/store';
+import { addLastStep, wholeOf } from '@htkv/store/internal';
 
 import {
   AREAS,
@@ -20,10 +21,11 @@ export type JobPlace =
   | { readonly state: 'pending' | 'running'; readonly key: string; readonly job: JobState }
   | { readonly state: 'dead' | 'orphan' };
 
-/** `store` and `transaction` have the keys of the queue. */
+/** `store` and `transaction` have the keys of the queue, and the latter is a view of `whole`. */
 export async function locateJob(
   store: KvStore,
   transaction: StoreTransaction,
+  whole: object,
   id: string,
 ): Promise<JobPlace | undefined> {
   const [hasData, isDead] = await Promise.all(
@@ -46,9 +48,21 @@ export async function locateJob(
     for await (const [bytes] of reader.entries({ prefix })) {
       const key = textOf(bytes);
       const job = jobAt(key);
-      if (job?.id === id && (reader === transaction || (await transaction.has(key))))
-        return { state: prefix === RUNNING ? 'running' : 'pending', key, job };
+      if (job?.id !== id) continue;
+      if (reader === store && prefix === RUNNING) {
+        // Each renewal of the lease changes the version, so the one that counts is read just before the commit.
+        addLastStep(whole, async () => ({
+          key: wholeOf(store).keys.add(key),
+          version: await versionOf(store, key),
+        }));
+      } else if (reader === store && !(await transaction.has(key))) continue;
+      return { state: prefix === RUNNING ? 'running' : 'pending', key, job };
     }
   }
   return { state: 'orphan' };
+}
+
+/** If the job is no longer running, any version makes the condition fail. */
+async function versionOf(store: KvStore, key: string): Promise<number> {
+  return (await store.getEntry(key))?.version ?? 1;
 }

@@ -4,7 +4,7 @@
  */
 import { compareBytes, equalBytes, errorCode, joinBytes, keyText } from '@htkv/state';
 import { prefixed, type DurabilityOption, type StoreTransaction, type TransactionEntry } from '@htkv/store';
-import { mayBeTooLarge, realTime } from '@htkv/store/internal';
+import { mayBeTooLarge, nextAttempt, realTime } from '@htkv/store/internal';
 
 import { ConfirmedEntries } from './confirmed-entries.ts';
 import { claimOf, SAFE_KEY_BYTES } from './entry-changes.ts';
@@ -50,7 +50,7 @@ export async function runStep<Result>(
   step: (transaction: StoreTransaction) => Promise<Result>,
   options?: DurabilityOption,
 ): Promise<Result> {
-  for (;;) {
+  for (let attempt = 1; ; attempt = nextAttempt(attempt)) {
     const { root, keysPerStep } = layout;
     try {
       return await root.transaction(step, { ...options, attempts: ATTEMPTS });

@@ -1,7 +1,7 @@
 /** Serializable transactions over any store that has snapshots: each reads one, and is submitted as one batch with conditions. */
 import { changesState, type ApplyOutcome, type BatchCommand } from '@htkv/state';
 import type { DurabilityOption, KvEngine, KvTransaction, TransactionOptions } from '@htkv/store';
-import { KeyLocks, NO_OPTIONS, runTransaction, type Applied } from '@htkv/store/internal';
+import { NO_OPTIONS, Reservations, runTransaction, type Applied } from '@htkv/store/internal';
 
 import { attemptOn } from './transaction.ts';
 
@@ -14,12 +14,16 @@ export type SubmitBatch = (
 export class SubmittedTransactions {
   readonly #store: Pick<KvEngine, 'snapshot'>;
   readonly #submit: SubmitBatch;
-  readonly #locks: KeyLocks;
+  readonly #reservations: Reservations;
 
-  constructor(store: Pick<KvEngine, 'snapshot'>, submit: SubmitBatch, locks: KeyLocks = new KeyLocks()) {
+  constructor(
+    store: Pick<KvEngine, 'snapshot'>,
+    submit: SubmitBatch,
+    reservations: Reservations = new Reservations(),
+  ) {
     this.#store = store;
     this.#submit = submit;
-    this.#locks = locks;
+    this.#reservations = reservations;
   }
 
   async run<Result>(
@@ -37,6 +41,10 @@ export class SubmittedTransactions {
       each: (transaction: KvTransaction) => Value | Promise<Value>,
       count: number,
     ): ReturnType<typeof attemptOn<Value>> => attemptOn(this.#store.snapshot(), each, count, this.#store);
-    return runTransaction({ store: this.#store, locks: this.#locks, attempt, submit }, body, options);
+    return runTransaction(
+      { store: this.#store, reservations: this.#reservations, attempt, submit },
+      body,
+      options,
+    );
   }
 }

@@ -24,9 +24,9 @@ import {
   consumeStep,
   durabilityOf,
   incrementStep,
-  KeyLocks,
   NO_OPTIONS,
   ownChange,
+  Reservations,
   run,
   runStep,
   updateStep,
@@ -42,7 +42,7 @@ export class SubmittedWrites {
   readonly #reader: KvReader;
   readonly #submitter: CommandSubmitter;
   readonly #now: () => number;
-  readonly #locks = new KeyLocks();
+  readonly #reservations = new Reservations();
   readonly #transactions: SubmittedTransactions;
 
   /** A write must be visible in `reader` once `submitter` has resolved it. A `ttl` is relative to `now`. */
@@ -55,7 +55,7 @@ export class SubmittedWrites {
     this.#submitter = submitter;
     this.#now = now;
     const submit: SubmitBatch = (command, options) => submitter.submit(command, options);
-    this.#transactions = new SubmittedTransactions(reader, submit, this.#locks);
+    this.#transactions = new SubmittedTransactions(reader, submit, this.#reservations);
   }
 
   /** Runs a serializable transaction, which is submitted as one batch with conditions. */
@@ -104,7 +104,7 @@ export class SubmittedWrites {
     const durability = durabilityOf(options);
     const target: StepTarget = {
       getEntry: (bytes) => this.#reader.getEntry(bytes),
-      submit: (command) => this.#locks.afterRelease(command.key, this.#submitter.submit(command, durability)),
+      submit: (command) => this.#reservations.delay(command.key, this.#submitter.submit(command, durability)),
     };
     return runStep(target, copyBytes(keyBytes(key)), step);
   }

@@ -45,7 +45,7 @@ test('a thousand transactions at once on one key all succeed, each after few att
     Array.from({ length: 1_000 }, () => engine.transaction((tx) => addSlowly(tx, 'n', 0))),
   );
   expect(text(engine.get('n'))).toBe('1000');
-  expect(Math.max(...attempts)).toBe(4);
+  expect(Math.max(...attempts)).toBe(3);
 });
 
 test('so do those that read a range, and those over a replicated log', async () => {

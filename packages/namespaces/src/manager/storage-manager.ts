@@ -5,7 +5,7 @@
 import type { KvStore } from '@htkv/engine';
 import { checkKnownOptions } from '@htkv/engine/store';
 import { errorCode } from '@htkv/state';
-import type { EngineOwner } from '@htkv/store/internal';
+import { nextAttempt, type EngineOwner } from '@htkv/store/internal';
 
 import type { AutosaveState } from '../autosave/autosave-tasks.ts';
 import { Autosaves } from '../autosave/autosaves.ts';
@@ -170,7 +170,7 @@ export class StorageManager {
   async deleteNamespace(name: string): Promise<void> {
     checkNoOptions(arguments[1], 'deleteNamespace');
     await this.#serially(async () => {
-      for (;;) {
+      for (let attempt = 1; ; attempt = nextAttempt(attempt)) {
         const listed = await orDamage(() => this.#catalog.read(name));
         if (listed === undefined) throw namespaceNotFound(name);
         // Any of the unnamed namespaces may have the keys of a damaged name.
@@ -512,7 +512,7 @@ export class StorageManager {
     onRefused?: () => Promise<void>,
   ): Promise<ReadonlyMap<string, Listed>> {
     const names = entries.map(({ name }) => name);
-    for (;;) {
+    for (let attempt = 1; ; attempt = nextAttempt(attempt)) {
       const before = await this.#listedFor(names);
       try {
         this.#requireCanAdd(

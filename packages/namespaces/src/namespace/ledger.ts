@@ -7,7 +7,7 @@
  */
 import type { Awaitable, Commit, CommitOptions, Entry, SingleInput } from '@htkv/engine';
 import { errorCode, keyText } from '@htkv/state';
-import type { SizedEntry } from '@htkv/store/internal';
+import { nextAttempt, type SizedEntry } from '@htkv/store/internal';
 
 import type { Space, SpaceCommitOptions } from '../backing/backing.ts';
 import type { NamespaceCatalog, Listed } from '../backing/catalog.ts';
@@ -283,7 +283,7 @@ export class Ledger {
    * or when its keys had to be counted.
    */
   async #listed(isForWriting: boolean): Promise<Listed> {
-    for (;;) {
+    for (let attempt = 1; ; attempt = nextAttempt(attempt)) {
       const listed = await this.#catalog.read(this.#name);
       if (listed?.id !== this.#id) throw namespaceNotFound(this.#name);
       const needsCount = this.#mark?.needsCount === true && this.#space.store.supports.writes;

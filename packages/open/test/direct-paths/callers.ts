@@ -1,9 +1,9 @@
 /** Concurrent callers that run one step at a time, and the time that they see. Nothing in their order depends on the machine. */
 import type { Random } from '@htkv/development/damage';
-import { KeyLocks, Priorities, realTime } from '@htkv/store/internal';
+import { KeyQueues, realTime, Reservations } from '@htkv/store/internal';
 import { vi } from 'vitest';
 
-/** Those of turns, claims and key locks. Shorter ones belong to commits, which real files wait for. */
+/** Those of reservations and of the queues of keys. Shorter ones belong to commits, which real files wait for. */
 const TIMER_MS_MIN = 50;
 const START = 1_800_000_000_000;
 
@@ -36,15 +36,16 @@ export class Callers implements Disposable {
       this.#timers.add(timer);
       return () => void this.#timers.delete(timer);
     });
-    this.#pauseAfter(KeyLocks.prototype, 'lock');
-    this.#pauseAfter(Priorities.prototype, 'admit');
+    this.#pauseAfter(KeyQueues.prototype, 'join');
+    this.#pauseAfter(Reservations.prototype, 'reserve');
+    this.#pauseAfter(Reservations.prototype, 'admit');
   }
 
   get paused(): number {
     return this.#paused.length;
   }
 
-  /** Whether any caller waits for a key lock or a claim. */
+  /** Whether any caller waits for its turn with a key, or for a reservation. */
   get areWaiting(): boolean {
     return this.#waiting > 0;
   }

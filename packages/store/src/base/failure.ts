@@ -14,6 +14,8 @@ export function unsupported(what: string): CodedError {
   return new CodedError('ENGINE_UNSUPPORTED', `this store does not support ${what}`);
 }
 
+/** Far more conflicts than other writers can cause, as each conflict means that one of them has succeeded. */
+const ATTEMPTS_MAX = 1_000;
 const USE_TRANSACTION = 'write through tx, as in tx.put(...) or collection.in(tx).put(...)';
 
 /** Each of `attempts` attempts met a change to what it had read. Nothing was done. */
@@ -24,6 +26,12 @@ export function tooManyConflicts(attempts: number): CodedError {
       `If a transaction function writes outside its transaction, ${USE_TRANSACTION}`,
     { details: { attempts } },
   );
+}
+
+/** Bounds a loop that repeats after conflicts: returns the next number, or throws `ENGINE_CONFLICT` after the last. */
+export function nextAttempt(attempt: number): number {
+  if (attempt >= ATTEMPTS_MAX) throw tooManyConflicts(attempt);
+  return attempt + 1;
 }
 
 /** The function of a transaction has changed what it had read, outside the transaction. Only those writes were applied. */

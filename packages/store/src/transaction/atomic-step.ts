@@ -15,13 +15,11 @@ import {
 } from '@htkv/state';
 
 import { isPromise, whenReady, type Awaitable } from '../base/awaitable.ts';
-import { tooManyConflicts } from '../base/failure.ts';
+import { nextAttempt } from '../base/failure.ts';
 import { kindOf } from '../base/known-options.ts';
 import { textBytes } from '../input/key-bytes.ts';
 import { changeOf, expiryOf, type ExpiryOptions, type ValueChange } from '../input/write-options.ts';
 
-/** Far more conflicts than other writers can cause, as each conflict means that one of them has succeeded. */
-const ATTEMPTS_MAX = 1_000;
 const CONFLICT = Symbol('conflict');
 
 /** The result of a step; no command if there is nothing to change. */
@@ -52,7 +50,7 @@ export function runStep<Result>(
   target: StepTarget,
   key: Uint8Array,
   step: AtomicStep<Result>,
-  attempts: number = ATTEMPTS_MAX,
+  first = 1,
 ): Awaitable<Result> {
   const attempt = (): Awaitable<Result | typeof CONFLICT> =>
     whenReady(target.getEntry(key), (entry) => {
@@ -60,13 +58,14 @@ export function runStep<Result>(
       if (command === undefined) return result;
       return whenReady(target.submit(command), (outcome) => (changesState(outcome) ? result : CONFLICT));
     });
-  for (let left = attempts - 1; left >= 0; left -= 1) {
+  for (let number = first; ; number = nextAttempt(number)) {
     const ended = target.withLock === undefined ? attempt() : target.withLock(attempt);
     if (isPromise(ended))
-      return ended.then((result) => (result === CONFLICT ? runStep(target, key, step, left) : result));
+      return ended.then((result) =>
+        result === CONFLICT ? runStep(target, key, step, nextAttempt(number)) : result,
+      );
     if (ended !== CONFLICT) return ended;
   }
-  throw tooManyConflicts(ATTEMPTS_MAX);
 }
 
 /**

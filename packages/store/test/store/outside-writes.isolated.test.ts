@@ -1,7 +1,7 @@
 /** Proves that a transaction recognises conflicts with its own outside writes, and never confuses them with contention. */
 import { BaseStore, prefixed, type KvStore } from '@htkv/store';
-import { isTrackingWrites, KeyLocks, OutsideWrites } from '@htkv/store/internal';
-import { describe, expect, test } from 'vitest';
+import { isTrackingWrites, realTime } from '@htkv/store/internal';
+import { describe, expect, test, vi } from 'vitest';
 
 import { openEngine } from '../open-engine.ts';
 
@@ -64,6 +64,24 @@ describe.for<[string, () => KvStore]>([
     },
   );
 
+  test('does not wait for its own reservation, even if no timer fires', async () => {
+    using _ = vi.spyOn(realTime, 'later').mockReturnValue(() => undefined);
+    const store = openStore();
+    const done = store.transaction(async (tx) => {
+      await tx.get('key');
+      if (tx.attempt > 5) return tx.attempt;
+      await store.increment('key');
+      // This one reserves too.
+      await store.transaction(async (inner) => {
+        await inner.get('key');
+        if (inner.attempt < 4) await store.increment('key');
+        inner.put('key', '0');
+      });
+      return tx.put('order', '');
+    });
+    expect(await done).toBe(6);
+  });
+
   test('outlasts a rival, whatever harmless writes it makes outside', async () => {
     const [store, mirror] = [openStore(), openStore()];
     await store.put('key', '');
@@ -99,18 +117,4 @@ test('a synchronous transaction stops early too', () => {
       tx.put('copy', tx.get('key') ?? '');
     }),
   ).toThrow(expect.objectContaining(SELF_CONFLICT));
-});
-
-test('a function does not wait for its own lock, even if no timer fires', async () => {
-  const key = Uint8Array.of(1);
-  for (const isLocking of [false, true]) {
-    const locks = new KeyLocks(() => () => undefined);
-    const lock = (): Promise<() => void> => locks.lock({ commands: [{ key }] });
-    const attempt = new OutsideWrites({}, await lock());
-    const done = attempt.run(() =>
-      isLocking ? lock() : locks.afterRelease(key, Promise.resolve('applied')),
-    );
-    await expect(done).resolves.toBeDefined();
-    attempt.end();
-  }
 });

@@ -1,0 +1,226 @@
+/**
+ * Every process has slow and fast callers, on contended keys and on others. On a simulated clock, each transaction commits within a
+ * few attempts, contended calls wait for a bounded time, and all other calls do not wait at all.
+ */
+import { setImmediate } from 'node:timers/promises';
+
+import { freshDirectory } from '@htkv/development/fresh-directory';
+import { forSeeds, numberOf } from '@htkv/development/trials';
+import { open, type Database, type DatabaseTransaction, type OpenOptions } from '@htkv/open';
+import { realTime } from '@htkv/store/internal';
+import { expect, test, vi } from 'vitest';
+
+import { served } from '../served.ts';
+
+const CONFIG = { memoryBudget: 2 ** 22, ballastBytes: 0, durability: 'memory' } as const;
+const TICK_MS = 100;
+const ATTEMPT_MS_MAX = 1_000;
+/** Two plain attempts, one that an earlier reservation or a write in flight may spoil, and one more. */
+const ATTEMPTS_MAX = 4;
+const SLOW_CALLERS = 2;
+/** More than the requests that one call makes in a row. */
+const QUIET_ROUNDS = 6;
+
+type Place = 'memory' | 'a directory' | 'a server';
+
+interface Item {
+  readonly id: string;
+  readonly count: number;
+}
+
+/** Time passes only while every caller sleeps or waits for another. */
+class Clock implements Disposable {
+  now = 0;
+  /** Grows with whatever a caller does. */
+  events = 0;
+  requests = 0;
+  readonly #timers = new Set<{ readonly at: number; readonly task: () => void }>();
+
+  constructor() {
+    const { later } = realTime;
+    vi.spyOn(realTime, 'now').mockImplementation(() => this.now);
+    // Shorter timers belong to commits.
+    vi.spyOn(realTime, 'later').mockImplementation((delayMs, task) => {
+      if (delayMs < TICK_MS / 2) return later(delayMs, task);
+      const timer = { at: this.now + delayMs, task };
+      this.#timers.add(timer);
+      return () => void this.#timers.delete(timer);
+    });
+  }
+
+  readonly fetch: typeof fetch = async (...given) => {
+    this.requests += 1;
+    try {
+      const response = await fetch(...given);
+      return new Response(response.body && (await response.arrayBuffer()), response);
+    } finally {
+      this.requests -= 1;
+      this.events += 1;
+    }
+  };
+
+  async sleep(delayMs: number): Promise<void> {
+    this.events += 1;
+    if (delayMs > 0) await realTime.sleep(delayMs);
+  }
+
+  /** A guest's requests are answered in order, so its own read shows that the earlier ones have arrived. */
+  async runUntil(done: Promise<unknown>, guests: readonly Database[]): Promise<void> {
+    const state = { isDone: false };
+    const end = (): boolean => (state.isDone = true);
+    done.then(end, end);
+    while (!state.isDone) {
+      for (let quiet = 0; quiet < QUIET_ROUNDS;) {
+        const { events } = this;
+        await Promise.all([setImmediate(), ...guests.map(async ({ store }) => store.count({ limit: 0 }))]);
+        quiet = events === this.events && this.requests === 0 ? quiet + 1 : 0;
+      }
+      this.now += TICK_MS;
+      for (const timer of this.#timers) if (timer.at <= this.now && this.#timers.delete(timer)) timer.task();
+    }
+    await done;
+  }
+
+  [Symbol.dispose](): void {
+    vi.restoreAllMocks();
+  }
+}
+
+async function processesAt(place: Place, clock: Clock, stack: AsyncDisposableStack): Promise<Database[]> {
+  const opened = async (location: string, options: OpenOptions): Promise<Database> =>
+    stack.use(await open(location, options));
+  if (place === 'memory') return [await opened(':memory:', CONFIG)];
+  if (place === 'a server')
+    return [await opened(stack.use(await served({}, CONFIG)).url, { fetch: clock.fetch })];
+  const directory = freshDirectory();
+  const all: Database[] = [];
+  // Handles with different options do not share a connection.
+  for (const timeoutMs of [60_000, 60_001, 60_002])
+    all.push(await opened(directory, { ...CONFIG, timeoutMs }));
+  return all;
+}
+
+function itemsOf(db: Database) {
+  return db.collection('items', {
+    key: ({ id }: Item) => id,
+    indexes: { count: ({ count }: Item) => count },
+  });
+}
+
+async function runModel(place: Place, seed: string): Promise<void> {
+  using clock = new Clock();
+  await using stack = new AsyncDisposableStack();
+  const processes = await processesAt(place, clock, stack);
+  const faults: string[] = [];
+  const added = { plain: 0, document: 0 };
+  const slowCount = SLOW_CALLERS * processes.length;
+  const state = { slowLeft: slowCount };
+
+  const runProcess = async (db: Database, name: string): Promise<unknown> => {
+    const items = await itemsOf(db);
+    const increased = (item: Item): Item => ({ ...item, count: item.count + 1 });
+    await items.putMany(['hot', 'replaced', name].map((id) => ({ id, count: 0 })));
+    await db.put(['queue', 0], 0);
+    await clock.sleep(TICK_MS);
+
+    const timed = async (what: string, waitMsMax: number, call: () => Promise<unknown>): Promise<void> => {
+      const beganAt = clock.now;
+      await call();
+      if (clock.now - beganAt > waitMsMax) faults.push(`${what} took ${clock.now - beganAt} ms in ${name}`);
+    };
+    const transact = (what: string, body: (tx: DatabaseTransaction) => Promise<unknown>): Promise<void> =>
+      db.transaction(async (tx) => {
+        clock.events += 1;
+        if (tx.attempt === ATTEMPTS_MAX + 1) faults.push(`${what} took too many attempts in ${name}`);
+        await body(tx);
+      });
+    /** Each reads what fast callers write, and pauses before it writes. */
+    const contended: Record<string, (pause: () => Promise<void>, what: string) => Promise<unknown>> = {
+      'an addition': (pause, what) =>
+        transact(what, async (tx) => {
+          const count = (await tx.get<number>('count')) ?? 0;
+          await Promise.all([tx.get('settings'), pause()]);
+          await tx.put('count', count + 1);
+        }).then(() => (added.plain += 1)),
+      'a copy': (pause, what) =>
+        transact(what, async (tx) => {
+          const price = await tx.get('price');
+          await pause();
+          await tx.put(['copy', name, tx.attempt], price ?? 0);
+        }),
+      'a read of the first entry': (pause, what) =>
+        transact(what, async (tx) => {
+          const first = await tx.entries({ prefix: ['queue'], limit: 1 }).toArray();
+          await pause();
+          await tx.put(['first', name], first.length);
+        }),
+      'an addition to a document': (pause, what) =>
+        transact(what, async (tx) => {
+          const item = await items.in(tx).get('hot');
+          await pause();
+          await items.in(tx).put(increased(item!));
+        }).then(() => (added.document += 1)),
+      'a rewrite of a document': (pause, what) =>
+        transact(what, async (tx) => {
+          await items.in(tx).update('replaced', increased);
+          await pause();
+        }),
+    };
+    const rivals: Record<string, () => Promise<unknown>> = {
+      'a put': () => db.put('price', clock.now),
+      'a put of the first entry': () => db.put(['queue', 0], clock.now),
+      'an update': () => db.update<number>('count', (count = 0) => count + 1).then(() => (added.plain += 1)),
+      'an update of a document': () => items.update('hot', increased).then(() => (added.document += 1)),
+      'a put of a document': () => items.put({ id: 'replaced', count: clock.now }),
+    };
+    const unrelated: Record<string, () => Promise<unknown>> = {
+      'a read': () => db.getMany(['price', 'count']),
+      'a query': () => items.by.count.values().toArray(),
+      'an update of another document': () => items.update(name, increased),
+      'a put beyond the limit': () => db.put(['queue', 1], 0),
+      'a transaction that shares a read': () =>
+        db.transaction(async (tx) => tx.put(['own', name], (await tx.get('settings')) ?? 0)),
+    };
+
+    // A call waits at most for one attempt of each slow caller, once in each of its own attempts.
+    const waitMsMax = ATTEMPTS_MAX * slowCount * ATTEMPT_MS_MAX;
+    const slow = async (index: number): Promise<void> => {
+      let draws = 0;
+      const draw = (count: number): number => numberOf(`${seed} ${name} ${index} ${(draws += 1)}`) % count;
+      for (let round = 0; round < 2; round += 1) {
+        const [what, call] = Object.entries(contended)[draw(Object.keys(contended).length)]!;
+        const pauseMs = TICK_MS * (1 + draw(ATTEMPT_MS_MAX / TICK_MS));
+        await timed(what, waitMsMax + ATTEMPTS_MAX * pauseMs, () => call(() => clock.sleep(pauseMs), what));
+      }
+      state.slowLeft -= 1;
+    };
+    const repeat = async (what: string, limitMs: number, call: () => Promise<unknown>): Promise<void> => {
+      for (let round = 0; state.slowLeft > 0; round += 1) {
+        await timed(what, limitMs, call);
+        await clock.sleep(TICK_MS * (1 + (numberOf(`${seed} ${name} ${what} ${round}`) % 4)));
+      }
+    };
+    return Promise.all([
+      ...Array.from({ length: SLOW_CALLERS }, (_, index) => slow(index)),
+      repeat('a fast addition', waitMsMax, () =>
+        contended['an addition']!(() => clock.sleep(0), 'a fast addition'),
+      ),
+      ...Object.entries(rivals).map(([what, call]) => repeat(what, waitMsMax, call)),
+      ...Object.entries(unrelated).map(([what, call]) => repeat(what, 0, call)),
+    ]);
+  };
+
+  await clock.runUntil(
+    Promise.all(processes.map((db, index) => runProcess(db, `process ${index}`))),
+    processes.slice(1),
+  );
+  const hot = await (await itemsOf(processes[0]!)).get('hot');
+  expect([faults, await processes[0]!.get('count'), hot?.count]).toEqual([[], added.plain, added.document]);
+}
+
+test.for<Place>(['memory', 'a directory', 'a server'])(
+  'in %s, contention delays only what it concerns',
+  async (place) => {
+    await forSeeds('contention', place === 'memory' ? 6 : 1, (seed) => runModel(place, seed));
+  },
+);

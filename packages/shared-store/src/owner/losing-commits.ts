@@ -1,0 +1,127 @@
+/**
+ * Reserves for the callers of one process that do not reserve for themselves: namespaces, a program's own conditional commits, and
+ * guests of 0.6.0 and earlier. The owner cannot see where their attempts begin and end, so it takes commits that share a key for
+ * attempts of one call.
+ */
+import { Buffer } from 'node:buffer';
+import { randomUUID } from 'node:crypto';
+
+import type { Commit } from '@htkv/store';
+import {
+  Footprint,
+  LOSSES_BEFORE_RESERVING,
+  NAMESPACE_KEYS,
+  realTime,
+  type Reservations,
+  type UsedKey,
+  type UsedKeys,
+} from '@htkv/store/internal';
+
+/** Short, because the caller may not try again. It grows with the time between its commits. */
+const RESERVATION_MS = 50;
+/** Also the time for which a loss is remembered. */
+const RESERVATION_MS_MAX = 1_000;
+const LOSERS_MAX = 64;
+const FIRST_KEY = new Uint8Array();
+
+/** A call whose last commit was refused. */
+interface Loser {
+  readonly id: string;
+  /** Has read every key that its last commit used. */
+  touched: Footprint;
+  /** Whether that commit had commands. */
+  isWriter: boolean;
+  losses: number;
+  /** When it learnt of its last loss; `Infinity` while it waits for its reservation. */
+  retriedAt: number;
+}
+
+export class LosingCommits {
+  readonly #reservations: Reservations;
+  #losers: Loser[] = [];
+
+  constructor(reservations: Reservations) {
+    this.#reservations = reservations;
+  }
+
+  /** The reservations that `used` may be an attempt of. */
+  idsFor(used: UsedKeys): string[] {
+    return this.#losersLike(used).map(({ id }) => id);
+  }
+
+  /** Any read of the process may be that of an attempt. */
+  afterRead(read: UsedKeys): void {
+    for (const { id } of this.#losers) this.#reservations.footprintOf(id)?.addReads(read);
+  }
+
+  /** A namespace confirms a refusal with an empty commit, which is no success for the writer. */
+  afterSuccess(used: UsedKeys): void {
+    for (const loser of this.#losersLike(used))
+      if (used.commands.length > 0 || !loser.isWriter) this.#forget(loser);
+  }
+
+  /** Resolves when the caller may try again. An older guest relies on priority after its first conflict. */
+  async afterRefusal(used: UsedKeys, { outcomes }: Commit, isOlderGuest: boolean): Promise<void> {
+    if (!dependsOnReads(used) || (isDryRun(used) && !outcomes.slice(0, -1).includes('conflict'))) return;
+    const now = realTime.now();
+    const touched = new Footprint({ commands: [], conditions: keysOf(used), ranges: used.ranges });
+    const isWriter = used.commands.length > 0;
+    const loser =
+      this.#losersLike(used)[0] ??
+      this.#add({ id: randomUUID(), touched, isWriter, losses: 0, retriedAt: now });
+    const attemptMs = Math.max(0, now - loser.retriedAt);
+    Object.assign(loser, { touched, isWriter, losses: loser.losses + 1 });
+    const reserved = this.#reservations.footprintOf(loser.id);
+    if (reserved !== undefined) reserved.addReads(used);
+    else if (isOlderGuest || loser.losses >= LOSSES_BEFORE_RESERVING) {
+      const durationMs = Math.min(RESERVATION_MS + 2 * attemptMs, RESERVATION_MS_MAX);
+      loser.retriedAt = Infinity;
+      await this.#reservations.reserve({ id: loser.id, used, durationMs, within: [] });
+    }
+    loser.retriedAt = realTime.now();
+  }
+
+  end(): void {
+    for (const loser of this.#losers) this.#forget(loser);
+  }
+
+  #losersLike(used: UsedKeys): Loser[] {
+    if (this.#losers.length === 0) return [];
+    const [keys, since] = [keysOf(used), realTime.now() - RESERVATION_MS_MAX];
+    for (const loser of this.#losers) if (loser.retriedAt < since) this.#forget(loser);
+    return this.#losers.filter(({ touched }) => touched.hasReadAny(keys));
+  }
+
+  #add(loser: Loser): Loser {
+    if (this.#losers.push(loser) > LOSERS_MAX) this.#forget(this.#losers[0]!);
+    return loser;
+  }
+
+  #forget(loser: Loser): void {
+    this.#losers = this.#losers.filter((each) => each !== loser);
+    this.#reservations.release(loser.id);
+  }
+}
+
+/** A range counts as its lower bound. */
+function keysOf({ commands, conditions = [], ranges = [] }: UsedKeys): UsedKey[] {
+  const bounds = ranges.map(({ gt, gte = gt ?? FIRST_KEY, system }) => ({ key: gte, system }));
+  return [...commands, ...conditions, ...bounds];
+}
+
+/** A namespace learns the outcomes of commands by committing them with a last one that is always refused, in 0.3.0 too. */
+function isDryRun({ commands }: UsedKeys): boolean {
+  const last = commands.at(-1);
+  return last?.system !== undefined && Buffer.from(last.key).toString().endsWith(NAMESPACE_KEYS.dryRun);
+}
+
+/** Whether the commit is that of a transaction or an update, which runs again. One that only finds a key taken is not. */
+function dependsOnReads({ commands, conditions = [], ranges = [] }: UsedKeys): boolean {
+  // An empty commit with one condition asks for a position.
+  const conditionsMin = commands.length === 0 ? 2 : 1;
+  return (
+    ranges.length > 0 ||
+    conditions.length >= conditionsMin ||
+    commands.some(({ ifVersion }) => ifVersion !== undefined)
+  );
+}

@@ -1,0 +1,42 @@
+/**
+ * Tells a call which callbacks it was made from, by its asynchronous context. That slows down promises on some runtimes, so it is
+ * enabled only while such a callback runs. Without `AsyncLocalStorage`, as in a browser, no call is inside one.
+ */
+interface Context<Item> {
+  run<Result>(items: readonly Item[], task: () => Result): Result;
+  getStore(): readonly Item[] | undefined;
+  disable?(): void;
+}
+
+export class AsyncScope<Item> {
+  readonly #running = new Set<Item>();
+  #context: Context<Item> | undefined;
+
+  get isInUse(): boolean {
+    return this.#running.size > 0;
+  }
+
+  /** The items whose tasks have made the current call, outermost first. */
+  enclosing(): Item[] {
+    return this.#context?.getStore()?.filter((item) => this.#running.has(item)) ?? [];
+  }
+
+  /** `item` encloses `task`, and everything that it starts, until {@link leave}. */
+  enter<Result>(item: Item, task: () => Result): Result {
+    this.#context ??= createContext<Item>();
+    if (this.#context === undefined) return task();
+    const items = [...this.enclosing(), item];
+    this.#running.add(item);
+    return this.#context.run(items, task);
+  }
+
+  leave(item: Item): void {
+    if (this.#running.delete(item) && this.#running.size === 0) this.#context?.disable?.();
+  }
+}
+
+function createContext<Item>(): Context<Item> | undefined {
+  const { process: runtime } = globalThis as Partial<typeof globalThis>;
+  const hooks = runtime?.getBuiltinModule?.('node:async_hooks');
+  return hooks && new hooks.AsyncLocalStorage<readonly Item[]>();
+}

@@ -1,0 +1,83 @@
+/** One call that repeats its commit after conflicts. Once it keeps losing, it reserves what it has read. */
+import { realTime } from '../base/real-time.ts';
+import type { RunningReads, UsedKey, UsedKeys } from './footprint.ts';
+import { holders, withPrecedence, type Precedence } from './precedence.ts';
+import type { Reservations, Reserver } from './reservations.ts';
+
+/** Most calls succeed before this many conflicts, and so delay nobody. */
+export const LOSSES_BEFORE_RESERVING = 2;
+/** How long a reservation lasts beyond twice the duration of an attempt. */
+const RESERVATION_MS = 1_000;
+const RESERVATION_MS_MAX = 10_000;
+/** A callback that waits for another caller's write lets each reservation expire, and delays that write every time. */
+const RESERVATIONS_MAX = 3;
+const RETRIED: Precedence = { isRetried: true };
+
+/** Ids meet in the owner of a directory. */
+let idPrefix: string | undefined;
+let lastId = 0;
+
+export class Contender {
+  readonly #reserver: Reserver;
+  /** Set if the store's writes do not wait by themselves. */
+  readonly #gate: Reservations | undefined;
+  #id: string | undefined;
+  #losses = 0;
+  #reservations = 0;
+  #retriedAt: number | undefined;
+  /** The duration of the last retry without a reservation. */
+  #attemptMs = 0;
+
+  /** `ofStore` is the store's hook. Without it, only the calls that share `own` wait for each other. */
+  constructor(ofStore: Reserver);
+  constructor(ofStore: Reserver | undefined, own: Reservations);
+  constructor(ofStore: Reserver | undefined, own?: Reservations) {
+    this.#reserver = ofStore ?? own!;
+    this.#gate = ofStore === undefined ? own : undefined;
+  }
+
+  /** Runs an attempt, whose own writes do not wait for its reservation. */
+  run<Result>(attempt: () => Promise<Result>): Promise<Result> {
+    const id = this.#id;
+    return id === undefined ? attempt() : holders.enter(id, attempt).finally(() => holders.leave(id));
+  }
+
+  follow(reads: RunningReads): void {
+    if (this.#id !== undefined) this.#reserver.follow?.(this.#id, reads);
+  }
+
+  /** `submit` must start the commit before it first awaits. */
+  commit<Result>(keys: readonly UsedKey[], submit: () => Result): Result | Promise<Awaited<Result>> {
+    const id = this.#id;
+    let precedence = RETRIED;
+    if (id !== undefined) precedence = { isRetried: true, within: [...holders.enclosing(), id], ends: id };
+    else if (holders.isInUse) precedence = { isRetried: true, within: holders.enclosing() };
+    if (id === undefined && this.#retriedAt !== undefined) this.#attemptMs = realTime.now() - this.#retriedAt;
+    return this.#gate === undefined
+      ? withPrecedence(precedence, submit)
+      : this.#gate.admit(keys, precedence, submit);
+  }
+
+  /** Notes a refused commit, whose keys it borrows until {@link end}. The next attempt awaits the result. */
+  lose(used: UsedKeys, isLastChance = false): Promise<void> | undefined {
+    this.#losses += 1;
+    this.#retriedAt = realTime.now();
+    const keepsLosing = this.#losses >= LOSSES_BEFORE_RESERVING || isLastChance;
+    return keepsLosing && this.#reservations < RESERVATIONS_MAX ? this.#reserve(used) : undefined;
+  }
+
+  /** Idempotent. */
+  end(): void {
+    if (this.#id !== undefined) this.#reserver.release(this.#id);
+    this.#id = undefined;
+  }
+
+  async #reserve(used: UsedKeys): Promise<void> {
+    const id =
+      (this.#id ??= `${(idPrefix ??= crypto.getRandomValues(new Uint32Array(2)).join())} ${(lastId += 1)}`);
+    const slackMs = this.#gate === undefined ? 2 * this.#attemptMs : 0;
+    const durationMs = Math.min(RESERVATION_MS + slackMs, RESERVATION_MS_MAX);
+    if (await this.#reserver.reserve({ id, used, durationMs, within: holders.enclosing() }))
+      this.#reservations += 1;
+  }
+}

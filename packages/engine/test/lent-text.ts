@@ -1,20 +1,22 @@
 /** The reads that lend the engine's memory, with keys and values as strings. */
 import { text } from '@htkv/development/text';
 import type { SingleNodeEngine } from '@htkv/engine';
+import { localStoreOf } from '@htkv/engine/internal';
 import { utf8 } from '@htkv/state';
 import { checkRange, type RangeOptions } from '@htkv/store';
-import { LENDING_READER } from '@htkv/store/internal';
 
 export function lentValue(engine: SingleNodeEngine, key: string): string | undefined {
-  return textOf(engine[LENDING_READER].takeValue(utf8(key), take));
+  return textOf(localStoreOf(engine)!.takeValue(utf8(key), take));
 }
 
 export function lentValues(engine: SingleNodeEngine, keys: readonly string[]): (string | undefined)[] {
-  return engine[LENDING_READER].takeValues(keys.length, (index) => utf8(keys[index]!), take).map(textOf);
+  return localStoreOf(engine)!
+    .takeValues(keys.length, (index) => utf8(keys[index]!), take)
+    .map(textOf);
 }
 
 export function lentEntries(engine: SingleNodeEngine, range: RangeOptions): [string, string | undefined][] {
-  const { keys, values } = engine[LENDING_READER].takeRange(checkRange(range), take, take);
+  const { keys, values } = localStoreOf(engine)!.takeRange(checkRange(range), take, take);
   return keys.map((key, index) => [key, textOf(values[index])]);
 }
 

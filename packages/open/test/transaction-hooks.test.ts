@@ -8,7 +8,7 @@ test.for(['memory', 'a directory'])('in %s, reads and commits are decided in the
   await using db = await open(location === 'memory' ? ':memory:' : freshDirectory(), { ballastBytes: 0 });
   const [key, other, value] = [Uint8Array.of(1), Uint8Array.of(2), Uint8Array.of(3)];
   const committed = db.store.commit([{ type: 'set', key, value }]);
-  expect((db.store as StoreHooks).freeEngine!.get(key)).toEqual(value);
+  expect((db.store as StoreHooks).freeLocalStore!.readEntry(key)?.value).toEqual(value);
   await committed;
   await db.store.transaction(async (tx) => {
     const hooks = tx as unknown as Required<TransactionHooks>;

@@ -5,7 +5,7 @@ import { runInNewContext } from 'node:vm';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { has } from '@htkv/development/platform';
-import { SingleNodeEngine } from '@htkv/engine';
+import { SingleNodeEngine, type Entry } from '@htkv/engine';
 import { expect, test, vi } from 'vitest';
 
 import { ChangeWriter } from '../src/cache/change-file.ts';
@@ -63,7 +63,7 @@ test.runIf(has('linux')).for([CACHE_BYTES_MIN, 400_000])('a cache of %i bytes', 
   // No timer of the engine runs meanwhile.
   await Promise.resolve();
   for (let calls = 0; calls < 10; calls += 1) cache.catchUp();
-  expect(keys.map((key) => cache.get(key)?.length)).toEqual(lengths);
+  expect(keys.map((key) => (cache.readEntry(key) as Entry).value.length)).toEqual(lengths);
   vi.unstubAllGlobals();
   let used = Infinity;
   // The compiler's thread may hold a table that was replaced.

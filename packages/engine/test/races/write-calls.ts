@@ -1,7 +1,7 @@
 /** Every writing call of an engine. Each changes the entry of {@link KEY}, whose value is `1` before. */
 import { CodedError, type DurabilityOption, type SingleNodeEngine } from '@htkv/engine';
+import { localStoreOf } from '@htkv/engine/internal';
 import { utf8 } from '@htkv/state';
-import { DIRECT_COMMITS } from '@htkv/store/internal';
 
 export const KEY = 'key';
 export const VALUE_BEFORE = '1';
@@ -85,7 +85,7 @@ function commitAfterRead(
   { durability }: DurabilityOption,
   hasConditions: boolean,
 ): Promise<void> {
-  const direct = engine[DIRECT_COMMITS];
+  const direct = localStoreOf(engine)!;
   engine.putSync(SOURCE, '');
   const { stamp } = direct;
   const version = engine.getEntry(SOURCE)?.version;

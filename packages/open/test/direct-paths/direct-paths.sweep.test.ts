@@ -7,15 +7,15 @@ import { expect, test } from 'vitest';
 import { runProgram, type Run } from './program.ts';
 
 test.for<[Run['location'], Run['general'], number]>([
-  ['memory', 'without hooks', 15],
-  ['memory', 'without a free engine', 5],
-  ['a directory', 'without hooks', 10],
-  ['a directory', 'without a free engine', 5],
+  ['memory', 'without local commits', 15],
+  ['memory', 'without a local store', 5],
+  ['a directory', 'without local commits', 10],
+  ['a directory', 'without a local store', 5],
 ])('in %s, a program observes the same as %s', async ([location, general, seeds]) => {
   await forSeeds(`${location} ${general}`, seeds, async (seed) => {
     const expected = await runProgram({ seed, location, general, isDirect: false });
     const actual = await runProgram({ seed, location, general, isDirect: true });
-    expect(expected.directCalls).toEqual([0, 0]);
+    expect(expected.directCalls).toEqual([0, general === 'without a local store' ? 0 : expect.any(Number)]);
     expect(actual.directCalls).not.toContain(0);
     expect(actual.observed['faults']).toEqual([]);
     for (const [name, items] of Object.entries(expected.observed)) {

@@ -3,20 +3,20 @@ import { Buffer } from 'node:buffer';
 
 import { randomOf, type Random } from '@htkv/development/damage';
 import { freshDirectory } from '@htkv/development/fresh-directory';
-import type { SingleNodeEngine } from '@htkv/engine';
+import { SingleNodeEngine } from '@htkv/engine';
 import { open, type Change, type Database } from '@htkv/open';
-import { DIRECT_COMMITS, LENDING_READER, type StoreHooks } from '@htkv/store/internal';
-import { vi } from 'vitest';
+import type { LocalStore, StoreHooks } from '@htkv/store/internal';
+import { vi, type MockInstance } from 'vitest';
 
 import { Callers } from './callers.ts';
 import { pausingCalls, READS, SEARCHING_WRITES, WRITES, type Calls } from './calls.ts';
 import { sceneOf, storeOldNotes, type Scene } from './scene.ts';
 
 /**
- * What a run is compared with. An engine without hooks, as that of an earlier release, still decides each call at once, so even
- * races have the same winner. Without a free engine, calls take several steps, and a write also repeats unchanged index entries.
+ * What a run is compared with. Without local commits, each call is still decided at once, so even races have the same winner.
+ * Without a local store, calls take several steps, and a write also repeats unchanged index entries.
  */
-export type General = 'without hooks' | 'without a free engine';
+export type General = 'without local commits' | 'without a local store';
 
 export interface Run {
   readonly seed: string;
@@ -42,11 +42,12 @@ export async function runProgram(
   // The first shares the store, and keeps it open. Other options make the second a guest.
   await using other = path === ':memory:' ? undefined : await open(path, OPTIONS);
   await using guest = other && (await open(path, { ...OPTIONS, guestCacheBytes: 2 ** 20 }));
-  const engine = (db.store as StoreHooks).freeEngine as SingleNodeEngine;
-  const spies = [vi.spyOn(engine[DIRECT_COMMITS], 'commit'), vi.spyOn(engine[LENDING_READER], 'takeRange')];
-  if (!run.isDirect) turnOff(run.general, engine, db, guest);
+  const engine = engineOf(db);
+  const local = (db.store as StoreHooks).freeLocalStore!;
+  const spies = [vi.spyOn(local, 'commit'), vi.spyOn(local, 'takeRange')] as const;
+  if (!run.isDirect) turnOff(run.general, spies[0], [db, guest]);
 
-  const hasRaces = run.general === 'without hooks';
+  const hasRaces = run.general === 'without local commits';
   const watched = watchUntilLast(db);
   await storeOldNotes(db);
   const scene = await sceneOf(db);
@@ -83,7 +84,10 @@ export async function runProgram(
     if (!hasRaces && error?.['code'] === 'DOCUMENTS_NOT_UNIQUE') delete error['key'];
   // In the order of their ends, the first difference is the cause of the others.
   const results = callers.results.toSorted((one, other) => one.endedIn! - other.endedIn!);
-  return { observed: { results, ...observed }, directCalls: spies.map(({ mock }) => mock.calls.length) };
+  return {
+    observed: { results, ...observed },
+    directCalls: spies.map(({ mock }) => mock.results.filter(({ value }) => value !== undefined).length),
+  };
 }
 
 interface Stage {
@@ -95,18 +99,22 @@ interface Stage {
   readonly hasRaces: boolean;
 }
 
+function engineOf({ store }: Database): SingleNodeEngine {
+  using reads = vi.spyOn(SingleNodeEngine.prototype, 'getEntry');
+  void store.getEntry('any');
+  return reads.mock.contexts[0] as SingleNodeEngine;
+}
+
 function turnOff(
   general: General,
-  engine: SingleNodeEngine,
-  db: Database,
-  guest: Database | undefined,
+  commit: MockInstance<LocalStore['commit']>,
+  handles: readonly (Database | undefined)[],
 ): void {
-  const hide = (object: object, name: PropertyKey): void =>
-    void Object.defineProperty(object, name, { value: undefined });
-  if (guest !== undefined) hide(guest.store, 'freeFiles');
-  if (general === 'without a free engine') return hide(db.store, 'freeEngine');
-  hide(engine, DIRECT_COMMITS);
-  hide(engine, LENDING_READER);
+  if (general === 'without local commits') commit.mockReturnValue(undefined);
+  else
+    for (const db of handles)
+      for (const hook of ['freeLocalStore', 'freeLocalReader'])
+        Object.defineProperty(db?.store ?? {}, hook, { value: undefined });
 }
 
 async function takeStep(random: Random, stage: Stage): Promise<void> {
@@ -116,7 +124,7 @@ async function takeStep(random: Random, stage: Stage): Promise<void> {
   if (choice < 7 * callers.paused) return callers.resumeOne(random);
   // Calls that start together keep their order only while none of them has to wait.
   const mayOverlap =
-    hasRaces && !callers.areWaiting && (scene.db.store as StoreHooks).freeEngine !== undefined;
+    hasRaces && !callers.areWaiting && (scene.db.store as StoreHooks).freeLocalStore !== undefined;
   const kind = random.below(mayOverlap ? 30 : 22);
   if (kind < 8) void start(WRITES, random, stage);
   else if (kind < 12) void start(READS, random, stage);

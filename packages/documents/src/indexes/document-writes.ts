@@ -1,0 +1,315 @@
+/**
+ * Writes of documents outside a transaction, with their index entries in the same commit. One plan decides them. A local store
+ * reads, decides and commits in one step; with any other, and in every rare case, what was read is a condition of the commit.
+ */
+import type { SingleCommand } from '@htkv/state';
+import type {
+  ApplyOutcome,
+  Awaitable,
+  Commit,
+  CommitOptions,
+  PutOptions,
+  SingleInput,
+  TransactionEntry,
+} from '@htkv/store';
+import {
+  ByKey,
+  clockOf,
+  commitLocally,
+  Contender,
+  durabilityOf,
+  KeyQueues,
+  nextAttempt,
+  NO_OPTIONS,
+  setCommand,
+  trackCommit,
+  unsupported,
+  whenReady,
+  type LocalStore,
+} from '@htkv/store/internal';
+
+import { entryChanges, entryChangesAtOnce, readReplaced, type DocumentChange } from './entry-changes.ts';
+import type { Index, IndexLayout } from './layout.ts';
+import { OpenLoop } from './open-loops.ts';
+import { readEntry } from './reads.ts';
+import type { IndexRegistry } from './registry.ts';
+
+type Stored = TransactionEntry | undefined;
+type Durability = CommitOptions['durability'];
+
+export interface WriteCondition {
+  readonly ifAbsent?: boolean | undefined;
+  readonly ifPresent?: boolean | undefined;
+  readonly ifVersion?: number | undefined;
+}
+
+/** The write of one document. Its bytes must not change. */
+export class DocumentWrite implements DocumentChange {
+  readonly key: Uint8Array;
+  /** It has the key of the store below the view. */
+  readonly command: SingleCommand;
+  readonly condition: WriteCondition | undefined;
+  readonly after: DocumentChange['after'];
+  readonly newCopy: unknown;
+  /** Requires `ifVersion`. */
+  readonly oldCopy: unknown;
+  /** What the last plan has found. */
+  before: Stored;
+
+  constructor(
+    key: Uint8Array,
+    command: SingleCommand,
+    condition?: WriteCondition,
+    newCopy?: unknown,
+    oldCopy?: unknown,
+  ) {
+    this.key = key;
+    this.command = command;
+    this.condition = condition;
+    this.after = command.type === 'set' ? command : undefined;
+    this.newCopy = newCopy;
+    this.oldCopy = oldCopy;
+  }
+}
+
+interface Plan {
+  readonly indexes: readonly Index[];
+  /** The last write of each document whose condition holds. */
+  readonly changes: readonly DocumentChange[];
+  /** The number of writes that change a document, by what was read. */
+  readonly effective: number;
+}
+
+/** Remembers the versions that it has read. */
+class RecordedReads {
+  readonly conditions: { readonly key: Uint8Array; readonly version: number | undefined }[] = [];
+  readonly #root: IndexLayout['root'];
+
+  constructor(root: IndexLayout['root']) {
+    this.#root = root;
+  }
+
+  readEntry(key: Uint8Array): Awaitable<Stored> {
+    return whenReady(readEntry(this.#root.freeLocalStore ?? this.#root, key), (entry) => {
+      this.conditions.push({ key, version: entry?.version });
+      return entry;
+    });
+  }
+}
+
+export class DocumentWrites {
+  readonly #registry: IndexRegistry;
+  readonly #layout: IndexLayout;
+  /** Writers of one document take turns, where reads take time. */
+  readonly #turns = new KeyQueues();
+
+  constructor(registry: IndexRegistry) {
+    this.#registry = registry;
+    this.#layout = registry.layout;
+  }
+
+  now(): number {
+    return clockOf(this.#layout.root)();
+  }
+
+  /** The local store, if a write of these documents would overtake none that waits. */
+  localFor(documents: readonly { readonly key: Uint8Array }[]): LocalStore | undefined {
+    return this.#turns.hasAny(documents) ? undefined : this.#layout.root.freeLocalStore;
+  }
+
+  /**
+   * Applies all writes in a local store. Otherwise it returns `undefined`, and leaves them to {@link commit}. `readAt` is the stamp
+   * at which the caller has set `before` of its only write.
+   */
+  commitLocally(
+    writes: readonly DocumentWrite[],
+    durability: Durability,
+    readAt?: number,
+  ): Promise<void> | undefined {
+    const layout = this.#layout;
+    const local = this.localFor(writes);
+    if (local === undefined) return undefined;
+    const commands: SingleCommand[] = [];
+    for (const { command } of writes) commands.push(command);
+    const { stamp } = local;
+    if (layout.hasCatalog) {
+      const stored =
+        readAt === stamp && writes[0]!.before?.expiresAt === undefined
+          ? [local.readEntry(layout.catalogKey), writes[0]!.before]
+          : readReplaced(layout, local, commands.map(keyOf));
+      const plan = this.#plan(writes, stored as Stored[]);
+      const entries =
+        plan?.effective === writes.length
+          ? entryChangesAtOnce(layout, local, plan.indexes, plan.changes)
+          : undefined;
+      if (entries === undefined) return undefined;
+      for (const entry of entries) commands.push(entry);
+    } else if (OpenLoop.areAnyOver(layout)) return undefined;
+    // Expiry does not change the stamp.
+    for (const { before } of writes)
+      if (before?.expiresAt !== undefined && before.expiresAt <= this.now()) return undefined;
+    const done = commitLocally(layout.root, commands, durability, {
+      stamp: layout.hasCatalog ? stamp : (readAt ?? stamp),
+      conditions: undefined,
+    });
+    if (done !== undefined) OpenLoop.noteChanges(commands, layout);
+    return done;
+  }
+
+  /**
+   * On an engine it has written when it returns, as a plain write has. The result continues with that of the index entries. If only
+   * its own reads were outdated, it tries again, and rejects with `ENGINE_CONFLICT` if that keeps happening.
+   */
+  commit(writes: readonly DocumentWrite[], options: CommitOptions): Promise<Commit> {
+    const { hasCatalog, keys } = this.#layout;
+    const commands = writes.map(({ command, condition }) =>
+      condition === undefined ? command : { ...command, ...condition },
+    );
+    const prefixed = keys.commitOptions(options);
+    return hasCatalog
+      ? this.#commitIndexed(writes, commands, prefixed)
+      : this.#commitPlain(writes, commands, prefixed);
+  }
+
+  /** The `put` of a plain value, which a server's client sends without the overhead of a commit. It may throw. */
+  putPlain(key: Uint8Array, value: Uint8Array, options: PutOptions = NO_OPTIONS): Promise<void> {
+    const layout = this.#layout;
+    const command = setCommand(this, layout.documentKey(key), value, options);
+    if (OpenLoop.areAnyOver(layout))
+      return this.commit([new DocumentWrite(key, command)], durabilityOf(options)).then(() => undefined);
+    // A loop may begin before the write is visible.
+    return (
+      commitLocally(layout.root, [command], options.durability) ??
+      layout.root.put(command.key, value, options).then(() => OpenLoop.noteChanges([command], layout))
+    );
+  }
+
+  async #commitPlain(
+    writes: readonly DocumentWrite[],
+    commands: readonly SingleCommand[],
+    options: CommitOptions,
+  ): Promise<Commit> {
+    const layout = this.#layout;
+    const commit = await layout.root.commit(commands, options);
+    if (!commit.applied || !OpenLoop.areAnyOver(layout)) return commit;
+    for (const [at, { key }] of writes.entries()) if (!commit.existed[at]!) OpenLoop.noteNewKey(layout, key);
+    OpenLoop.noteChanges(commands, layout);
+    return commit;
+  }
+
+  async #commitIndexed(
+    writes: readonly DocumentWrite[],
+    commands: readonly SingleCommand[],
+    options: CommitOptions,
+  ): Promise<Commit> {
+    const layout = this.#layout;
+    const { root, isSynchronous } = layout;
+    const hasConditions = (options.conditions?.length ?? 0) + (options.ranges?.length ?? 0) > 0;
+    // A caller with conditions of its own repeats the commit itself.
+    const isRetriedHere = !hasConditions && commands.every(({ ifVersion }) => ifVersion === undefined);
+    const reserver = isRetriedHere ? root.reserver : undefined;
+    const contender = reserver && new Contender(reserver);
+    let endTurn: (() => void) | undefined;
+    try {
+      for (let attempt = 1; ; attempt = nextAttempt(attempt)) {
+        // A write that has to wait keeps its place among those of the same documents.
+        const isAtOnce = isSynchronous || (attempt === 1 && this.localFor(writes) !== undefined);
+        if (!isAtOnce) endTurn ??= await this.#turns.join(writes);
+        const reads = new RecordedReads(root);
+        // The store looks a key up once if a command and a condition have the same array.
+        const planned = whenReady(readReplaced(layout, reads, commands.map(keyOf)), (stored) => {
+          const plan = this.#plan(writes, stored);
+          return (
+            plan &&
+            whenReady(entryChanges(layout, reads, plan.indexes, plan.changes), (entries) => ({
+              ...plan,
+              entries,
+            }))
+          );
+        });
+        if (planned instanceof Promise) planned.catch(() => undefined);
+        if (!isSynchronous && (planned === undefined || planned instanceof Promise))
+          endTurn ??= await this.#turns.join(writes);
+        const plan = planned instanceof Promise ? await planned : planned;
+        if (plan === undefined) {
+          await this.#registry.register('write');
+          continue;
+        }
+        const conditions = options.conditions?.concat(reads.conditions) ?? reads.conditions;
+        // An engine decides calls in the order in which they were made, so it is asked before a later call can write.
+        const early =
+          isAtOnce && (hasConditions || plan.effective === 0) ? this.#refusal(commands, options) : undefined;
+        early?.catch(() => undefined);
+        const all = [...commands, ...plan.entries];
+        if (isAtOnce) OpenLoop.noteChanges(all, layout);
+        const submit = (): Promise<Commit> =>
+          trackCommit(root, all, root.commit(all, { ...options, conditions }));
+        const commit = await (contender === undefined ? submit() : contender.commit(all, submit));
+        if (commit.applied) OpenLoop.noteChanges(all, layout);
+        // A failed condition of the commit makes every outcome a conflict.
+        if (commit.applied || !commit.outcomes.every(isConflict)) return commit;
+        if (hasConditions || commands.every(isConditional)) {
+          const refusal = await (early ?? this.#refusal(commands, options));
+          if (refusal !== undefined) return refusal;
+        }
+        await contender?.lose({ commands: all, conditions: reads.conditions });
+      }
+    } finally {
+      contender?.end();
+      endTurn?.();
+    }
+  }
+
+  /**
+   * The result of the caller's commit if its own conditions refuse all of it; writes nothing. Only the store can say that: reading
+   * again would miss a key that was created and deleted meanwhile, and a change that a replica does not have yet.
+   */
+  async #refusal(commands: readonly SingleInput[], options: CommitOptions): Promise<Commit | undefined> {
+    const { root, unusedKey: key } = this.#layout;
+    // The first is refused only by a condition of the commit. The second is always refused, and with it the whole trial.
+    const probes = [
+      { type: 'delete', key },
+      { type: 'delete', key, ifPresent: true },
+    ] as const;
+    const trial = await root.commit([...commands, ...probes], { ...options, atomic: 'allOrNothing' });
+    const isRefused = trial.outcomes.slice(0, Math.max(1, commands.length)).every(isConflict);
+    return isRefused ? trial : undefined;
+  }
+
+  /** `stored` has the catalog, and then the document of each write. Undefined if the catalog has to be changed first. */
+  #plan(writes: readonly DocumentWrite[], stored: readonly Stored[]): Plan | undefined {
+    const indexes = this.#registry.indexesIn(stored[0]);
+    if (indexes === undefined) return undefined;
+    const changes = new ByKey<DocumentWrite>();
+    let effective = 0;
+    for (let at = 0; at < writes.length; at += 1) {
+      const write = writes[at]!;
+      const before = (write.before = stored[at + 1]);
+      const earlier = changes.find(write.key);
+      const isPresent = (earlier === undefined ? before : earlier.after) !== undefined;
+      if (write.condition !== undefined) {
+        const { ifAbsent, ifPresent, ifVersion } = write.condition;
+        if (ifVersion !== undefined && earlier !== undefined)
+          throw unsupported('ifVersion after another write of the same document in one commit');
+        if (ifVersion !== undefined && ifVersion !== before?.version) continue;
+        if (isPresent ? ifAbsent === true : ifPresent === true) continue;
+      }
+      changes.set(write);
+      if (isPresent || write.after !== undefined) effective += 1;
+    }
+    return { indexes, changes: changes.all, effective };
+  }
+}
+
+function keyOf({ key }: SingleCommand): Uint8Array {
+  return key;
+}
+
+function isConflict(outcome: ApplyOutcome): boolean {
+  return outcome === 'conflict';
+}
+
+function isConditional(command: SingleCommand): boolean {
+  const ifAbsent = command.type === 'set' && command.ifAbsent === true;
+  return ifAbsent || command.ifPresent === true || command.ifVersion !== undefined;
+}

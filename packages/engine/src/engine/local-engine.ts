@@ -1,0 +1,138 @@
+/** The engine as a `LocalStore`. While nothing was written since a caller began to read, its commit reads nothing again. */
+import type { Durability } from '@htkv/replication';
+import {
+  KEY_BYTES_MAX,
+  VALUE_BYTES_MAX,
+  type Entry,
+  type KeyCondition,
+  type SingleCommand,
+} from '@htkv/state';
+import type { LogStore } from '@htkv/storage';
+import { takeValueOf, takeValuesOf } from '@htkv/storage/internal';
+import type { CheckedRange } from '@htkv/store';
+import {
+  HeldSnapshot,
+  type CommitBasis,
+  type LocalStore,
+  type SnapshotEngine,
+  type Take,
+  type TakenRange,
+} from '@htkv/store/internal';
+
+import type { ReadMarks } from '../base/read-marks.ts';
+import { takeRange } from '../read/entry-range-reader.ts';
+import type { EntrySource, ReadContext } from '../read/entry-source.ts';
+import type { Reader } from '../read/reader.ts';
+import type { Writes } from '../write/writes.ts';
+
+interface Context {
+  readonly store: LogStore;
+  readonly writes: Writes;
+  /** Read marks need the length of a value, so with them values are copied. */
+  readonly marks: ReadMarks | undefined;
+}
+
+/** The property under which the users' keys of an engine have it. It is not the hook, so a proxy of an engine sees every call. */
+export const LOCAL_ENGINE: unique symbol = Symbol('local engine');
+
+export class LocalEngine implements LocalStore {
+  readonly #engine: Reader & SnapshotEngine;
+  readonly #source: EntrySource;
+  readonly #keys: ReadContext['keys'];
+  readonly #context: Context;
+  readonly #store: LogStore;
+  readonly #progress: LogStore['progress'];
+  readonly #writes: Writes;
+
+  /** `source` is the current state. */
+  constructor(engine: Reader & SnapshotEngine, source: EntrySource, context: Context) {
+    this.#engine = engine;
+    this.#source = source;
+    this.#keys = source.context.keys;
+    this.#context = context;
+    this.#store = context.store;
+    this.#progress = context.store.progress;
+    this.#writes = context.writes;
+  }
+
+  /** A rollback does not lower the sequence. */
+  get stamp(): number {
+    return this.#progress.lastSequence + this.#progress.rollbacks;
+  }
+
+  has(key: Uint8Array): boolean {
+    return this.#engine.has(key);
+  }
+
+  readEntry(key: Uint8Array): Entry | undefined {
+    return this.#engine.readEntry(key);
+  }
+
+  takeValue<Item>(key: Uint8Array, take: Take<Item>): Item | Uint8Array | undefined {
+    if (this.#context.marks !== undefined) return this.#engine.get(key);
+    const source = this.#source;
+    source.requireOpen();
+    return takeValueOf(this.#keys.view, key, source.hasExpired, take);
+  }
+
+  takeValues<Item>(
+    count: number,
+    keyAt: (index: number) => Uint8Array,
+    take: Take<Item>,
+  ): (Item | Uint8Array | undefined)[] {
+    const source = this.#source;
+    source.requireOpen();
+    if (this.#context.marks !== undefined)
+      return Array.from({ length: count }, (_, index) => this.#engine.get(keyAt(index)));
+    return takeValuesOf(this.#keys.many, count, keyAt, source.hasExpired, take);
+  }
+
+  takeRange<Key, Item>(
+    range: CheckedRange,
+    takeKey: Take<Key>,
+    takeValue?: Take<Item>,
+  ): TakenRange<Key, Item> {
+    return takeRange(this.#source, range, takeKey, takeValue);
+  }
+
+  snapshot(): HeldSnapshot {
+    return new HeldSnapshot(this.#engine).begin();
+  }
+
+  commit(
+    commands: readonly SingleCommand[],
+    durability: Durability | undefined,
+    basis?: CommitBasis,
+  ): Promise<void> | undefined {
+    for (const command of commands) if (isTooLarge(command)) return undefined;
+    const isApplied = basis === undefined ? this.#apply(commands, undefined) : this.#applyOn(basis, commands);
+    return isApplied ? this.#writes.whenDone(durability) : undefined;
+  }
+
+  /** The stamp is compared under the lock, because taking it can roll back the writes of a failed commit. */
+  #applyOn({ stamp, conditions }: CommitBasis, commands: readonly SingleCommand[]): boolean {
+    if (stamp === this.stamp) {
+      this.#source.requireOpen();
+      this.#store.lock();
+      try {
+        if (stamp === this.stamp) return this.#apply(commands, undefined);
+      } finally {
+        this.#store.unlock();
+      }
+    }
+    return conditions !== undefined && this.#apply(commands, conditions);
+  }
+
+  #apply(commands: readonly SingleCommand[], conditions: readonly KeyCondition[] | undefined): boolean {
+    if (commands.length === 1 && conditions === undefined)
+      return this.#writes.single(commands[0]!) !== 'conflict';
+    return this.#writes.batch({ type: 'batch', commands, conditions })[0] !== 'conflict';
+  }
+}
+
+/** `Writes` checks nothing, and a prefix can make a valid key too long. */
+function isTooLarge(command: SingleCommand): boolean {
+  return (
+    command.key.length > KEY_BYTES_MAX || (command.type === 'set' && command.value.length > VALUE_BYTES_MAX)
+  );
+}

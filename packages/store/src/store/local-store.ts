@@ -1,0 +1,67 @@
+/**
+ * A store whose data this thread reaches without waiting, as the library's own layers use it: without the checks, copies and
+ * reports of `KvStore`. Keys must be valid, and are borrowed for the call.
+ */
+import type { Durability } from '@htkv/replication';
+import type { Entry, SingleCommand } from '@htkv/state';
+
+import type { CheckedRange } from '../input/range.ts';
+import type { HeldSnapshot } from '../transaction/held-snapshot.ts';
+import type { VersionCondition } from '../transaction/transaction-hooks.ts';
+
+/**
+ * Makes something of the `length` bytes from word `from` on, which are followed by zeros up to a whole word. They are the store's
+ * own memory, and do not change during the call. It must not throw or call the store, and its result may be dropped.
+ */
+export type Take<Item> = (words: Int32Array, from: number, length: number) => Item;
+
+/** The reading half. A guest has it for the files of its owner, and returns `Unknown` for a key that only the owner can read. */
+export interface LocalReader<Unknown = 'unknown'> {
+  has(key: Uint8Array): boolean | Unknown;
+  /** The value may share its buffer, and must not be changed. */
+  readEntry(key: Uint8Array): Entry | undefined | Unknown;
+  /** A value that it cannot lend comes as an array. */
+  takeValue<Item>(key: Uint8Array, take: Take<Item>): Item | Uint8Array | undefined | Unknown;
+}
+
+export interface LocalStore extends LocalReader<never> {
+  /** Grows with every write and every rollback. */
+  readonly stamp: number;
+  /** The result of `keyAt` has to be valid only until its next call. */
+  takeValues<Item>(
+    count: number,
+    keyAt: (index: number) => Uint8Array,
+    take: Take<Item>,
+  ): (Item | Uint8Array | undefined)[];
+  /** Without `takeValue`, there are only keys. */
+  takeRange<Key, Item>(
+    range: CheckedRange,
+    takeKey: Take<Key>,
+    takeValue?: Take<Item>,
+  ): TakenRange<Key, Item>;
+  /** Of the present state. */
+  snapshot(): HeldSnapshot;
+  /**
+   * Applies well-formed commands without conditions of their own, as one atomic unit, and resolves when they have the durability.
+   * Returns `undefined` if it has written nothing; the store's `commit` then gives the proper result or error. Throws what that
+   * rejects with. A layer over a handle calls `commitLocally` instead.
+   */
+  commit(
+    commands: readonly SingleCommand[],
+    durability: Durability | undefined,
+    basis?: CommitBasis,
+  ): Promise<void> | undefined;
+}
+
+export interface TakenRange<Key, Item> {
+  readonly keys: Key[];
+  readonly values: (Item | Uint8Array)[];
+}
+
+/** What the commands of a commit depend on. */
+export interface CommitBasis {
+  /** The stamp before the first read; `NaN` if a read may be outdated without a write, as by expiry. */
+  readonly stamp: number;
+  /** The versions that were read. They are compared only if the stamp has changed. Without them, that refuses the commit. */
+  readonly conditions: readonly VersionCondition[] | undefined;
+}

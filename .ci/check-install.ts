@@ -23,6 +23,7 @@ import { copySources } from './copy-sources.ts';
 import { installTools } from './install-tools.ts';
 import { nodeRuntimes } from './node-runtimes.ts';
 import { packRoot } from './pack-root.ts';
+import { checkUnsentWrites } from './unsent-writes.ts';
 import { root, runCommand, runScript, runTool } from '../packages/repo-tests/runner/run-command.ts';
 import { readmeProgram, recipes, tutorialSteps } from '../packages/repo-tests/tidy/manual-programs.ts';
 import { read } from '../packages/repo-tests/tidy/repository.ts';
@@ -173,6 +174,8 @@ async function compareRuntimes(project: string): Promise<void> {
     console.log(`${runtime}: ${examples.length} examples work`);
   }
   await shareDirectory(project, runtimes);
+  for (const [runtime, [program = '', ...words]] of Object.entries(runtimes))
+    await checkUnsentWrites(runtime, project, (more) => runExample(project, program, [...words, ...more]));
 }
 
 /** Each runtime owns a directory in turn, while every runtime adds to a counter there as a guest. */

@@ -1,22 +1,43 @@
-/** A TLS server hangs up on plain HTTP, just like a server that crashes after a write. Two harmless requests tell them apart. */
+/**
+ * A wrong scheme can fail just like a server that crashes after a write: a TLS server hangs up on plain HTTP, and Bun has one
+ * code for all errors of TLS. Two harmless requests tell them apart.
+ */
 import { LinkedAbort, realTime } from '@htkv/store/internal';
 
-import { isCertificateRefused, isHangUp } from './fetch-failure.ts';
+import { isCertificateRefused, isHangUp, isTlsBroken, TLS_MISSING, TLS_REQUIRED } from './fetch-failure.ts';
 
 const PROBE_MS = 1000;
 
-/** Whether the port of an `http:` URL speaks TLS and nothing else. Sends no credentials, and is false if in doubt. */
-export async function requiresTls(url: string, send: typeof fetch, signal: AbortSignal): Promise<boolean> {
+/** The error to report instead of `cause` if the port of `url` speaks only the other scheme; undefined if in doubt. Sends no credentials. */
+export async function wrongScheme(
+  url: string,
+  cause: unknown,
+  send: typeof fetch,
+  signal: AbortSignal,
+): Promise<Error | undefined> {
   const { protocol, hostname, port } = new URL(url);
-  if (protocol !== 'http:') return false;
+  const isPlain = protocol === 'http:';
+  if (!(isPlain ? isHangUp(cause) : isTlsBroken(cause))) return undefined;
   const end = new LinkedAbort(signal);
   const cancel = realTime.whenever(PROBE_MS, () => end.abort());
+  const address = `${hostname}:${port || (isPlain ? 80 : 443)}`;
   const ask = (scheme: string): Promise<Response> =>
-    send(`${scheme}://${hostname}:${port || 80}/health/live`, { redirect: 'manual', signal: end.signal });
+    send(`${scheme}://${address}/health/live`, { redirect: 'manual', signal: end.signal });
+  const failure = (message: string, code: string): Error =>
+    Object.assign(new Error(message, { cause }), { code });
   try {
-    const speaksTls = await ask('https').then(() => true, isCertificateRefused);
-    // Some proxies accept both on one port.
-    return speaksTls && (await ask('http').then(() => false, isHangUp));
+    // Some proxies accept both on one port, and some TLS servers answer plain HTTP with 400.
+    if (isPlain) {
+      const speaksTls = await ask('https').then(() => true, isCertificateRefused);
+      const isWrong = speaksTls && (await ask('http').then(() => false, isHangUp));
+      return isWrong ? failure('the server requires TLS', TLS_REQUIRED) : undefined;
+    }
+    const speaksPlain = await ask('http').then(
+      ({ status }) => status !== 400,
+      () => false,
+    );
+    const isWrong = speaksPlain && (await ask('https').then(() => false, isTlsBroken));
+    return isWrong ? failure('the server does not use TLS', TLS_MISSING) : undefined;
   } finally {
     cancel();
     end.abort();

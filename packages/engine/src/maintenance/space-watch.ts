@@ -4,7 +4,7 @@
  * that is short of space, of segments or of cells of the index is compacted too.
  */
 import type { LogStore } from '@htkv/storage';
-import { shortageOf } from '@htkv/storage/internal';
+import { recheckSpace, shortageOf } from '@htkv/storage/internal';
 
 import type { Environment } from '../base/environment.ts';
 import type { BackgroundTask, BackgroundTasks, Rest } from './background-tasks.ts';
@@ -81,6 +81,7 @@ export class SpaceWatch {
     this.afterWrites();
     this.grow();
     const store = this.#store;
+    if (this.#tasks.canWrite) store.withLock(() => recheckSpace(store));
     if (store.withLock(() => store.compactor.isAtLimit)) this.#compaction.freeSpace();
     return CHECK_MS;
   }

@@ -2,10 +2,11 @@
  * Proves on more and larger real devices than `real-device.test.ts`, with blocks of every size, that a full
  * device can be emptied and written to again.
  */
+import { whyNotMounted, withDevice, type RealDevice } from '@htkv/development/real-device';
 import { forCases } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
-import { fillAndEmpty, whyNotMounted, withDevice, type RealDevice } from './real-device.ts';
+import { fillAndEmpty } from './real-device.ts';
 
 const reason = whyNotMounted('tmpfs') ?? whyNotMounted('ext4');
 

@@ -1,11 +1,12 @@
 /** Proves on a real file system of a few megabytes what `blocks.costly.test.ts` proves on a simulated one. It takes root to mount it. */
-import { appendFileSync, cpSync, readdirSync, statSync } from 'node:fs';
+import { cpSync, readdirSync, statSync } from 'node:fs';
 
+import { fillDevice, whyNotMounted, withDevice } from '@htkv/development/real-device';
 import { until } from '@htkv/development/real-time';
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
-import { fillAndEmpty, whyNotMounted, withDevice } from './real-device.ts';
+import { fillAndEmpty } from './real-device.ts';
 
 const reason = whyNotMounted('tmpfs');
 
@@ -20,13 +21,6 @@ test.skipIf(reason !== undefined).for([
   expect(result.entries * valueBytes).toBeGreaterThan(11 * 2 ** 20);
   expect(result.deleted).toBeLessThan(result.entries / 2);
 });
-
-/** As a log file does: takes every block that is free. */
-function fillDevice(directory: string): void {
-  expect(() => {
-    for (;;) appendFileSync(`${directory}/other`, new Uint8Array(2 ** 16));
-  }).toThrow('ENOSPC');
-}
 
 test.skipIf(reason !== undefined)(
   'a store restarts and deletes while another program takes all space',

@@ -139,9 +139,9 @@ describe('the ballast', () => {
     expect(names()).not.toContain('BALLAST');
     leave(500);
     expect(put(engine, 'a')).toBe('STORAGE_NO_SPACE');
-    expect(engine.stats().readOnlyReason).toBeUndefined();
+    expect(engine.stats()).toMatchObject({ readOnlyReason: 'noSpace', space: { noSpaceSince: undefined } });
     machine.disk.capacity = Infinity;
-    expect(put(engine, 'a')).toBe('applied');
+    expect([put(engine, 'a'), engine.stats().readOnlyReason]).toEqual(['applied', undefined]);
   });
 
   test('is not touched by a read-only engine', async () => {

@@ -25,7 +25,7 @@ test.for([100_000, 500_000])('values of %i bytes fill the memory, and deletes fr
     resultOfSync(() => engine.putSync(`key ${index}`, valueOf(index, bytes)));
   let count = 0;
   while (count * bytes < LIMIT && put(count) === 'applied') count += 1;
-  expect(put(count)).toBe('STORAGE_NO_SPACE');
+  expect([put(count), engine.stats().readOnlyReason]).toEqual(['STORAGE_NO_SPACE', 'noSpace']);
   // More than fits beside a second copy.
   expect(count * bytes).toBeGreaterThan(55 * MEBIBYTE);
   expect(program.bytes + heldBytes(engine)).toBeLessThan(LIMIT);
@@ -33,10 +33,26 @@ test.for([100_000, 500_000])('values of %i bytes fill the memory, and deletes fr
   expect(wrongValues(engine, count)).toEqual([]);
 
   expect(await engine.clear({ gte: 'key 2' })).toBeGreaterThan(0);
+  expect(engine.stats().readOnlyReason).toBeUndefined();
   for (let index = 0; index < 50; index += 1) expect(put(index)).toBe('applied');
   program.bytes = 0;
   await until(() => engine.stats().readCache.budget === 60 * MEBIBYTE);
   expect(wrongValues(engine, 50)).toEqual([]);
+});
+
+test('a store is writable again when the program frees memory, and after a write that could never fit', () => {
+  const program = { bytes: LIMIT - 70 * MEBIBYTE };
+  const engine = inContainer(program);
+  const put = (key: number, bytes: number): unknown[] => [
+    resultOfSync(() => engine.putSync(`key ${key}`, new Uint8Array(bytes))),
+    engine.stats().readOnlyReason,
+  ];
+  for (let key = 0; key < 10; key += 1) put(key, MEBIBYTE);
+  expect(put(10, 60 * MEBIBYTE)).toEqual(['STORAGE_NO_SPACE', undefined]);
+  program.bytes = LIMIT;
+  expect(put(10, 5 * MEBIBYTE)).toEqual(['STORAGE_NO_SPACE', 'noSpace']);
+  program.bytes = 0;
+  expect(engine.stats().readOnlyReason).toBeUndefined();
 });
 
 test('a store keeps its size if the program takes the rest of the memory', () => {

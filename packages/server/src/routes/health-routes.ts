@@ -109,7 +109,11 @@ export function addHealthRoutes(
         const reasons = stats
           .map(({ readOnlyReason }) => readOnlyReason)
           .filter((reason) => reason === 'noSpace' || reason === 'poisoned');
-        if (reasons.length > 0 && reasons.length === stats.length) {
+        // A store at another limit still accepts some writes, such as overwrites, so it stays in service.
+        const isStopped = stats.every(
+          ({ readOnlyReason, space }) => readOnlyReason === 'poisoned' || space.noSpaceSince !== undefined,
+        );
+        if (reasons.length > 0 && isStopped) {
           const cause = reasons[0] === 'noSpace' ? 'the disk is full' : 'an earlier write to disk failed';
           const message = `the store is not accepting writes: ${reasons[0]} (${cause})`;
           throw new HttpFailure(503, 'SERVER_NOT_READY', message);

@@ -20,6 +20,8 @@ const MARK_BYTES = 1024 * 1024;
 const KEY_SPARE_BYTES = 16;
 /** The writes between two garbage collections that precede a refusal. */
 const COLLECTION_BYTES = 8 * 1024 * 1024;
+/** A store that has room for so much is not full, even if it has refused a larger write. */
+const USUAL_WRITE_BYTES_MAX = 16 * 1024 * 1024;
 
 /** The readers of the log that compaction does not overtake. */
 export interface OpenReaders {
@@ -52,12 +54,23 @@ export class VolatileUpkeep {
   #markedAt = 0;
   #sweptAt = 0;
   #collectedAt = -Infinity;
+  /** The last refusal, unless a write was admitted since: what it needed of the store and of the process, and the garbage that stayed. */
+  #refused: { readonly bytes: number; readonly roomBytes: number; readonly garbageBytes: number } | undefined;
 
   constructor(context: LogContext, ledger: LogLedger, passes: Passes, options: VolatileOptions) {
     this.#context = context;
     this.#ledger = ledger;
     this.#passes = passes;
     this.#options = options;
+  }
+
+  /** Whether the write that was refused last would be refused again. O(segments). */
+  get isFull(): boolean {
+    const { space } = this.#context;
+    const refused = this.#refused;
+    if (refused === undefined || space.hasRoomFor(refused.roomBytes)) return false;
+    const freeable = Math.max(0, space.shortage.garbageBytes - refused.garbageBytes);
+    return this.#bytes - freeable + refused.bytes > this.#ceiling;
   }
 
   follow(readers: OpenReaders): void {
@@ -88,8 +101,14 @@ export class VolatileUpkeep {
       this.#ceiling = Math.min(this.#ceiling, this.#bytes + 2 * identity.maxSegmentSize);
       const ceiling = this.#ceiling + (isFreeing ? identity.maxSegmentSize : 0);
       const fits = (): boolean => this.#bytes + bytes <= ceiling || hasRoom();
-      if (!fits() && !this.#makeRoom(fits, isFreeing, written) && !isFreeing) throw memoryFull();
+      if (!fits() && !this.#makeRoom(fits, isFreeing, written) && !isFreeing) {
+        const usual = Math.min(bytes, USUAL_WRITE_BYTES_MAX);
+        const roomBytes = log.openBytes + usual + spared;
+        this.#refused = { bytes: usual, roomBytes, garbageBytes: space.shortage.garbageBytes };
+        throw memoryFull();
+      }
     }
+    if (!isFreeing) this.#refused = undefined;
     this.#valueBytes += valueBytes;
   }
 

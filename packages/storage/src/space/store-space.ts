@@ -54,6 +54,9 @@ const GROWTH_AHEAD = 4;
  */
 const RESTS_PER_PROBE = 20;
 const REST_MS_MAX = 1000;
+/** Bounds of the free space that a file system reports and does not give: ext4 keeps 2 % from root, up to 16 MiB. */
+const KEPT_SHARE_MAX = 1 / 16;
+const KEPT_BYTES_MAX = 17 * 1024 * 1024;
 
 export class StoreSpace {
   readonly #context: SegmentContext;
@@ -68,6 +71,8 @@ export class StoreSpace {
   #restMs = 0;
   /** Whether this thread compacts concurrently with writes; see {@link whileCompacting}. */
   #isCompacting = false;
+  /** The number of commits when this thread last found no space. Only without a ballast, when {@link isOut} stays false. */
+  #commitsWhenFull: number | undefined;
 
   constructor(context: SegmentContext) {
     this.#context = context;
@@ -79,6 +84,19 @@ export class StoreSpace {
   /** Whether writes are refused because the device is full. Any thread may read it at any time. */
   get isOut(): boolean {
     return this.#control.peek(Field.noSpaceSince) !== 0;
+  }
+
+  /**
+   * @internal Whether writes find no space: {@link isOut}, and also before the first write has noticed, and without a ballast. Any
+   * thread may read it at any time.
+   */
+  get isFull(): boolean {
+    const { fileSystem, directory, identity } = this.#context;
+    if (this.isOut || this.#commitsWhenFull === this.#control.peek(Field.commits)) return true;
+    const room = identity.volatile === undefined ? fileSystem.room?.(directory) : undefined;
+    const needed = this.#control.peek(Field.ballastBytes) > 0 ? this.#filesBytes : 1;
+    if (room === undefined) return false;
+    return room.freeBytes - this.#control.peek(Field.unusableBytes) < needed || room.freeFiles === 0;
   }
 
   /** Log position at which {@link lookAhead} next checks the device's free space. */
@@ -146,9 +164,10 @@ export class StoreSpace {
     if (hasFile && (held < found || held === 0)) this.#ballast.cut(held);
     this.#hold(held);
     // The lock may have borrowed more than it took.
-    if (hasFile && this.#isBorrowed) this.retake();
+    if (hasFile) this.repay();
     const first = Math.min(BALLAST_FIRST_BYTES, this.#wanted);
     if (this.#held < first) this.#extendTo(first);
+    if (hasFile) this.recheck();
   }
 
   /** Truncates a ballast that is far too large because the log got shorter. Never throws. */
@@ -219,9 +238,21 @@ export class StoreSpace {
   /** Records that a write failed for lack of space. Subsequent writes are rejected. */
   note(): void {
     this.#control.set(Field.timesFull, this.#control.get(Field.timesFull) + 1);
-    if (this.#limit === 0) return;
+    if (this.#limit === 0) {
+      this.#commitsWhenFull = this.#control.get(Field.commits);
+      return;
+    }
     if (!this.isOut) this.#control.set(Field.noSpaceSince, Math.max(1, this.#context.now()));
     this.#tryFree(this.roomForFiles);
+  }
+
+  /** @internal Finds out without a write what only a write would show: that space is back, or that the last of it is unusable. Never throws. */
+  recheck(): void {
+    if (this.#held > 0 && !this.isOut && this.#isInDoubt) this.#tryFree(this.roomForFiles);
+    if (this.#commitsWhenFull !== this.#control.get(Field.commits)) return;
+    if (this.#attempt(() => this.#ballast.probe(0, this.#filesBytes)) === 'done')
+      this.#commitsWhenFull = undefined;
+    else this.#ballast.cut(0);
   }
 
   /** Some devices refuse writes although they report free space: tries to use up to `bytes` of it. */
@@ -231,7 +262,12 @@ export class StoreSpace {
     const tried = Math.min(bytes, free);
     const hasFailed = this.#attempt(() => this.#ballast.probe(this.#held, tried)) === 'noRoom';
     const known = this.#control.get(Field.unusableBytes);
-    this.#control.set(Field.unusableBytes, hasFailed ? free : Math.min(known, free - tried));
+    // Less may still fit, such as the rest of a loan, and must not be written off.
+    if (hasFailed && this.#held > 0) this.retake();
+    this.#control.set(
+      Field.unusableBytes,
+      hasFailed ? (this.#reportedFree ?? 0) : Math.min(known, free - tried),
+    );
   }
 
   /**
@@ -297,13 +333,18 @@ export class StoreSpace {
   retake(): void {
     let held = this.#held;
     for (let most = BALLAST_SLICE_BYTES; most >= BLOCK_BYTES && held < this.#wanted;) {
-      const bytes = Math.min(most, this.#wanted - held, this.#free ?? 0);
+      const bytes = Math.min(most, this.#wanted - held, this.#reportedFree ?? 0);
       if (bytes === 0) break;
       if (this.#attempt(() => this.#ballast.extend(held, bytes)) === 'done') held += bytes;
       // A file system may need some of the free blocks for itself.
       else most = bytes >>> 1;
     }
     this.#hold(held);
+  }
+
+  /** @internal {@link retake}, unless the device has plenty of space, so that the ballast can grow in the background. */
+  repay(): void {
+    if (this.#isBorrowed) this.retake();
   }
 
   /** @internal */
@@ -342,7 +383,14 @@ export class StoreSpace {
 
   /** Whether the ballast lacks something, and the device has hardly more than that. */
   get #isBorrowed(): boolean {
-    return this.isGrowing && this.#lacks(this.#wanted - this.#held + this.roomForFiles);
+    return this.isGrowing && (this.#lacks(this.#wanted - this.#held + this.roomForFiles) || this.#isInDoubt);
+  }
+
+  /** Whether all the reported space may be what the file system keeps for itself. */
+  get #isInDoubt(): boolean {
+    const { fileSystem, directory } = this.#context;
+    const room = fileSystem.room?.(directory);
+    return room !== undefined && room.freeBytes <= Math.min(KEPT_BYTES_MAX, KEPT_SHARE_MAX * room.totalBytes);
   }
 
   #lacks(bytes: number): boolean {

@@ -32,6 +32,7 @@ import type { Manifest } from '../format/manifest.ts';
 import type { FileSystem, Lock } from '../fs/file-system.ts';
 import { hasCopiedLock } from '../fs/lock/node-lock-file.ts';
 import { shortTail } from '../recovery/short-tail.ts';
+import { bytesOfValues } from '../recovery/value-sizes.ts';
 import {
   holdsNoStore,
   isSameScan,
@@ -43,6 +44,7 @@ import { scanFinishedManifests, scanManifests } from '../segment/manifest-files.
 import { refuseStaleLog } from '../segment/stale-cache.ts';
 import { Ballast } from '../space/ballast.ts';
 import { NO_ARRAY } from '../threads/allocate.ts';
+import { Field } from '../threads/store-fields.ts';
 import { releaseMemory } from './close-store.ts';
 import { LogStore, type OpenedStore } from './log-store.ts';
 import { preparedContext } from './prepare-context.ts';
@@ -197,6 +199,7 @@ function attempt(opening: Opening): LogStore | RetryReason {
     const store = new LogStore({ context, report, startRunner, leave } satisfies OpenedStore);
     if (!readOnly && repairFiles(store, options, scan, recovery) === 'reopen') return 'indexOutdated';
     if (retries.includes('deviceFull')) store.space.retake();
+    context.control.set(Field.valueBytesOpened, bytesOfValues(fileSystem, directory, [...scan.values]));
     isOpen = true;
     return store;
   } finally {

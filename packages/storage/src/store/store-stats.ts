@@ -4,12 +4,14 @@
  */
 import { STATE_NAMES } from '../check/store-survey.ts';
 import type { CommitThreadStats } from '../commit/background-commit.ts';
+import type { VolatileUpkeep } from '../compaction/volatile-upkeep.ts';
 import { IncompatibleFeature } from '../format/file-header.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
 import type { KeyIndex } from '../index/key-index.ts';
 import type { ReadCacheStats } from '../index/cache/read-cache.ts';
 import { appliedSequenceIn } from '../log/store-progress.ts';
 import type { RecoveryReport } from '../recovery/recovery-report.ts';
+import { SlotReserve } from '../segment/segment-table.ts';
 import type { SpaceStats } from '../space/store-space.ts';
 import type { OldestSnapshot } from '../threads/snapshot-pins.ts';
 import { Field } from '../threads/store-fields.ts';
@@ -80,7 +82,7 @@ export interface StoreStats {
   readonly logBytes: number;
   /**
    * The size of values stored in separate files, including replaced ones that compaction has not yet removed.
-   * Files written before the store was opened are counted only after the first compaction.
+   * If the store was opened with more than 4,096 of them, it is an estimate until the first compaction.
    */
   readonly valueBytes: number;
   /** Whether a tier may have offloaded values. */
@@ -105,7 +107,10 @@ export interface StoreStats {
   /** The number of reads from disk by this thread since it opened the store. */
   readonly coldReads: number;
   readonly compaction: CompactionStats;
-  /** Why writes are refused; undefined if they are accepted. */
+  /**
+   * Why writes are refused; undefined if they are accepted. `noSpace` stands for a full device, log or index, and for the memory
+   * limit of a store in memory. Deletes then still work.
+   */
   readonly readOnlyReason: 'noSpace' | 'poisoned' | 'openedReadOnly' | undefined;
   readonly space: SpaceStats;
   readonly recovery: RecoveryReport;
@@ -114,6 +119,7 @@ export interface StoreStats {
 /** The statistics of a store. Any thread may call it at any time. Keys count as expired by `now`. */
 export function statsOf(
   context: StoreContext,
+  volatile: VolatileUpkeep | undefined,
   commitThread: CommitThreadStats,
   report: RecoveryReport,
   now: number,
@@ -144,6 +150,7 @@ export function statsOf(
   }
   const features = fields[Field.features]! | fields[Field.featuresBefore]!;
   const readCache = reader.cache.stats;
+  const uncountedBytes = fields[Field.areValuesCounted] === 0 ? fields[Field.valueBytesOpened]! : 0;
   return {
     size: index.counts.liveIn(fields, now),
     indexedKeys: fields[Field.keys]!,
@@ -154,7 +161,7 @@ export function statsOf(
     readCache,
     openGroupBytes,
     logBytes,
-    valueBytes: fields[Field.valueBytes]!,
+    valueBytes: fields[Field.valueBytes]! + uncountedBytes,
     hasValuesOutside: (features & IncompatibleFeature.offloadedValues) !== 0,
     hasSystemKeys: (features & IncompatibleFeature.systemKeys) !== 0,
     segments,
@@ -169,7 +176,7 @@ export function statsOf(
     oldestSnapshot: context.pins.oldest,
     coldReads: reader.coldReads,
     compaction: compactionStats(fields, logBytes),
-    readOnlyReason: readOnlyReasonOf(context),
+    readOnlyReason: readOnlyReasonOf(context, volatile, segments.length),
     space: context.space.statsFrom(fields, segments),
     recovery: report,
   };
@@ -190,10 +197,15 @@ function coldIndexStats(index: KeyIndex, keys: number): ColdIndexStats | undefin
   };
 }
 
-function readOnlyReasonOf({ isReadOnly, poison, space }: StoreContext): StoreStats['readOnlyReason'] {
+function readOnlyReasonOf(
+  { isReadOnly, poison, space, index, segments }: StoreContext,
+  volatile: VolatileUpkeep | undefined,
+  segmentCount: number,
+): StoreStats['readOnlyReason'] {
   if (isReadOnly) return 'openedReadOnly';
   if (poison.failure !== undefined) return 'poisoned';
-  return space.isOut ? 'noSpace' : undefined;
+  const isLogFull = segments.addresses.slotCount - segmentCount < SlotReserve.newKeys;
+  return isLogFull || index.table.isFull || space.isFull || volatile?.isFull === true ? 'noSpace' : undefined;
 }
 
 function compactionStats(fields: Float64Array, logBytes: number): CompactionStats {

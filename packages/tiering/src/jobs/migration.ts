@@ -196,16 +196,14 @@ function spaceOf(engines: readonly SingleNodeEngine[]): {
   isFull: boolean;
 } {
   const sum = { bytes: 0, liveBytes: 0, timesFull: 0, isFull: false };
-  for (const { logBytes, valueBytes, segments, space, readOnlyReason } of engines.map((each) =>
-    each.stats(),
-  )) {
+  for (const { logBytes, valueBytes, segments, space } of engines.map((each) => each.stats())) {
     sum.bytes += logBytes + valueBytes;
     sum.liveBytes += valueBytes;
     for (const { bytes, garbageBytes, isCondemned } of segments) {
       if (!isCondemned) sum.liveBytes += bytes - garbageBytes;
     }
     sum.timesFull += space.timesFull;
-    sum.isFull ||= readOnlyReason === 'noSpace';
+    sum.isFull ||= space.noSpaceSince !== undefined;
   }
   return sum;
 }

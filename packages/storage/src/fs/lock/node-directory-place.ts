@@ -35,6 +35,11 @@ export function isNearlyFull(path: string): boolean {
   return (spaceOf(path)?.freeBytes ?? Infinity) < NEARLY_FULL_BYTES;
 }
 
+/** The free inodes of the device; infinite if it reports no limit. */
+export function freeFilesOf(path: string): number {
+  return spaceOf(path)?.freeFiles ?? Infinity;
+}
+
 /** `path` without symbolic links; unchanged if they cannot be resolved. */
 export function resolveLinks(path: string): string {
   try {

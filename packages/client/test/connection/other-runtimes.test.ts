@@ -10,7 +10,7 @@ const unsent = (reason: string): object => ({
   message: expect.stringMatching(`nothing was written.*${reason}`),
 });
 const notConnected = (reason: string): string =>
-  `error sending request for url (https://127.0.0.1:1/): client error (Connect): ${reason}`;
+  `error sending request for url (https://one.invalid/): client error (Connect): ${reason}`;
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -24,7 +24,7 @@ test.for([
   [notConnected('invalid peer certificate: UnknownIssuer'), unsent('not trusted.*DENO_CERT')],
   [notConnected('invalid peer certificate: certificate not valid for name "a"'), unsent('another host')],
   [notConnected('received fatal alert: ProtocolVersion'), unsent('handshake failed')],
-  ['Requires net access to "127.0.0.1:1", run again with the --allow-net flag', unsent('--allow-net')],
+  ['Requires net access to "one.invalid", run again with the --allow-net flag', unsent('--allow-net')],
   ['received corrupt message of type InvalidContentType', UNKNOWN],
   ['Connection reset by peer (os error 104)', UNKNOWN],
 ] as const)('Deno: %s', async ([message, expected]) => {
@@ -33,7 +33,7 @@ test.for([
   );
   const state = message.startsWith('Requires') ? 'denied' : 'granted';
   vi.stubGlobal('Deno', { permissions: { querySync: () => ({ state }) } }).stubGlobal('fetch', fetch);
-  expect(await put('https://127.0.0.1:1', { timeoutMs: 1 })).toMatchObject(expected);
+  expect(await put('https://one.invalid', { timeoutMs: 1 })).toMatchObject(expected);
   expect(fetch.mock.calls[0]![1]!.body instanceof Blob).toBe(state === 'granted');
 });
 
@@ -42,7 +42,7 @@ test("Deno may have resent the string that the caller's fetch gets", async () =>
     Promise.reject(new TypeError(notConnected('Connection refused'))),
   );
   vi.stubGlobal('Deno', {});
-  expect(await put('https://127.0.0.1:1', { fetch, timeoutMs: 1 })).toMatchObject(UNKNOWN);
+  expect(await put('https://one.invalid', { fetch, timeoutMs: 1 })).toMatchObject(UNKNOWN);
   expect(fetch.mock.calls[0]![1]!.body).toBeTypeOf('string');
 });
 
@@ -55,7 +55,7 @@ test.for([
     if (status !== undefined && (url as string).startsWith('http:')) return new Response('', { status });
     throw Object.assign(new TypeError('failed'), { code: 'EPROTO' });
   };
-  expect(await put('https://127.0.0.1:1', { fetch, timeoutMs: 1 })).toMatchObject(expected);
+  expect(await put('https://one.invalid', { fetch, timeoutMs: 1 })).toMatchObject(expected);
 });
 
 test.for([

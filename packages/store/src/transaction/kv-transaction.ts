@@ -17,8 +17,8 @@ export interface TransactionPutOptions {
 
 export interface TransactionOptions extends DurabilityOption {
   /**
-   * The maximum number of attempts. Default: 100. When set, the transaction neither takes locks nor waits for
-   * those of other transactions.
+   * The maximum number of attempts. Default: 100. When set, a transaction neither makes reservations nor
+   * waits for them, except through `open` or `openShared`.
    */
   readonly attempts?: number | undefined;
 }

@@ -3,7 +3,7 @@
  * the package that it belongs to.
  */
 
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { blocksOf, forWorkspace, tutorialSteps } from './manual-programs.ts';
 import { listFiles, workspacePackages } from './repository.ts';
 import { TrialWorkspace } from './trial-workspace.ts';
@@ -39,7 +39,10 @@ const examples = listFiles((path) =>
   }),
 );
 
-process.env['HTKV_MASTER_KEY'] = '01'.repeat(32);
+beforeAll(() => {
+  vi.stubEnv('HTKV_MASTER_KEY', '01'.repeat(32));
+  return () => void vi.unstubAllEnvs();
+});
 let trial: TrialWorkspace;
 
 beforeAll(() => {

@@ -9,12 +9,14 @@ import { errorCode } from '@htkv/state';
 import { SeededRandom } from '@htkv/storage/testing';
 import { RECEIPT_KEYS } from '@htkv/store/internal';
 
-import { catalogOf } from '../../src/bucket/catalog.ts';
+import { catalogOf, type Catalog } from '../../src/bucket/catalog.ts';
 import { Bucket } from '../../src/bucket/open-bucket.ts';
 import { parseName } from '../../src/format/names.ts';
 import { runRestore } from '../../src/restore/restore-run.ts';
 import { holdLostWrites } from '../../src/startup/hold-timeline.ts';
 import { standingOf, type Standing } from '../../src/startup/standing.ts';
+import { classify } from '../../src/timelines/classify.ts';
+import { expiredLines } from '../../src/timelines/expiry.ts';
 import { lineageOf, Model, type ModelCommit } from './model.ts';
 import { SimulatedMachine, type Surroundings } from './simulated-machine.ts';
 
@@ -356,11 +358,16 @@ export class World implements Surroundings {
     assert.equal(await this.#restore({}), commit);
     if (skips('held timelines', held === undefined)) return;
     await this.#busy(served, 5, Math.floor((now + this.#keepMs - this.now) / 5) - 1000);
+    assert.ok(!expiredLines(classify(this.#catalog()), now - 1, this.now).includes(line));
     assert.equal(await this.#restore({ line }), own);
   }
 
   #standingOf(engine: SingleNodeEngine): Standing {
-    return standingOf(engine, catalogOf([...this.objects.keys()].sort().map((name) => [name, 1])));
+    return standingOf(engine, this.#catalog());
+  }
+
+  #catalog(): Catalog {
+    return catalogOf([...this.objects.keys()].sort().map((name) => [name, 1]));
   }
 
   /** The clock is a year ahead for some minutes, and is then reset. Whatever was promised before must stay. */

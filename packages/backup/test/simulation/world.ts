@@ -323,6 +323,8 @@ export class World implements Surroundings {
    */
   async #return(first: Store): Promise<void> {
     if (skips('returns', this.#mayHaveForked)) return;
+    await this.#flushSurely(first);
+    await this.#write(first, this.random.below(4));
     const { line, commit: shipped } = await this.#flushSurely(first);
     const isStopped = this.random.chance(0.5);
     if (isStopped) await this.#stop(first);
@@ -331,7 +333,8 @@ export class World implements Surroundings {
     const at = this.random.chance(0.5) ? this.#someTime(first.promise!)?.at : undefined;
     const next = await this.#successor({ at });
     await this.#write(next, this.random.below(3));
-    await this.#flushSurely(next);
+    // Once it has its own snapshot, only a hold keeps the first timeline.
+    await (this.random.chance(0.7) ? this.#stop(next) : this.#flushSurely(next));
     if (this.random.chance(0.5)) await this.#pass(this.#keepMs * 2);
     const { line: restored, commit: latest } = next.promise!;
     await this.#retire(next);

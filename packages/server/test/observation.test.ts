@@ -136,7 +136,11 @@ test('a store without flush() is flushed, and a view is unhealthy when its engin
     expect(engine.stats().durableSequence).toBe(engine.latestSequence());
   }
   const stats = engine.stats();
-  vi.spyOn(engine, 'stats').mockReturnValue({ ...stats, readOnlyReason: 'noSpace' });
+  const full = { ...stats, readOnlyReason: 'noSpace' } as const;
+  // A full log or index still accepts overwrites.
+  const spy = vi.spyOn(engine, 'stats').mockReturnValue(full);
+  expect(await (await fetch(`${view.url}/health`)).json()).toMatchObject({ status: 'degraded' });
+  spy.mockReturnValue({ ...full, space: { ...stats.space, noSpaceSince: 1 } });
   expect((await request(`${view.url}/health`)).status).toBe(503);
 });
 

@@ -40,8 +40,8 @@ const startTimer =
     : startNativeTimer;
 
 export const realTime: RealTime = {
-  now: () => (clock ??= (node?.getBuiltinModule?.('node:perf_hooks') ?? globalThis).performance).now(),
-  sinceEpoch: () => realTime.now() + clock!.timeOrigin,
+  now: () => (clock ?? loadClock()).now(),
+  sinceEpoch: () => realTime.now() + (clock ?? loadClock()).timeOrigin,
   nextTick:
     nextTick === undefined || isFakeTimer(nextTick) ? (task) => void Promise.resolve().then(task) : nextTick,
   soon: isFakeTimer(setImmediate)
@@ -65,6 +65,10 @@ export function isFakeTimer(timer: unknown): boolean {
   return (
     typeof timer === 'function' && ('clock' in timer || 'mock' in timer || timer.name.startsWith('bound #'))
   );
+}
+
+function loadClock(): NonNullable<typeof clock> {
+  return (clock = (node?.getBuiltinModule?.('node:perf_hooks') ?? globalThis).performance);
 }
 
 function startNativeTimer(delayMs: number, task: Task, keepsAlive: boolean): Cancel {

@@ -1,6 +1,7 @@
 /** The engine as a `LocalStore`. While nothing was written since a caller began to read, its commit reads nothing again. */
 import type { Durability } from '@htkv/replication';
 import {
+  changesState,
   KEY_BYTES_MAX,
   VALUE_BYTES_MAX,
   type Entry,
@@ -110,23 +111,29 @@ export class LocalEngine implements LocalStore {
   }
 
   /** The stamp is compared under the lock, because taking it can roll back the writes of a failed commit. */
-  #applyOn({ stamp, conditions }: CommitBasis, commands: readonly SingleCommand[]): boolean {
+  #applyOn({ stamp, conditions, freesRoom }: CommitBasis, commands: readonly SingleCommand[]): boolean {
     if (stamp === this.stamp) {
       this.#source.requireOpen();
       this.#store.lock();
       try {
-        if (stamp === this.stamp) return this.#apply(commands, undefined);
+        if (stamp === this.stamp) return this.#apply(commands, undefined, freesRoom);
       } finally {
         this.#store.unlock();
       }
     }
-    return conditions !== undefined && this.#apply(commands, conditions);
+    return conditions !== undefined && this.#apply(commands, conditions, freesRoom);
   }
 
-  #apply(commands: readonly SingleCommand[], conditions: readonly KeyCondition[] | undefined): boolean {
-    if (commands.length === 1 && conditions === undefined)
-      return this.#writes.single(commands[0]!) !== 'conflict';
-    return this.#writes.batch({ type: 'batch', commands, conditions })[0] !== 'conflict';
+  #apply(
+    commands: readonly SingleCommand[],
+    conditions: readonly KeyCondition[] | undefined,
+    freesRoom?: boolean,
+  ): boolean {
+    if (commands.length === 1 && conditions === undefined && freesRoom !== true)
+      return changesState(this.#writes.single(commands[0]!));
+    return this.#writes
+      .batch({ type: 'batch', commands, conditions, atomic: 'allOrNothing', freesRoom })
+      .every(changesState);
   }
 }
 

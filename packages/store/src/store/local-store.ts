@@ -42,7 +42,7 @@ export interface LocalStore extends LocalReader<never> {
   /** Of the present state. */
   snapshot(): HeldSnapshot;
   /**
-   * Applies well-formed commands without conditions of their own, as one atomic unit, and resolves when they have the durability.
+   * Applies all of some well-formed commands or none, as one atomic unit, and resolves when they have the durability.
    * Returns `undefined` if it has written nothing; the store's `commit` then gives the proper result or error. Throws what that
    * rejects with. A layer over a handle calls `commitLocally` instead.
    */
@@ -64,4 +64,6 @@ export interface CommitBasis {
   readonly stamp: number;
   /** The versions that were read. They are compared only if the stamp has changed. Without them, that refuses the commit. */
   readonly conditions: readonly VersionCondition[] | undefined;
+  /** See `CommitOptions`. */
+  readonly freesRoom?: boolean | undefined;
 }

@@ -2,6 +2,8 @@
  * Memory for the keys and values that an engine has lent, and that are needed for longer. An array for each would cost as much as
  * decoding it. It is a stack, because an index function or `migrate` may read too: a read releases what it has added.
  */
+import type { KeyPart } from '@htkv/store';
+import { tupleAt } from '@htkv/store/internal';
 
 /** The offset of a copy, whose length is in the word before it, or an array of its own. */
 export type Copied = number | Uint8Array;
@@ -48,6 +50,17 @@ export function startOf(copied: Copied): number {
 
 export function endOf(copied: Copied): number {
   return typeof copied === 'number' ? copied + words[(copied >>> 2) - 1]! : copied.length;
+}
+
+/** The bytes from `start` on, which is an offset in {@link sourceOf}, for longer than the copy lasts. */
+export function keptFrom(copied: Copied, start: number): Uint8Array {
+  return typeof copied !== 'number' && start === 0 ? copied : sourceOf(copied).slice(start, endOf(copied));
+}
+
+/** The tuple from `start` on. Throws `ENGINE_NOT_DECODABLE`. */
+export function tupleFrom(copied: Copied, start: number): KeyPart[] {
+  if (typeof copied !== 'number') return tupleAt(copied, start, copied.length);
+  return tupleAt(bytes, start, copied + words[(copied >>> 2) - 1]!);
 }
 
 /** A view, which is valid as long as the copy. */

@@ -17,7 +17,6 @@ import {
   clockOf,
   commitLocally,
   Contender,
-  durabilityOf,
   KeyQueues,
   nextAttempt,
   NO_OPTIONS,
@@ -30,7 +29,6 @@ import {
 
 import { entryChanges, entryChangesAtOnce, readReplaced, type DocumentChange } from './entry-changes.ts';
 import type { Index, IndexLayout } from './layout.ts';
-import { OpenLoop } from './open-loops.ts';
 import { readEntry } from './reads.ts';
 import type { IndexRegistry } from './registry.ts';
 
@@ -144,16 +142,14 @@ export class DocumentWrites {
           : undefined;
       if (entries === undefined) return undefined;
       for (const entry of entries) commands.push(entry);
-    } else if (OpenLoop.areAnyOver(layout)) return undefined;
+    }
     // Expiry does not change the stamp.
     for (const { before } of writes)
       if (before?.expiresAt !== undefined && before.expiresAt <= this.now()) return undefined;
-    const done = commitLocally(layout.root, commands, durability, {
+    return commitLocally(layout.root, commands, durability, {
       stamp: layout.hasCatalog ? stamp : (readAt ?? stamp),
       conditions: undefined,
     });
-    if (done !== undefined) OpenLoop.noteChanges(commands, layout);
-    return done;
   }
 
   /**
@@ -161,40 +157,22 @@ export class DocumentWrites {
    * its own reads were outdated, it tries again, and rejects with `ENGINE_CONFLICT` if that keeps happening.
    */
   commit(writes: readonly DocumentWrite[], options: CommitOptions): Promise<Commit> {
-    const { hasCatalog, keys } = this.#layout;
+    const { hasCatalog, keys, root } = this.#layout;
     const commands = writes.map(({ command, condition }) =>
       condition === undefined ? command : { ...command, ...condition },
     );
     const prefixed = keys.commitOptions(options);
-    return hasCatalog
-      ? this.#commitIndexed(writes, commands, prefixed)
-      : this.#commitPlain(writes, commands, prefixed);
+    return hasCatalog ? this.#commitIndexed(writes, commands, prefixed) : root.commit(commands, prefixed);
   }
 
   /** The `put` of a plain value, which a server's client sends without the overhead of a commit. It may throw. */
   putPlain(key: Uint8Array, value: Uint8Array, options: PutOptions = NO_OPTIONS): Promise<void> {
     const layout = this.#layout;
     const command = setCommand(this, layout.documentKey(key), value, options);
-    if (OpenLoop.areAnyOver(layout))
-      return this.commit([new DocumentWrite(key, command)], durabilityOf(options)).then(() => undefined);
-    // A loop may begin before the write is visible.
     return (
       commitLocally(layout.root, [command], options.durability) ??
-      layout.root.put(command.key, value, options).then(() => OpenLoop.noteChanges([command], layout))
+      layout.root.put(command.key, value, options).then(() => undefined)
     );
-  }
-
-  async #commitPlain(
-    writes: readonly DocumentWrite[],
-    commands: readonly SingleCommand[],
-    options: CommitOptions,
-  ): Promise<Commit> {
-    const layout = this.#layout;
-    const commit = await layout.root.commit(commands, options);
-    if (!commit.applied || !OpenLoop.areAnyOver(layout)) return commit;
-    for (const [at, { key }] of writes.entries()) if (!commit.existed[at]!) OpenLoop.noteNewKey(layout, key);
-    OpenLoop.noteChanges(commands, layout);
-    return commit;
   }
 
   async #commitIndexed(
@@ -241,11 +219,9 @@ export class DocumentWrites {
           isAtOnce && (hasConditions || plan.effective === 0) ? this.#refusal(commands, options) : undefined;
         early?.catch(() => undefined);
         const all = [...commands, ...plan.entries];
-        if (isAtOnce) OpenLoop.noteChanges(all, layout);
         const submit = (): Promise<Commit> =>
           trackCommit(root, all, root.commit(all, { ...options, conditions }));
         const commit = await (contender === undefined ? submit() : contender.commit(all, submit));
-        if (commit.applied) OpenLoop.noteChanges(all, layout);
         // A failed condition of the commit makes every outcome a conflict.
         if (commit.applied || !commit.outcomes.every(isConflict)) return commit;
         if (hasConditions || commands.every(isConditional)) {

@@ -1,10 +1,10 @@
 /**
- * Keeps a loop over a query consistent with the writes of its thread. Writers tell the open loops where a document was before its
- * first change, so that it is returned at most once, and which keys they have changed, so that results that were read ahead are read
- * again. A loop needs memory only for the documents that are written while it runs.
+ * Keeps a loop over a query consistent with time, and with the writes of its thread. Before each result, it checks what it has read
+ * ahead against its `WriteLog`. Only the place that a document had before its first change cannot be found out afterwards, so
+ * writers of indexed documents note that. A loop needs memory only for the documents that are written while it runs.
  */
 import { compareBytes, keyText, startsWith } from '@htkv/state';
-import { identityOf, transactionListeners, type WrittenKey } from '@htkv/store/internal';
+import { clockOf, identityOf, WriteLog } from '@htkv/store/internal';
 
 import type { IndexLayout } from './layout.ts';
 
@@ -37,9 +37,15 @@ export class OpenLoop {
   readonly #changed = new Set<string>();
   /** The nearest remaining key or index entry that was written since then. The read may lack it. */
   #nearest: Uint8Array | undefined;
+  /** Set if any result of the last read may have changed. */
+  #isUnknown = false;
   /** Until the caller gets a result of a read, writes are concurrent with its call. So every read makes progress. */
   #hasReturned = false;
+  #readAt = 0;
+  readonly #log: WriteLog;
   readonly #remove: () => void;
+  /** The store's clock. */
+  readonly now: () => number;
 
   static areAnyOver({ indexPrefix }: IndexLayout): boolean {
     return loops.size > 0 && loops.has(keyText(indexPrefix));
@@ -47,7 +53,11 @@ export class OpenLoop {
 
   /** Call it before the write resolves; for an index, before the commit. It does no harm if the commit then fails. */
   static noteWrite(layout: IndexLayout, writer: object, key: Uint8Array, keysIn: KeysIn): void {
-    for (const loop of loopsOver(layout)) {
+    for (const reference of loops.get(keyText(layout.indexPrefix)) ?? []) {
+      const loop = reference.deref();
+      if (loop === undefined) continue;
+      // The document may have been added by another route.
+      loop.#catchUp();
       if (loop.#written.has(keyText(key))) continue;
       const { reader, index, remaining } = loop.#source;
       if (reader !== writer && identityOf(reader) !== identityOf(layout.root)) continue;
@@ -59,47 +69,50 @@ export class OpenLoop {
     }
   }
 
-  /** {@link noteWrite} for a plain value that did not exist. */
-  static noteNewKey(layout: IndexLayout, key: Uint8Array): void {
-    OpenLoop.noteWrite(layout, layout.root, key, () => []);
-  }
-
-  /**
-   * Call it when `writes`, with the keys of the store below the view, have become visible, and before they resolve. Without
-   * `layout` they may be of any documents. A needless call, as for another store, costs a loop at most one read.
-   */
-  static noteChanges(writes: readonly WrittenKey[], layout?: IndexLayout, transaction?: object): void {
-    if (loops.size === 0) return;
-    for (const loop of loopsOver(layout))
-      if (loop.#isOverStore || loop.#source.reader === transaction)
-        for (const write of writes) loop.#noteChange(write);
-  }
-
   constructor(source: LoopSource) {
+    const { layout, reader, index } = source;
     this.#source = source;
-    this.#remove = register(keyText(source.layout.indexPrefix), new WeakRef(this));
+    this.now = clockOf(layout.root);
+    this.#log = new WriteLog({
+      reader,
+      isTransaction: reader !== layout.root,
+      prefix: layout.keys.bytes,
+      valuesPrefix: index === undefined ? undefined : layout.indexPrefix,
+    });
+    this.#remove = register(keyText(layout.indexPrefix), new WeakRef(this), this.#log);
     abandoned.register(this, this.#remove, this);
   }
 
-  beginRead(): void {
+  /** Returns whether a document may have changed since the last call. */
+  beginRead(): boolean {
+    this.#catchUp();
+    const hasChanges = this.#isUnknown || this.#changed.size > 0;
     this.#changed.clear();
     this.#nearest = undefined;
+    this.#isUnknown = false;
     this.#hasReturned = false;
+    this.#readAt = this.now();
+    return hasChanges;
   }
 
   /** Whether the loop must read again instead of using this result of its last read. */
-  isOutdated(key: Uint8Array, entryKey: Uint8Array): boolean {
+  isOutdated(key: Uint8Array, entryKey: Uint8Array, expiresAt: number | undefined): boolean {
+    const hasChanged = this.hasChanged(key);
     if (!this.#hasReturned) return false;
-    if (this.hasChanged(key)) return true;
+    if (hasChanged || this.#isUnknown) return true;
+    // The store decides. If it has returned an entry after its time, its clock is behind.
+    if (expiresAt !== undefined && expiresAt > this.#readAt && expiresAt <= this.now()) return true;
     return this.#nearest !== undefined && !this.#precedes(entryKey, this.#nearest);
   }
 
   /** Whether the last read may lack a result after its last one. */
   get mayLackResults(): boolean {
-    return this.#hasReturned && this.#nearest !== undefined;
+    this.#catchUp();
+    return this.#hasReturned && (this.#nearest !== undefined || this.#isUnknown);
   }
 
   hasChanged(key: Uint8Array): boolean {
+    this.#catchUp();
     return this.#changed.size > 0 && this.#changed.has(keyText(key));
   }
 
@@ -122,11 +135,18 @@ export class OpenLoop {
     this.#remove();
   }
 
-  get #isOverStore(): boolean {
-    return this.#source.reader === this.#source.layout.root;
+  #catchUp(): void {
+    const changes = this.#log.take();
+    if (changes === undefined) return;
+    this.#isUnknown ||= changes.isIncomplete;
+    for (const key of changes.added.values()) {
+      const name = keyText(key.subarray(this.#source.layout.keys.bytes.length));
+      if (!this.#written.has(name)) this.#written.set(name, undefined);
+    }
+    for (const { key, value } of changes.writes.values()) this.#noteChange(key, value);
   }
 
-  #noteChange({ key, value }: WrittenKey): void {
+  #noteChange(key: Uint8Array, value: Uint8Array | undefined): void {
     const { layout, index, remaining, returned } = this.#source;
     const prefix = layout.keys.bytes;
     if (startsWith(key, prefix)) {
@@ -134,7 +154,7 @@ export class OpenLoop {
       if (index === undefined && remaining([own]).length === 0) return;
       if (returned?.has(keyText(own)) !== true) this.#changed.add(keyText(own));
       if (index === undefined && value !== undefined) this.#noteEntry(own, own);
-    } else if (index !== undefined && value instanceof Uint8Array && remaining([key]).length > 0) {
+    } else if (value !== undefined && remaining([key]).length > 0) {
       this.#noteEntry(value, key);
     }
   }
@@ -142,8 +162,7 @@ export class OpenLoop {
   #noteEntry(key: Uint8Array, entryKey: Uint8Array): void {
     const name = keyText(key);
     if (!this.#admits(name, entryKey) || this.#source.returned?.has(name) === true) return;
-    if (this.#nearest === undefined || this.#precedes(entryKey, this.#nearest))
-      this.#nearest = entryKey.slice();
+    if (this.#nearest === undefined || this.#precedes(entryKey, this.#nearest)) this.#nearest = entryKey;
   }
 
   #admits(name: string, entryKey: Uint8Array): boolean {
@@ -157,20 +176,11 @@ export class OpenLoop {
   }
 }
 
-function loopsOver(layout: IndexLayout | undefined): OpenLoop[] {
-  const groups = layout === undefined ? [...loops.values()] : [loops.get(keyText(layout.indexPrefix)) ?? []];
-  return groups.flatMap((group) => [...group].flatMap((reference) => reference.deref() ?? []));
-}
-
-function onTransaction(writes: readonly WrittenKey[]): void {
-  OpenLoop.noteChanges(writes);
-}
-
-function register(prefix: string, reference: WeakRef<OpenLoop>): () => void {
+function register(prefix: string, reference: WeakRef<OpenLoop>, log: WriteLog): () => void {
   const all = loops.get(prefix) ?? new Set();
   loops.set(prefix, all.add(reference));
-  transactionListeners.add(onTransaction);
   return () => {
+    log.close();
     if (all.delete(reference) && all.size === 0) loops.delete(prefix);
   };
 }

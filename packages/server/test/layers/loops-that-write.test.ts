@@ -1,7 +1,8 @@
 /** In every location, a loop yields what a cursor over the current state would, whatever its thread writes meanwhile. */
 import { forSeeds, numberOf } from '@htkv/development/trials';
 import type { Database, DatabaseTransaction } from '@htkv/open';
-import { describe, expect, test, vi } from 'vitest';
+import { encodings } from '@htkv/engine';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 
 import { handlesAt, LOCATIONS } from '../four-locations.ts';
 
@@ -70,12 +71,29 @@ function itemAt(id: number): Item {
   return { id, rank: id, tags: [id], revision: 0 };
 }
 
+/** Stops the clock, and returns a function that advances it. */
+function stoppedClock(): (ms: number) => void {
+  let now = Date.now();
+  const clock = vi.spyOn(Date, 'now').mockImplementation(() => now);
+  onTestFinished(() => clock.mockRestore());
+  return (ms) => void (now += ms);
+}
+
+/** The key of a document in `db.store`. */
+function storedKey(collection: string, id: number): Uint8Array {
+  return Buffer.concat([
+    Buffer.from(`collections/${collection}/d/`),
+    encodings.tuple.encode([id]) as Uint8Array,
+  ]);
+}
+
 /** Runs one loop with random writes, and compares each result with the model's. */
 async function compare(
   handles: readonly Database[],
   name: string,
   isJoined: boolean,
   seed: string,
+  pass: (ms: number) => void,
 ): Promise<void> {
   let draws = 0;
   const below = (count: number): number => numberOf(`${seed} ${name} ${isJoined} ${(draws += 1)}`) % count;
@@ -89,8 +107,16 @@ async function compare(
   const [db, isPlain] = [handles[0]!, name === 'plain'];
   const collections = await Promise.all(handles.map((handle) => itemsOf(handle, 'items')));
   const model = new Map(Array.from({ length: IDS }, (_, id) => [2 * id, draw(2 * id)]));
-  await (isPlain ? db : collections[0]!).clear();
+  await db.store.clear();
+  const scratch = await db.collection('scratch', { key: idOf });
   await (isPlain ? db.putMany(model) : collections[0]!.putMany(model.values()));
+  const expiries = new Map<number, number>();
+  for (const [id, item] of model) {
+    if (isJoined || below(3) > 0) continue;
+    const expiresAt = Date.now() + 100 * (1 + below(4));
+    expiries.set(id, expiresAt);
+    await (isPlain ? db.put(id, item, { expiresAt }) : collections[0]!.put(item, { expiresAt }));
+  }
 
   const range = { reverse: below(2) === 0, limit: below(3) === 0 ? 10 : undefined };
   const nameOf = (id: number, term: number): string => (repeats ? `${id} ${term}` : `${id}`);
@@ -115,6 +141,7 @@ async function compare(
 
   const forget = (id: number): void => {
     model.delete(id);
+    expiries.delete(id);
     // A plain value that is stored again counts as added.
     if (isPlain) pending.delete(`${id}`);
   };
@@ -127,11 +154,41 @@ async function compare(
     const updates = kind === 1 && model.has(id);
     model.set(id, item);
     if (updates) return isPlain ? values.update(id, () => item) : items.update(id, () => item);
+    expiries.delete(id);
     return isPlain ? values.put(id, item) : items.put(item);
+  };
+  /** A document that is stored after this counts as added. */
+  const lose = (id: number): void => {
+    forget(id);
+    for (let term = 0; term < IDS; term += 1) pending.delete(nameOf(id, term));
+  };
+  const letTimePass = (): void => {
+    pass(100);
+    for (const [id, expiresAt] of expiries) if (expiresAt <= Date.now()) lose(id);
+  };
+  /** These writes keep no index, so they change no terms, and leave entries that only their documents show to be stale. */
+  const writeBytes = async ({ store }: Database, id: number): Promise<unknown> => {
+    const [key, item, kind] = [storedKey(isPlain ? 'htkv.values' : 'items', id), model.get(id), below(5)];
+    if (kind < 2 && (item !== undefined || isPlain)) {
+      const changed = { ...(item ?? draw(id)), revision: -draws };
+      await scratch.put(changed);
+      const value = (await store.get(storedKey('scratch', id)))!;
+      model.set(id, changed);
+      const options = { expiresAt: expiries.get(id) };
+      return kind === 0
+        ? store.put(key, value, options)
+        : store.transaction((tx) => tx.put(key, value, options));
+    }
+    if (name === 'terms') return undefined;
+    lose(id);
+    if (kind === 2) return store.consume(key);
+    return kind === 3 ? store.delete(key) : store.clear({ gte: key, lte: key });
   };
   const write = async (id: number): Promise<unknown> => {
     const handle = below(2);
-    const [values, items, kind] = [handles[handle]!, collections[handle]!, below(6)];
+    const [values, items, kind] = [handles[handle]!, collections[handle]!, below(9)];
+    if (kind === 8) return letTimePass();
+    if (kind > 5) return writeBytes(values, id);
     if (kind > 2) return writeOne(values, items, id);
     if (kind === 2) return values.transaction((tx) => writeOne(tx, items.in(tx), id));
     const ids = [id, id + 1, id + 2];
@@ -140,7 +197,10 @@ async function compare(
       return (isPlain ? values : items).clear({ gte: id, lte: id + 2 });
     }
     const many = ids.map(draw);
-    for (const item of many) model.set(item.id, item);
+    for (const item of many) {
+      model.set(item.id, item);
+      expiries.delete(item.id);
+    }
     return isPlain ? values.putMany(many.map((item) => [item.id, item])) : items.putMany(many);
   };
 
@@ -157,13 +217,54 @@ async function compare(
 
 describe.for(LOCATIONS)('in %s', (location) => {
   test('loops agree with the model', async () => {
+    const pass = stoppedClock();
     const handles = await handlesAt(location);
     await forSeeds('loops that write', 1, async (seed) => {
-      for (const name of Object.keys(LOOPS)) await compare(handles, name, false, seed);
+      for (const name of Object.keys(LOOPS)) await compare(handles, name, false, seed, pass);
       // A transaction's own writes take the same path in every location.
       for (const name of location === 'memory' ? Object.keys(LOOPS) : ['plain', 'ranks'])
-        await compare(handles, name, true, seed);
+        await compare(handles, name, true, seed, pass);
     });
+  });
+
+  test('a loop yields nothing that has expired', async () => {
+    const pass = stoppedClock();
+    const [db] = await handlesAt(location);
+    const items = await itemsOf(db, 'items');
+    for (const [name, { start, shown }] of Object.entries(LOOPS)) {
+      for (const id of [0, 1, 2, 3]) {
+        const options = id % 2 === 0 ? {} : { ttl: 50 };
+        await Promise.all([items.put(itemAt(id), options), db.put(id, itemAt(id), options)]);
+      }
+      const results: unknown[] = [];
+      for await (const result of start(items, { reverse: false, limit: undefined }, db))
+        if (results.push(result) === 1) pass(50);
+      expect(results, name).toEqual([0, 2].map((id) => shown(itemAt(id), id)));
+    }
+  });
+
+  test('a loop skips the values that are added ahead of it', async () => {
+    const [db, other] = await handlesAt(location);
+    await db.putMany([0, 4].map((id) => [id, id]));
+    const value = (await db.store.get(storedKey('htkv.values', 0)))!;
+    const keys: unknown[] = [];
+    for await (const [key] of db.entries()) {
+      if (keys.push(key) > 1) continue;
+      await db.put(1, 1);
+      await other.store.put(storedKey('htkv.values', 2), value);
+      await db.store.putMany([[storedKey('htkv.values', 3), value]]);
+    }
+    expect(keys).toEqual([0, 4]);
+  });
+
+  test('a loop over an index forgets the entries that it has confirmed for a deleted document', async () => {
+    const [db, other] = await handlesAt(location);
+    const items = await itemsOf(db, 'items');
+    await items.put({ ...itemAt(0), tags: Array.from({ length: 40 }, (_, tag) => tag) });
+    let count = 0;
+    for await (const id of items.by.tag.keys({ distinct: false }))
+      if ((count += 1) === 16) await other.store.delete(storedKey('items', id));
+    expect(count).toBe(16);
   });
 
   test('a loop sees a write that began before it', async () => {
@@ -189,6 +290,46 @@ describe.for(LOCATIONS)('in %s', (location) => {
       }
       expect(results).toEqual([0, 2].map((id) => shown(itemAt(id), 0)));
     }
+  });
+});
+
+describe.for(['a guest', 'a server'] as const)('in %s', (location) => {
+  test('the writes of a loop and of a busy thread cost it no reads', async () => {
+    const pass = stoppedClock();
+    const [db, other] = await handlesAt(location);
+    const [items, all] = [await itemsOf(db, 'items'), Array.from({ length: 40 }, (_, id) => itemAt(id))];
+    await items.putMany(all, { ttl: 1_000_000 });
+    const reads = (['fullEntries', 'keys', 'getMany'] as const).map((name) => vi.spyOn(db.store, name));
+    const counts: number[] = [];
+    for (const query of [items.keys(), items.values(), items.by.rank.values()]) {
+      for await (const result of query) {
+        const item = typeof result === 'number' ? itemAt(result) : result;
+        pass(10);
+        await Promise.all([items.put({ ...item, revision: 1 }), other.put('visits', item.id)]);
+      }
+      counts.push(reads.flatMap(({ mock }) => mock.calls.splice(0)).length);
+    }
+    expect(counts).toEqual([3, 1, 4]);
+  });
+
+  test('a loop sees a write that was in flight when it began', async () => {
+    const [db] = await handlesAt(location);
+    await db.putMany([0, 1, 2].map((id) => [id, id]));
+    // The loop gets the state before the write, as if its request had overtaken that.
+    const before = await db.store.fullEntries().toArray();
+    const written = db.store.delete(storedKey('htkv.values', 1));
+    vi.spyOn(db.store, 'fullEntries').mockReturnValueOnce({
+      toArray: () => before,
+      async *[Symbol.asyncIterator]() {
+        yield* before;
+      },
+    });
+    const keys: unknown[] = [];
+    for await (const [key] of db.entries()) {
+      keys.push(key);
+      await written;
+    }
+    expect(keys).toEqual([0, 2]);
   });
 });
 

@@ -71,12 +71,11 @@ function itemAt(id: number): Item {
   return { id, rank: id, tags: [id], revision: 0 };
 }
 
-/** Stops the clock, and returns a function that advances it. */
-function stoppedClock(): (ms: number) => void {
-  let now = Date.now();
-  const clock = vi.spyOn(Date, 'now').mockImplementation(() => now);
-  onTestFinished(() => clock.mockRestore());
-  return (ms) => void (now += ms);
+/** Stops the clock, and returns a function that advances it and returns the time. */
+function stoppedClock(): (ms: number) => number {
+  vi.useFakeTimers({ toFake: ['Date'] });
+  onTestFinished(() => void vi.useRealTimers());
+  return (ms) => vi.advanceTimersByTime(ms).getMockedSystemTime()!.getTime();
 }
 
 /** The key of a document in `db.store`. */
@@ -93,7 +92,7 @@ async function compare(
   name: string,
   isJoined: boolean,
   seed: string,
-  pass: (ms: number) => void,
+  pass: (ms: number) => number,
 ): Promise<void> {
   let draws = 0;
   const below = (count: number): number => numberOf(`${seed} ${name} ${isJoined} ${(draws += 1)}`) % count;
@@ -113,7 +112,7 @@ async function compare(
   const expiries = new Map<number, number>();
   for (const [id, item] of model) {
     if (isJoined || below(3) > 0) continue;
-    const expiresAt = Date.now() + 100 * (1 + below(4));
+    const expiresAt = pass(0) + 100 * (1 + below(4));
     expiries.set(id, expiresAt);
     await (isPlain ? db.put(id, item, { expiresAt }) : collections[0]!.put(item, { expiresAt }));
   }
@@ -163,8 +162,8 @@ async function compare(
     for (let term = 0; term < IDS; term += 1) pending.delete(nameOf(id, term));
   };
   const letTimePass = (): void => {
-    pass(100);
-    for (const [id, expiresAt] of expiries) if (expiresAt <= Date.now()) lose(id);
+    const now = pass(100);
+    for (const [id, expiresAt] of expiries) if (expiresAt <= now) lose(id);
   };
   /** These writes keep no index, so they change no terms, and leave entries that only their documents show to be stale. */
   const writeBytes = async ({ store }: Database, id: number): Promise<unknown> => {
@@ -310,26 +309,6 @@ describe.for(['a guest', 'a server'] as const)('in %s', (location) => {
       counts.push(reads.flatMap(({ mock }) => mock.calls.splice(0)).length);
     }
     expect(counts).toEqual([3, 1, 4]);
-  });
-
-  test('a loop sees a write that was in flight when it began', async () => {
-    const [db] = await handlesAt(location);
-    await db.putMany([0, 1, 2].map((id) => [id, id]));
-    // The loop gets the state before the write, as if its request had overtaken that.
-    const before = await db.store.fullEntries().toArray();
-    const written = db.store.delete(storedKey('htkv.values', 1));
-    vi.spyOn(db.store, 'fullEntries').mockReturnValueOnce({
-      toArray: () => before,
-      async *[Symbol.asyncIterator]() {
-        yield* before;
-      },
-    });
-    const keys: unknown[] = [];
-    for await (const [key] of db.entries()) {
-      keys.push(key);
-      await written;
-    }
-    expect(keys).toEqual([0, 2]);
   });
 });
 

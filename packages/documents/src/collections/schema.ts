@@ -90,33 +90,30 @@ function isZod(schema: object): schema is ZodSchema {
 /**
  * zod's standard `validate` first tries a synchronous run and drops its promises, so an asynchronous refinement runs twice, and
  * ends the process if it rejects. `safeParseAsync` does neither, but is slower, and defers even synchronous transforms of
- * `zod/mini`. So `validate` serves a schema that has been synchronous so far, and a caller that cannot wait for an unknown one.
+ * `zod/mini`. So `validate` serves only a caller that cannot wait, until the schema is known to be asynchronous.
  */
 function validatorOfZod(schema: ZodSchema, own: Run): Run {
-  let isSynchronous: boolean | undefined;
+  let isAsynchronous = false;
   let accepted: Validation<unknown> | undefined;
   // The last check runs before `safeParseAsync` returns, unless something was deferred.
   const observed = schema.check(({ value, issues }) => {
     if (issues.length === 0) accepted = { value };
   });
   return (value, canWait = true) => {
-    if (isSynchronous ?? !canWait) {
+    if (!canWait && !isAsynchronous) {
       const result = own(value);
-      isSynchronous = isPromise(result) ? undefined : true;
       // A rejection proves nothing: zod also reports in this way that a synchronous transform has thrown.
-      if (isPromise(result)) result.then(() => (isSynchronous = false), ignore);
+      if (isPromise(result)) result.then(() => (isAsynchronous = true), ignore);
       return result;
     }
     accepted = undefined;
     const parsed = observed.safeParseAsync(value);
     const result = accepted;
     accepted = undefined;
-    if (result === undefined)
-      return parsed.then(({ data, error }) =>
-        error === undefined ? { value: data } : { issues: error.issues },
-      );
-    isSynchronous ??= true;
-    return result;
+    return (
+      result ??
+      parsed.then(({ data, error }) => (error === undefined ? { value: data } : { issues: error.issues }))
+    );
   };
 }
 

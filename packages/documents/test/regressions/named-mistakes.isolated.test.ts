@@ -71,8 +71,10 @@ test('an asynchronous refinement of zod runs once, and its failure reaches only 
     return name === 'bob';
   };
   const users = await collection(trialEngine(), 'users', {
-    schema: z.object({ name: z.string().refine(isKnown) }),
+    schema: z.object({ name: z.string().refine(isKnown).optional() }),
   });
+  // This one needs no waiting.
+  await users.put({});
   await expect(users.put({ name: 'ada' })).rejects.toThrow('the service is down');
   await users.put({ name: 'bob' });
   expect(runs).toBe(2);

@@ -294,6 +294,9 @@ class RelayedBackup implements ContinuousBackup {
     this.#stop();
     try {
       await this.#endOwn(Math.max(0, deadline - this.#monotonic));
+    } catch (error) {
+      // The flush may have used up the time, and knows the reason.
+      throw left !== undefined && errorCode(error) === 'BACKUP_INCOMPLETE' ? incomplete(left) : error;
     } finally {
       await Promise.race([this.#port.release().catch(() => undefined), timeIsUp.promise]);
       stopTimer();

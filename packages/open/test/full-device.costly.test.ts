@@ -93,6 +93,23 @@ describe.for([
     });
   });
 
+  test.skipIf(isSkipped)('an owner and a guest cancel jobs', async () => {
+    await withDevice(device, async (volume) => {
+      const [dataDir, other] = [join(volume, 'data'), otherFolder(volume)];
+      await using owner = await open(dataDir, SMALL);
+      await using guest = await open(dataDir, { ...SMALL, timeoutMs: 60_000 });
+      for (const id of ['a', 'b']) await guest.queue('mails').add(id, { id });
+      fillDevice(other, lacks);
+      await expect(owner.put('large', new Uint8Array(400_000))).rejects.toMatchObject({
+        code: 'STORAGE_NO_SPACE',
+      });
+      expect([await owner.queue('mails').cancel('a'), await guest.queue('mails').cancel('b')]).toEqual([
+        true,
+        true,
+      ]);
+    });
+  });
+
   test.skipIf(isSkipped).for([undefined, 0])(
     'isWritable follows the device, with ballastBytes %s',
     async (ballastBytes) => {

@@ -1,7 +1,10 @@
 /** Proves that writers at the same time keep the limits exactly, and do not repeat their work, by calls that are not awaited. */
-import { SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { SingleNodeEngine, type Commit, type KvStore } from '@htkv/engine';
+import { localStoreOf } from '@htkv/engine/internal';
 import { DistantStore } from '@htkv/engine/testing';
+import type { StorageManager } from '@htkv/namespaces';
 import { ShardedStore } from '@htkv/sharding';
+import type { AppliedBatch, LocalStore } from '@htkv/store/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { freshDirectory } from './fresh-directory.ts';
@@ -14,25 +17,42 @@ class DistantRecords extends DistantStore {
   }
 }
 
-function spyOnCommits() {
-  const commits = vi.spyOn(ShardedStore.prototype, 'commit');
-  onTestFinished(() => commits.mockRestore());
+/** Sees each commit of a folder, whether through its shards or a local store. `change` may replace its result. */
+function spyOnCommits(storage: StorageManager, change = (commit: () => Promise<Commit>) => commit()) {
+  const commits = vi.fn<typeof change>(change);
+  const commit = Reflect.get(ShardedStore.prototype, 'commit');
+  const local = Object.getPrototypeOf(localStoreOf(storage.engines[0] as SingleNodeEngine)) as LocalStore;
+  const commitBatch = Reflect.get(local, 'commitBatch');
+  const spies = [
+    vi.spyOn(ShardedStore.prototype, 'commit').mockImplementation(async function (
+      this: ShardedStore,
+      ...given
+    ) {
+      return commits(() => commit.apply(this, given));
+    }),
+    vi.spyOn(local, 'commitBatch').mockImplementation(function (this: LocalStore, ...given) {
+      let applied: AppliedBatch | undefined;
+      const whenDone = commits(() => (applied = commitBatch.apply(this, given)!).whenDone);
+      return { ...applied!, whenDone };
+    }),
+  ];
+  onTestFinished(() => spies.forEach((spy) => spy.mockRestore()));
   return commits;
 }
 
 /** Commits take effect as always, and resolve at the next turn of the event loop, as they do after a sync. */
-function delayCommits() {
-  const commit = Reflect.get(ShardedStore.prototype, 'commit');
-  return spyOnCommits().mockImplementation(async function (this: ShardedStore, ...given) {
-    const result = await commit.apply(this, given);
+function delayCommits(storage: StorageManager) {
+  return spyOnCommits(storage, async (commit) => {
+    const result = await commit();
     await new Promise((resolve) => void setImmediate(resolve));
     return result;
   });
 }
 
 test('writes of one key take effect in the order of their calls, each with one commit', async () => {
-  const app = await (await storageOf()).createNamespace('app');
-  const commits = spyOnCommits();
+  const storage = await storageOf();
+  const app = await storage.createNamespace('app');
+  const commits = spyOnCommits(storage);
   const before = await Promise.all(Array.from({ length: 50 }, (_, index) => app.set('k', `${index}`)));
   expect(before.slice(1).map(text)).toEqual(Array.from({ length: 49 }, (_, index) => `${index}`));
   await Promise.all(Array.from({ length: 50 }, (_, index) => app.store.put('k', `${index}`)));
@@ -42,9 +62,10 @@ test('writes of one key take effect in the order of their calls, each with one c
 });
 
 test('a limit is not set below the keys that are being written', async () => {
-  const app = await (await storageOf()).createNamespace('app');
+  const storage = await storageOf();
+  const app = await storage.createNamespace('app');
   await app.set('a', 'v');
-  const commits = delayCommits();
+  const commits = delayCommits(storage);
   const writes = Promise.all(['a', 'b', 'c'].map((key) => app.set(key, 'v')));
   while (commits.mock.calls.length < 3) await Promise.resolve();
   await expect(app.setMaxKeys(2)).rejects.toMatchObject({ code: 'VALIDATION_RANGE' });
@@ -53,9 +74,10 @@ test('a limit is not set below the keys that are being written', async () => {
 });
 
 test('a key that is seen to be deleted has freed capacity', async () => {
-  const app = await (await storageOf()).createNamespace('app', { maxKeys: 1 });
+  const storage = await storageOf();
+  const app = await storage.createNamespace('app', { maxKeys: 1 });
   await app.set('a', 'v');
-  delayCommits();
+  delayCommits(storage);
   const deleted = app.delete('a');
   while (await app.exists('a')) await Promise.resolve();
   await app.set('b', 'v');
@@ -63,9 +85,12 @@ test('a key that is seen to be deleted has freed capacity', async () => {
 });
 
 test('a commit that fails gives other writers no extra capacity', async () => {
-  const app = await (await storageOf()).createNamespace('app', { maxKeys: 2 });
+  const storage = await storageOf();
+  const app = await storage.createNamespace('app', { maxKeys: 2 });
   await app.set('a', 'v');
-  spyOnCommits().mockRejectedValueOnce(new Error('of the device'));
+  spyOnCommits(storage).mockImplementationOnce(() => {
+    throw new Error('of the device');
+  });
   await Promise.allSettled(['b', 'c', 'd', 'e'].map((key) => app.set(key, 'v')));
   expect((await app.listKeys()).length).toBeLessThanOrEqual(2);
   await app.set('c', 'v');

@@ -2,6 +2,7 @@
 import { cpSync, rmSync } from 'node:fs';
 
 import { SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { localStoreOf } from '@htkv/engine/internal';
 import { firstForm } from '@htkv/state';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
@@ -33,7 +34,14 @@ function endAfter(store: SingleNodeEngine, count: number): () => void {
       return left < 0 ? Promise.reject(new Error('ended')) : call(...all);
     });
   });
-  return () => spies.forEach((spy) => spy.mockRestore());
+  const local = localStoreOf(store)!;
+  const commitBatch = local.commitBatch.bind(local);
+  const direct = vi.spyOn(local, 'commitBatch').mockImplementation((...all) => {
+    left -= 1;
+    if (left < 0) throw new Error('ended');
+    return commitBatch(...all);
+  });
+  return () => [...spies, direct].forEach((spy) => spy.mockRestore());
 }
 
 test.for([

@@ -10,10 +10,13 @@ import {
 } from '@htkv/state';
 import type { LogStore } from '@htkv/storage';
 import { takeValueOf, takeValuesOf } from '@htkv/storage/internal';
-import type { CheckedRange } from '@htkv/store';
+import type { CheckedRange, Commit, KvStore } from '@htkv/store';
 import {
   HeldSnapshot,
+  wholeOf,
+  type AppliedBatch,
   type CommitBasis,
+  type CommitBatch,
   type LocalStore,
   type SnapshotEngine,
   type Take,
@@ -26,6 +29,8 @@ import type { EntrySource, ReadContext } from '../read/entry-source.ts';
 import type { Reader } from '../read/reader.ts';
 import type { Writes } from '../write/writes.ts';
 
+type Engine = Reader & SnapshotEngine & Pick<KvStore, 'system'>;
+
 interface Context {
   readonly store: LogStore;
   readonly writes: Writes;
@@ -37,16 +42,17 @@ interface Context {
 export const LOCAL_ENGINE: unique symbol = Symbol('local engine');
 
 export class LocalEngine implements LocalStore {
-  readonly #engine: Reader & SnapshotEngine;
+  readonly #engine: Engine;
   readonly #source: EntrySource;
   readonly #keys: ReadContext['keys'];
   readonly #context: Context;
   readonly #store: LogStore;
   readonly #progress: LogStore['progress'];
   readonly #writes: Writes;
+  #system: Reader | undefined;
 
   /** `source` is the current state. */
-  constructor(engine: Reader & SnapshotEngine, source: EntrySource, context: Context) {
+  constructor(engine: Engine, source: EntrySource, context: Context) {
     this.#engine = engine;
     this.#source = source;
     this.#keys = source.context.keys;
@@ -67,6 +73,11 @@ export class LocalEngine implements LocalStore {
 
   readEntry(key: Uint8Array): Entry | undefined {
     return this.#engine.readEntry(key);
+  }
+
+  readSystemEntry(key: Uint8Array): Entry | undefined {
+    this.#system ??= wholeOf(this.#engine.system('any')).store as KvStore & Reader;
+    return this.#system.readEntry(key);
   }
 
   takeValue<Item>(key: Uint8Array, take: Take<Item>): Item | Uint8Array | undefined {
@@ -108,6 +119,26 @@ export class LocalEngine implements LocalStore {
     for (const command of commands) if (isTooLarge(command)) return undefined;
     const isApplied = basis === undefined ? this.#apply(commands, undefined) : this.#applyOn(basis, commands);
     return isApplied ? this.#writes.whenDone(durability) : undefined;
+  }
+
+  commitBatch(
+    batch: CommitBatch,
+    durability: Durability | undefined,
+    stamp: number,
+    conditions: () => readonly KeyCondition[],
+  ): AppliedBatch | undefined {
+    this.#source.requireOpen();
+    let commit: Commit;
+    let after: number;
+    this.#store.lock();
+    try {
+      commit = this.#writes.commit(stamp === this.stamp ? batch : { ...batch, conditions: conditions() });
+      after = this.stamp;
+    } finally {
+      this.#store.unlock();
+    }
+    if (!commit.applied) return undefined;
+    return { commit, stamp: after, whenDone: this.#writes.whenDone(durability, commit) };
   }
 
   /** The stamp is compared under the lock, because taking it can roll back the writes of a failed commit. */

@@ -4,6 +4,7 @@ import type { ShardedStore } from '@htkv/sharding';
 import type { OffloadedKeys } from '@htkv/store/internal';
 
 import type { NamespaceCatalog, Listed } from './catalog.ts';
+import type { LocalKeys } from './local-keys.ts';
 
 /** Makes a commit in place of `store`, which has all system keys of a cluster, and may add commands after the given ones. */
 export type CommitVia = (
@@ -33,6 +34,10 @@ export interface Space extends TierCalls {
   /** The time by which its entries expire. */
   now(): number;
   readonly snapshot?: (() => Pick<KvSnapshot, 'keys' | 'getEntry'> & Disposable) | undefined;
+  /** Whether its engines can be reached without waiting, until the next `await`. */
+  isLocal(): boolean;
+  /** The keys in the engine that has `key`, if that can be in this thread. Not valid while keys move between shards. */
+  localKeys(key: Uint8Array): LocalKeys | undefined;
   /** Commits if the catalog still has `listed`. */
   commit(commands: readonly SingleInput[], options: SpaceCommitOptions, listed: Listed): Promise<Commit>;
   /** Replaces `listed` in the catalog if it is still there and the conditions hold; resolves with whether it did. */

@@ -11,7 +11,7 @@ import type {
   SyncStore,
   WatchOptions,
 } from '@htkv/engine';
-import { CodedError, joinBytes, startsWith } from '@htkv/state';
+import { CodedError, joinBytes, startsWith, type KeyCondition } from '@htkv/state';
 import {
   NAMESPACE_COUNTED_FORM,
   NAMESPACE_KEYS,
@@ -22,6 +22,7 @@ import {
 
 import { isUnreadableKey, orDamage, warnOfDamage } from '../base/damage.ts';
 import type { NamespaceConfig, NamespaceStats } from '../base/namespace-config.ts';
+import type { LocalKeys } from './local-keys.ts';
 
 export interface CatalogEntry {
   readonly name: string;
@@ -56,6 +57,7 @@ const ATOMIC_ON_DISK = { durability: 'disk', atomic: 'allOrNothing' } as const;
 export class NamespaceCatalog {
   readonly #store: KvStore;
   readonly #local: LocalCatalog | undefined;
+  readonly #keys: LocalKeys | undefined;
   readonly #isExclusive: boolean;
   /** The entries as they were last read or written. */
   #known = new Map<string, Listed>();
@@ -65,9 +67,10 @@ export class NamespaceCatalog {
   /** The watches that {@link close} ends. */
   readonly #watches = new Set<ResumingWatch>();
 
-  /** `local` reads what other storages have written; `'exclusive'` if there are none. */
-  constructor(store: KvStore, local: LocalCatalog | 'exclusive' | undefined) {
+  /** `local` reads what other storages have written; `'exclusive'` if there are none. `keys` are those of `store`. */
+  constructor(store: KvStore, local: LocalCatalog | 'exclusive' | undefined, keys?: LocalKeys) {
     this.#store = store;
+    this.#keys = keys;
     this.#isExclusive = local === 'exclusive';
     this.#local = local === 'exclusive' ? undefined : local;
   }
@@ -84,15 +87,22 @@ export class NamespaceCatalog {
     if (this.#local === undefined) return this.#recall(name);
     // Such a name would be encoded like another one, or not at all.
     if (typeof name !== 'string' || !name.isWellFormed()) return undefined;
-    return this.#note(name, this.#local.getEntry(NAMES + name));
+    return this.#local === (this.#store as object)
+      ? (this.read(name) as Listed | undefined)
+      : this.#note(name, this.#local.getEntry(NAMES + name));
   }
 
   read(name: string): Awaitable<Listed | undefined> {
     if (this.#isExclusive || typeof name !== 'string' || !name.isWellFormed()) return this.#recall(name);
-    const entry = this.#store.getEntry(NAMES + name);
+    const entry = this.#keys ? this.#keys.readEntry(NAMES + name) : this.#store.getEntry(NAMES + name);
     return entry instanceof Promise
       ? entry.then((found) => this.#note(name, found))
       : this.#note(name, entry);
+  }
+
+  /** For a commit through `LocalKeys`, the conditions that `listed` is still there. */
+  localConditions(listed: Listed): KeyCondition[] {
+    return this.#keys === undefined ? [] : [this.#keys.condition(conditionOf(listed))];
   }
 
   /** The entry as of the last change that a watch here has seen. A node of a cluster asks no other. */

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { SingleNodeEngine, type KvStore, type StoreConfig } from '@htkv/engine';
-import { openInMemory, PinnedDirectory, skipAhead } from '@htkv/engine/internal';
+import { localStoreOf, openInMemory, PinnedDirectory, skipAhead } from '@htkv/engine/internal';
 import { ShardedStore } from '@htkv/sharding';
 import { hasLostRecords, noteLoss, restoreLayout } from '@htkv/sharding/internal';
 import { errorCode } from '@htkv/state';
@@ -13,7 +13,8 @@ import { orDamage } from '../base/damage.ts';
 import { directoryOfStore } from '../base/failure.ts';
 import type { Backing, Space } from './backing.ts';
 import { NamespaceCatalog } from './catalog.ts';
-import { ALL_IDS, clearData, dataOf, LOSSES, RECOUNT, TOTALS } from './key-layout.ts';
+import { ALL_IDS, clearData, dataOf, LOSSES, RECOUNT, shardOf, TOTALS } from './key-layout.ts';
+import { LocalKeys } from './local-keys.ts';
 
 /** Each engine has a cache of its own. */
 const MEMORY_BUDGET = 67_108_864;
@@ -63,7 +64,13 @@ export class EngineFolder implements Backing {
   }
 
   async open(id: string, shardCount: number): Promise<Space> {
-    const open = async (index: number): Promise<KvStore> => dataOf(await this.#engine(index), id);
+    const locals = new Map<KvStore, LocalKeys>();
+    const open = async (index: number): Promise<KvStore> => {
+      const engine = await this.#engine(index);
+      const [shard, local] = [dataOf(engine, id), localStoreOf(engine)];
+      if (this.#isWritable) locals.set(shard, new LocalKeys(shard, () => local));
+      return shard;
+    };
     const shards: KvStore[] = [];
     for (let index = 0; index < shardCount; index += 1) shards.push(await open(index));
     const store = await ShardedStore.open(shards, this.#isWritable ? { open } : {});
@@ -73,6 +80,8 @@ export class EngineFolder implements Backing {
       isImmediate: true,
       now: clockOf(this.#engines[0]!),
       snapshot: () => store.snapshot(),
+      isLocal: () => locals.size > 0,
+      localKeys: (key) => locals.get(shardOf(store, key)),
       // No other storage writes to a folder, and the calls of a namespace take turns, so nothing has changed.
       commit: (commands, options) => store.commit(commands, options),
       relist: (listed) => this.catalog.replace(listed),

@@ -1,5 +1,6 @@
 /** A backing over a store that is already open, and is left open. Its namespaces have one shard. */
 import { prefixed, type KvEngine, type KvStore, type SyncStore } from '@htkv/engine';
+import { isEngine, isKeySpace, localStoreOf } from '@htkv/engine/internal';
 import {
   clockOf,
   hasMembers,
@@ -7,12 +8,15 @@ import {
   isPrefixedView,
   isReplicatedKeys,
   wholeOf,
+  type LocalStore,
+  type StoreHooks,
 } from '@htkv/store/internal';
 
 import { noSystemKeys } from '../base/failure.ts';
 import type { Backing, Space } from './backing.ts';
 import { NamespaceCatalog, commandOf, conditionOf, type LocalCatalog } from './catalog.ts';
 import { clearData, dataOf, SYSTEM_NAME } from './key-layout.ts';
+import { LocalKeys } from './local-keys.ts';
 
 export class OpenStore implements Backing {
   readonly isSharded = false;
@@ -20,6 +24,7 @@ export class OpenStore implements Backing {
   readonly #parent: KvStore;
   readonly #store: KvStore;
   readonly #isImmediate: boolean;
+  readonly #free: (() => LocalStore | undefined) | undefined;
 
   constructor(store: KvStore) {
     this.#parent = store;
@@ -29,7 +34,9 @@ export class OpenStore implements Backing {
     // A cold tier waits only for offloaded values, and the catalog has none.
     this.#isImmediate = base.supports.synchronous || isOffloadedKeys(base);
     const local = this.#isImmediate ? this.#store : replicaOf(base, this.#store);
-    this.catalog = new NamespaceCatalog(this.#store, local as LocalCatalog | undefined);
+    this.#free = isPrefixedView(this.#store) ? freeStoreOf(store, base) : undefined;
+    const keys = this.#free && new LocalKeys(this.#store, this.#free);
+    this.catalog = new NamespaceCatalog(this.#store, local as LocalCatalog | undefined, keys);
   }
 
   open(id: string): Space {
@@ -41,6 +48,7 @@ export class OpenStore implements Backing {
       root === undefined ? item : { ...item, key: root.add(item.key) };
     const tier = isOffloadedKeys(base) ? base : undefined;
     const view = prefixed(base, keys.bytes);
+    const local = this.#free && new LocalKeys(store, this.#free);
     return {
       store,
       parent: this.#parent,
@@ -50,6 +58,8 @@ export class OpenStore implements Backing {
       sizeOf: tier && ((key) => tier.sizeOf(keys.add(key))),
       coldHead: tier && ((key) => tier.coldHead(keys.add(key))),
       snapshot: hasMembers<KvEngine>(view, 'snapshot') ? () => view.snapshot() : undefined,
+      isLocal: () => this.#free?.() !== undefined,
+      localKeys: () => local,
       commit(commands, { via, ...options }, listed) {
         const own = keys.commitOptions(options);
         const conditions = [...(own.conditions ?? []), inBase(conditionOf(listed))];
@@ -79,6 +89,15 @@ export class OpenStore implements Backing {
   }
 
   async close(): Promise<void> {}
+}
+
+/** How to get the local store of `parent`, whose system keys are `base`; undefined if it never has one that takes writes. */
+function freeStoreOf(parent: KvStore, base: KvStore): (() => LocalStore | undefined) | undefined {
+  const root: KvStore & StoreHooks = isPrefixedView(parent) ? parent.whole.store : parent;
+  if (root.isReadOnlyHandle === true) return undefined;
+  if ('freeLocalStore' in root) return () => root.freeLocalStore;
+  const local = isEngine(root) && isKeySpace(base) ? localStoreOf(root) : undefined;
+  return local && (() => local);
 }
 
 /** The keys of `view` in the engine of this node, if `base` is a view of a cluster. */

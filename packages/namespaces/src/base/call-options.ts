@@ -1,6 +1,7 @@
 /** The options of the calls of a namespace and of its storage. */
 import { checkReleasedOptions, type RangeOptions } from '@htkv/engine/store';
 import { ArgumentRangeError, ArgumentTypeError, checkTimestamp } from '@htkv/state';
+import { warnOfExpiryInSeconds } from '@htkv/store/internal';
 
 export interface SetOptions {
   /** Keeps an existing value instead of replacing it. */
@@ -65,6 +66,7 @@ export function checkSetOptions(options: SetOptions | undefined, now: () => numb
     throw new ArgumentTypeError('ttl cannot be used with expiresAt');
   const expiresAt = ttl === undefined ? given : now() + ttl;
   if (expiresAt !== undefined) checkTimestamp(expiresAt, 'expiresAt');
+  warnOfExpiryInSeconds(expiresAt);
   if (contentType !== undefined && typeof contentType !== 'string')
     throw new ArgumentTypeError(`contentType must be a string, received ${typeof contentType}`);
   if (contentType !== undefined && !MEDIA_TYPE.test(contentType))

@@ -3,19 +3,31 @@
  * and the entry in the catalog are as they were read, so limits are exact over all storages of a store.
  *
  * Writes take turns, and those that have waited go into one commit. Over an engine a turn ends when the commit
- * is applied, so commits share syncs too.
+ * is applied, so commits share syncs too. If the engine is in this thread, a write that is the only one takes the
+ * same steps without waiting, and the engine's stamp stands for the conditions.
  */
-import type { Awaitable, Commit, CommitOptions, Entry, SingleInput } from '@htkv/engine';
-import { errorCode, keyText } from '@htkv/state';
-import { nextAttempt, type SizedEntry } from '@htkv/store/internal';
+import type { Awaitable, Commit, CommitOptions, Entry, KvStore, SingleInput } from '@htkv/engine';
+import { errorCode, keyText, type KeyCondition } from '@htkv/state';
+import {
+  isPromise,
+  nextAttempt,
+  PendingCalls,
+  wait,
+  whenReady,
+  type SizedEntry,
+  type Steps,
+} from '@htkv/store/internal';
 
 import type { Space, SpaceCommitOptions } from '../backing/backing.ts';
 import type { NamespaceCatalog, Listed } from '../backing/catalog.ts';
+import type { Condition, LocalKeys, LocalState } from '../backing/local-keys.ts';
 import { catchDamage, isUnreadableKey } from '../base/damage.ts';
+import { readAll, readBoth, runEagerly } from '../base/eager-steps.ts';
 import { belowTotal, namespaceNotFound, tooManyConflicts } from '../base/failure.ts';
 import type { NamespaceConfig, NamespaceStats } from '../base/namespace-config.ts';
 import { RecountMark } from './recount-mark.ts';
 import {
+  counterAfter,
   NOTHING,
   staleCommand,
   sum,
@@ -23,7 +35,6 @@ import {
   Totals,
   unchanged,
   warnOfLostTotals,
-  type Condition,
   type Counter,
 } from './totals.ts';
 
@@ -45,8 +56,8 @@ export interface Decision<Result> {
   readonly commands: readonly Command[];
   /** Conditions and receipt of a write that `isAlone`. */
   readonly options?: SpaceCommitOptions | undefined;
-  /** Makes the result from the commit of `commands`, or throws the reason why there are none. */
-  finish(commit: Commit): Result;
+  /** Makes the result, or throws the reason why there are no commands. They are the items of `commit` from `start` on. */
+  finish(commit: Commit, start: number): Result;
 }
 
 export interface Write<Found extends SizedEntry, Result> {
@@ -58,16 +69,37 @@ export interface Write<Found extends SizedEntry, Result> {
   /** Whether it only deletes, which a full device still takes. */
   readonly isDeleting: boolean;
   readonly durability?: CommitOptions['durability'];
-  read(key: Uint8Array): Awaitable<Found | undefined>;
+  /** Whether its result has the position of the commit, which only the store of a folder knows. */
+  readonly hasPosition?: boolean;
+  read(key: Uint8Array, store: Source): Awaitable<Found | undefined>;
   /** Whether it writes `key` whatever that has, and so may replace a damaged one. */
   isBlindTo(key: Uint8Array): boolean;
   decide(situation: Situation<Found>): Awaitable<Decision<Result>>;
+}
+
+/** Where the keys of the namespace are read. */
+type Source = { getEntry(key: Uint8Array): ReturnType<KvStore['getEntry']> };
+
+type Current = Situation<SizedEntry>['current'];
+
+/** What the last local commit has left. It is valid while the engine has that state, which any write or rollback ends. */
+interface Known extends LocalState {
+  readonly counter: Counter;
 }
 
 interface Waiting {
   readonly write: Write<SizedEntry, unknown>;
   readonly outcome: PromiseWithResolvers<unknown>;
   attempts: number;
+}
+
+/** The commit of a group. It depends on `conditions` and on `listed`. */
+interface Planned {
+  readonly group: readonly Waiting[];
+  readonly decisions: readonly Decision<unknown>[];
+  readonly commands: readonly SingleInput[];
+  readonly conditions: readonly Condition[];
+  readonly listed: Listed;
 }
 
 /** Stands for the entry of a damaged key, whose size and version are unknown. */
@@ -89,10 +121,13 @@ export class Ledger {
   readonly #totals: Totals;
   readonly #mark: RecountMark | undefined;
   readonly #waiting: Waiting[] = [];
-  readonly #running = new Set<Promise<unknown>>();
+  readonly #running = new PendingCalls();
   /** The system names that were written. Shards apply the first commit with a name only after a sync. */
   readonly #systems = new Set<unknown>();
   #turn: Promise<unknown> = Promise.resolve();
+  /** The turns that have not ended. */
+  #turns = 0;
+  #known: Known | undefined;
 
   constructor({ name, id }: Pick<Listed, 'name' | 'id'>, space: Space, catalog: NamespaceCatalog) {
     this.#name = name;
@@ -101,21 +136,26 @@ export class Ledger {
     this.#catalog = catalog;
     this.#totals = new Totals(space);
     this.#mark = space.sharded && new RecountMark(space.sharded);
-    if (this.#mark === undefined) return;
-    this.#turn = Promise.all([this.#mark.load(), this.#totals.load()]);
-    this.#turn = this.#turn.catch(() => void (this.#mark!.needsCount = true));
+    const mark = this.#mark;
+    if (mark !== undefined)
+      this.#hold(Promise.all([mark.load(), this.#totals.load()]).catch(() => void (mark.needsCount = true)));
   }
 
   write<Found extends SizedEntry, Result>(write: Write<Found, Result>): Promise<Result> {
     const outcome = Promise.withResolvers<unknown>();
-    this.#enqueue({ write, outcome, attempts: 0 });
-    return this.#track(outcome.promise) as Promise<Result>;
+    // Beside other writes it waits, so that they can share a commit.
+    const isNext = this.#turns === 0 && this.#running.isEmpty && this.#space.isLocal();
+    const running = this.#running.add(outcome.promise) as Promise<Result>;
+    this.#waiting.push({ write, outcome, attempts: 0 });
+    const turn = isNext ? runEagerly(this.#writeNext()) : this.#nextTurn();
+    if (turn !== undefined) this.#hold(turn);
+    return running;
   }
 
   stats(): Promise<NamespaceStats> {
     return this.#repeat(async () => {
       const listed = await this.#listed(false);
-      const counters = await this.#counters(listed, this.#totals.numbers, 0);
+      const counters = await runEagerly(this.#counters(listed, this.#totals.numbers, 0));
       return counters?.reduce<NamespaceStats>((all, each) => sum(all, each), listed.stats!);
     });
   }
@@ -125,7 +165,9 @@ export class Ledger {
     await this.#repeat(async () => {
       const listed = await this.#listed(true);
       const config = change(listed.config);
-      const counters = await this.#counters(listed, isLimited(config) ? this.#totals.numbers : [], 0);
+      const counters = await runEagerly(
+        this.#counters(listed, isLimited(config) ? this.#totals.numbers : [], 0),
+      );
       if (counters === undefined) return undefined;
       const { keyCount, totalSize } = counters.reduce<NamespaceStats>(
         (all, each) => sum(all, each),
@@ -148,7 +190,7 @@ export class Ledger {
 
   /** Waits for the calls in progress. */
   async settled(): Promise<void> {
-    while (this.#running.size > 0) await Promise.allSettled(this.#running);
+    while (!this.#running.isEmpty) await this.#running.settled();
     await this.#turn;
   }
 
@@ -158,16 +200,15 @@ export class Ledger {
     await this.#space.sharded?.close();
   }
 
-  #enqueue(waiting: Waiting): void {
-    this.#waiting.push(waiting);
-    this.#turn = this.#turn.then(() => this.#writeNext());
+  #nextTurn(): Promise<void> {
+    return this.#turn.then(() => runEagerly(this.#writeNext()));
   }
 
-  async #writeNext(): Promise<void> {
+  *#writeNext(): Steps<void> {
     const group = this.#takeGroup();
     if (group.length === 0) return;
     try {
-      await this.#commitGroup(group);
+      yield* this.#commitGroup(group);
     } catch (error) {
       this.#fail(group, error);
     }
@@ -190,7 +231,7 @@ export class Ledger {
     for (const { write } of this.#waiting) {
       const names = write.keys.map((key) => keyText(key));
       bytes += write.bytes;
-      const isAlone = write.isAlone || write.keys.some(({ length }) => length > GROUP_KEY_BYTES_MAX);
+      const isAlone = write.isAlone || hasLongKey(write);
       const fits =
         bytes <= GROUP_BYTES_MAX && write.durability === durability && write.isDeleting === isDeleting;
       if (count > 0 && (isAlone || !fits || names.some((name) => taken.has(name)))) break;
@@ -201,69 +242,142 @@ export class Ledger {
     return this.#waiting.splice(0, count);
   }
 
-  async #commitGroup(group: readonly Waiting[]): Promise<void> {
-    const [totals, mark] = [this.#totals, this.#mark];
+  *#commitGroup(group: readonly Waiting[]): Steps<void> {
+    const totals = this.#totals;
     // Before any read, whose failure would end the turn in the middle of the count.
-    if (mark?.needsCount === true) await this.#listed(true);
-    const wasMoving = mark?.isMoving === true;
-    const numbers = new Set(group.flatMap(({ write }) => write.keys.map((key) => totals.numberFor(key))));
-    const [own = 0] = numbers;
-    const [listed, ...currents] = await Promise.all([this.#listed(true), ...group.map(readCurrent)]);
+    if (this.#mark?.needsCount === true) yield this.#listed(true);
+    const { own, spansShards, local } = this.#placeOf(group[0]!.write);
+    const since = local?.state;
+    const reading = readBoth(
+      this.#listed(true),
+      readAll(group, ({ write }) => readCurrent(write, local ?? this.#space.store)),
+    );
+    const [listed, currents] = isPromise(reading) ? yield* wait(reading) : reading;
     const { config } = listed;
-    const counters = await (isLimited(config)
-      ? this.#counters(listed, totals.numbers, 0)
-      : this.#counters(listed, [own], UNLIMITED_DELAY_MS));
-    if (counters === undefined) return this.#again(group);
+    const read = (number: number): Awaitable<Counter> =>
+      number === own ? (this.#knownCounter(own, local) ?? totals.read(own, local)) : totals.read(number);
+    const counters = yield* isLimited(config)
+      ? this.#counters(listed, totals.numbers, 0, read)
+      : this.#counters(listed, [own], UNLIMITED_DELAY_MS, read);
+    if (counters === undefined) {
+      this.#again(group);
+      return;
+    }
     const meetsDamage = currents.some(hasDamaged);
     // The counters include the sizes of damaged values, which must not keep their replacements out.
     const before =
       meetsDamage && (config.maxTotalSize ?? 0) > 0
-        ? await totals.count()
+        ? yield* wait(totals.count())
         : counters.reduce<NamespaceStats>((all, each) => sum(all, each), listed.stats!);
     const tally = new Tally();
+    const counter = counters.find(({ number }) => number === own)!;
     const conditions: Condition[] = [];
     const decisions: Decision<unknown>[] = [];
-    for (const [index, { write, attempts }] of group.entries()) {
+    const commands: SingleInput[] = [];
+    let mayExpire = false;
+    for (let index = 0; index < group.length; index += 1) {
+      const { write, attempts } = group[index]!;
       const current = currents[index]!;
       const situation = { current, config, stats: sum(before, tally), isRepeated: attempts > 0 };
-      const decision = await write.decide(situation);
+      const deciding = write.decide(situation);
+      const decision = isPromise(deciding) ? yield* wait(deciding) : deciding;
       addCommands(tally, decision.commands, current);
-      for (const key of write.keys) {
-        const entry = current.get(keyText(key));
-        if (entry !== DAMAGED) conditions.push({ key, version: entry?.version });
+      for (const each of write.keys) {
+        const entry = current.get(keyText(each));
+        if (entry !== DAMAGED) conditions.push({ key: each, version: entry?.version });
+        mayExpire ||= entry?.expiresAt !== undefined;
       }
       decisions.push(decision);
+      for (const command of decision.commands) commands.push(command);
     }
-    const counter = counters.find(({ number }) => number === own)!;
-    const given = decisions.flatMap(({ commands }) => commands);
-    const commands: SingleInput[] = [
-      ...given,
-      ...(meetsDamage && given.length > 0 ? [staleCommand(counter)] : await totals.add(counter, tally)),
+    conditions.push(unchanged(counter));
+    const isWriting = commands.length > 0;
+    const counting = meetsDamage && isWriting ? [staleCommand(counter)] : totals.add(counter, tally, local);
+    for (const command of isPromise(counting) ? yield* wait(counting) : counting) commands.push(command);
+    if (isWriting && spansShards) commands.push(this.#mark!.command());
+    const hasNewSystem = this.#noteSystems(commands);
+    const planned = { group, decisions, commands, conditions, listed };
+    if (local?.state === undefined || hasNewSystem || group.some(({ write }) => this.#needsStore(write))) {
+      const ended = this.#commitToStore(planned);
+      if (!this.#space.isImmediate || hasNewSystem) yield ended;
+      return;
+    }
+    const applied = this.#commitLocally(planned, local, mayExpire ? undefined : since);
+    const after =
+      applied === undefined || meetsDamage ? undefined : counterAfter(counter, tally, applied.commit);
+    this.#known = after && { store: applied!.store, stamp: applied!.stamp, counter: after };
+  }
+
+  /** The counter of a group that begins with `write`, and the local keys that have it. Over several shards, a group has one write. */
+  #placeOf(write: Waiting['write']): { own: number; spansShards: boolean; local: LocalKeys | undefined } {
+    const key = write.keys[0];
+    const own = key === undefined ? 0 : this.#totals.numberFor(key);
+    const spansShards =
+      this.#mark !== undefined &&
+      (this.#mark.isMoving ||
+        write.keys.some((each) => each !== key && this.#totals.numberFor(each) !== own));
+    const local =
+      spansShards || key === undefined || hasLongKey(write) ? undefined : this.#space.localKeys(key);
+    return { own, spansShards, local };
+  }
+
+  /** Returns whether one of their system names is new to the shards. */
+  #noteSystems(commands: readonly SingleInput[]): boolean {
+    if (this.#mark === undefined) return false;
+    const count = this.#systems.size;
+    for (const { system } of commands) if (system !== undefined) this.#systems.add(system);
+    return this.#systems.size > count;
+  }
+
+  #commitToStore(planned: Planned): Promise<void> {
+    const { durability, isDeleting: freesRoom } = planned.group[0]!.write;
+    const { options } = planned.decisions[0]!;
+    const conditions = [...(options?.conditions ?? []), ...planned.conditions];
+    const all = { freesRoom, ...options, durability, atomic: 'allOrNothing', conditions } as const;
+    return this.#settle(planned, this.#space.commit(planned.commands, all, planned.listed));
+  }
+
+  #commitLocally(
+    planned: Planned,
+    local: LocalKeys,
+    since: LocalState | undefined,
+  ): ReturnType<LocalKeys['commit']> {
+    const { durability, isDeleting: freesRoom } = planned.group[0]!.write;
+    const conditions = (): KeyCondition[] => [
+      ...planned.conditions.map((each) => local.condition(each)),
+      ...this.#catalog.localConditions(planned.listed),
     ];
-    if (given.length > 0 && (numbers.size > 1 || wasMoving)) commands.push(mark!.command());
-    const { options } = decisions[0]!;
-    const committing = this.#space.commit(
-      commands,
-      {
-        freesRoom: group[0]!.write.isDeleting,
-        ...options,
-        durability: group[0]!.write.durability,
-        atomic: 'allOrNothing',
-        conditions: [...(options?.conditions ?? []), ...conditions, unchanged(counter)],
-      },
-      listed,
-    );
-    const ended = committing.then(
+    try {
+      const applied = local.commit(planned.commands, { since, conditions, durability, freesRoom });
+      if (applied === undefined) this.#again(planned.group);
+      else void this.#settle(planned, applied.whenDone);
+      return applied;
+    } catch (error) {
+      this.#mark?.noteFailure();
+      throw error;
+    }
+  }
+
+  #settle({ group, decisions }: Planned, committing: Promise<Commit>): Promise<void> {
+    return committing.then(
       (commit) => (commit.applied ? finishAll(group, decisions, commit) : this.#again(group)),
       (error: unknown) => {
-        mark?.noteFailure();
+        this.#mark?.noteFailure();
         this.#fail(group, error);
       },
     );
-    const systems = this.#systems.size;
-    if (mark !== undefined)
-      for (const { system } of commands) if (system !== undefined) this.#systems.add(system);
-    if (!this.#space.isImmediate || this.#systems.size > systems) await ended;
+  }
+
+  #knownCounter(number: number, local: LocalKeys | undefined): Counter | undefined {
+    const known = this.#known;
+    const state = local?.state;
+    if (known?.counter.number !== number || state?.store !== known.store) return undefined;
+    return state.stamp === known.stamp ? known.counter : undefined;
+  }
+
+  /** Whether only the `commit` of the store takes it. */
+  #needsStore({ isAlone, hasPosition = false }: Waiting['write']): boolean {
+    return isAlone || (hasPosition && this.#mark !== undefined);
   }
 
   /** Another storage was first, or an entry has expired since it was read. */
@@ -273,16 +387,21 @@ export class Ledger {
       if (waiting.attempts === ATTEMPTS_MAX) waiting.outcome.reject(tooManyConflicts(ATTEMPTS_MAX));
       else {
         this.#waiting.unshift(waiting);
-        this.#turn = this.#turn.then(() => this.#writeNext());
+        this.#hold(this.#nextTurn());
       }
     }
   }
 
-  /**
-   * The entry in the catalog, with `stats`. An entry of form 1 gets form 3 in one commit, before the first write
-   * or when its keys had to be counted.
-   */
-  async #listed(isForWriting: boolean): Promise<Listed> {
+  /** The entry in the catalog, with `stats`. */
+  #listed(isForWriting: boolean): Awaitable<Listed> {
+    return whenReady(this.#catalog.read(this.#name), (listed) => {
+      if (listed?.id !== this.#id) throw namespaceNotFound(this.#name);
+      return listed.isFirstForm || this.#mark?.needsCount === true ? this.#prepared(isForWriting) : listed;
+    });
+  }
+
+  /** Counts the keys if that is due. An entry of form 1 gets form 3 in one commit, before the first write or when its keys had to be counted. */
+  async #prepared(isForWriting: boolean): Promise<Listed> {
     for (let attempt = 1; ; attempt = nextAttempt(attempt)) {
       const listed = await this.#catalog.read(this.#name);
       if (listed?.id !== this.#id) throw namespaceNotFound(this.#name);
@@ -305,28 +424,30 @@ export class Ledger {
   }
 
   /** The counters, without what has expired if that was `delayMs` ago; undefined if they have to be read again. */
-  async #counters(
+  *#counters(
     listed: Listed,
     numbers: readonly number[],
     delayMs: number,
-  ): Promise<Counter[] | undefined> {
-    const counters = await Promise.all(numbers.map((number) => this.#totals.read(number)));
+    read = (number: number): Awaitable<Counter> => this.#totals.read(number),
+  ): Steps<Counter[] | undefined> {
+    const reading = readAll(numbers, read);
+    const counters = isPromise(reading) ? yield* wait(reading) : reading;
     const stale = this.#mark?.needsCount === true ? counters[0] : counters.find(({ isStale }) => isStale);
-    if (stale !== undefined) return this.#replaceStale(listed, stale, counters);
+    if (stale !== undefined) return yield* wait(this.#replaceStale(listed, stale, counters));
     const now = this.#space.now();
-    for (const [index, found] of counters.entries()) {
-      let counter = found;
+    for (let index = 0; index < counters.length; index += 1) {
+      let counter = counters[index]!;
       while (counter.dueAt <= now - delayMs) {
-        const expired = await catchDamage(() => this.#totals.expire(counter, now), warnOfLostTotals);
+        const expired = yield* wait(catchDamage(() => this.#totals.expire(counter, now), warnOfLostTotals));
         if (expired === undefined)
-          return this.#replaceStale(listed, { ...counter, version: undefined }, counters);
+          return yield* wait(this.#replaceStale(listed, { ...counter, version: undefined }, counters));
         const [commands, after] = expired;
         if (!this.#space.store.supports.writes) {
           counter = after;
           continue;
         }
         const options = { conditions: [unchanged(counter)], durability: 'memory', freesRoom: true } as const;
-        const { applied, versions } = await this.#space.commit(commands, options, listed);
+        const { applied, versions } = yield* wait(this.#space.commit(commands, options, listed));
         if (!applied) return undefined;
         counter = { ...after, version: versions.at(-1) };
       }
@@ -363,60 +484,67 @@ export class Ledger {
 
   #inTurn<Result>(call: () => Promise<Result>): Promise<Result> {
     const result = this.#turn.then(call);
-    this.#turn = result.catch(() => undefined);
+    this.#hold(result);
     return result;
   }
 
-  #track<Result>(running: Promise<Result>): Promise<Result> {
-    const end = (): void => void this.#running.delete(running);
-    this.#running.add(running);
-    running.then(end, end);
-    return running;
+  /** Makes later turns wait for `turn`. */
+  #hold(turn: Promise<unknown>): void {
+    this.#turns += 1;
+    this.#turn = turn.then(this.#endTurn, this.#endTurn);
   }
+
+  readonly #endTurn = (): void => void (this.#turns -= 1);
 }
 
 /** Adds what `commands` change in the entries `current`. */
-export function addCommands(
-  tally: Tally,
-  commands: readonly Command[],
-  current: Situation<SizedEntry>['current'],
-): void {
+export function addCommands(tally: Tally, commands: readonly Command[], current: Current): void {
   const last = new Map<string, Command>();
   for (const command of commands) if (command.system === undefined) last.set(keyText(command.key), command);
-  for (const [name, command] of last) {
+  last.forEach((command, name) => {
     tally.add(current.get(name), -1);
     if (command.type === 'set') tally.add(command);
-  }
+  });
 }
 
 /** The items of a commit from `start` on. */
 export function sliceOf(commit: Commit, start: number, count: number): Commit {
-  const slice = <Item>(items: readonly Item[]): Item[] => items.slice(start, start + count);
   const { outcomes, existed, versions } = commit;
-  return { ...commit, outcomes: slice(outcomes), existed: slice(existed), versions: slice(versions) };
+  const end = start + count;
+  return {
+    ...commit,
+    outcomes: outcomes.slice(start, end),
+    existed: existed.slice(start, end),
+    versions: versions.slice(start, end),
+  };
 }
 
 function isLimited({ maxKeys, maxTotalSize = 0 }: NamespaceConfig): boolean {
   return maxKeys > 0 || maxTotalSize > 0;
 }
 
-async function readCurrent({ write }: Waiting): Promise<Map<string, SizedEntry | undefined>> {
-  const found = write.keys.map((key) =>
+function hasLongKey({ keys }: Waiting['write']): boolean {
+  return keys.some(({ length }) => length > GROUP_KEY_BYTES_MAX);
+}
+
+function readCurrent(write: Waiting['write'], store: Source): Awaitable<Current> {
+  const found = readAll(write.keys, (key) =>
     catchDamage(
-      () => write.read(key),
+      () => write.read(key, store),
       (damage) => {
         if (!write.isBlindTo(key)) throw damage;
         return DAMAGED;
       },
     ),
   );
-  const entries = found.some((entry) => entry instanceof Promise)
-    ? await Promise.all(found.map(async (entry) => entry))
-    : (found as (SizedEntry | undefined)[]);
-  return new Map(write.keys.map((key, index) => [keyText(key), entries[index]]));
+  return whenReady(found, (entries) => {
+    const current = new Map<string, SizedEntry | undefined>();
+    write.keys.forEach((key, index) => current.set(keyText(key), entries[index]));
+    return current;
+  });
 }
 
-function hasDamaged(current: Situation<SizedEntry>['current']): boolean {
+function hasDamaged(current: Current): boolean {
   for (const entry of current.values()) if (entry === DAMAGED) return true;
   return false;
 }
@@ -426,7 +554,7 @@ function finishAll(group: readonly Waiting[], decisions: readonly Decision<unkno
   for (const [index, decision] of decisions.entries()) {
     const { outcome } = group[index]!;
     try {
-      outcome.resolve(decision.finish(sliceOf(commit, start, decision.commands.length)));
+      outcome.resolve(decision.finish(commit, start));
     } catch (error) {
       outcome.reject(error);
     }

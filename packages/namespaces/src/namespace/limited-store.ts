@@ -29,6 +29,7 @@ import {
   hasMembers,
   mayBeRefused,
   NAMESPACE_KEYS,
+  whenReady,
   type NamespacedStore,
   type OffloadedHeader,
   type SizedEntry,
@@ -140,15 +141,16 @@ export class LimitedStore extends BaseStore implements Pick<TierCalls, 'coldHead
         isStamped || conditions.length + ranges.length > 0 || (receipt ?? freesRoom ?? via) !== undefined,
       isDeleting: commands.every(({ type }) => type === 'delete'),
       durability,
-      read: space.sizeOf ?? ((key) => store.getEntry(key)),
+      hasPosition: true,
+      read: space.sizeOf ?? ((key, source) => source.getEntry(key)),
       isBlindTo: (key) =>
         commands.every((each) => !equalBytes(each.key, key) || !mayBeRefused(each as SingleCommand)),
-      decide: async (situation) => {
+      decide: (situation) => {
         const hasConditions = conditions.length + ranges.length > 0 || receipt !== undefined;
         const isCertain =
           !isStamped && !(hasConditions && situation.isRepeated) && allHold(commands, situation.current);
-        const trial = isCertain ? undefined : await tryOut(store, commands, own);
-        return decide(commands, own, situation, trial, via);
+        const trial = isCertain ? undefined : tryOut(store, commands, own);
+        return whenReady(trial, (tried) => decide(commands, own, situation, tried, via));
       },
     });
   }
@@ -233,7 +235,8 @@ function decide(
   const reason = reasonAgainstGrowth(growth, stats, config);
   if (reason !== undefined) return refusal(reason);
   const plan: CommitPlan = { count: all.length, trial };
-  const finish = (commit: Commit): Commit => resultOfPlan(plan, commit);
+  const finish = (commit: Commit, start = 0): Commit =>
+    resultOfPlan(plan, sliceOf(commit, start, commands.length));
   const options = {
     conditions,
     ranges,

@@ -15,6 +15,7 @@ import type {
 } from '@htkv/engine';
 import { keyBytes, valueBytes } from '@htkv/engine/store';
 import { ArgumentRangeError, errorCode, firstForm, keyText, withOwnBytes } from '@htkv/state';
+import { pooledCopy, pooledValue } from '@htkv/store/internal';
 
 import { MEDIA_TYPES } from '../backing/key-layout.ts';
 import {
@@ -57,6 +58,7 @@ export class Namespace {
   readonly #ledger: Ledger;
   /** The store that all callers share: it holds the locks that serialise changes of one key. */
   readonly #limited: LimitedStore;
+  #types: KvStore | undefined;
 
   /** `context` is a `NamespaceContext`, declared as `object` because that type is internal. */
   constructor(name: string, context: object) {
@@ -117,7 +119,8 @@ export class Namespace {
    */
   async set(key: BytesLike, value: BytesLike, options?: SetOptions): Promise<Uint8Array | undefined> {
     const checked = checkSetOptions(options, () => this.#context.space.now());
-    return readable(await this.#writeOne({ ...itemOf(key, valueBytes(value), false), ...checked }));
+    const item = itemOf(key, keptValue(value), false);
+    return readable(only(await this.#write([options === undefined ? item : { ...item, ...checked }])));
   }
 
   /** The media type with which the value was set; undefined if it has none, or the key is absent. */
@@ -151,7 +154,7 @@ export class Namespace {
    */
   async update(key: BytesLike, value: BytesLike): Promise<Uint8Array> {
     checkUpdateOptions(arguments[2]);
-    return (await this.#writeOne(reading(itemOf(key, valueBytes(value), true))))!;
+    return only(await this.#write([reading(itemOf(key, keptValue(value), true))]))!;
   }
 
   async exists(key: BytesLike): Promise<boolean> {
@@ -163,13 +166,13 @@ export class Namespace {
   /** Deletes a key and resolves with its value. Only one of several concurrent callers receives it. */
   async consume(key: BytesLike): Promise<Uint8Array | undefined> {
     checkNoOptions(arguments[1], 'consume');
-    return this.#writeOne(reading(itemOf(key, undefined, false)));
+    return only(await this.#write([reading(itemOf(key, undefined, false))]));
   }
 
   /** Deletes a key, and returns whether it was present. */
   async delete(key: BytesLike): Promise<boolean> {
     checkNoOptions(arguments[1], 'delete');
-    return (await this.#writeOne(itemOf(key, undefined, false))) !== undefined;
+    return only(await this.#write([itemOf(key, undefined, false)])) !== undefined;
   }
 
   /** Sets several keys. The result has their previous values. */
@@ -178,7 +181,7 @@ export class Namespace {
     mode: BatchMode,
   ): Promise<BatchResult> {
     checkNoOptions(arguments[2], 'setMultiple');
-    const items = entriesOf(entries).map(([key, value]) => itemOf(key, value, false));
+    const items = entriesOf(entries).map(([key, value]) => itemOf(key, withOwnBytes(value), false));
     return this.#writeAll(items, mode, 'set');
   }
 
@@ -287,12 +290,6 @@ export class Namespace {
     });
   }
 
-  async #writeOne(item: Item): Promise<Uint8Array | undefined> {
-    const { rows, failed } = await this.#write([item], 'allOrNothing');
-    if (failed[0] !== undefined) throw failed[0].error;
-    return rows[0]![1];
-  }
-
   async #writeAll(items: readonly Item[], mode: BatchMode, operation: BatchOperation): Promise<BatchResult> {
     checkMode(mode);
     const beganAt = performance.now();
@@ -310,38 +307,50 @@ export class Namespace {
     );
   }
 
-  async #write(items: readonly Item[], mode: BatchMode): Promise<Plan> {
+  #write(items: readonly Item[], mode: BatchMode = 'allOrNothing'): Promise<Plan> {
     this.#context.requireOpen();
-    const keys = items.map(({ bytes }) => bytes);
-    const { coldHead, sizeOf } = this.#context.space;
-    // The result has the previous values. Offloaded ones are fetched first, so that no other write waits for the bucket.
+    return this.#context.space.coldHead === undefined
+      ? this.#submit(items, mode)
+      : this.#fetchAndSubmit(items, mode);
+  }
+
+  /** The result has the previous values. Offloaded ones are fetched first, so that no other write waits for the bucket. */
+  async #fetchAndSubmit(items: readonly Item[], mode: BatchMode): Promise<Plan> {
+    const { coldHead } = this.#context.space;
     const fetched = new Map<string, Entry | undefined>();
-    for (const key of coldHead === undefined ? [] : keys)
+    for (const { bytes } of items)
       if (
         catchDamage(
-          () => coldHead!(key),
+          () => coldHead!(bytes),
           () => undefined,
         ) !== undefined
       )
-        fetched.set(keyText(key), await this.#store.getEntry(key));
+        fetched.set(keyText(bytes), await this.#store.getEntry(bytes));
+    return this.#submit(items, mode, fetched);
+  }
+
+  #submit(
+    items: readonly Item[],
+    mode: BatchMode,
+    fetched?: ReadonlyMap<string, Entry | undefined>,
+  ): Promise<Plan> {
+    const { sizeOf } = this.#context.space;
     return this.#ledger.write<Entry, Plan>({
-      keys,
+      keys: items.map(({ bytes }) => bytes),
       bytes: items.reduce((sum, { bytes, value }) => sum + bytes.length + (value?.length ?? 0), 0),
       isAlone: false,
       isDeleting: items.every(({ value }) => value === undefined),
-      read: (key) => {
-        const entry = fetched.size === 0 ? undefined : fetched.get(keyText(key));
-        return entry !== undefined && entry.version === sizeOf!(key)?.version
-          ? entry
-          : this.#store.getEntry(key);
+      read: (key, store) => {
+        const entry = fetched?.get(keyText(key));
+        return entry !== undefined && entry.version === sizeOf!(key)?.version ? entry : store.getEntry(key);
       },
       isBlindTo: () => items.every(({ needsEntry, ifAbsent }) => needsEntry !== true && ifAbsent !== true),
       decide: ({ current, config, stats }) => {
         const plan = planWrites(items, current, config, stats);
         const isRefused = mode === 'allOrNothing' && plan.failed.length > 0;
-        const commands = isRefused
-          ? []
-          : plan.writes.flatMap((item) => commandsOf(item, this.#mayHaveType(item)));
+        const commands: Command[] = [];
+        for (const item of isRefused ? [] : plan.writes)
+          commands.push(...commandsOf(item, this.#mayHaveType(item)));
         return { commands, finish: () => plan };
       },
     });
@@ -353,7 +362,7 @@ export class Namespace {
     return (
       !this.#context.space.isImmediate ||
       catchDamage(
-        () => this.#store.system(MEDIA_TYPES).has(bytes),
+        () => (this.#types ??= this.#store.system(MEDIA_TYPES)).has(bytes),
         () => true,
       ) !== false
     );
@@ -376,7 +385,23 @@ function commandsOf({ bytes: key, value, expiresAt, contentType }: Item, deletes
 
 /** Without a value, the key is deleted. */
 function itemOf(key: BytesLike, value: Uint8Array | undefined, needsKey: boolean): Item {
-  return { key, bytes: withOwnBytes(keyBytes(key)), value: withOwnBytes(value), needsKey };
+  return {
+    key,
+    bytes: typeof key === 'string' ? keyBytes(key) : withOwnBytes(keyBytes(key)),
+    value,
+    needsKey,
+  };
+}
+
+/** The checked bytes of a value, which the caller can no longer change. Not for a batch, whose result may have them. */
+function keptValue(value: BytesLike): Uint8Array {
+  return typeof value === 'string' ? pooledValue(value) : pooledCopy(valueBytes(value));
+}
+
+/** The previous value of the only item. */
+function only({ rows, failed }: Plan): Uint8Array | undefined {
+  if (failed[0] !== undefined) throw failed[0].error;
+  return rows[0]![1];
 }
 
 function reading(item: Item): Item {

@@ -3,14 +3,15 @@
  * have added, and beside it, for each expiry time, what is gone at that time. Only the sum of all counters has
  * a meaning, so a commit may use any: it takes the one in the shard of its keys.
  */
-import type { CommitOptions, Entry, KvStore, SingleInput } from '@htkv/engine';
+import type { Awaitable, Commit, Entry, KvStore, SingleInput } from '@htkv/engine';
 import { firstForm } from '@htkv/state';
-import { realTime } from '@htkv/store/internal';
-import type { SizedEntry } from '@htkv/store/internal';
+import { decodeText, realTime, whenReady, type SizedEntry } from '@htkv/store/internal';
 
 import type { Space } from '../backing/backing.ts';
-import { TOTALS } from '../backing/key-layout.ts';
+import { shardOf, TOTALS } from '../backing/key-layout.ts';
+import type { Condition, LocalKeys } from '../backing/local-keys.ts';
 import { catchDamage, isUnreadableKey, warnOfDamage } from '../base/damage.ts';
+import { readAll } from '../base/eager-steps.ts';
 import type { NamespaceStats } from '../base/namespace-config.ts';
 
 export interface Counter extends NamespaceStats {
@@ -22,8 +23,6 @@ export interface Counter extends NamespaceStats {
   /** Whether the keys have to be counted before the next write: a key of unknown size is gone, or a record of the totals. */
   readonly isStale?: boolean;
 }
-
-export type Condition = NonNullable<CommitOptions['conditions']>[number];
 
 export const NOTHING: NamespaceStats = { keyCount: 0, totalSize: 0 };
 
@@ -80,45 +79,52 @@ export class Totals {
   numberFor(key: Uint8Array): number {
     const { sharded } = this.#space;
     if (sharded === undefined || sharded.shardCount === 1) return 0;
-    const shardOf = (each: Uint8Array): KvStore => [...sharded.shardsToRead(each)].at(-1)!;
     const { shardCount } = sharded;
     if (this.#shardNumbers.shardCount !== shardCount) {
       const numbers = new Map<KvStore, number>();
       for (let number = 0; numbers.size < shardCount; number += 1) {
-        const shard = shardOf(new TextEncoder().encode(sumKey(number)));
+        const shard = shardOf(sharded, new TextEncoder().encode(sumKey(number)));
         if (!numbers.has(shard)) numbers.set(shard, number);
       }
       for (const number of numbers.values()) this.#numbers.add(number);
       this.#shardNumbers = { shardCount, numbers };
     }
-    return this.#shardNumbers.numbers.get(shardOf(key))!;
+    return this.#shardNumbers.numbers.get(shardOf(sharded, key))!;
   }
 
-  async read(number: number): Promise<Counter> {
-    let entry: Entry | undefined;
-    try {
-      entry = await this.#records.getEntry(sumKey(number));
-    } catch (error) {
-      if (!isUnreadableKey(error)) throw error;
-      warnOfLostTotals(error);
-      return { ...NOTHING, ...FIRST, number, isStale: true };
-    }
-    const [keyCount = 0, totalSize = 0, dueAt = Number.POSITIVE_INFINITY, stale] = numbersOf(entry?.value);
-    return { number, version: entry?.version, keyCount, totalSize, dueAt, isStale: stale === 1 };
+  /** `local` are the keys of the counter's shard. */
+  read(number: number, local?: LocalKeys): Awaitable<Counter> {
+    const key = sumKey(number);
+    return catchDamage(
+      () =>
+        whenReady(local ? local.readEntry(key, TOTALS) : this.#records.getEntry(key), (entry) =>
+          counterOf(number, entry),
+        ),
+      (damage) => {
+        warnOfLostTotals(damage);
+        return { ...NOTHING, ...FIRST, number, isStale: true };
+      },
+    );
   }
 
   /** The commands that add `tally` to a counter. Commit them under {@link unchanged} of it. */
-  async add(counter: Counter, tally: Tally): Promise<SingleInput[]> {
-    const expiring = [...tally.expiring].filter(([, share]) => !isNothing(share));
+  add(counter: Counter, tally: Tally, local?: LocalKeys): Awaitable<SingleInput[]> {
+    const expiring =
+      tally.expiring.size === 0 ? [] : [...tally.expiring].filter(([, share]) => !isNothing(share));
     if (expiring.length === 0) return isNothing(tally) ? [] : [sumCommand(counter, sum(counter, tally))];
     const keys = expiring.map(([time]) => dueKey(counter.number, time));
-    const before = await catchDamage(() => this.#records.getMany(keys), warnOfLostTotals);
-    if (before === undefined) return [staleCommand(counter)];
-    const commands = expiring.map(([, share], index) =>
-      dueCommand(keys[index]!, sum(statsOf(before[index]), share)),
-    );
-    const dueAt = expiring.reduce((first, [time]) => Math.min(first, time), counter.dueAt);
-    return [...commands, sumCommand({ ...counter, dueAt }, sum(counter, tally))];
+    const read = (): Awaitable<(Uint8Array | undefined)[]> =>
+      local
+        ? readAll(keys, (key) => whenReady(local.readEntry(key, TOTALS), (entry) => entry?.value))
+        : this.#records.getMany(keys);
+    return whenReady(catchDamage(read, warnOfLostTotals), (before) => {
+      if (before === undefined) return [staleCommand(counter)];
+      const commands = expiring.map(([, share], index) =>
+        dueCommand(keys[index]!, sum(statsOf(before[index]), share)),
+      );
+      const dueAt = expiring.reduce((first, [time]) => Math.min(first, time), counter.dueAt);
+      return [...commands, sumCommand({ ...counter, dueAt }, sum(counter, tally))];
+    });
   }
 
   /** The commands that take a page of what has expired by `now` off a counter, and the counter after them. */
@@ -211,6 +217,21 @@ export function staleCommand({ number, keyCount, totalSize, dueAt }: Counter): S
   return { type: 'set', key: sumKey(number), value: `${keyCount} ${totalSize} ${dueAt} 1`, system: TOTALS };
 }
 
+/** The counter after a commit that ends with the commands of {@link Totals.add}; undefined if it has to be read. */
+export function counterAfter(counter: Counter, tally: Tally, { versions }: Commit): Counter | undefined {
+  if (tally.expiring.size > 0) return undefined;
+  if (isNothing(tally)) return counter;
+  const { keyCount, totalSize } = sum(counter, tally);
+  return {
+    number: counter.number,
+    version: versions.at(-1),
+    keyCount,
+    totalSize,
+    dueAt: counter.dueAt,
+    isStale: false,
+  };
+}
+
 export function unchanged({ number, version }: Counter): Condition {
   return { key: sumKey(number), version, system: TOTALS };
 }
@@ -255,6 +276,11 @@ function dueCommand(key: string, share: NamespaceStats): SingleInput {
   return { type: 'set', key, value: `${share.keyCount} ${share.totalSize}`, system: TOTALS };
 }
 
+function counterOf(number: number, entry: Entry | undefined): Counter {
+  const [keyCount = 0, totalSize = 0, dueAt = Number.POSITIVE_INFINITY, stale] = numbersOf(entry?.value);
+  return { number, version: entry?.version, keyCount, totalSize, dueAt, isStale: stale === 1 };
+}
+
 function statsOf(record: Uint8Array | undefined): NamespaceStats {
   const [keyCount = 0, totalSize = 0] = numbersOf(record);
   return { keyCount, totalSize };
@@ -262,5 +288,5 @@ function statsOf(record: Uint8Array | undefined): NamespaceStats {
 
 function numbersOf(record: Uint8Array | undefined): number[] {
   if (record === undefined) return [];
-  return text.decode(firstForm(record, 'the totals of a namespace')).split(' ').map(Number);
+  return decodeText(firstForm(record, 'the totals of a namespace')).split(' ').map(Number);
 }

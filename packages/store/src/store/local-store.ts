@@ -3,8 +3,10 @@
  * reports of `KvStore`. Keys must be valid, and are borrowed for the call.
  */
 import type { Durability } from '@htkv/replication';
-import type { Entry, SingleCommand } from '@htkv/state';
+import type { Entry, KeyCondition, SingleCommand } from '@htkv/state';
 
+import type { Commit } from '../base/commit.ts';
+import type { CommitBatch } from '../input/commit-input.ts';
 import type { CheckedRange } from '../input/range.ts';
 import type { HeldSnapshot } from '../transaction/held-snapshot.ts';
 import type { VersionCondition } from '../transaction/transaction-hooks.ts';
@@ -27,6 +29,8 @@ export interface LocalReader<Unknown = 'unknown'> {
 export interface LocalStore extends LocalReader<never> {
   /** Grows with every write and every rollback. */
   readonly stamp: number;
+  /** {@link readEntry} among the system keys of all names; see `systemKey`. */
+  readSystemEntry(key: Uint8Array): Entry | undefined;
   /** The result of `keyAt` has to be valid only until its next call. */
   takeValues<Item>(
     count: number,
@@ -51,6 +55,24 @@ export interface LocalStore extends LocalReader<never> {
     durability: Durability | undefined,
     basis?: CommitBasis,
   ): Promise<void> | undefined;
+  /**
+   * {@link commit} for a layer that needs the result. The batch must be valid, and may have system keys. It depends on
+   * `conditions` unless the store still has `stamp`. Returns `undefined` if it was refused.
+   */
+  commitBatch(
+    batch: CommitBatch,
+    durability: Durability | undefined,
+    stamp: number,
+    conditions: () => readonly KeyCondition[],
+  ): AppliedBatch | undefined;
+}
+
+export interface AppliedBatch {
+  readonly commit: Commit;
+  /** The stamp right after it, before any write of another thread. */
+  readonly stamp: number;
+  /** Resolves with `commit` when it has the durability. */
+  readonly whenDone: Promise<Commit>;
 }
 
 export interface TakenRange<Key, Item> {

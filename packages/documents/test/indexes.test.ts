@@ -237,7 +237,7 @@ test('a query reads what it returns', async () => {
   await filled(engine, 2_000);
   const people = await indexed(usersIn(engine), { day: DAY });
   await people.ready();
-  const reads = vi.spyOn(engine, 'readValues');
+  const reads = vi.spyOn(engine, 'getMany');
   expect(await people.by.day.values({ gte: [5], limit: 3 }).toArray()).toHaveLength(3);
   expect(reads.mock.calls.map(([keys]) => [...keys].length)).toEqual([1 + 3]);
 });

@@ -96,7 +96,6 @@ describe.for(Object.entries(READS))('%s', ([name, read]) => {
 });
 
 test.for<[string, Read]>([
-  ['readValues', (engine, key) => engine.readValues([Buffer.from(key), Buffer.from('absent')])],
   ['takeValue', lentValue],
   ['takeValues', (engine, key) => lentValues(engine, [key, 'absent'])],
   ['takeRange', (engine, prefix) => lentEntries(engine, { prefix })],

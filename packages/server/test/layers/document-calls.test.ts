@@ -1,6 +1,7 @@
 /** Calls of plain values, collections and `indexed` mean the same whether the engine is in this thread or not. */
 import { indexed } from '@htkv/documents';
 import { encoded, prefixed } from '@htkv/store';
+import type { StoreHooks } from '@htkv/store/internal';
 import { describe, expect, test, vi } from 'vitest';
 
 import { handlesAt, LOCATIONS } from '../four-locations.ts';
@@ -157,17 +158,21 @@ describe.each(LOCATIONS)('in %s', (location) => {
 
   test('only the lease of a job has a durability of its own', async () => {
     const [db] = await handlesAt(location);
-    const commit = vi.spyOn(db.store, 'commit');
+    const local = (db.store as StoreHooks).freeLocalStore;
+    const [commit, localCommit] = [vi.spyOn(db.store, 'commit'), local && vi.spyOn(local, 'commit')];
     const [jobs, handled] = [db.queue('jobs'), Promise.withResolvers<void>()];
     await jobs.add(1);
     const worker = jobs.work(() => handled.resolve());
     await handled.promise;
     await worker.close();
-    const steps = commit.mock.calls.filter(([commands]) =>
+    const commits =
+      localCommit?.mock.calls ??
+      commit.mock.calls.map(([commands, options]) => [commands, options?.durability] as const);
+    const steps = commits.filter(([commands]) =>
       commands.some(({ key }) => /\/(?:pending|running)\//.test(Buffer.from(key).toString())),
     );
     const lease = location === 'a server' ? 'disk' : 'os';
-    expect(steps.map(([, options]) => options?.durability)).toEqual([undefined, lease, undefined]);
+    expect(steps.map(([, durability]) => durability)).toEqual([undefined, lease, undefined]);
   });
 });
 

@@ -21,7 +21,8 @@ export async function handlesAt(
   if (location === 'a server') {
     const server = await served({}, CONFIG);
     onTestFinished(async () => server[Symbol.asyncDispose]());
-    return [await opened(server.url, remote), await opened(server.url, {})];
+    // The spelling of a URL makes no difference.
+    return [await opened(server.url, remote), await opened(`${server.url.toUpperCase()}/`, {})];
   }
   const directory = freshDirectory();
   // Handles with different options do not share a connection.

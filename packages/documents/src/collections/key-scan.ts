@@ -45,6 +45,8 @@ const BATCH_MAX = 1_000;
 const LOCAL_KEYS_MAX = 256;
 /** Keys come without their expiry times, so a loop uses those of another process only for so long, and then reads entries. */
 const KEYS_TRUSTED_MS = 5;
+/** A larger value costs more than a request, so after one the loop lists its keys again instead. */
+const UNUSED_VALUE_BYTES_MAX = 16 * 1024;
 
 /** One pass over a range. It takes further reads for an offset, to make up for the documents that it leaves out, and after writes. */
 export class KeyScan<Item> {
@@ -63,6 +65,7 @@ export class KeyScan<Item> {
   #listedAt: number | undefined;
   /** How many more entries a loop over keys reads for their expiry times. */
   #entriesLeft = 0;
+  #hasLargeValues = false;
 
   constructor(source: KeySource, { range, offset }: Selection, results: Results) {
     this.#source = source;
@@ -107,7 +110,7 @@ export class KeyScan<Item> {
     const { form, items } = this.#results;
     for (const most of this.#reads()) {
       if (this.#toSkip > 0) this.#takeAll(await this.#list(most).toArray());
-      else if (form === 'keys' && this.#entriesLeft <= 0) {
+      else if (form === 'keys' && (this.#entriesLeft <= 0 || this.#hasLargeValues)) {
         for (const key of await this.#listKeys(most)) {
           if (this.#mustReread(key) || (this.#isOutdated = this.#mayHaveExpired(key))) break;
           if (this.#takeListed(key)) yield items.pop() as Item;
@@ -116,7 +119,8 @@ export class KeyScan<Item> {
         const range = this.#begin(form === 'keys' ? Math.min(most, BATCH_MAX) : most);
         try {
           for await (const [key, entry] of documents.fullEntries(optionsOf(range, this.#expected))) {
-            if (this.#mustReread(key, entry.expiresAt)) break;
+            if (this.#mustReread(key, entry.expiresAt) || (this.#isOutdated = this.#hasLargeValues)) break;
+            this.#hasLargeValues = form === 'keys' && entry.value.length > UNUSED_VALUE_BYTES_MAX;
             this.#last = key;
             this.#entriesLeft -= 1;
             if (this.#take(key, 0, entry.value)) yield items.pop() as Item;
@@ -151,8 +155,16 @@ export class KeyScan<Item> {
     const [{ layout }, { joined }, range] = [this.#source, this.#source.reader, this.#range];
     const remaining = (keys: readonly Uint8Array[]): Uint8Array[] =>
       keys.filter((key) => isInside(key, restOf(range, this.#last).keys));
-    const [reader, { reverse }] = [joined?.whole ?? layout.root, range];
-    this.#loop = new OpenLoop({ layout, reader, index: undefined, reverse, repeats: false, remaining });
+    const [reader, { reverse, signal }] = [joined?.whole ?? layout.root, range];
+    this.#loop = new OpenLoop({
+      layout,
+      reader,
+      index: undefined,
+      reverse,
+      signal,
+      repeats: false,
+      remaining,
+    });
     try {
       for (let most = Infinity; this.#left > 0; most = this.#isOutdated ? REREAD_AT_ONCE : 4 * most) {
         this.#isOutdated = false;

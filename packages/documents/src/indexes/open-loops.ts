@@ -17,6 +17,8 @@ export interface LoopSource {
   readonly reader: object;
   readonly index: string | undefined;
   readonly reverse: boolean;
+  /** The next read throws its reason. */
+  readonly signal: AbortSignal | undefined;
   /** Whether a document is returned for each of its entries. */
   readonly repeats: boolean;
   /** The documents that the loop has returned, and skips at their other entries. */
@@ -99,7 +101,7 @@ export class OpenLoop {
   isOutdated(key: Uint8Array, entryKey: Uint8Array, expiresAt: number | undefined): boolean {
     const hasChanged = this.hasChanged(key);
     if (!this.#hasReturned) return false;
-    if (hasChanged || this.#isUnknown) return true;
+    if (hasChanged || this.#isUnknown || this.#source.signal?.aborted === true) return true;
     // The store decides. If it has returned an entry after its time, its clock is behind.
     if (expiresAt !== undefined && expiresAt > this.#readAt && expiresAt <= this.now()) return true;
     return this.#nearest !== undefined && !this.#precedes(entryKey, this.#nearest);

@@ -10,8 +10,11 @@ import type { Awaitable, Commit, CommitOptions, Entry, KvStore, SingleInput } fr
 import { errorCode, keyText, type KeyCondition } from '@htkv/state';
 import {
   isPromise,
+  isTrackingWrites,
   nextAttempt,
   PendingCalls,
+  trackApplied,
+  trackCommit,
   wait,
   whenReady,
   type SizedEntry,
@@ -334,7 +337,8 @@ export class Ledger {
     const { options } = planned.decisions[0]!;
     const conditions = [...(options?.conditions ?? []), ...planned.conditions];
     const all = { freesRoom, ...options, durability, atomic: 'allOrNothing', conditions } as const;
-    return this.#settle(planned, this.#space.commit(planned.commands, all, planned.listed));
+    const { commands, listed } = planned;
+    return this.#settle(planned, trackCommit(this, commands, this.#space.commit(commands, all, listed)));
   }
 
   #commitLocally(
@@ -351,6 +355,7 @@ export class Ledger {
       const applied = local.commit(planned.commands, { since, conditions, durability, freesRoom });
       if (applied === undefined) this.#again(planned.group);
       else void this.#settle(planned, applied.whenDone);
+      if (applied !== undefined && isTrackingWrites()) trackApplied(this, planned.commands);
       return applied;
     } catch (error) {
       this.#mark?.noteFailure();

@@ -1,5 +1,7 @@
 /** In every location, a loop yields what a cursor over the current state would, whatever its thread writes meanwhile. */
 import { forSeeds, numberOf } from '@htkv/development/trials';
+import { collection } from '@htkv/documents';
+import { StorageManager, type Namespace } from '@htkv/namespaces';
 import type { Database, DatabaseTransaction } from '@htkv/open';
 import { encodings } from '@htkv/engine';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -242,6 +244,20 @@ describe.for(LOCATIONS)('in %s', (location) => {
     }
   });
 
+  test('a loop ends as soon as it is aborted', async () => {
+    const [db] = await handlesAt(location);
+    const items = await itemsOf(db, 'items');
+    await Promise.all([0, 1, 2].flatMap((id) => [items.put(itemAt(id)), db.put(id, itemAt(id))]));
+    for (const [name, { start }] of Object.entries(LOOPS)) {
+      const [controller, reason] = [new AbortController(), new Error('enough')];
+      const range = { reverse: false, limit: undefined, signal: controller.signal };
+      const loop = start(items, range, db)[Symbol.asyncIterator]();
+      await loop.next();
+      controller.abort(reason);
+      await expect(loop.next(), name).rejects.toBe(reason);
+    }
+  });
+
   test('a loop skips the values that are added ahead of it', async () => {
     const [db, other] = await handlesAt(location);
     await db.putMany([0, 4].map((id) => [id, id]));
@@ -309,6 +325,47 @@ describe.for(['a guest', 'a server'] as const)('in %s', (location) => {
       counts.push(reads.flatMap(({ mock }) => mock.calls.splice(0)).length);
     }
     expect(counts).toEqual([3, 1, 4]);
+  });
+
+  test('a slow loop over keys stops reading values after a large one, and still notices expiry', async () => {
+    const pass = stoppedClock();
+    const [db] = await handlesAt(location);
+    const ids = Array.from({ length: 40 }, (_, id) => id);
+    for (const id of ids) await db.put(id, new Uint8Array(20_000), id === 30 ? { ttl: 295 } : {});
+    const [read, keys] = [vi.spyOn(db.store, 'fullEntries'), [] as unknown[]];
+    for await (const key of db.keys()) {
+      keys.push(key);
+      pass(10);
+    }
+    expect(keys).toEqual(ids.toSpliced(30, 1));
+    expect(read.mock.calls.map(([range]) => range?.limit)).toEqual([16]);
+  });
+});
+
+describe.for(['memory', 'a guest'] as const)('over a namespace in %s', (location) => {
+  type Deletion = (space: Namespace, key: Uint8Array, storage: StorageManager) => Promise<unknown>;
+  const DELETIONS: Readonly<Record<string, Deletion>> = {
+    commit: ({ store }, key) => store.commit([{ type: 'delete', key }], { conditions: [{ key: 'none' }] }),
+    delete: (space, key) => space.delete(key),
+    batch: (space, key) => space.consumeMultiple([key], 'allOrNothing'),
+    namespace: ({ name }, _, storage) => storage.deleteNamespace(name),
+  };
+
+  test.for(Object.keys(DELETIONS))('a loop sees the deletion by %s', async (route) => {
+    const [db] = await handlesAt(location);
+    const storage = await StorageManager.open({ store: db.store });
+    onTestFinished(() => storage.close());
+    for (const name of ['values', 'ranks']) {
+      const space = await storage.createNamespace(name);
+      const items = await collection(space.store, 'items', { key: idOf, indexes: { rank: idOf } });
+      await items.putMany([0, 1, 2].map(itemAt));
+      const loop = (name === 'ranks' ? items.by.rank : items).values()[Symbol.asyncIterator]();
+      await loop.next();
+      await DELETIONS[route]!(space, storedKey('items', 1), storage);
+      if (route === 'namespace')
+        await expect(loop.next()).rejects.toMatchObject({ code: 'NAMESPACES_NOT_FOUND' });
+      else expect((await loop.next()).value).toEqual(itemAt(2));
+    }
   });
 });
 

@@ -39,7 +39,7 @@ export interface LoggedChanges {
   readonly writes: Map<string, LoggedWrite>;
   /** The keys under `prefix` that are known to have been absent from the reader's store before a write. */
   readonly added: Map<string, Uint8Array>;
-  /** Set if a write has ended that began before the log. Its keys are unknown. */
+  /** Set if the keys of a write are unknown, as when it began before the log. */
   isIncomplete: boolean;
 }
 
@@ -79,6 +79,11 @@ export class WriteLog {
   static addApplied(writes: readonly Write[]): void {
     for (const log of openLogs)
       if (!log.#keys.isTransaction) for (const write of writes) log.#add(log.#logged(write));
+  }
+
+  /** For a write whose keys are not listed. */
+  static addUnknown(): void {
+    for (const log of openLogs) if (!log.#keys.isTransaction) log.#open.isIncomplete = true;
   }
 
   static addToTransaction(transaction: object, key: Uint8Array, value: Uint8Array | undefined): void {

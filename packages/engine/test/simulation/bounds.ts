@@ -8,6 +8,7 @@ const REST_MS = 20 * 60_000;
 /** With pages of 128 KiB: longer values have a file of their own, and longer records are often followed by padding. */
 const INLINE_BYTES_MAX = 32 * 1024;
 const UNPADDED_BYTES_MAX = 8 * 1024;
+const SLOTS_FOR_NEW_KEYS = 32;
 
 /** What a record takes in the log, with its share of a trailer. */
 function recordBytes({ profile }: Life, [key, entry]: Change): number {
@@ -72,7 +73,11 @@ export async function rest(life: Life): Promise<void> {
   machine.compute(1);
   const { logBytes, indexedKeys, segments, readOnlyReason } = engine.stats();
   if (life.hasCrashed || readOnlyReason === 'poisoned') return;
-  if (readOnlyReason !== undefined) throw new Error(`expected writes to have resumed, got ${readOnlyReason}`);
+  // Live keys may use all segments. Then only deletes help, which the way out of each life checks.
+  const { space, context } = engine.parts.store;
+  const isFullOfKeys = profile.fillsSegments && context.segments.freeSlots < SLOTS_FOR_NEW_KEYS;
+  if (space.isFull || readOnlyReason !== (isFullOfKeys ? 'noSpace' : undefined))
+    throw new Error(`expected writes to have resumed unless keys fill the log, got ${readOnlyReason}`);
   const { compactionGarbageRatio: ratio = 0.5 } = profile.config;
   const [live, segment] = [sum(entries, (entry) => recordBytes(life, entry)), segmentBytes(life)];
   expectAtMost('the log at rest', logBytes, live / (1 - ratio) + 2 * segment + 128 * segments.length);

@@ -14,7 +14,7 @@ import {
   type StoreSupport,
   type StoreWatch,
 } from '@htkv/store';
-import { finishBeforeClose, pooledCopy } from '@htkv/store/internal';
+import { finishBeforeClose, pooledCopy, sliceOf } from '@htkv/store/internal';
 
 import { DocumentWrite, type DocumentWrites } from './document-writes.ts';
 import type { IndexLayout } from './layout.ts';
@@ -61,7 +61,7 @@ export class IndexingStore extends BaseStore {
       const writes = this.#layout.keys
         .commands(own)
         .map((command, at) => new DocumentWrite(own[at]!.key, command, command));
-      return firstOf(await this.#writes.commit(writes, options), writes.length);
+      return sliceOf(await this.#writes.commit(writes, options), 0, writes.length);
     };
     return finishBeforeClose(this.#layout.root, commit());
   }
@@ -75,15 +75,4 @@ export class IndexingStore extends BaseStore {
 function withOwnCopy(command: SingleCommand): SingleCommand {
   const key = copyBytes(command.key);
   return command.type === 'set' ? { ...command, key, value: pooledCopy(command.value) } : { ...command, key };
-}
-
-/** The result of the first `count` commands. */
-function firstOf(commit: Commit, count: number): Commit {
-  const { outcomes, existed, versions } = commit;
-  return {
-    ...commit,
-    outcomes: outcomes.slice(0, count),
-    existed: existed.slice(0, count),
-    versions: versions.slice(0, count),
-  };
 }

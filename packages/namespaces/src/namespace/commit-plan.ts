@@ -1,8 +1,7 @@
 /** How the result of a write to a namespace follows from the store's commit, which lacks its refused commands and has the totals. */
 import type { Commit } from '@htkv/engine';
 import { changesState } from '@htkv/state';
-
-import { sliceOf } from './ledger.ts';
+import { sliceOf } from '@htkv/store/internal';
 
 /** A server keeps this as JSON. */
 export interface CommitPlan {

@@ -512,18 +512,6 @@ export function addCommands(tally: Tally, commands: readonly Command[], current:
   });
 }
 
-/** The items of a commit from `start` on. */
-export function sliceOf(commit: Commit, start: number, count: number): Commit {
-  const { outcomes, existed, versions } = commit;
-  const end = start + count;
-  return {
-    ...commit,
-    outcomes: outcomes.slice(start, end),
-    existed: existed.slice(start, end),
-    versions: versions.slice(start, end),
-  };
-}
-
 function isLimited({ maxKeys, maxTotalSize = 0 }: NamespaceConfig): boolean {
   return maxKeys > 0 || maxTotalSize > 0;
 }

@@ -29,6 +29,7 @@ import {
   hasMembers,
   mayBeRefused,
   NAMESPACE_KEYS,
+  sliceOf,
   whenReady,
   type NamespacedStore,
   type OffloadedHeader,
@@ -40,7 +41,7 @@ import { MEDIA_TYPES, TOTALS } from '../backing/key-layout.ts';
 import { systemKeysRefused } from '../base/failure.ts';
 import { reasonAgainstGrowth, reasonAgainstValue } from '../batch/planned-writes.ts';
 import { resultOfPlan, type CommitPlan } from './commit-plan.ts';
-import { addCommands, sliceOf, type Command, type Decision, type Ledger, type Situation } from './ledger.ts';
+import { addCommands, type Command, type Decision, type Ledger, type Situation } from './ledger.ts';
 import { ownChanges, type NamespaceLifetime } from './own-changes.ts';
 import { Tally } from './totals.ts';
 

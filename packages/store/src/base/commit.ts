@@ -29,3 +29,15 @@ export interface Commit<At extends Position = Position> {
   /** The position after this commit. Pass it to a watch as `since` to start with the next change. */
   readonly sequence: At;
 }
+
+/** The result of `count` commands from `start` on. */
+export function sliceOf<At extends Position>(commit: Commit<At>, start: number, count: number): Commit<At> {
+  const { outcomes, existed, versions } = commit;
+  const end = start + count;
+  return {
+    ...commit,
+    outcomes: outcomes.slice(start, end),
+    existed: existed.slice(start, end),
+    versions: versions.slice(start, end),
+  };
+}

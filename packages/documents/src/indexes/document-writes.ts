@@ -127,14 +127,13 @@ export class DocumentWrites {
     const layout = this.#layout;
     const local = this.localFor(writes);
     if (local === undefined) return undefined;
-    const commands: SingleCommand[] = [];
-    for (const { command } of writes) commands.push(command);
+    const commands = writes.map(commandOf);
     const { stamp } = local;
     if (layout.hasCatalog) {
       const stored =
         readAt === stamp && writes[0]!.before?.expiresAt === undefined
           ? [local.readEntry(layout.catalogKey), writes[0]!.before]
-          : readReplaced(layout, local, commands.map(keyOf));
+          : readReplaced(layout, local, commands);
       const plan = this.#plan(writes, stored as Stored[]);
       const entries =
         plan?.effective === writes.length
@@ -195,7 +194,7 @@ export class DocumentWrites {
         if (!isAtOnce) endTurn ??= await this.#turns.join(writes);
         const reads = new RecordedReads(root);
         // The store looks a key up once if a command and a condition have the same array.
-        const planned = whenReady(readReplaced(layout, reads, commands.map(keyOf)), (stored) => {
+        const planned = whenReady(readReplaced(layout, reads, commands), (stored) => {
           const plan = this.#plan(writes, stored);
           return (
             plan &&
@@ -256,12 +255,13 @@ export class DocumentWrites {
   #plan(writes: readonly DocumentWrite[], stored: readonly Stored[]): Plan | undefined {
     const indexes = this.#registry.indexesIn(stored[0]);
     if (indexes === undefined) return undefined;
-    const changes = new ByKey<DocumentWrite>();
+    const changes = writes.length > 1 ? new ByKey<DocumentWrite>() : undefined;
+    let holding = 0;
     let effective = 0;
     for (let at = 0; at < writes.length; at += 1) {
       const write = writes[at]!;
       const before = (write.before = stored[at + 1]);
-      const earlier = changes.find(write.key);
+      const earlier = changes?.find(write.key);
       const isPresent = (earlier === undefined ? before : earlier.after) !== undefined;
       if (write.condition !== undefined) {
         const { ifAbsent, ifPresent, ifVersion } = write.condition;
@@ -270,15 +270,16 @@ export class DocumentWrites {
         if (ifVersion !== undefined && ifVersion !== before?.version) continue;
         if (isPresent ? ifAbsent === true : ifPresent === true) continue;
       }
-      changes.set(write);
+      changes?.set(write);
+      holding += 1;
       if (isPresent || write.after !== undefined) effective += 1;
     }
-    return { indexes, changes: changes.all, effective };
+    return { indexes, changes: changes?.all ?? (holding > 0 ? writes : []), effective };
   }
 }
 
-function keyOf({ key }: SingleCommand): Uint8Array {
-  return key;
+function commandOf({ command }: DocumentWrite): SingleCommand {
+  return command;
 }
 
 function isConflict(outcome: ApplyOutcome): boolean {

@@ -6,7 +6,8 @@ import { Worker } from 'node:worker_threads';
 import { beforeEach, expect, test } from 'vitest';
 
 import { ControlMemory, controlBytes, Word } from '../../src/threads/shared-memory.ts';
-import { CommitJobCell, type CommitJob } from '../../src/commit/commit-job.ts';
+import { CommitJobCell } from '../../src/commit/commit-job.ts';
+import type { CommitJob } from '../../src/commit/job-numbers.ts';
 import type { ClosedGroup } from '../../src/log/group-writer.ts';
 
 /** The mailbox as seen by the writing thread, and by the thread that does the jobs. */

@@ -11,7 +11,7 @@ import {
   type Fault,
 } from '@htkv/storage/testing';
 
-import type { CommitJob } from '../../src/commit/commit-job.ts';
+import type { CommitJob } from '../../src/commit/job-numbers.ts';
 import { performCommit, type PerformedCommit } from '../../src/commit/commit-work.ts';
 import { recordBytes, RecordType } from '../../src/format/record.ts';
 import type { ClosedGroup } from '../../src/log/group-writer.ts';

@@ -15,10 +15,13 @@ const BUSY_MS_MAX = 2000;
 const NEVER_NOTIFIED = new Int32Array(new SharedArrayBuffer(4));
 
 /** Blocks the thread between the attempts. Throws the error of the last one. */
-export function retried<Result>(call: () => Result): Result {
+export function retried<Given extends unknown[], Result>(
+  call: (...given: Given) => Result,
+  ...given: Given
+): Result {
   for (let attempt = 1, waitedMs = 0; ; attempt += 1) {
     try {
-      return call();
+      return call(...given);
     } catch (error) {
       const pauseMs = pauseAfter(error, attempt, waitedMs);
       Atomics.wait(NEVER_NOTIFIED, 0, 0, pauseMs);

@@ -86,6 +86,7 @@ describe.for([
           { id },
           0,
         ]);
+        await expect(own.add({ id, mail: 'other' })).rejects.toMatchObject({ code: 'DOCUMENTS_EXISTS' });
         expect([await own.delete(id), await others.delete(id + 1)]).toEqual([true, true]);
         await owner.close();
         expect([await others.delete(id + 2), await others.count()]).toEqual([true, USERS - id - 3]);

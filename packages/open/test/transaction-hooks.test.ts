@@ -25,3 +25,25 @@ test.for(['memory', 'a directory'])('in %s, reads and commits are decided in the
     { value, expiresAt: expect.any(Number) as number },
   ]);
 });
+
+test('the indexes of a transaction are an ordinary object, however they are first used', async () => {
+  await using db = await open(':memory:');
+  const names = ['name', 'constructor', '__proto__'];
+  const indexes = Object.fromEntries(names.map((name) => [name, (user: { name: string }) => user.name]));
+  const [users, others] = [await db.collection('users', { indexes }), await db.collection('others')];
+  await users.put({ name: 'Ada' });
+  const uses: ((by: object) => string[])[] = [
+    (by) => Object.keys({ ...by }),
+    (by) => Object.keys(Object.freeze(by)),
+    (by) => names.filter((name) => name in by),
+    (by) => names.filter((name) => Object.hasOwn(by, name)),
+    (by) => names.filter((name) => 'page' in Reflect.get(by, name)),
+  ];
+  for (const use of uses)
+    await db.transaction(async (tx) => {
+      expect(use(users.in(tx).by)).toEqual(names);
+      expect(Object.keys(others.in(tx).by)).toEqual([]);
+      for (const index of Object.values(users.in(tx).by))
+        expect(await index.get('Ada')).toEqual({ name: 'Ada' });
+    });
+});

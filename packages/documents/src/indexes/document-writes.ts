@@ -29,7 +29,7 @@ import {
 
 import { entryChanges, entryChangesAtOnce, readReplaced, type DocumentChange } from './entry-changes.ts';
 import type { Index, IndexLayout } from './layout.ts';
-import { readEntry } from './reads.ts';
+import { all, readEntry } from './reads.ts';
 import type { IndexRegistry } from './registry.ts';
 
 type Stored = TransactionEntry | undefined;
@@ -116,25 +116,26 @@ export class DocumentWrites {
   }
 
   /**
-   * Applies all writes in a local store. Otherwise it returns `undefined`, and leaves them to {@link commit}. `readAt` is the stamp
+   * Applies all writes in a local store, and resolves with `result`. Otherwise it returns `undefined`, and leaves them to {@link commit}. `readAt` is the stamp
    * at which the caller has set `before` of its only write.
    */
-  commitLocally(
+  commitLocally<Result>(
     writes: readonly DocumentWrite[],
     durability: Durability,
+    result: Result,
     readAt?: number,
-  ): Promise<void> | undefined {
+  ): Promise<Result> | undefined {
     const layout = this.#layout;
     const local = this.localFor(writes);
     if (local === undefined) return undefined;
     const commands = writes.map(commandOf);
     const { stamp } = local;
     if (layout.hasCatalog) {
-      const stored =
-        readAt === stamp && writes[0]!.before?.expiresAt === undefined
-          ? [local.readEntry(layout.catalogKey), writes[0]!.before]
-          : readReplaced(layout, local, commands);
-      const plan = this.#plan(writes, stored as Stored[]);
+      const steady = local.steadyEntry(layout.catalogKey);
+      const catalog = steady === 'unknown' ? local.readEntry(layout.catalogKey) : steady;
+      if (readAt !== stamp || writes[0]!.before?.expiresAt !== undefined)
+        for (const write of writes) write.before = readReplaced(local, write.command.key) as Stored;
+      const plan = this.#plan(writes, catalog);
       const entries =
         plan?.effective === writes.length
           ? entryChangesAtOnce(layout, local, plan.indexes, plan.changes)
@@ -145,10 +146,8 @@ export class DocumentWrites {
     // Expiry does not change the stamp.
     for (const { before } of writes)
       if (before?.expiresAt !== undefined && before.expiresAt <= this.now()) return undefined;
-    return commitLocally(layout.root, commands, durability, {
-      stamp: layout.hasCatalog ? stamp : (readAt ?? stamp),
-      conditions: undefined,
-    });
+    const basis = { stamp: layout.hasCatalog ? stamp : (readAt ?? stamp), reads: undefined };
+    return commitLocally(layout.root, commands, durability, basis, result);
   }
 
   /**
@@ -194,8 +193,13 @@ export class DocumentWrites {
         if (!isAtOnce) endTurn ??= await this.#turns.join(writes);
         const reads = new RecordedReads(root);
         // The store looks a key up once if a command and a condition have the same array.
-        const planned = whenReady(readReplaced(layout, reads, commands), (stored) => {
-          const plan = this.#plan(writes, stored);
+        const reading = [
+          reads.readEntry(layout.catalogKey),
+          ...commands.map(({ key }) => readReplaced(reads, key)),
+        ];
+        const planned = whenReady(all(reading), (stored) => {
+          for (const [at, write] of writes.entries()) write.before = stored[at + 1];
+          const plan = this.#plan(writes, stored[0]);
           return (
             plan &&
             whenReady(entryChanges(layout, reads, plan.indexes, plan.changes), (entries) => ({
@@ -217,17 +221,17 @@ export class DocumentWrites {
         const early =
           isAtOnce && (hasConditions || plan.effective === 0) ? this.#refusal(commands, options) : undefined;
         early?.catch(() => undefined);
-        const all = [...commands, ...plan.entries];
+        const whole = [...commands, ...plan.entries];
         const submit = (): Promise<Commit> =>
-          trackCommit(root, all, root.commit(all, { ...options, conditions }));
-        const commit = await (contender === undefined ? submit() : contender.commit(all, submit));
+          trackCommit(root, whole, root.commit(whole, { ...options, conditions }));
+        const commit = await (contender === undefined ? submit() : contender.commit(whole, submit));
         // A failed condition of the commit makes every outcome a conflict.
         if (commit.applied || !commit.outcomes.every(isConflict)) return commit;
         if (hasConditions || commands.every(isConditional)) {
           const refusal = await (early ?? this.#refusal(commands, options));
           if (refusal !== undefined) return refusal;
         }
-        await contender?.lose({ commands: all, conditions: reads.conditions });
+        await contender?.lose({ commands: whole, conditions: reads.conditions });
       }
     } finally {
       contender?.end();
@@ -251,17 +255,16 @@ export class DocumentWrites {
     return isRefused ? trial : undefined;
   }
 
-  /** `stored` has the catalog, and then the document of each write. Undefined if the catalog has to be changed first. */
-  #plan(writes: readonly DocumentWrite[], stored: readonly Stored[]): Plan | undefined {
-    const indexes = this.#registry.indexesIn(stored[0]);
+  /** Each write has its `before`. Undefined if the catalog has to be changed first. */
+  #plan(writes: readonly DocumentWrite[], catalog: Stored): Plan | undefined {
+    const indexes = this.#registry.indexesIn(catalog);
     if (indexes === undefined) return undefined;
     const changes = writes.length > 1 ? new ByKey<DocumentWrite>() : undefined;
     let holding = 0;
     let effective = 0;
-    for (let at = 0; at < writes.length; at += 1) {
-      const write = writes[at]!;
-      const before = (write.before = stored[at + 1]);
-      const earlier = changes?.find(write.key);
+    for (const write of writes) {
+      const { before } = write;
+      const earlier = write.condition === undefined ? changes?.set(write) : changes?.find(write.key);
       const isPresent = (earlier === undefined ? before : earlier.after) !== undefined;
       if (write.condition !== undefined) {
         const { ifAbsent, ifPresent, ifVersion } = write.condition;
@@ -269,8 +272,8 @@ export class DocumentWrites {
           throw unsupported('ifVersion after another write of the same document in one commit');
         if (ifVersion !== undefined && ifVersion !== before?.version) continue;
         if (isPresent ? ifAbsent === true : ifPresent === true) continue;
+        changes?.set(write);
       }
-      changes?.set(write);
       holding += 1;
       if (isPresent || write.after !== undefined) effective += 1;
     }

@@ -9,7 +9,7 @@ import {
   type SingleCommand,
 } from '@htkv/state';
 import type { LogStore } from '@htkv/storage';
-import { takeValueOf, takeValuesOf } from '@htkv/storage/internal';
+import { progressOf, takeValueOf, takeValuesOf, type ProgressWithFigures } from '@htkv/storage/internal';
 import type { CheckedRange, Commit, KvStore } from '@htkv/store';
 import {
   HeldSnapshot,
@@ -28,6 +28,7 @@ import { takeRange } from '../read/entry-range-reader.ts';
 import type { EntrySource, ReadContext } from '../read/entry-source.ts';
 import type { Reader } from '../read/reader.ts';
 import type { Writes } from '../write/writes.ts';
+import { SteadyEntries } from './steady-entries.ts';
 
 type Engine = Reader & SnapshotEngine & Pick<KvStore, 'system'>;
 
@@ -47,8 +48,9 @@ export class LocalEngine implements LocalStore {
   readonly #keys: ReadContext['keys'];
   readonly #context: Context;
   readonly #store: LogStore;
-  readonly #progress: LogStore['progress'];
+  readonly #progress: ProgressWithFigures;
   readonly #writes: Writes;
+  readonly #steady: SteadyEntries;
   #system: Reader | undefined;
 
   /** `source` is the current state. */
@@ -58,13 +60,13 @@ export class LocalEngine implements LocalStore {
     this.#keys = source.context.keys;
     this.#context = context;
     this.#store = context.store;
-    this.#progress = context.store.progress;
+    this.#progress = progressOf(context.store);
     this.#writes = context.writes;
+    this.#steady = new SteadyEntries(this.#progress);
   }
 
-  /** A rollback does not lower the sequence. */
   get stamp(): number {
-    return this.#progress.lastSequence + this.#progress.rollbacks;
+    return this.#progress.stamp;
   }
 
   has(key: Uint8Array): boolean {
@@ -73,6 +75,18 @@ export class LocalEngine implements LocalStore {
 
   readEntry(key: Uint8Array): Entry | undefined {
     return this.#engine.readEntry(key);
+  }
+
+  steadyEntry(key: Uint8Array): Entry | undefined | 'unknown' {
+    // The stamp does not show the writes of other threads at once.
+    if (this.#writes.isShared) return 'unknown';
+    this.#source.requireOpen();
+    const known = this.#steady.find(key);
+    if (known !== 'unknown') return known;
+    const entry = this.#engine.readEntry(key);
+    if (entry?.expiresAt !== undefined) return 'unknown';
+    this.#steady.add(key, entry);
+    return entry;
   }
 
   readSystemEntry(key: Uint8Array): Entry | undefined {
@@ -111,14 +125,18 @@ export class LocalEngine implements LocalStore {
     return new HeldSnapshot(this.#engine).begin();
   }
 
-  commit(
+  commit<Result = void>(
     commands: readonly SingleCommand[],
     durability: Durability | undefined,
     basis?: CommitBasis,
-  ): Promise<void> | undefined {
+    result?: Result,
+  ): Promise<Result> | undefined {
     for (const command of commands) if (isTooLarge(command)) return undefined;
+    const { areCurrent } = this.#steady;
     const isApplied = basis === undefined ? this.#apply(commands, undefined) : this.#applyOn(basis, commands);
-    return isApplied ? this.#writes.whenDone(durability) : undefined;
+    if (!isApplied) return undefined;
+    if (areCurrent) this.#steady.follow(commands);
+    return this.#writes.whenDone(durability, result);
   }
 
   commitBatch(
@@ -142,7 +160,7 @@ export class LocalEngine implements LocalStore {
   }
 
   /** The stamp is compared under the lock, because taking it can roll back the writes of a failed commit. */
-  #applyOn({ stamp, conditions, freesRoom }: CommitBasis, commands: readonly SingleCommand[]): boolean {
+  #applyOn({ stamp, reads, freesRoom }: CommitBasis, commands: readonly SingleCommand[]): boolean {
     if (stamp === this.stamp) {
       this.#source.requireOpen();
       this.#store.lock();
@@ -152,7 +170,7 @@ export class LocalEngine implements LocalStore {
         this.#store.unlock();
       }
     }
-    return conditions !== undefined && this.#apply(commands, conditions, freesRoom);
+    return reads !== undefined && this.#apply(commands, reads.conditions, freesRoom);
   }
 
   #apply(

@@ -89,10 +89,10 @@ function commitAfterRead(
   engine.putSync(SOURCE, '');
   const { stamp } = direct;
   const version = engine.getEntry(SOURCE)?.version;
-  const conditions = hasConditions ? [{ key: utf8(SOURCE), version }] : undefined;
+  const reads = hasConditions ? { conditions: [{ key: utf8(SOURCE), version }] } : undefined;
   // A store takes deletes even after a rollback on a full device.
   const commands = [{ type: 'delete', key: utf8(KEY) }] as const;
-  const done = version === undefined ? undefined : direct.commit(commands, durability, { stamp, conditions });
+  const done = version === undefined ? undefined : direct.commit(commands, durability, { stamp, reads });
   if (done === undefined) throw new CodedError('ENGINE_CONFLICT', 'the source was rolled back');
   return done;
 }

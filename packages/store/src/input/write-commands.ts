@@ -31,11 +31,17 @@ export function setCommand(
   value: Uint8Array,
   options: PutOptions,
 ): SingleCommand {
-  if (options === NO_OPTIONS) return { type: 'set', key, value };
+  // V8 reads a property quickly from at most four shapes. The commands of other layers have those of this file.
+  if (options === NO_OPTIONS) return { type: 'set', key, value, expiresAt: undefined };
   checkPutOptions(options);
   const { ifVersion, ifAbsent, ifPresent, ttl } = options;
   const expiresAt = ttl === undefined ? options.expiresAt : expiryAfter(clock.now(), ttl);
   return { type: 'set', key, value, ifVersion, ifAbsent, ifPresent, expiresAt };
+}
+
+/** A `set` of a key that must be absent. Nothing is checked. */
+export function createCommand(key: Uint8Array, value: Uint8Array, expiresAt?: number): SingleCommand {
+  return { type: 'set', key, value, ifVersion: undefined, ifAbsent: true, ifPresent: undefined, expiresAt };
 }
 
 /** The command of a `delete`. Throws a `TypeError` or `RangeError`. */

@@ -29,6 +29,11 @@ export interface LocalReader<Unknown = 'unknown'> {
 export interface LocalStore extends LocalReader<never> {
   /** Grows with every write and every rollback. */
   readonly stamp: number;
+  /**
+   * {@link readEntry} for a key that is rarely written. It keeps the array, and may return the same object while the key is
+   * unchanged. Returns `'unknown'` if the key expires, or if other threads may write.
+   */
+  steadyEntry(key: Uint8Array): Entry | undefined | 'unknown';
   /** {@link readEntry} among the system keys of all names; see `systemKey`. */
   readSystemEntry(key: Uint8Array): Entry | undefined;
   /** The result of `keyAt` has to be valid only until its next call. */
@@ -46,15 +51,16 @@ export interface LocalStore extends LocalReader<never> {
   /** Of the present state. */
   snapshot(): HeldSnapshot;
   /**
-   * Applies all of some well-formed commands or none, as one atomic unit, and resolves when they have the durability.
+   * Applies all of some well-formed commands or none, as one atomic unit, and resolves with `result` when they have the durability.
    * Returns `undefined` if it has written nothing; the store's `commit` then gives the proper result or error. Throws what that
    * rejects with. A layer over a handle calls `commitLocally` instead.
    */
-  commit(
+  commit<Result = void>(
     commands: readonly SingleCommand[],
     durability: Durability | undefined,
     basis?: CommitBasis,
-  ): Promise<void> | undefined;
+    result?: Result,
+  ): Promise<Result> | undefined;
   /**
    * {@link commit} for a layer that needs the result. The batch must be valid, and may have system keys. It depends on
    * `conditions` unless the store still has `stamp`. Returns `undefined` if it was refused.
@@ -84,8 +90,8 @@ export interface TakenRange<Key, Item> {
 export interface CommitBasis {
   /** The stamp before the first read; `NaN` if a read may be outdated without a write, as by expiry. */
   readonly stamp: number;
-  /** The versions that were read. They are compared only if the stamp has changed. Without them, that refuses the commit. */
-  readonly conditions: readonly VersionCondition[] | undefined;
+  /** The versions that were read. They are asked for only if the stamp has changed. Without them, that refuses the commit. */
+  readonly reads: { readonly conditions?: readonly VersionCondition[] } | undefined;
   /** See `CommitOptions`. */
   readonly freesRoom?: boolean | undefined;
 }

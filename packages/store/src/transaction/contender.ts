@@ -4,7 +4,7 @@ import type { RunningReads, UsedKey, UsedKeys } from './footprint.ts';
 import { holders, withPrecedence, type Precedence } from './precedence.ts';
 import type { Reservations, Reserver } from './reservations.ts';
 
-/** Most calls succeed before this many conflicts, and so delay nobody. */
+/** Most calls succeed before this many conflicts, and so delay no other write. */
 export const LOSSES_BEFORE_RESERVING = 2;
 /** How long a reservation lasts beyond twice the duration of an attempt. */
 const RESERVATION_MS = 1_000;

@@ -46,11 +46,9 @@ export class OwnWrites {
 
   /** The writes as commands, which share their bytes. */
   get commands(): SingleCommand[] {
-    const commands: SingleCommand[] = [];
-    for (const { key, value, expiresAt } of this.#writes.all) {
-      commands.push(value === undefined ? { type: 'delete', key } : { type: 'set', key, value, expiresAt });
-    }
-    return commands;
+    return this.#writes.all.map(({ key, value, expiresAt }) =>
+      value === undefined ? { type: 'delete', key } : { type: 'set', key, value, expiresAt },
+    );
   }
 }
 

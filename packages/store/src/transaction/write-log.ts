@@ -87,6 +87,7 @@ export class WriteLog {
   }
 
   static addToTransaction(transaction: object, key: Uint8Array, value: Uint8Array | undefined): void {
+    if (openLogs.size === 0) return;
     for (const log of openLogs)
       if (log.#keys.reader === transaction)
         log.#add(log.#logged({ type: value === undefined ? 'delete' : 'set', key, value }));

@@ -71,6 +71,8 @@ function requirePlain(value: unknown, path: string): void {
       `job data must be plain JSON, received a Date or another object with toJSON at ${path}; ${advice}`,
     );
   }
-  for (const [name, member] of Object.entries(value))
+  for (const name of Object.keys(value)) {
+    const member = (value as Record<string, unknown>)[name];
     if (typeof member === 'object') requirePlain(member, `${path}.${name}`);
+  }
 }

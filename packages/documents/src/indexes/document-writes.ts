@@ -29,7 +29,7 @@ import {
 
 import { entryChanges, entryChangesAtOnce, readReplaced, type DocumentChange } from './entry-changes.ts';
 import type { Index, IndexLayout } from './layout.ts';
-import { all, readEntry } from './reads.ts';
+import { all, readEntry, readOnePastDamage } from './reads.ts';
 import type { IndexRegistry } from './registry.ts';
 
 type Stored = TransactionEntry | undefined;
@@ -134,7 +134,12 @@ export class DocumentWrites {
       const steady = local.steadyEntry(layout.catalogKey);
       const catalog = steady === 'unknown' ? local.readEntry(layout.catalogKey) : steady;
       if (readAt !== stamp || writes[0]!.before?.expiresAt !== undefined)
-        for (const write of writes) write.before = readReplaced(local, write.command.key) as Stored;
+        for (const write of writes) {
+          const before = readOnePastDamage(local, write.command.key, asDamaged) as Stored | 'damaged';
+          // Only the store can decide a condition on a document that cannot be read.
+          if (before === 'damaged' && write.condition !== undefined) return undefined;
+          write.before = before === 'damaged' ? undefined : before;
+        }
       const plan = this.#plan(writes, catalog);
       const entries =
         plan?.effective === writes.length
@@ -279,6 +284,10 @@ export class DocumentWrites {
     }
     return { indexes, changes: changes?.all ?? (holding > 0 ? writes : []), effective };
   }
+}
+
+function asDamaged(): 'damaged' {
+  return 'damaged';
 }
 
 function commandOf({ command }: DocumentWrite): SingleCommand {

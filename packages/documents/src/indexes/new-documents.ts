@@ -4,7 +4,7 @@
  */
 import { errorCode, type SingleCommand } from '@htkv/state';
 import type { DurabilityOption } from '@htkv/store';
-import { commitLocally, createCommand, isUnreadableKey, type LocalStore } from '@htkv/store/internal';
+import { commitLocally, createCommand, type LocalStore } from '@htkv/store/internal';
 
 import { entryKeyOf, type Index, type IndexLayout } from './layout.ts';
 import { OpenLoop } from './open-loops.ts';
@@ -47,9 +47,9 @@ export class NewDocuments {
       const done = commands && commitLocally(layout.root, commands, durability, basis, result);
       if (done !== undefined) return done;
     } catch (error) {
-      // A damaged document counts as absent, and a duplicate is reported as such even by a full store.
+      // A duplicate is reported as such even by a full store.
       const code = errorCode(error);
-      if (!isUnreadableKey(error) && code !== 'STORAGE_NO_SPACE' && code !== 'STORAGE_FULL') throw error;
+      if (code !== 'STORAGE_NO_SPACE' && code !== 'STORAGE_FULL') throw error;
     }
     this.#untried = UNTRIED_AFTER_REFUSAL;
     return undefined;

@@ -34,6 +34,12 @@ const gates: readonly Gate[] = [
     of: 'build',
     command: ['node', '--conditions=built', 'benchmarks/path-length/check.ts'],
   },
+  // Without `skipLibCheck`: a signature may name an internal member, which the declarations lack.
+  {
+    name: 'declarations',
+    of: 'build',
+    command: ['pnpm', 'exec', 'tsc', '-p', '.ci/tsconfig.declarations.json'],
+  },
   { name: 'lint', of: 'sources', command: ['pnpm', 'lint'] },
   { name: 'types', of: 'sources', command: ['pnpm', 'types'] },
   { name: 'boundaries', of: 'sources', command: ['pnpm', 'boundaries'] },
@@ -110,7 +116,7 @@ const verdicts: EndedProgram[] = [
 console.log('\n=== gates');
 for (const { name, passed, seconds, cpuSeconds } of verdicts) {
   console.log(
-    `${passed ? 'passed' : 'FAILED'}  ${name.padEnd(11)}  ${seconds.toFixed(1).padStart(6)} s, ${cpuSeconds.toFixed(1).padStart(6)} CPU s`,
+    `${passed ? 'passed' : 'FAILED'}  ${name.padEnd(12)}  ${seconds.toFixed(1).padStart(6)} s, ${cpuSeconds.toFixed(1).padStart(6)} CPU s`,
   );
 }
 const failed = verdicts.filter(({ passed }) => !passed).length;

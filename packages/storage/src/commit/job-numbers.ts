@@ -13,7 +13,8 @@ export interface CommitJob {
   readonly written?: { readonly bytes: number; readonly lastSequence: number };
 }
 
-export function writeJob(numbers: Float64Array, { segmentId, durable, group, written }: CommitJob): void {
+export function writeJob(numbers: Float64Array, job: CommitJob): void {
+  const { segmentId, durable, group, written } = job;
   numbers[0] = segmentId;
   numbers[1] = Number(durable);
   numbers[2] = Number(group !== undefined);

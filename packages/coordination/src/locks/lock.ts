@@ -15,7 +15,7 @@ import {
 } from '@htkv/store/internal';
 
 import { inBackground } from '../base/background.ts';
-import { Lease } from '../base/lease.ts';
+import { Lease, LeasePeriod } from '../base/lease.ts';
 import { startTimer } from '../base/timers.ts';
 
 export interface Lock extends AsyncDisposable {
@@ -79,7 +79,10 @@ class HeldLock implements Lock {
     this.#claim = claim;
     this.token = version;
     this.#version = version;
-    this.#lease = new Lease({ ttl: claim.ttl, renew: () => this.#renew(), lost: lockLost }, sentAt);
+    this.#lease = new Lease(
+      { renew: () => this.#renew(), lost: lockLost },
+      new LeasePeriod(claim.ttl, sentAt),
+    );
   }
 
   get signal(): AbortSignal {

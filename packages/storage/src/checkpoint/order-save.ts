@@ -23,7 +23,7 @@ import {
 import { createFile, pathOf, removeQuietly, writeFile, type StoreDirectory } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
 import type { StepSyncs } from '../fs/stepped-task.ts';
-import { firstKeyAt } from '../index/ordered/key-tree/key-entries.ts';
+import { entryEnd, EntryReader, EntrySearch, firstKeyAt } from '../index/ordered/key-tree/key-entries.ts';
 import type { NodeImage } from '../index/ordered/key-tree/node-image.ts';
 import type { OrderProgress } from '../index/ordered/order-progress.ts';
 import { OrderReader } from '../index/ordered/order-reader.ts';
@@ -51,6 +51,10 @@ export class OrderSave {
   /** Bytes of the leaves in the buffer, and where those of the current block begin. */
   #used = 0;
   #blockStart = 0;
+  /** Where the entries of the last leaf in the buffer begin. */
+  #lastLeaf = 0;
+  readonly #search = new EntrySearch();
+  readonly #reader = new EntryReader();
   #separator = NO_KEY;
   /** Where the buffer will be in the file. */
   #offset = ORDER_HEADER_BYTES;
@@ -58,7 +62,7 @@ export class OrderSave {
   readonly #blocks: Uint8Array[] = [];
   /** Blocks of each tree. */
   readonly #blocksOf = { liveBlocks: 0, deletedBlocks: 0, systemBlocks: 0, deletedSystemBlocks: 0 };
-  /** The tree that is being copied, and the last key copied. */
+  /** The tree that is being copied, and the last key of the previous step. */
   #tree = 0;
   #after: Uint8Array | undefined;
   /** Whether the file has all keys. */
@@ -108,6 +112,7 @@ export class OrderSave {
       this.remove();
       return true;
     }
+    if (this.#used > 0) this.#after = this.#reader.lastKey(this.#buffer, this.#lastLeaf, this.#used);
     this.#writeBlocks();
     if (!isWhole) return false;
     this.#tree += 1;
@@ -166,17 +171,25 @@ export class OrderSave {
   /** False if the buffer has no space for the leaf. */
   #add(leaf: NodeImage): boolean {
     if (this.#used + ORDER_LEAF_BYTES + leaf.used > STEP_BYTES) return false;
-    const separatorBytes = this.#after === undefined ? 0 : leaf.separatorBytes(this.#after);
+    const separatorBytes = this.#separatorBytes(leaf);
     if (this.#used - this.#blockStart >= BLOCK_BYTES) this.#endBlock();
     if (this.#used === this.#blockStart) {
       const first = firstKeyAt(leaf.bytes, 0);
       this.#separator = leaf.bytes.slice(first, first + separatorBytes);
     }
     putOrderLeaf(this.#view, this.#used, { bytes: leaf.used, keys: leaf.count, separatorBytes });
-    this.#buffer.set(leaf.bytes.subarray(0, leaf.used), this.#used + ORDER_LEAF_BYTES);
-    this.#used += ORDER_LEAF_BYTES + leaf.used;
-    this.#after = leaf.lastKey();
+    this.#lastLeaf = this.#used + ORDER_LEAF_BYTES;
+    this.#buffer.set(leaf.bytes.subarray(0, leaf.used), this.#lastLeaf);
+    this.#used = this.#lastLeaf + leaf.used;
     return true;
+  }
+
+  /** Searching the previous leaf for the first key of this one skips most bytes, unlike decoding its last key. */
+  #separatorBytes(leaf: NodeImage): number {
+    if (this.#used === 0) return this.#after === undefined ? 0 : leaf.separatorBytes(this.#after);
+    const first = leaf.bytes.subarray(firstKeyAt(leaf.bytes, 0), entryEnd(leaf.bytes, 0));
+    this.#search.find(this.#buffer, this.#lastLeaf, this.#used, first, first.length);
+    return this.#search.common + 1;
   }
 
   #endBlock(): void {

@@ -83,13 +83,14 @@ export function dueTime(delayMs: number): number {
 
 /** One task's sleep, which others can cut short. */
 export class Sleep {
-  #wake: (() => void) | undefined;
+  #resolve: (() => void) | undefined;
+  #cancel: (() => void) | undefined;
 
   /** Resolves after `delayMs`, which may be infinite, or at {@link wake}. */
   for(delayMs: number): Promise<void> {
     return new Promise((resolve) => {
-      const cancel = delayMs === Infinity ? undefined : startAlarm(Math.max(1, delayMs), resolve);
-      this.#wake = () => resolve(cancel?.());
+      this.#cancel = delayMs === Infinity ? undefined : startAlarm(Math.max(1, delayMs), resolve);
+      this.#resolve = resolve;
     });
   }
 
@@ -99,7 +100,8 @@ export class Sleep {
   }
 
   wake(): void {
-    this.#wake?.();
-    this.#wake = undefined;
+    this.#cancel?.();
+    this.#resolve?.();
+    this.#resolve = this.#cancel = undefined;
   }
 }

@@ -4,17 +4,27 @@
  */
 import { errorCode, type SingleCommand } from '@htkv/state';
 import type { DurabilityOption } from '@htkv/store';
-import { commitLocally, createCommand, type LocalStore } from '@htkv/store/internal';
+import { commitLocally, createCommand, plainSet, type LocalStore } from '@htkv/store/internal';
 
 import { entryKeyOf, type Index, type IndexLayout } from './layout.ts';
 import { OpenLoop } from './open-loops.ts';
 import type { IndexRegistry } from './registry.ts';
 
-export interface EncodedDocument {
+/** A valid document as it is stored. It is no literal for the reason given at `plainSet`. */
+export class EncodedDocument {
+  /** The key as the program sees it. */
+  readonly id: unknown;
   readonly key: Uint8Array;
   readonly value: Uint8Array;
   /** See `DocumentChange`. */
-  newCopy?: unknown;
+  newCopy: unknown;
+
+  constructor(id: unknown, key: Uint8Array, value: Uint8Array, newCopy?: unknown) {
+    this.id = id;
+    this.key = key;
+    this.value = value;
+    this.newCopy = newCopy;
+  }
 }
 
 /** A refused commit costs much more than the reads, and is mostly followed by others. So many additions then read first. */
@@ -28,14 +38,13 @@ export class NewDocuments {
     this.#registry = registry;
   }
 
-  /** Resolves with `result`. Returns undefined if it has written nothing. It may throw. */
-  add<Result>(
+  /** Resolves with the document's id. Returns undefined if it has written nothing. It may throw. */
+  add(
     local: LocalStore,
     document: EncodedDocument,
     expiresAt: number | undefined,
     durability: DurabilityOption['durability'],
-    result: Result,
-  ): Promise<Result> | undefined {
+  ): Promise<unknown> | undefined {
     const { layout } = this.#registry;
     if (this.#untried > 0) return void (this.#untried -= 1);
     if (OpenLoop.areAnyOver(layout)) return undefined;
@@ -44,7 +53,7 @@ export class NewDocuments {
     const indexes = catalog === 'unknown' ? undefined : this.#registry.indexesIn(catalog);
     const commands = indexes && commandsOf(layout, indexes, document, expiresAt);
     try {
-      const done = commands && commitLocally(layout.root, commands, durability, basis, result);
+      const done = commands && commitLocally(layout.root, commands, durability, basis, document.id);
       if (done !== undefined) return done;
     } catch (error) {
       // A duplicate is reported as such even by a full store.
@@ -77,7 +86,7 @@ function commandsOf(
         const entryKey = entryKeyOf(index, terms, key);
         if (index.unique && layout.migratedDuplicates.duplicatesOf(entryKey).length > 0) return undefined;
         if (index.unique) unique.push(createCommand(entryKey, key, expiresAt));
-        else commands.push({ type: 'set', key: entryKey, value: key, expiresAt });
+        else commands.push(plainSet(entryKey, key, expiresAt));
       }
     }
     for (const command of unique) commands.push(command);

@@ -1,7 +1,9 @@
 /**
  * A commit job as doubles in shared memory: its segment id, whether it syncs, whether it has a group, whether that is rewritten, and
- * then the numbers of the group, or of `written`. Each field is named here, because a loop over the names takes ten times as long.
+ * then the numbers of the group, or of `written`. Each field is named here, because a loop over the names is slower.
  */
+import { assert } from '@htkv/base';
+
 import type { ClosedGroup } from '../log/group-writer.ts';
 
 export interface CommitJob {
@@ -37,6 +39,7 @@ export function isSyncOf(numbers: Float64Array, segmentId: number): boolean {
 }
 
 function writeGroup(numbers: Float64Array, group: ClosedGroup): void {
+  assert(numbers.length > 19, 'a job fits its memory');
   numbers[3] = Number(group.rewritten);
   numbers[4] = group.slot;
   numbers[5] = group.seed;

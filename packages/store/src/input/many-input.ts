@@ -4,6 +4,7 @@ import { ArgumentTypeError, type SetCommand } from '@htkv/state';
 import { checkKnownOptions, kindOf } from '../base/known-options.ts';
 import { pooledCopy, pooledValue } from './byte-pool.ts';
 import { keyBytes, type BytesLike } from './key-bytes.ts';
+import { plainSet } from './plain-set.ts';
 import { expiryOf, type ExpiryOptions } from './write-options.ts';
 
 /** An entry for `putMany`. Its own expiry time, if any, overrides the one passed to the call. */
@@ -42,12 +43,13 @@ export function allSetCommands(
     const key = entry[0];
     const value = entry[1];
     const expiry = entry[2];
-    all.push({
-      type: 'set',
-      key: own(mayReuse, key, keyBytes(key)),
-      value: own(mayReuse, value, pooledValue(value)),
-      expiresAt: expiry === undefined ? expiresAt : (ownExpiry(expiry, now) ?? expiresAt),
-    });
+    all.push(
+      plainSet(
+        own(mayReuse, key, keyBytes(key)),
+        own(mayReuse, value, pooledValue(value)),
+        expiry === undefined ? expiresAt : (ownExpiry(expiry, now) ?? expiresAt),
+      ),
+    );
   }
   return all;
 }

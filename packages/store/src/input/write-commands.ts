@@ -7,6 +7,7 @@ import type { BatchCommand, SingleCommand } from '@htkv/state';
 import { pooledText } from './byte-pool.ts';
 import { encodeInput, type SingleInput } from './command-input.ts';
 import { allSetCommands, type EntryInput } from './many-input.ts';
+import { plainSet } from './plain-set.ts';
 import {
   checkBatchOptions,
   checkDeleteOptions,
@@ -32,7 +33,7 @@ export function setCommand(
   options: PutOptions,
 ): SingleCommand {
   // V8 reads a property quickly from at most four shapes. The commands of other layers have those of this file.
-  if (options === NO_OPTIONS) return { type: 'set', key, value, expiresAt: undefined };
+  if (options === NO_OPTIONS) return plainSet(key, value, undefined);
   checkPutOptions(options);
   const { ifVersion, ifAbsent, ifPresent, ttl } = options;
   const expiresAt = ttl === undefined ? options.expiresAt : expiryAfter(clock.now(), ttl);

@@ -2,6 +2,7 @@
 import { compareBytes, copyBytes, isExpired, type SingleCommand } from '@htkv/state';
 
 import type { CheckedRange } from '../input/range.ts';
+import { plainSet } from '../input/plain-set.ts';
 import { ByKey } from './by-key.ts';
 import { itemAt, rankOf, withItem, type SortedTree } from './sorted-tree.ts';
 
@@ -47,7 +48,7 @@ export class OwnWrites {
   /** The writes as commands, which share their bytes. */
   get commands(): SingleCommand[] {
     return this.#writes.all.map(({ key, value, expiresAt }) =>
-      value === undefined ? { type: 'delete', key } : { type: 'set', key, value, expiresAt },
+      value === undefined ? { type: 'delete', key } : plainSet(key, value, expiresAt),
     );
   }
 }

@@ -65,7 +65,6 @@ function sort(
     sortFew(keys, order, from, end, shared);
     return;
   }
-  if (areInOrder(keys, order, from, end, shared)) return;
   const unsorted = order.slice(from, end);
   const common = commonOf(keys.words, unsorted);
   fillNumbers(keys, unsorted, common, numbers.subarray(2 * from));
@@ -80,13 +79,6 @@ function sort(
     sort(keys, order, numbers, longer, after, common + HEAD_BYTES);
     first = nextAlike(numbers, after, end);
   }
-}
-
-/** Keys with one prefix are often written in order, as ids and times are, and sorting by their first bytes keeps that. */
-function areInOrder(keys: KeyRun, order: Int32Array, from: number, end: number, shared: number): boolean {
-  for (let index = from + 1; index < end; index += 1)
-    if (isBefore(keys, order[index]!, order[index - 1]!, shared)) return false;
-  return true;
 }
 
 /** How many bytes all these keys have in common. */

@@ -126,7 +126,6 @@ export class KeyLister {
     const nodes = this.#nodes;
     let node = from;
     for (let depth = level; ; depth += 1) {
-      nodes.prefetch(node);
       this.#path[depth] = node;
       this.#depth = depth;
       if (!nodes.isInner(node)) return;

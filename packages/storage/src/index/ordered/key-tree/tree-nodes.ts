@@ -54,9 +54,6 @@ export const NODE_HEADER_BYTES: number = HEADER_WORDS * 4;
 const SIZE_MASK = 31;
 const INNER = 32;
 const COUNT_SHIFT = 8;
-const LINE_WORDS = 16;
-/** Sink for prefetches, so that the JIT does not remove them. */
-const LOADED = new Int32Array(1);
 
 /** What a node is written from; see `node-image.ts`. */
 export interface NodeContent {
@@ -167,14 +164,6 @@ export class TreeNodes {
     // Too many are counted if the thread dies before this, and never too few.
     this.words[TreeWord.unloaded]! -= 1;
     return loaded;
-  }
-
-  /** @internal Loads the cache lines of a node together. A search finds each entry from the last, and would wait for each line. */
-  prefetch(node: number): void {
-    const { words } = this;
-    let loaded = 0;
-    for (let word = 0; word < NODE_BYTES / 4; word += LINE_WORDS) loaded ^= words[node + word]!;
-    LOADED[0] = loaded;
   }
 
   /** Whether `node` is the topmost one of a block that has not changed since it was loaded. */

@@ -1,5 +1,5 @@
 /**
- * Proves when a lone awaited write is synced on the calling thread, and that the filler that such writes keep ahead of the log
+ * Proves when a lone awaited write is synced on the calling thread, and that the filler that small groups keep ahead of the log
  * is never taken for data or damage: after a crash, at the end of a segment, and by a reader that races with the writer.
  */
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
@@ -138,19 +138,35 @@ describe('filler ahead of the log', () => {
     },
   );
 
-  test('is not a torn write after a crash, and is gone after a close', async () => {
-    const store = new TimedStore();
-    await store.inlineOf(80);
-    expect(store.surplus[0]).toBeGreaterThan(1_000);
-    for (const machine of [store.machine.afterKill(), store.machine.afterPowerLoss()]) {
-      const engine = machine.open();
-      expect([engine.size, engine.stats().recovery.tornBytes]).toEqual([80, 0]);
-      expect((await machine.runUntil(engine.verify())).findings).toEqual([]);
+  test.for([1, 4, 20])(
+    'of groups of %i is not a torn write after a crash, and is gone after a close',
+    async (together) => {
+      const store = new TimedStore();
+      await store.inlineOf(80 / together, together);
+      expect(store.surplus[0]).toBeGreaterThan(1_000);
+      for (const machine of [store.machine.afterKill(), store.machine.afterPowerLoss()]) {
+        const engine = machine.open();
+        expect([engine.size, engine.stats().recovery.tornBytes]).toEqual([80, 0]);
+        expect((await machine.runUntil(engine.verify())).findings).toEqual([]);
+      }
+      const { path, bytes } = store.engine.stats().segments[0]!;
+      store.engine.closeSync();
+      const after = store.machine.afterPowerLoss();
+      expect([after.disk.bytesOf(path).length, after.open().stats().recovery.clean]).toEqual([bytes, true]);
+    },
+  );
+
+  test('is not written for large groups, nor for syncs that no caller awaits', async () => {
+    const [large, unawaited] = [
+      new TimedStore(),
+      new TimedStore({ durability: 'memory', fsyncIntervalMs: 5 }),
+    ];
+    await large.inlineOf(10, 250);
+    for (let round = 0; round < 10; round += 1) {
+      await unawaited.inlineOf(1, 20);
+      await unawaited.machine.runFor(100);
     }
-    const { path, bytes } = store.engine.stats().segments[0]!;
-    store.engine.closeSync();
-    const after = store.machine.afterPowerLoss();
-    expect([after.disk.bytesOf(path).length, after.open().stats().recovery.clean]).toEqual([bytes, true]);
+    expect([large.surplus, unawaited.surplus]).toEqual([[0], [0]]);
   });
 
   test('stays within maxSegmentSize, and leaves the footer at the end of its file', async () => {

@@ -13,10 +13,17 @@ export interface CommitJob {
   readonly durable: boolean;
   /** @internal Without a group: what the segment had when the job was posted. Its sync proves no more. */
   readonly written?: { readonly bytes: number; readonly lastSequence: number };
+  /** @internal With a group: the length to which filler extends the segment before the sync. */
+  readonly fillerEnd?: number | undefined;
 }
+
+/** The last of the numbers. */
+const FILLER_END = 20;
 
 export function writeJob(numbers: Float64Array, job: CommitJob): void {
   const { segmentId, durable, group, written } = job;
+  assert(numbers.length > FILLER_END, 'a job fits its memory');
+  numbers[FILLER_END] = job.fillerEnd ?? 0;
   numbers[0] = segmentId;
   numbers[1] = Number(durable);
   numbers[2] = Number(group !== undefined);
@@ -28,7 +35,8 @@ export function writeJob(numbers: Float64Array, job: CommitJob): void {
 export function readJob(numbers: Float64Array): CommitJob {
   const segmentId = numbers[0]!;
   const durable = numbers[1] === 1;
-  if (numbers[2] === 1) return { segmentId, durable, group: readGroup(numbers) };
+  if (numbers[2] === 1)
+    return { segmentId, durable, group: readGroup(numbers), fillerEnd: numbers[FILLER_END] || undefined };
   if (numbers[4] === 0) return { segmentId, durable, group: undefined };
   return { segmentId, durable, group: undefined, written: { bytes: numbers[4]!, lastSequence: numbers[5]! } };
 }
@@ -39,7 +47,6 @@ export function isSyncOf(numbers: Float64Array, segmentId: number): boolean {
 }
 
 function writeGroup(numbers: Float64Array, group: ClosedGroup): void {
-  assert(numbers.length > 19, 'a job fits its memory');
   numbers[3] = Number(group.rewritten);
   numbers[4] = group.slot;
   numbers[5] = group.seed;

@@ -15,18 +15,22 @@ import { readAround } from '../fs/read-around.ts';
 /** A segment gets as much filler as it has bytes, from the first of these sizes on and up to the second. */
 export const FILLER_BYTES_MIN: number = 16 * 1024;
 export const FILLER_BYTES_MAX: number = 128 * 1024;
+/** Larger groups would use the filler up too soon to make up for writing it. */
+export const FILLED_GROUP_BYTES_MAX: number = 48 * 1024;
 
 /** As the header of an item, it states a length beyond the end of the filler, at which every version stops reading. */
 const FILLER = 0x5a;
-const BLOCK = new Uint8Array(4096).fill(FILLER);
+const BLOCK_BYTES = 4096;
+const PIECE = new Uint8Array(4 * BLOCK_BYTES).fill(FILLER);
 
-/** Extends the file with filler to `length`, or as far as the device has space. No other thread may write to it meanwhile. */
-export function writeFiller(file: File, length: number): void {
+/** Writes filler from the end of the groups to `length`, or as far as the device has space. No other thread may write to it meanwhile. */
+export function writeFiller(file: File, groupsEnd: number, length: number, groupBytes: number): void {
+  // The system caches each piece as one page, which every sync of a group in it has to walk.
+  const pieceBytes = groupBytes < BLOCK_BYTES ? BLOCK_BYTES : PIECE.length;
   try {
-    // Block by block: the system caches a larger write as one large page, which each sync then has to walk.
-    for (let offset = file.size(); offset < length;) {
-      const bytes = Math.min(length - offset, BLOCK.length - (offset % BLOCK.length));
-      writeFile(file, BLOCK.subarray(0, bytes), offset);
+    for (let offset = groupsEnd; offset < length;) {
+      const bytes = Math.min(length - offset, pieceBytes - (offset % pieceBytes));
+      writeFile(file, PIECE.subarray(0, bytes), offset);
       offset += bytes;
     }
   } catch (error) {

@@ -1,10 +1,10 @@
 /**
- * Adds a document to a local store without reading its key and unique terms first: the commit requires them to be absent. It reports
+ * Adds a document to a local store without reading its unique terms first: the commit requires them to be absent. It reports
  * no conflict and no invalid term. Such a write is left to the plan of `document-writes.ts`, which finds the reason.
  */
 import { errorCode, type SingleCommand } from '@htkv/state';
 import type { DurabilityOption } from '@htkv/store';
-import { commitLocally, createCommand, plainSet, type LocalStore } from '@htkv/store/internal';
+import { catchDamage, commitLocally, createCommand, plainSet, type LocalStore } from '@htkv/store/internal';
 
 import { entryKeyOf, type Index, type IndexLayout } from './layout.ts';
 import { OpenLoop } from './open-loops.ts';
@@ -48,10 +48,19 @@ export class NewDocuments {
     const { layout } = this.#registry;
     if (this.#untried > 0) return void (this.#untried -= 1);
     if (OpenLoop.areAnyOver(layout)) return undefined;
+    const key = layout.documentKey(document.key);
+    // The functions of the indexes must not run for a key that is taken.
+    if (
+      catchDamage(
+        () => local.has(key),
+        () => true,
+      ) !== false
+    )
+      return undefined;
     const basis = { stamp: local.stamp, reads: undefined };
     const catalog = local.steadyEntry(layout.catalogKey);
     const indexes = catalog === 'unknown' ? undefined : this.#registry.indexesIn(catalog);
-    const commands = indexes && commandsOf(layout, indexes, document, expiresAt);
+    const commands = indexes && commandsOf(layout, indexes, key, document, expiresAt);
     try {
       const done = commands && commitLocally(layout.root, commands, durability, basis, document.id);
       if (done !== undefined) return done;
@@ -69,13 +78,14 @@ export class NewDocuments {
 function commandsOf(
   layout: IndexLayout,
   indexes: readonly Index[],
+  documentKey: Uint8Array,
   encoded: EncodedDocument,
   expiresAt: number | undefined,
 ): SingleCommand[] | undefined {
   const { key, value, newCopy } = encoded;
   // The functions of the indexes may change the copy, so a later plan decodes the document.
   encoded.newCopy = undefined;
-  const commands = [createCommand(layout.documentKey(key), value, expiresAt)];
+  const commands = [createCommand(documentKey, value, expiresAt)];
   if (indexes.length === 0) return commands;
   try {
     const unique: SingleCommand[] = [];
@@ -84,6 +94,7 @@ function commandsOf(
       if (!index.isComplete) return undefined;
       for (const terms of index.partsOf(document)) {
         const entryKey = entryKeyOf(index, terms, key);
+        layout.checkLength(index, entryKey, key);
         if (index.unique && layout.migratedDuplicates.duplicatesOf(entryKey).length > 0) return undefined;
         if (index.unique) unique.push(createCommand(entryKey, key, expiresAt));
         else commands.push(plainSet(entryKey, key, expiresAt));

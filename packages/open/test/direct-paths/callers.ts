@@ -87,8 +87,10 @@ export class Callers implements Disposable {
   }
 
   async finishAll(random: Random): Promise<void> {
-    while (this.paused > 0) {
-      this.resumeOne(random);
+    while (this.paused > 0 || this.areWaiting) {
+      // A reservation that the owner has made for a refused write may end only by its timer.
+      if (this.paused === 0) this.pass(TIMER_MS_MIN);
+      else this.resumeOne(random);
       await this.endStep();
     }
   }

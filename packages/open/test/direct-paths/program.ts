@@ -79,9 +79,6 @@ export async function runProgram(
     warnings: warnings.filter((warning) => String(warning).includes('migrat')),
   };
   await closeDuringWrites(randomOf(run.seed), stage);
-  // Which of several duplicates a write finds first depends on the entries that it repeats.
-  for (const { error } of callers.results)
-    if (!hasRaces && error?.['code'] === 'DOCUMENTS_NOT_UNIQUE') delete error['key'];
   // In the order of their ends, the first difference is the cause of the others.
   const results = callers.results.toSorted((one, other) => one.endedIn! - other.endedIn!);
   return {

@@ -2,7 +2,7 @@
  * The keys that this thread has written since a reader last asked, so that it can check what it has read ahead. A wrapper hides
  * which store a write goes to, so a log has the writes to its keys in every store. That costs a reader at most a needless read.
  */
-import { changesState, copyBytes, keyText, startsWith } from '@htkv/state';
+import { changesState, copyBytes, KEY_BYTES_MAX, keyText, startsWith } from '@htkv/state';
 
 import type { Commit } from '../base/commit.ts';
 import { catchDamage } from '../base/damage.ts';
@@ -66,7 +66,8 @@ export class WriteLog {
   ): void {
     for (const log of openLogs)
       for (const write of log.#isOver(store) ? writes : []) {
-        const key = log.#logged(write)?.key;
+        // The commit has the proper error for a key that is too long.
+        const key = write.key.length > KEY_BYTES_MAX ? undefined : log.#logged(write)?.key;
         if (key === undefined || write.type === 'delete') continue;
         const exists = catchDamage(
           () => local.has(key),

@@ -6,6 +6,8 @@ import { blame } from '../indexes/culprits.ts';
 import type { Codec } from '../indexes/layout.ts';
 
 const POSITION = / \(position \d+ of putMany\)$/;
+/** The errors whose `details.position` is not the application's own. */
+const positioned = new WeakSet<object>();
 
 /** Returns what to throw. The application's own errors keep their class, and their `key` and other properties. */
 export function failedAt(thrown: unknown, position: number, codec: Codec, keyOf: () => unknown): unknown {
@@ -27,7 +29,10 @@ export function failedAt(thrown: unknown, position: number, codec: Codec, keyOf:
       `${message.replace(POSITION, '')} (position ${position} of putMany)`,
       isListed(error, 'message'),
     );
-  if (isPlainObject(details)) define('details', { ...details, position }, true);
+  if (isPlainObject(details) && (!('position' in details) || positioned.has(error))) {
+    positioned.add(error);
+    define('details', { ...details, position }, true);
+  }
   if (/^(?:DOCUMENTS|VALIDATION)_/.test(errorCode(error) ?? '') && !('key' in error)) define('key', key);
   return error;
 }

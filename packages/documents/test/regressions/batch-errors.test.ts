@@ -39,6 +39,15 @@ test.for(['schema', 'key', 'of', 'each'])('what the function %s throws names the
   expect(SHARED.key).toBe('its own');
 });
 
+test("the application's own details.position is kept", async () => {
+  const songs = await openSongs(
+    'of',
+    Object.assign(new Error('refused'), { details: { position: 'its own' } }),
+  );
+  for (let round = 0; round < 2; round += 1)
+    await expect(songs.putMany(SONGS)).rejects.toMatchObject({ details: { position: 'its own' } });
+});
+
 test.for([
   ['an invalid term', { tags: [{}] }, 'c'],
   ['a long term', { title: 'x'.repeat(70_000) }, 'c'],

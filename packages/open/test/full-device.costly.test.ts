@@ -9,6 +9,7 @@ import { fillDevice, whyNotMounted, withDevice, type RealDevice } from '@htkv/de
 import { until } from '@htkv/development/real-time';
 import { open, type Database, type OpenOptions } from '@htkv/open';
 import { openShared } from '@htkv/shared-store';
+import { realTime } from '@htkv/store/internal';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 
 const SMALL = { memoryBudget: 2 ** 22 };
@@ -95,6 +96,8 @@ describe.for([
   });
 
   test.skipIf(isSkipped)('an owner and a guest cancel jobs', async () => {
+    // The device fills up before a background task has grown the ballast.
+    using _ = vi.spyOn(realTime, 'whenever').mockReturnValue(() => undefined);
     await withDevice(device, async (volume) => {
       const [dataDir, other] = [join(volume, 'data'), otherFolder(volume)];
       await using owner = await open(dataDir, SMALL);

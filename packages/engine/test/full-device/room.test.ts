@@ -67,7 +67,7 @@ describe('the ballast', () => {
 
   test('grows with the log up to a segment, a slice at a time and beside everything else', async () => {
     const engine = machine.open({ maxSegmentSize: 2 ** 22, memoryBudget: 2 ** 22 });
-    expect(engine.stats().space.ballastBytes).toBe(128 * 1024);
+    expect(engine.stats().space.ballastBytes).toBe(264 * 1024);
     for (let index = 0; index < 300; index += 1) put(engine, `key ${index}`, 20_000);
     const sizes = new Set<number>();
     for (let round = 0; round < 20; round += 1) {

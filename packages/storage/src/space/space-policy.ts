@@ -19,8 +19,8 @@ const MANIFEST_SEGMENTS_STEP = 32;
 const DELETIONS_SHARE = 1 / 32;
 const DELETIONS_BYTES_MAX = 64 * 1024 * 1024;
 
-/** Initial size of the ballast, which is created when the store is opened. */
-export const BALLAST_FIRST_BYTES: number = 128 * 1024;
+/** From the opening of a store on, the ballast has space to empty a segment of this size. */
+const BALLAST_FIRST_BYTES = 128 * 1024;
 
 /** Minimum number of segments that fit on a device. */
 const SEGMENTS_PER_DEVICE = 64;

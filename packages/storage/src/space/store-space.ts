@@ -25,14 +25,7 @@ import type { SegmentFigures } from '../segment/segment.ts';
 import type { ControlBlock } from '../threads/control-block.ts';
 import { Field } from '../threads/store-fields.ts';
 import { Ballast, BALLAST_SLICE_BYTES } from './ballast.ts';
-import {
-  BALLAST_FIRST_BYTES,
-  ballastFor,
-  roomForFiles,
-  SHORT_SEGMENTS,
-  spaceForManifests,
-  spaceToEmpty,
-} from './space-policy.ts';
+import { ballastFor, roomForFiles, SHORT_SEGMENTS, spaceForManifests, spaceToEmpty } from './space-policy.ts';
 
 type SizedSegment = Pick<SegmentFigures, 'bytes'>;
 
@@ -165,7 +158,8 @@ export class StoreSpace {
     this.#hold(held);
     // The lock may have borrowed more than it took.
     if (hasFile) this.repay();
-    const first = Math.min(BALLAST_FIRST_BYTES, this.#wanted);
+    // With less than an empty log needs, a device that fills up now would refuse every delete.
+    const first = this.#wantedFor([]);
     if (this.#held < first) this.#extendTo(first);
     if (hasFile) this.recheck();
   }

@@ -93,6 +93,7 @@ export class ValueSweep {
     const { control } = this.#context;
     if (!this.#hasValues || !(isForced || this.isDue)) return 0;
     const rollbacks = control.get(Field.rollbacks);
+    const sweeps = control.get(Field.areValuesCounted);
     const bytesBefore = control.get(Field.valueBytes);
     const garbageBefore = control.get(Field.valueGarbageBytes);
     const known = new Map(this.#kept.map((value) => [value.valueId, value]));
@@ -129,13 +130,15 @@ export class ValueSweep {
       freed += valueBytes;
       yield;
     }
+    // Another sweep has replaced the counts that this one began with. At worst they are too high, until the next.
+    if (control.get(Field.areValuesCounted) !== sweeps) return freed;
     const removed = new Set(removable);
     this.#kept = unneeded.filter((value) => !removed.has(value));
     const garbage = unneeded.reduce((sum, { valueBytes }) => sum + valueBytes, 0) - freed;
     control.stage(Field.valueBytes, bytes - freed + control.get(Field.valueBytes) - bytesBefore);
     control.stage(Field.valueGarbageBytes, garbage + control.get(Field.valueGarbageBytes) - garbageBefore);
     control.stage(Field.valueGarbageLeft, garbage);
-    control.stage(Field.areValuesCounted, 1);
+    control.stage(Field.areValuesCounted, sweeps + 1);
     control.publish();
     return freed;
   }

@@ -11,7 +11,7 @@ import { collection } from '@htkv/documents';
 import { SingleNodeEngine } from '@htkv/engine';
 import { open } from '@htkv/open';
 import { openShared } from '@htkv/shared-store';
-import { realTime } from '@htkv/store/internal';
+import { BACKUP_PORT, realTime } from '@htkv/store/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 async function run(cwd: string, program: string): Promise<string> {
@@ -184,4 +184,10 @@ test('ranges work with indexMemoryBudget', async () => {
     await db.store.put('key', '');
     expect(await db.store.count({ prefix: 'k' })).toBe(1);
   }
+});
+
+test('a proxy of the store has its backup port', async () => {
+  await using db = await open(freshDirectory());
+  expect(Reflect.get(db.store, BACKUP_PORT)).toBeDefined();
+  expect(Reflect.get(new Proxy(db.store, {}), BACKUP_PORT)).toBe(Reflect.get(db.store, BACKUP_PORT));
 });

@@ -6,26 +6,10 @@ import { errorCode, type SingleCommand } from '@htkv/state';
 import type { DurabilityOption } from '@htkv/store';
 import { catchDamage, commitLocally, createCommand, plainSet, type LocalStore } from '@htkv/store/internal';
 
+import type { EncodedDocument } from './encoded-document.ts';
 import { entryKeyOf, type Index, type IndexLayout } from './layout.ts';
 import { OpenLoop } from './open-loops.ts';
 import type { IndexRegistry } from './registry.ts';
-
-/** A valid document as it is stored. It is no literal for the reason given at `plainSet`. */
-export class EncodedDocument {
-  /** The key as the program sees it. */
-  readonly id: unknown;
-  readonly key: Uint8Array;
-  readonly value: Uint8Array;
-  /** See `DocumentChange`. */
-  newCopy: unknown;
-
-  constructor(id: unknown, key: Uint8Array, value: Uint8Array, newCopy?: unknown) {
-    this.id = id;
-    this.key = key;
-    this.value = value;
-    this.newCopy = newCopy;
-  }
-}
 
 /** A refused commit costs much more than the reads, and is mostly followed by others. So many additions then read first. */
 const UNTRIED_AFTER_REFUSAL = 256;

@@ -20,7 +20,7 @@ const DELETIONS_SHARE = 1 / 32;
 const DELETIONS_BYTES_MAX = 64 * 1024 * 1024;
 
 /** From the opening of a store on, the ballast has space to empty a segment of this size. */
-const BALLAST_FIRST_BYTES = 128 * 1024;
+const EMPTIED_SEGMENT_BYTES_MIN = 128 * 1024;
 
 /** Minimum number of segments that fit on a device. */
 const SEGMENTS_PER_DEVICE = 64;
@@ -62,7 +62,7 @@ export function ballastFor(
   filesBytes: number,
 ): number {
   let logBytes = 0;
-  let longest = BALLAST_FIRST_BYTES;
+  let longest = EMPTIED_SEGMENT_BYTES_MIN;
   for (const { bytes } of segments) {
     logBytes += bytes;
     longest = Math.max(longest, bytes);

@@ -67,7 +67,7 @@ test.skipIf(process.platform === 'win32').for<[string, (path: string) => void]>(
 });
 
 test.for([20, 3_000])('a change within the same step of the file times is noticed %i ms later', (delayMs) => {
-  using file = localFile(Object.assign(new NodeFiles(), { stateOf: () => 'the same' }));
+  using file = localFile(Object.assign(new NodeFiles(), { stateOf: () => [1] }));
   file.writeAfter(1_900);
   writeFileSync(join(file.path, 'LOCK'), 'other');
   expect(() => file.writeAfter(delayMs)).toThrow('no longer owns');

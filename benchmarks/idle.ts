@@ -10,8 +10,8 @@ import { alternate, mediansOf } from './rounds.ts';
 
 /** Each opens a store in `path`, and defines `put`. */
 const PROGRAMS: Readonly<Record<string, string>> = {
-  htkv: `import { SingleNodeEngine } from '@htkv/engine';
-    const store = await SingleNodeEngine.open({ dataDir: path }), put = (key, value) => store.put(key, value);`,
+  htkv: `import { open } from '@htkv/open';
+    const store = await open(path), put = (key, value) => store.put(key, value);`,
   lmdb: `import { open } from 'lmdb';
     const store = open({ path, encoding: 'string' }), put = (key, value) => store.put(key, value);`,
   'classic-level': `import { ClassicLevel } from 'classic-level';

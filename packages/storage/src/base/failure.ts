@@ -198,7 +198,7 @@ export function wrapFailure(path: string, operation: string, error: unknown): Co
  * created or opened, although the store still has its directory and files.
  */
 export function isBeforeWriting({ code, details, cause }: CodedError): boolean {
-  if (code !== 'STORAGE_IO' || isStoreReplaced(cause) || errorCode(cause) === OTHER_WRITER) return false;
+  if (code !== 'STORAGE_IO' || isStoreReplaced(cause) || LOST_DIRECTORY.has(errorCode(cause))) return false;
   return details['operation'] === 'create' || details['operation'] === 'open';
 }
 

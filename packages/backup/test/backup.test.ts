@@ -179,7 +179,10 @@ test('an unrelated store, shards, views and a second backup are refused', async 
   const engine = trial.open();
   await using backup = await trial.start(engine);
   await backup.flush();
-  await expect(trial.start(trial.open())).rejects.toMatchObject({ code: 'BACKUP_UNRELATED' });
+  await expect(trial.start(trial.open())).rejects.toMatchObject({
+    code: 'BACKUP_UNRELATED',
+    message: expect.stringContaining('move the data directory aside and restore'),
+  });
   await expect(trial.start(engine, { to: new MemoryObjects() })).rejects.toMatchObject({
     code: 'BACKUP_RUNNING',
   });
@@ -343,7 +346,10 @@ test('while the bucket is away, writes go on, the failure shows, and closing is 
   expect(backup.stats()).toMatchObject({ failures: 1, failure: { code: 'TIERING_UNAVAILABLE' } });
   expect(trial.failures).toHaveLength(1);
   trial.objects.fault = 'hanging';
-  await expect(backup.close({ timeoutMs: 1 })).rejects.toMatchObject({ code: 'BACKUP_INCOMPLETE' });
+  await expect(backup.close({ timeoutMs: 1 })).rejects.toMatchObject({
+    code: 'BACKUP_INCOMPLETE',
+    message: expect.stringContaining('if the directory is lost, restore the backup'),
+  });
   await expect(backup.flush()).rejects.toMatchObject({ code: 'BACKUP_CLOSED' });
   trial.objects.fault = 'busy';
   await using next = await trial.start(engine);

@@ -216,6 +216,11 @@ class RunningBackup implements ContinuousBackup {
     return this.close();
   }
 
+  /** @internal For simulations, whose clock must not outrun it. */
+  get runningUpkeep(): Promise<unknown> | undefined {
+    return this.#shipper.runningUpkeep;
+  }
+
   get #monotonic(): number {
     return this.#setup.port.environment.monotonicTime();
   }

@@ -125,6 +125,10 @@ export class Shipper {
     return this.#record.progress.line;
   }
 
+  get runningUpkeep(): Promise<unknown> | undefined {
+    return this.#upkeep.running;
+  }
+
   get hasRun(): boolean {
     return this.#record.hasRun;
   }

@@ -44,7 +44,6 @@ export class SimulatedMachine implements ObjectStore {
   readonly #random: SeededRandom;
   readonly #timers = new Set<{ readonly due: number; readonly task: () => void }>();
   #disk: MemoryFileSystem;
-  #requests = 0;
 
   constructor(world: Surroundings, disk: MemoryFileSystem = new MemoryFileSystem()) {
     this.#world = world;
@@ -92,15 +91,7 @@ export class SimulatedMachine implements ObjectStore {
     for (let left = milliseconds; left > 0; left -= STEP_MS) {
       this.#world.now += Math.min(left, STEP_MS);
       this.runTimers();
-      for (let turn = 0; turn < 2; turn += 1) await new Promise((resolve) => setImmediate(resolve));
-    }
-  }
-
-  /** Resolves once requests no longer follow each other. Each takes one turn of the event loop, and its caller may yield for more. */
-  async untilIdle(): Promise<void> {
-    for (let seen = -1; seen !== this.#requests;) {
-      seen = this.#requests;
-      for (let turn = 0; turn < 4; turn += 1) await new Promise((resolve) => setImmediate(resolve));
+      await turns(2);
     }
   }
 
@@ -154,12 +145,15 @@ export class SimulatedMachine implements ObjectStore {
 
   async #request<Result>(name: string, execute: () => Result, delay?: () => void): Promise<Result> {
     const failure = new CodedError('TIERING_UNAVAILABLE', 'simulated');
-    this.#requests += 1;
-    await new Promise((resolve) => setImmediate(resolve));
+    await turns(1);
     if (this.isDead) throw failure;
     await this.onRequest?.(name);
     if (!(this.isDead as boolean) && !this.#random.chance(this.faultShare)) return execute();
     this.#random.pick([undefined, execute, delay])?.();
     throw failure;
   }
+}
+
+export async function turns(count: number): Promise<void> {
+  for (let turn = 0; turn < count; turn += 1) await new Promise((resolve) => setImmediate(resolve));
 }

@@ -18,7 +18,7 @@ import { standingOf, type Standing } from '../../src/startup/standing.ts';
 import { classify } from '../../src/timelines/classify.ts';
 import { expiredLines } from '../../src/timelines/expiry.ts';
 import { lineageOf, Model, type ModelCommit } from './model.ts';
-import { SimulatedMachine, type Surroundings } from './simulated-machine.ts';
+import { SimulatedMachine, turns, type Surroundings } from './simulated-machine.ts';
 
 interface Store {
   machine: SimulatedMachine;
@@ -131,8 +131,7 @@ export class World implements Surroundings {
     if (this.#restoring === undefined) this.now += milliseconds;
     else await this.#restoring.runFor(milliseconds);
     for (const { machine } of this.#stores) machine.runTimers();
-    for (let turn = this.random.below(6); turn > 0; turn -= 1)
-      await new Promise((resolve) => setImmediate(resolve));
+    await turns(this.random.below(6));
   }
 
   async #write(store: Store, commits: number): Promise<void> {
@@ -540,7 +539,8 @@ export class World implements Surroundings {
       for (let round = 0; round < 8; round += 1) {
         await this.#busy(store, 1, this.#keepMs / 3);
         // Simulated hours take a few turns, so the deletions of one upkeep could outlast all rounds.
-        await store.machine.untilIdle();
+        assert(store.backup === undefined || 'runningUpkeep' in store.backup);
+        await store.backup?.runningUpkeep;
       }
       await this.#stop(store);
       await this.#busy(store, 1, 1);

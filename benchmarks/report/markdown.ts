@@ -38,20 +38,6 @@ export function tableOf(table: Omit<Table, 'rounds'>): string {
   return aligned(lines);
 }
 
-/** A sentence that names each row in which another contestant is faster, and by how much. */
-export function lossesOf({ rows }: Table): string {
-  const losses = new Map<string, string[]>();
-  for (const row of rows) {
-    const best = compare(row);
-    if (row.unit === 'MiB' || best === undefined || best.ratio >= 1) continue;
-    losses.set(best.peer, [...(losses.get(best.peer) ?? []), `"${row.title}" (${times(1 / best.ratio)})`]);
-  }
-  const parts = [...losses].map(([peer, titles]) => `${peer} at ${titles.join(', ')}`);
-  return parts.length === 0
-    ? 'No other is faster in any row.'
-    : `Where others are faster: ${parts.join('; ')}.`;
-}
-
 export function sizeOf({ keys, rounds }: Table): string {
   const method = rounds === 1 ? 'one round' : `medians of ${rounds} rounds`;
   return keys === undefined ? method : `${keys.toLocaleString('en')} keys, ${method}`;

@@ -1,8 +1,8 @@
 /** What the repository shows of a run: the charts, and the passages of pages between `<!-- measured: NAME -->` and `<!-- end -->`. */
 import { TABLES } from '../command-line.ts';
 import { chartOf } from './chart.ts';
-import { lossesOf, sizeOf, tableOf, times } from './markdown.ts';
-import { geometricMean, type Results, type Row, type Table } from './results.ts';
+import { sizeOf, tableOf, times } from './markdown.ts';
+import { geometricMean, peersOf, type Results, type Row, type Table } from './results.ts';
 
 const BENCHMARKS = 'docs/reference/benchmarks.md';
 const PAGES = ['README.md', BENCHMARKS];
@@ -48,8 +48,7 @@ function passageOf(name: string, results: Results): string {
   if (table === undefined && TABLES.includes(name)) return 'This table is not part of the recorded run.';
   if (table === undefined) throw new RangeError(`there is no table named ${name}`);
   const size = table.keys === undefined ? '' : `${sizeOf(table)}:\n\n`;
-  const hasPeers = table.isUnranked !== true && name !== 'threads' && name !== 'backup';
-  return size + tableOf(table) + (hasPeers ? `\n\n${lossesOf(table)}` : '');
+  return size + tableOf(table);
 }
 
 function summaryOf({ machine, tables }: Results): string {
@@ -59,15 +58,14 @@ function summaryOf({ machine, tables }: Results): string {
     if (row === undefined) throw new RangeError(`the table open has no row "${title}"`);
     return { title: label, unit: row.unit, figures: row.figures };
   });
-  const [ofOpen, ofEngine] = [application, tables['applications']!].map((table) =>
-    times(geometricMean(table)!),
-  );
+  const meanOf = (table: Table, peer?: string): string => times(geometricMean(table, peer)!);
+  const toEach = peersOf(rows[0]!).map((peer) => `**${meanOf(application, peer)}** ${peer}`);
   return [
     tableOf({ rows }),
     '',
-    `The geometric mean of [all ${application.rows.length} workloads](${BENCHMARKS}#an-application-on-open) is **${ofOpen}** the best peer of each.`,
+    `The geometric mean of [all ${application.rows.length} workloads](${BENCHMARKS}#an-application-on-open) is ${toEach.join(', ')}, and **${meanOf(application)}** the best peer of each.`,
     `Measured on ${machine}.`,
     '',
-    `The low-level engine, with synchronous calls on strings, runs [YCSB, a load and a queue](${BENCHMARKS}#the-engine) at ${ofEngine} the best peer.`,
+    `The low-level engine, with synchronous calls on strings, runs [YCSB, a load and a queue](${BENCHMARKS}#the-engine) at ${meanOf(tables['applications']!)} the best peer.`,
   ].join('\n');
 }

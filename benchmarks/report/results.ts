@@ -83,9 +83,11 @@ export function ratioOf({ figures, unit }: Row, name: string, other: string): nu
   return unit === '/s' ? figures[name]! / figures[other]! : figures[other]! / figures[name]!;
 }
 
-/** The geometric mean of the ratios to the best peer; undefined if no row counts in it. */
-export function geometricMean({ rows }: Pick<Table, 'rows'>): number | undefined {
-  const ratios = rows.flatMap((row) => (row.isInMean === true ? (compare(row)?.ratio ?? []) : []));
+/** The geometric mean of the ratios to `peer`, by default the best of each row; undefined if no row counts in it. */
+export function geometricMean({ rows }: Pick<Table, 'rows'>, peer?: string): number | undefined {
+  const ratioIn = (row: Row): number | undefined =>
+    peer === undefined ? compare(row)?.ratio : ratioOf(row, oursOf(row)[0]!, peer);
+  const ratios = rows.flatMap((row) => (row.isInMean === true ? (ratioIn(row) ?? []) : []));
   if (ratios.length === 0) return undefined;
   return ratios.reduce((product, ratio) => product * ratio) ** (1 / ratios.length);
 }

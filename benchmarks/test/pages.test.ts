@@ -1,12 +1,12 @@
-/** Proves that the pages and charts show the published results file, and that a row which a peer wins is named. */
+/** Proves that the pages and charts show the published results file. */
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 import { TABLES } from '../command-line.ts';
-import { lossesOf, tableOf } from '../report/markdown.ts';
+import { tableOf } from '../report/markdown.ts';
 import { publishedFiles } from '../report/pages.ts';
-import { joinParts, type Results, type Table } from '../report/results.ts';
+import { geometricMean, joinParts, type Results, type Table } from '../report/results.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 const published = JSON.parse(read('benchmarks/published.json')) as Results;
@@ -40,7 +40,7 @@ test('the parts of a run are from one machine, and repeat no table', () => {
   expect(() => joinParts([first, first])).toThrow('the table open was measured more than once');
 });
 
-test('ratios are to the best peer of each row, and losses are named', () => {
+test('ratios are to the best peer of each row, or to a named one', () => {
   const table: Table = {
     keys: 1000,
     rounds: 1,
@@ -56,7 +56,5 @@ test('ratios are to the best peer of each row, and losses are named', () => {
     '| opening | 10 ms | **1 ms** | 20 ms | 0.10 x |',
     '| **geometric mean** | | | | **2.00 x** |',
   ]);
-  expect(lossesOf(table)).toBe(
-    'Where others are faster: other at "scans" (2.00 x); one at "opening" (10 x).',
-  );
+  expect(geometricMean(table, 'other')).toBeCloseTo(Math.sqrt(16 * 0.5));
 });

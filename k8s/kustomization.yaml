@@ -16,6 +16,6 @@ configMapGenerator:
       - CLUSTER_CREATE=from-data
 images:
   - name: htkv-server
-    newTag: 0.6.0
+    newTag: 0.6.1
   - name: nats
     newTag: 2.15.3-alpine

@@ -70,7 +70,7 @@ afterAll(() => trial[Symbol.dispose]());
 
 test('there are examples, and the tutorial and the recipes are among them', () => {
   expect(examples.map(({ name }) => name)).toContain('docs/start.md, example 5');
-  expect(examples.map(({ name }) => name)).toContain('docs/recipes/shop.md, example 1');
+  expect(examples.map(({ name }) => name)).toContain('docs/recipes/list-page.md, example 1');
   expect(examples.length).toBeGreaterThanOrEqual(5);
 });
 

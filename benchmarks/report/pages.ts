@@ -12,7 +12,7 @@ const PASSAGE = /(?<=<!-- measured: (\w+) -->\n)[^]*?(?=<!-- end -->)/g;
 const SUMMARY: Readonly<Record<string, string>> = {
   get: 'get',
   'index page of 20': 'page of 20 documents by index',
-  'os: update': 'update without sync',
+  'os: transfer': 'transaction without sync',
   'disk, 64 clients: put': 'durable put, 64 clients',
   'disk, 64 clients: transfer': 'durable transaction, 64 clients',
   'disk, 64 clients: job': 'durable job, 64 clients',

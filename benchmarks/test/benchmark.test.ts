@@ -21,22 +21,6 @@ import { Driver } from '../workloads/driver.ts';
 import { SUITES } from '../workloads/suites.ts';
 
 const PUBLISHED = join(import.meta.dirname, '../published.json');
-const READS = ['get', 'document by key', 'document by unique index', 'index page of 20', 'scan of 50'];
-const WRITES = ['put', 'update', 'add', 'transfer'];
-/** The rows of the tables that the published run does not have. */
-const UNPUBLISHED: Readonly<Record<string, readonly Row[]>> = {
-  quiet: [...READS, ...WRITES].map((title) => ({
-    title,
-    unit: 'us',
-    isInMean: true,
-    figures: { htkv: 1, lmdb: 1, SQLite: 1 },
-  })),
-  path: [...READS, 'load with two indexes', ...WRITES, 'job'].map((title) => ({
-    title,
-    unit: '',
-    figures: { calls: 1, functions: 1, promises: 1 },
-  })),
-};
 
 function run(program: string, ...given: string[]): SpawnSyncReturns<string> {
   return spawnSync(process.execPath, [join(import.meta.dirname, '..', program), ...given], {
@@ -66,7 +50,7 @@ test.for(TABLES)(
     expect({ stderr, status }).toEqual({ stderr: '', status: 0 });
 
     const rows = readRows(out, name)!;
-    expect(rows.map(outlineOf)).toEqual((readRows(PUBLISHED, name) ?? UNPUBLISHED[name]!).map(outlineOf));
+    expect(rows.map(outlineOf)).toEqual(readRows(PUBLISHED, name)!.map(outlineOf));
     for (const { title, figures } of rows) {
       expect(stdout).toContain(`| ${title}`);
       expect(Math.min(...Object.values(figures))).toBeGreaterThan(0);

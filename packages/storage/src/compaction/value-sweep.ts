@@ -59,7 +59,7 @@ export class ValueSweep {
    */
   get isDue(): boolean {
     const { control } = this.#context;
-    if (control.get(Field.valueSweeps) === 0) return !this.#context.isAttached && this.#hasValues;
+    if (control.get(Field.areValuesCounted) === 0) return !this.#context.isAttached && this.#hasValues;
     const { maxSegmentSize } = this.#context.identity;
     return (
       this.#bytesToGain(false) >=
@@ -70,7 +70,7 @@ export class ValueSweep {
   /** Whether removing all unneeded values might free any space. */
   get canFree(): boolean {
     const { control } = this.#context;
-    if (control.get(Field.valueSweeps) === 0) return this.#hasValues;
+    if (control.get(Field.areValuesCounted) === 0) return this.#hasValues;
     if (control.get(Field.valueGarbageBytes) <= 0) return false;
     return this.#context.pins.count === 0 || this.#bytesToGain(true) > 0;
   }
@@ -93,7 +93,7 @@ export class ValueSweep {
     const { control } = this.#context;
     if (!this.#hasValues || !(isForced || this.isDue)) return 0;
     const rollbacks = control.get(Field.rollbacks);
-    const sweeps = control.get(Field.valueSweeps);
+    const sweeps = control.get(Field.areValuesCounted);
     const bytesBefore = control.get(Field.valueBytes);
     const garbageBefore = control.get(Field.valueGarbageBytes);
     const known = new Map(this.#kept.map((value) => [value.valueId, value]));
@@ -131,14 +131,14 @@ export class ValueSweep {
       yield;
     }
     // Another sweep has replaced the counts that this one began with. At worst they are too high, until the next.
-    if (control.get(Field.valueSweeps) !== sweeps) return freed;
+    if (control.get(Field.areValuesCounted) !== sweeps) return freed;
     const removed = new Set(removable);
     this.#kept = unneeded.filter((value) => !removed.has(value));
     const garbage = unneeded.reduce((sum, { valueBytes }) => sum + valueBytes, 0) - freed;
     control.stage(Field.valueBytes, bytes - freed + control.get(Field.valueBytes) - bytesBefore);
     control.stage(Field.valueGarbageBytes, garbage + control.get(Field.valueGarbageBytes) - garbageBefore);
     control.stage(Field.valueGarbageLeft, garbage);
-    control.stage(Field.valueSweeps, sweeps + 1);
+    control.stage(Field.areValuesCounted, sweeps + 1);
     control.publish();
     return freed;
   }

@@ -150,7 +150,7 @@ export function statsOf(
   }
   const features = fields[Field.features]! | fields[Field.featuresBefore]!;
   const readCache = reader.cache.stats;
-  const uncountedBytes = fields[Field.valueSweeps] === 0 ? fields[Field.valueBytesOpened]! : 0;
+  const uncountedBytes = fields[Field.areValuesCounted] === 0 ? fields[Field.valueBytesOpened]! : 0;
   return {
     size: index.counts.liveIn(fields, now),
     indexedKeys: fields[Field.keys]!,

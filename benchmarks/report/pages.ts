@@ -1,5 +1,4 @@
 /** What the repository shows of a run: the charts, and the passages of pages between `<!-- measured: NAME -->` and `<!-- end -->`. */
-import { TABLES } from '../command-line.ts';
 import { chartOf } from './chart.ts';
 import { sizeOf, tableOf, times } from './markdown.ts';
 import { geometricMean, peersOf, type Results, type Row, type Table } from './results.ts';
@@ -45,7 +44,6 @@ function passageOf(name: string, results: Results): string {
     return `${results.machine}; ${results.date}. Peers: ${versions.join(', ')}.`;
   }
   const table = results.tables[name];
-  if (table === undefined && TABLES.includes(name)) return 'This table is not part of the recorded run.';
   if (table === undefined) throw new RangeError(`there is no table named ${name}`);
   const size = table.keys === undefined ? '' : `${sizeOf(table)}:\n\n`;
   return size + tableOf(table);

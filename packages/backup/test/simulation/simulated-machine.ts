@@ -2,6 +2,7 @@
 import { SingleNodeEngine, type Environment, type StoreConfig } from '@htkv/engine';
 import { CodedError } from '@htkv/state';
 import { MemoryFileSystem, type SeededRandom } from '@htkv/storage/testing';
+import { realTime } from '@htkv/store/internal';
 import type { ObjectStore } from '@htkv/tiering';
 
 export interface Surroundings {
@@ -155,5 +156,5 @@ export class SimulatedMachine implements ObjectStore {
 }
 
 export async function turns(count: number): Promise<void> {
-  for (let turn = 0; turn < count; turn += 1) await new Promise((resolve) => setImmediate(resolve));
+  for (let turn = 0; turn < count; turn += 1) await realTime.nextTurn();
 }

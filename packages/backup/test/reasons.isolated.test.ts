@@ -28,7 +28,8 @@ test.for<[what: string, call: (path: string, other: string) => Promise<unknown>]
     const functions = module as Record<string, (...words: unknown[]) => unknown>;
     const original = functions[name]!;
     vi.spyOn(functions, name).mockImplementation((first, ...rest) => {
-      if (!String(first).startsWith(path)) return original(first, ...rest);
+      // On Windows, a path may come in its long form, which has a prefix.
+      if (!String(first).includes(path)) return original(first, ...rest);
       if (module === fs) throw new Error(REASON);
       return Promise.reject(new Error(REASON));
     });

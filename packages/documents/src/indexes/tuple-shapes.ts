@@ -79,7 +79,9 @@ export class ShapeWarnings {
 
   report(code: string, use: string, given: Terms, { at, stored }: Mismatch): void {
     const role = ROLES[use];
-    const effect = role === 'lower' || role === 'upper' ? 'everything or nothing' : 'nothing';
+    const ofBound =
+      at === 0 ? 'everything or nothing' : 'all or none of the entries with the same leading parts';
+    const effect = role === 'lower' || role === 'upper' ? ofBound : 'nothing';
     const problem = `${use} matches ${effect}, because it received`;
     if (at >= given.length || at >= stored.length) {
       const remedy =

@@ -1,0 +1,33 @@
+/** Proves that the messages about a wrong key, bound or option describe the actual mistake. */
+import { collection } from '@htkv/documents';
+import { expect, test, vi } from 'vitest';
+
+import { trialEngine, warningsOfTest } from '../trial-engine.ts';
+
+const ADA = { id: 1, name: 'Ada' };
+const OPTIONS = {
+  key: (user: typeof ADA) => user.id,
+  indexes: { name: (user: typeof ADA) => [user.name, user.id] as const },
+};
+
+test('a page lists cursor among its valid options', async () => {
+  const users = await collection(trialEngine(), 'users', OPTIONS);
+  for (const source of [users, users.by.name])
+    await expect(source.page({ cursr: '' } as never)).rejects.toThrow(/"cursr".*limit.*cursor/);
+});
+
+test('a key with too few parts is reported with its length', async () => {
+  const users = await collection(trialEngine(), 'users', OPTIONS);
+  await expect(users.get([1] as never)).rejects.toThrow('received an array of length 1');
+});
+
+test.for([
+  [[0, 0], 'gt matches everything or nothing'],
+  [['Ada', '0'], 'gt matches all or none of the entries with the same leading parts'],
+] as const)('the bound %j warns that %s', async ([gt, message]) => {
+  const users = await collection(trialEngine(), 'users', OPTIONS);
+  await users.put(ADA);
+  warningsOfTest();
+  await users.by.name.count({ gt } as never);
+  expect(String(vi.mocked(process).emitWarning.mock.lastCall?.[0])).toContain(message);
+});

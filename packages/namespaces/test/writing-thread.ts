@@ -20,8 +20,11 @@ export async function churn(app: Namespace, stride: number): Promise<number> {
 }
 
 if (!isMainThread && workerData?.handle !== undefined) {
-  await using store = SingleNodeEngine.attach(workerData.handle);
-  await using storage = await StorageManager.open({ store });
+  // A thread's file is not transformed, and Node 22 lacks `await using`.
+  const store = SingleNodeEngine.attach(workerData.handle);
+  const storage = await StorageManager.open({ store });
   parentPort!.postMessage('ready');
   parentPort!.postMessage(await churn(storage.namespace('app'), 3));
+  await storage.close();
+  await store.close();
 }

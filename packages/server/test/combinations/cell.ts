@@ -61,7 +61,7 @@ export async function runCell(feature: Feature, cell: Omit<Cell, 'start' | 'use'
 }
 
 /** Node 22 has neither `AsyncDisposableStack` nor, in a worker thread, `await using`. */
-export class Resources {
+export class Resources implements AsyncDisposable {
   readonly #open: AsyncDisposable[] = [];
 
   readonly use: Use = (resource) => {
@@ -71,5 +71,9 @@ export class Resources {
 
   async close(): Promise<void> {
     for (const resource of this.#open.splice(0)) await resource[Symbol.asyncDispose]();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
   }
 }

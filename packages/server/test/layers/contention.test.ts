@@ -10,6 +10,7 @@ import { open, type Database, type DatabaseTransaction, type OpenOptions } from 
 import { realTime } from '@htkv/store/internal';
 import { expect, test, vi } from 'vitest';
 
+import { Resources } from '../combinations/cell.ts';
 import { served } from '../served.ts';
 
 const CONFIG = { memoryBudget: 2 ** 22, ballastBytes: 0, durability: 'memory' } as const;
@@ -86,7 +87,7 @@ class Clock implements Disposable {
   }
 }
 
-async function processesAt(place: Place, clock: Clock, stack: AsyncDisposableStack): Promise<Database[]> {
+async function processesAt(place: Place, clock: Clock, stack: Resources): Promise<Database[]> {
   const opened = async (location: string, options: OpenOptions): Promise<Database> =>
     stack.use(await open(location, options));
   if (place === 'memory') return [await opened(':memory:', CONFIG)];
@@ -109,7 +110,7 @@ function itemsOf(db: Database) {
 
 async function runModel(place: Place, seed: string): Promise<void> {
   using clock = new Clock();
-  await using stack = new AsyncDisposableStack();
+  await using stack = new Resources();
   const processes = await processesAt(place, clock, stack);
   const faults: string[] = [];
   const added = { plain: 0, document: 0 };

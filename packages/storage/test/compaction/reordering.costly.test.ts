@@ -182,3 +182,15 @@ test('long records and keys with the same hash are put in order too, and a damag
   // The last pass may move a segment of copies as a whole.
   expect(addresses.filter((address, index) => address < addresses[index + 1]!).length).toBeLessThan(2);
 });
+
+test('short records, which are read in groups, are put in order although their keys share a hash', () => {
+  const store = openTrialStore({ ...OPTIONS, fileSystem: new MemoryFileSystem() });
+  const keys = collidingKeys(store, 3).flat().sort(compareBytes);
+  for (const key of keys.toReversed())
+    store.apply([{ type: 'set', key, value: key, version: 1, timestamp: 0 }]);
+  new Model().fill(store);
+  reorder(store);
+  expect(keys.map((key) => store.read(key)?.value)).toEqual(keys);
+  const addresses = keys.map((key) => store.context.index.find(key, undefined));
+  expect(addresses).toEqual(addresses.toSorted((left, right) => left - right));
+});

@@ -16,6 +16,12 @@ test('a page lists cursor among its valid options', async () => {
     await expect(source.page({ cursr: '' } as never)).rejects.toThrow(/"cursr".*limit.*cursor/);
 });
 
+test.for(['count', 'entries', 'keys', 'values'] as const)('%s refuses a cursor', async (call) => {
+  const users = await collection(trialEngine(), 'users', OPTIONS);
+  for (const source of [users, users.by.name])
+    await expect(async () => source[call]({ cursor: '' } as never)).rejects.toThrow(/"cursor".*offset$/);
+});
+
 test('a key with too few parts is reported with its length', async () => {
   const users = await collection(trialEngine(), 'users', OPTIONS);
   await expect(users.get([1] as never)).rejects.toThrow('received an array of length 1');

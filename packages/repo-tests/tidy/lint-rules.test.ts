@@ -69,6 +69,12 @@ describe('lint', () => {
       rule: 'no-restricted-imports',
     },
     {
+      name: 'a global that Node 22 lacks',
+      path: 'packages/state/test/trial.ts',
+      text: 'export const stack: unknown = new AsyncDisposableStack();\n',
+      rule: 'no-restricted-globals',
+    },
+    {
       name: 'a default export',
       path: 'packages/state/src/trial.ts',
       text: "const name = 'trial';\nexport default name;\n",

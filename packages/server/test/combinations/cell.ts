@@ -1,6 +1,7 @@
 /** One cell of the table: a feature on a store. It does not use the test runner, so that it also runs in a worker thread. */
 import assert from 'node:assert/strict';
 
+import { Resources, type Use } from '@htkv/development/resources';
 import { errorCode, type Awaitable, type KvStore } from '@htkv/engine';
 import type { TieringOptions } from '@htkv/tiering';
 
@@ -12,9 +13,6 @@ export interface Subject {
   /** Another process or node with the same keys. */
   readonly peer?: KvStore;
 }
-
-/** Closes a resource when its cell or column ends. */
-export type Use = <Resource extends AsyncDisposable>(resource: Resource) => Resource;
 
 export interface Cell extends Subject {
   readonly use: Use;
@@ -58,22 +56,4 @@ export async function runCell(feature: Feature, cell: Omit<Cell, 'start' | 'use'
   }
   assert.ok(wasMaintained, 'the feature must call maintain()');
   return 'works';
-}
-
-/** Node 22 has neither `AsyncDisposableStack` nor, in a worker thread, `await using`. */
-export class Resources implements AsyncDisposable {
-  readonly #open: AsyncDisposable[] = [];
-
-  readonly use: Use = (resource) => {
-    this.#open.unshift(resource);
-    return resource;
-  };
-
-  async close(): Promise<void> {
-    for (const resource of this.#open.splice(0)) await resource[Symbol.asyncDispose]();
-  }
-
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.close();
-  }
 }

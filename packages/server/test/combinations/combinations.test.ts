@@ -6,9 +6,10 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
+import { Resources } from '@htkv/development/resources';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 
-import { Resources, runCell } from './cell.ts';
+import { runCell } from './cell.ts';
 import { FEATURES } from './features.ts';
 import { maintain, STORES, type OpenStore } from './stores.ts';
 

@@ -1,6 +1,7 @@
 /** A write that races with the end of its transaction is either committed or refused, on every store. */
 import { openQueue } from '@htkv/coordination';
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { Resources } from '@htkv/development/resources';
 import { collection } from '@htkv/documents';
 import { PlainValues } from '@htkv/documents/internal';
 import { errorCode, prefixed } from '@htkv/engine';
@@ -8,7 +9,6 @@ import type { DatabaseTransaction } from '@htkv/open';
 import { addLastStep, joinTransaction, type PrefixedTransaction } from '@htkv/store/internal';
 import { expect, onTestFinished, test } from 'vitest';
 
-import { Resources } from './cell.ts';
 import { STORES } from './stores.ts';
 
 interface Write {

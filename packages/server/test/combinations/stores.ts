@@ -7,6 +7,7 @@ import { HttpStore } from '@htkv/client';
 import { ClusterStore } from '@htkv/cluster';
 import { MemoryLog } from '@htkv/cluster/testing';
 import { until } from '@htkv/development/real-time';
+import type { Use } from '@htkv/development/resources';
 import { nodeEnvironment, prefixed, SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { enginesBelow } from '@htkv/engine/internal';
 import { StorageManager } from '@htkv/namespaces';
@@ -18,7 +19,7 @@ import { TieredStore } from '@htkv/tiering';
 import { MemoryObjects } from '@htkv/tiering/testing';
 
 import { AttachedThread } from './attached-thread.ts';
-import type { Subject, Use } from './cell.ts';
+import type { Subject } from './cell.ts';
 import type { FEATURES } from './features.ts';
 
 export interface OpenStore extends Subject {

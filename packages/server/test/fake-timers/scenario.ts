@@ -3,11 +3,11 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 
 import { acquireLock, openQueue } from '@htkv/coordination';
+import type { Use } from '@htkv/development/resources';
 import { collection } from '@htkv/documents';
 import type { KvStore } from '@htkv/engine';
 import { open } from '@htkv/open';
 
-import type { Use } from '../combinations/cell.ts';
 import { STORES } from '../combinations/stores.ts';
 
 export interface FakeClock {

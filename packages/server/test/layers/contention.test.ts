@@ -5,12 +5,12 @@
 import { setImmediate } from 'node:timers/promises';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { Resources } from '@htkv/development/resources';
 import { forSeeds, numberOf } from '@htkv/development/trials';
 import { open, type Database, type DatabaseTransaction, type OpenOptions } from '@htkv/open';
 import { realTime } from '@htkv/store/internal';
 import { expect, test, vi } from 'vitest';
 
-import { Resources } from '../combinations/cell.ts';
 import { served } from '../served.ts';
 
 const CONFIG = { memoryBudget: 2 ** 22, ballastBytes: 0, durability: 'memory' } as const;

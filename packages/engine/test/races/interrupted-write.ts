@@ -8,10 +8,10 @@ import type { Durability, SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom, type MemoryFileSystem } from '@htkv/storage/testing';
 import { strict as assert } from 'node:assert';
 
-import { SimulatedMachine } from '../simulated-machine.ts';
 import { SimulatedThreads } from './simulated-threads.ts';
-import { KEY, SOURCE, VALUE_BEFORE, type WriteCall } from './write-calls.ts';
+import { KEY, VALUE_BEFORE, type WriteCall } from './write-calls.ts';
 import type { WriteEvent, WriteScene } from './write-events.ts';
+import { fateOn } from './write-fate.ts';
 
 export interface WriteRace {
   readonly call: WriteCall;
@@ -74,17 +74,23 @@ async function interruptAt(race: WriteRace, point: number): Promise<string | und
   for (const thread of [own, other]) await rejectionOf(thread?.engine.close() ?? Promise.resolve());
   const place = `at point ${point}`;
   if (code === undefined && level !== 'memory') {
-    assert.ok(isMade(disk), `the call has returned, but its write has not reached its level, ${place}`);
+    assert.ok(
+      fateOn(disk).isMade,
+      `the call has returned, but its write has not reached its level, ${place}`,
+    );
   } else if (code === undefined && flushed === undefined) {
-    assert.ok(isMade(threads.disk.killed()), `the write is lost, and flush has not reported that, ${place}`);
+    assert.ok(
+      fateOn(threads.disk.killed()).isMade,
+      `the write is lost, and flush has not reported that, ${place}`,
+    );
   } else if (code !== undefined && code !== UNKNOWN && !race.isForStore) {
     assert.ok(
-      !isMade(threads.disk.killed()),
+      !fateOn(threads.disk.killed()).isMade,
       `the call has failed with ${code}, but its write was made, ${place}`,
     );
   }
-  if (race.isDependent && isMade(threads.disk.killed())) {
-    const hasSource = readFrom(threads.disk.killed(), (engine) => engine.has(SOURCE));
+  if (race.isDependent && fateOn(threads.disk.killed()).isMade) {
+    const { hasSource } = fateOn(threads.disk.killed());
     assert.ok(hasSource, `the write was made, but the one that it has read was rolled back, ${place}`);
   }
   return wasReached ? (code ?? 'returned') : undefined;
@@ -120,21 +126,5 @@ function onEachHold(engine: SingleNodeEngine, listener: () => void): void {
       if (!session.isEntered) listener();
       return enter();
     });
-  }
-}
-
-function isMade(disk: MemoryFileSystem): boolean {
-  return readFrom(disk, (engine) => engine.getString(KEY) !== VALUE_BEFORE);
-}
-
-function readFrom(disk: MemoryFileSystem, read: (engine: SingleNodeEngine) => boolean): boolean {
-  const engine = new SimulatedMachine({ disk, isManual: true }).open({
-    readOnly: true,
-    memoryBudget: 2 ** 20,
-  });
-  try {
-    return read(engine);
-  } finally {
-    engine.closeSync();
   }
 }

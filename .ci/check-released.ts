@@ -1,14 +1,18 @@
 /**
  * Gate: programs and data of the released versions work with what is built. Runs the checks of `packages/repo-tests/released`, whose READMEs
- * say what each of them holds. They wait for the disk most of the time, so they run side by side.
+ * say what each of them holds. They run side by side.
  */
 
 import { readdirSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { root, runScript } from '../packages/repo-tests/runner/run-command.ts';
+import { root, runScript, TUNING } from '../packages/repo-tests/runner/run-command.ts';
 import { runSideBySide } from './side-by-side.ts';
 
-const LANES = 6;
+/** Some checks start hundreds of programs with their own options of Node, but without their variables. */
+const USE_COMPILE_CACHE = `--import=data:text/javascript,${encodeURIComponent(
+  `process.getBuiltinModule('node:module').enableCompileCache(${JSON.stringify(TUNING['NODE_COMPILE_CACHE'])})`,
+)}`;
 const folder = 'packages/repo-tests/released';
 const SECOND_RELEASE = [
   'data/check.mjs',
@@ -51,9 +55,9 @@ await runScript(async () => {
     ['api/diff-surface.mjs'],
   ].map(([script = '', ...names]) => ({
     name: [script, ...names].join(' '),
-    command: [process.execPath, '--conditions=built', join(folder, script), ...names],
+    command: [process.execPath, '--conditions=built', USE_COMPILE_CACHE, join(folder, script), ...names],
   }));
-  const ended = await runSideBySide(checks, LANES, { HTKV_SRC: root });
+  const ended = await runSideBySide(checks, availableParallelism(), { HTKV_SRC: root });
   for (const { name, cpuSeconds } of ended)
     console.log(`${cpuSeconds.toFixed(1).padStart(6)} CPU s  ${name}`);
   const failed = ended.filter(({ passed }) => !passed).map(({ name }) => name);

@@ -4,6 +4,7 @@
  * packaging, and the slow ones, which run each night and before a release: `npx -y pnpm@12 test:release`.
  *
  * The build comes first and alone, then what several gates share: the tarballs, and their tools. All other gates only read the checkout, and run side by side: those that take longest begin.
+ * `--serial` runs them one at a time, as `.ci/run` does beside the tests.
  */
 
 import { availableParallelism } from 'node:os';
@@ -89,7 +90,7 @@ const gates: readonly Gate[] = [
 ];
 
 const { values, positionals: wanted } = parseArgs({
-  options: { release: { type: 'boolean', default: false } },
+  options: { release: { type: 'boolean', default: false }, serial: { type: 'boolean', default: false } },
   allowPositionals: true,
 });
 const names = [build, ...gates].map(({ name }) => name);
@@ -106,7 +107,9 @@ const preparations = [
 ];
 // Those for a release have the machine to themselves; of the others some wait for the disk most of the time.
 const lanes =
-  chosen.length === 1 || chosen.some(({ isForRelease }) => isForRelease) ? 1 : availableParallelism() + 1;
+  values.serial || chosen.length === 1 || chosen.some(({ isForRelease }) => isForRelease)
+    ? 1
+    : availableParallelism() + 1;
 const verdicts: EndedProgram[] = [
   ...(needsBuild ? await runSideBySide([build], 1) : []),
   ...(await runSideBySide(preparations, 2)),

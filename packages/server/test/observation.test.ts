@@ -37,6 +37,20 @@ test('metrics count requests, reads and the store', async () => {
   await request(`${server.url}/metrics`);
 });
 
+test('servers share the samplers of the process, so that a closed one leaves no timer', async () => {
+  await using first = await served();
+  using started = vi.spyOn(globalThis, 'setInterval');
+  using cleared = vi.spyOn(globalThis, 'clearInterval');
+  {
+    await using second = await served();
+    await sendJson(`${second.url}/kv/a`, { value: '1' }, 'PUT');
+    expect((await request(`${second.url}/metrics`)).text).toMatch(/^nodejs_eventloop_lag.*^htkv_keys 1$/ms);
+  }
+  const timers = started.mock.results.map(({ value }) => value as NodeJS.Timeout);
+  expect(timers.filter((timer) => !cleared.mock.calls.flat().includes(timer))).toHaveLength(0);
+  expect((await request(`${first.url}/metrics`)).text).toMatch(/^nodejs_eventloop_lag.*^htkv_keys 0$/ms);
+});
+
 test('durations are reported exactly as by the histogram of the library', async () => {
   const registry = new Registry();
   const histogram = new Histogram({

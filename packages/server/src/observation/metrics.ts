@@ -206,8 +206,16 @@ const OF_SERVER: readonly Figure<SharedCounts>[] = [
   ],
 ];
 
+let ofProcess: Registry | undefined;
+
+/** Shared by the servers of a thread, because the library's samplers cannot be stopped. */
+function processMetrics(): Registry {
+  if (ofProcess === undefined) collectDefaultMetrics({ register: (ofProcess = new Registry()) });
+  return ofProcess;
+}
+
 export class Metrics {
-  readonly #registry = new Registry();
+  readonly #registry = Registry.merge([processMetrics()]);
   readonly #store: ServedStore;
   readonly #engines: ServerContext['engines'];
   readonly #cluster: ClusterStore | undefined;
@@ -229,7 +237,6 @@ export class Metrics {
     this.#engines = engines;
     this.#cluster = cluster;
     this.#thread = thread;
-    collectDefaultMetrics({ register: this.#registry });
   }
 
   get contentType(): string {

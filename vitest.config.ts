@@ -50,9 +50,8 @@ const GROUPS = {
   // They replace typed arrays by proxies, which leaves the engine's code slow for the rest of the process.
   interleaved: /^packages\/engine\/test\/races\/reads/,
   [SAMPLED]: new RegExp(`^(?!.*(${EXHAUSTIVE.join('|')})).*(${SAMPLED_FILES.join('|')})\\.test\\.ts$`),
-  // These two open tens of thousands of stores, which takes up to twice as long in a process that has run other files.
+  // They open tens of thousands of stores, which takes up to twice as long in a process that has run other files.
   races: /^packages\/engine\/test\/races\//,
-  crashes: /^packages\/storage\/test\/(\w+\/)?crash\b/,
   storage: /^packages\/(base|replication|state|storage)\//,
   engine: /^packages\/(adapters|engine|namespaces|sharding|store)\//,
   cli: /^(packages\/cli|apps)\//,
@@ -86,7 +85,7 @@ export default defineConfig(({ mode }) => {
     Map.groupBy(files, (path) => {
       const [group] = Object.entries(GROUPS).find(([, pattern]) => pattern.test(path))!;
       // Storage starts few threads, and half of its tests look inside.
-      if (!['all', 'long', 'browser'].includes(mode) || ['storage', 'crashes'].includes(group)) return group;
+      if (!['all', 'long', 'browser'].includes(mode) || group === 'storage') return group;
       if (!reachesSources(join(import.meta.dirname, path))) return `${group}, built`;
       // These are few and short, and each further process would load all sources again.
       return ['engine', 'cli', 'above'].includes(group) ? 'sources' : group;

@@ -1,4 +1,7 @@
-/** Proves that the fast writer and reader of structured values agree with cbor-x: in bytes, values and errors. */
+/**
+ * Proves that the fast writer and reader of structured values agree with cbor-x: in bytes, values and errors. It is
+ * isolated because dates leave the fast path if an earlier file has loaded the encoder under fake timers.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { runInNewContext } from 'node:vm';
 

@@ -1,4 +1,6 @@
 /** Proves that what an operator looks at is true: health, metrics, log lines and spans. */
+import { monitorEventLoopDelay, type IntervalHistogram } from 'node:perf_hooks';
+
 import { trace, type Span, type Tracer } from '@opentelemetry/api';
 import { Histogram, Registry } from '@prometheus-io/client';
 import { prefixed } from '@htkv/engine';
@@ -37,18 +39,34 @@ test('metrics count requests, reads and the store', async () => {
   await request(`${server.url}/metrics`);
 });
 
-test('servers share the samplers of the process, so that a closed one leaves no timer', async () => {
-  await using first = await served();
+test('a server reuses the samplers of a closed one, so that timers do not accumulate', async () => {
+  const serveOnce = async (): Promise<void> => {
+    await using server = await served();
+    expect((await request(`${server.url}/metrics`)).text).toMatch(/^nodejs_eventloop_lag.*^htkv_keys 0$/ms);
+    await sendJson(`${server.url}/kv/a`, { value: '1' }, 'PUT');
+  };
+  await serveOnce();
   using started = vi.spyOn(globalThis, 'setInterval');
   using cleared = vi.spyOn(globalThis, 'clearInterval');
-  {
-    await using second = await served();
-    await sendJson(`${second.url}/kv/a`, { value: '1' }, 'PUT');
-    expect((await request(`${second.url}/metrics`)).text).toMatch(/^nodejs_eventloop_lag.*^htkv_keys 1$/ms);
-  }
+  await serveOnce();
   const timers = started.mock.results.map(({ value }) => value as NodeJS.Timeout);
   expect(timers.filter((timer) => !cleared.mock.calls.flat().includes(timer))).toHaveLength(0);
-  expect((await request(`${first.url}/metrics`)).text).toMatch(/^nodejs_eventloop_lag.*^htkv_keys 0$/ms);
+});
+
+test('a scrape does not reset the event loop lag of another server', async () => {
+  await using first = await served();
+  await using second = await served();
+  const histograms = Object.getPrototypeOf(
+    Object.getPrototypeOf(monitorEventLoopDelay()),
+  ) as IntervalHistogram;
+  using reset = vi.spyOn(histograms, 'reset');
+  const resetBy = async ({ url }: { url: string }): Promise<Set<unknown>> => {
+    reset.mockClear();
+    await request(`${url}/metrics`);
+    return new Set(reset.mock.contexts);
+  };
+  const [ofFirst, ofSecond] = [await resetBy(first), await resetBy(second)];
+  expect([ofFirst.size, ofSecond.size, new Set([...ofFirst, ...ofSecond]).size]).toEqual([1, 1, 2]);
 });
 
 test('durations are reported exactly as by the histogram of the library', async () => {

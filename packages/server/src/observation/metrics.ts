@@ -206,16 +206,21 @@ const OF_SERVER: readonly Figure<SharedCounts>[] = [
   ],
 ];
 
-let ofProcess: Registry | undefined;
+/**
+ * The process metrics of closed servers, which are reused because the library cannot stop its samplers. Running
+ * servers do not share them, since a scrape resets the event loop's lag.
+ */
+const unused: Registry[] = [];
 
-/** Shared by the servers of a thread, because the library's samplers cannot be stopped. */
-function processMetrics(): Registry {
-  if (ofProcess === undefined) collectDefaultMetrics({ register: (ofProcess = new Registry()) });
-  return ofProcess;
+function startProcessMetrics(): Registry {
+  const register = new Registry();
+  collectDefaultMetrics({ register });
+  return register;
 }
 
 export class Metrics {
-  readonly #registry = Registry.merge([processMetrics()]);
+  readonly #ofProcess = unused.pop() ?? startProcessMetrics();
+  readonly #registry = Registry.merge([this.#ofProcess]);
   readonly #store: ServedStore;
   readonly #engines: ServerContext['engines'];
   readonly #cluster: ClusterStore | undefined;
@@ -258,6 +263,10 @@ export class Metrics {
     if (this.#cluster !== undefined) this.#update(OF_NODE, this.#cluster.stats());
     const all = [await durations.figures(), ...(await otherDurations())];
     return `${await this.#registry.metrics()}\n${await RequestDurations.textOf(all)}`;
+  }
+
+  close(): void {
+    unused.push(this.#ofProcess);
   }
 
   #update<Source>(figures: readonly Figure<Source>[], source: Source): void {

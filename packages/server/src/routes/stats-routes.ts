@@ -97,6 +97,7 @@ const tags = ['status'];
 export function addStatsRoutes(server: HttpServer, context: ServerContext): void {
   const { store, backup, tiers, diskBytesMax, uncertainUpToVersion } = context;
   const metrics = new Metrics(context);
+  server.addHook('onClose', async () => metrics.close());
 
   server.route({
     method: 'GET',

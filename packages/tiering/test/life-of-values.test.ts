@@ -62,8 +62,7 @@ test('what another thread reads stays as well', async () => {
   await tiered.tier.migrate();
   const workerData = { handle: shared.engine.share(), key: 'read' };
   const thread = new Worker(new URL('reading-thread.ts', import.meta.url), { workerData });
-  expect(await once(thread, 'message')).toEqual(['done']);
-  await once(thread, 'exit');
+  expect(await Promise.all([once(thread, 'message'), once(thread, 'exit')])).toEqual([['done'], [0]]);
   shared.now += 10 * HOUR;
   expect((await tiered.tier.migrate()).values).toBe(1);
   expect(shared.engine.getHeld('unread')?.outside).toBe(true);

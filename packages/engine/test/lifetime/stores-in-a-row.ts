@@ -4,6 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { setImmediate } from 'node:timers/promises';
 
 import { SingleNodeEngine } from '@htkv/engine';
 
@@ -20,6 +21,8 @@ const closed: SingleNodeEngine[] = [];
 for (let store = 0; store < Number(count); store += 1) {
   const engine = SingleNodeEngine.openSync({ dataDir: directory });
   engine.putSync(`key ${store}`, 'value');
+  // The commit thread reserves address space as it starts. The later stores do not yield to the event loop.
+  while (store === 0 && engine.stats().commitThread.state === 'starting') await setImmediate();
   sizes.push(addressSpace() - before);
   engine.closeSync();
   closed.push(engine);

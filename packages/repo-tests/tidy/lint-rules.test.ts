@@ -1,6 +1,6 @@
 /**
  * Proves that the lint rules on imports and purity bite. A copy of the workspace is made in the temporary folder with the real
- * configuration; every test first sees the linter pass, then breaks one rule and sees it fail for that reason.
+ * configuration; one test sees the linter pass, and the others each break one rule and see it fail for that reason.
  */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -75,6 +75,12 @@ describe('lint', () => {
       rule: 'no-restricted-globals',
     },
     {
+      name: 'such a global in a pure folder',
+      path: 'packages/state/src/trial.ts',
+      text: 'export const stack: unknown = new DisposableStack();\n',
+      rule: 'no-restricted-globals',
+    },
+    {
       name: 'a default export',
       path: 'packages/state/src/trial.ts',
       text: "const name = 'trial';\nexport default name;\n",
@@ -82,9 +88,15 @@ describe('lint', () => {
     },
   ];
 
+  test('a file that breaks no rule passes in each of those places', () => {
+    const paths = new Set(cases.map(({ path }) => path));
+    for (const path of paths) trial.write(path, 'export const fine: number = 1;\n');
+    const result = trial.lint(...paths);
+    for (const path of paths) trial.remove(path);
+    expect(result).toMatchObject({ passed: true });
+  });
+
   test.for(cases)('$name is refused', ({ path, text, rule }) => {
-    trial.write(path, 'export const fine: number = 1;\n');
-    expect(trial.lint(path)).toMatchObject({ passed: true });
     trial.write(path, text);
     const result = trial.lint(path);
     trial.remove(path);

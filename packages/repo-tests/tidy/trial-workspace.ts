@@ -93,11 +93,11 @@ export class TrialWorkspace {
     ]);
   }
 
-  lint(path: string): GateResult {
+  lint(...paths: string[]): GateResult {
     return this.#run(join(root, 'node_modules/oxlint/bin/oxlint'), [
       '--deny-warnings',
       '--format=unix',
-      path,
+      ...paths,
     ]);
   }
 

@@ -2,6 +2,8 @@
  * Memory for many stores, one after the other. Asking the system for some megabytes of zeroed memory costs more than
  * everything else that opening a tiny store does; zeroing what was used before costs little.
  */
+import { clearSparse } from '@htkv/development/sparse-copy';
+
 export class RecycledMemory {
   readonly #free = new Map<number, ArrayBuffer[]>();
 
@@ -21,7 +23,7 @@ export class RecycledMemory {
   }
 
   #takeBack(buffer: ArrayBuffer): void {
-    new Uint8Array(buffer).fill(0);
+    clearSparse(buffer);
     const free = this.#free.get(buffer.byteLength);
     if (free === undefined) this.#free.set(buffer.byteLength, [buffer]);
     else free.push(buffer);

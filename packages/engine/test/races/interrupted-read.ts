@@ -6,6 +6,7 @@
  * thread leaves unchanged are no points: acting before such a load is the same as acting after it.
  */
 import { resultOfSync } from '@htkv/development/results';
+import { copySparse } from '@htkv/development/sparse-copy';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { Word } from '@htkv/storage/internal';
 import { strict as assert } from 'node:assert';
@@ -100,7 +101,7 @@ const lastImages: Buffer[] = [];
 
 function kept(images: Buffer[], index: number, buffer: ArrayBuffer): Buffer {
   if (images[index]?.length !== buffer.byteLength) images[index] = Buffer.alloc(buffer.byteLength);
-  images[index].set(new Uint8Array(buffer));
+  copySparse(buffer, images[index].buffer);
   return images[index];
 }
 

@@ -11,7 +11,7 @@ import { strict as assert } from 'node:assert';
 import { SimulatedThreads } from './simulated-threads.ts';
 import { KEY, VALUE_BEFORE, type WriteCall } from './write-calls.ts';
 import type { WriteEvent, WriteScene } from './write-events.ts';
-import { fateOn } from './write-fate.ts';
+import { fateOn, type WriteFate } from './write-fate.ts';
 
 export interface WriteRace {
   readonly call: WriteCall;
@@ -73,24 +73,20 @@ async function interruptAt(race: WriteRace, point: number): Promise<string | und
   const flushed = await threads.runUntil(rejectionOf(own.engine.flush()));
   for (const thread of [own, other]) await rejectionOf(thread?.engine.close() ?? Promise.resolve());
   const place = `at point ${point}`;
+  let fate: WriteFate | undefined;
+  const afterClosing = (): WriteFate => (fate ??= fateOn(threads.disk.killed()));
   if (code === undefined && level !== 'memory') {
     assert.ok(
       fateOn(disk).isMade,
       `the call has returned, but its write has not reached its level, ${place}`,
     );
   } else if (code === undefined && flushed === undefined) {
-    assert.ok(
-      fateOn(threads.disk.killed()).isMade,
-      `the write is lost, and flush has not reported that, ${place}`,
-    );
+    assert.ok(afterClosing().isMade, `the write is lost, and flush has not reported that, ${place}`);
   } else if (code !== undefined && code !== UNKNOWN && !race.isForStore) {
-    assert.ok(
-      !fateOn(threads.disk.killed()).isMade,
-      `the call has failed with ${code}, but its write was made, ${place}`,
-    );
+    assert.ok(!afterClosing().isMade, `the call has failed with ${code}, but its write was made, ${place}`);
   }
-  if (race.isDependent && fateOn(threads.disk.killed()).isMade) {
-    const { hasSource } = fateOn(threads.disk.killed());
+  if (race.isDependent && afterClosing().isMade) {
+    const { hasSource } = afterClosing();
     assert.ok(hasSource, `the write was made, but the one that it has read was rolled back, ${place}`);
   }
   return wasReached ? (code ?? 'returned') : undefined;

@@ -1,4 +1,5 @@
 /** A shared store that has a key in each state that a read can meet, and that can be reset to that moment. */
+import { copySparse } from '@htkv/development/sparse-copy';
 import type { EngineHandle, SingleNodeEngine } from '@htkv/engine';
 import type { MemoryFileSystem } from '@htkv/storage/testing';
 
@@ -36,7 +37,7 @@ export class ReadStage {
   readonly handle: EngineHandle;
   readonly buffers: ArrayBuffer[] = [];
   /** The content of each buffer after {@link reset}. */
-  readonly images: Uint8Array[] = [];
+  readonly #images: ArrayBuffer[] = [];
   readonly #disk: MemoryFileSystem;
   readonly #colliding: readonly [string, string];
 
@@ -68,7 +69,7 @@ export class ReadStage {
 
   /** Returns to the first moment. Threads from before must not be used again. */
   reset(): SimulatedThreads {
-    for (const [index, buffer] of this.buffers.entries()) new Uint8Array(buffer).set(this.images[index]!);
+    for (const [index, buffer] of this.buffers.entries()) copySparse(this.#images[index]!, buffer);
     return new SimulatedThreads(this.#disk.killed());
   }
 
@@ -116,10 +117,10 @@ export class ReadStage {
       const entries = Object.entries(part as object).map(([name, value]) => [name, this.#copyOf(value)]);
       return Object.fromEntries(entries) as Part;
     }
-    const image = new Uint8Array(part.maxByteLength);
-    image.set(new Uint8Array(part));
-    this.images.push(image);
-    this.buffers.push(new ArrayBuffer(image.length));
+    const image = new ArrayBuffer(part.maxByteLength);
+    copySparse(part, image);
+    this.#images.push(image);
+    this.buffers.push(new ArrayBuffer(image.byteLength));
     return this.buffers.at(-1) as Part;
   }
 }

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 
 import { CpuTimeReporter } from './packages/repo-tests/runner/cpu-time-reporter.ts';
+import { LongFilesFirst } from './packages/repo-tests/runner/long-files-first.ts';
 import { reachesSources } from './packages/repo-tests/runner/reaches-sources.ts';
 import { TUNING } from './packages/repo-tests/runner/run-command.ts';
 
@@ -51,7 +52,7 @@ const GROUPS = {
   interleaved: /^packages\/engine\/test\/races\/reads/,
   [SAMPLED]: new RegExp(`^(?!.*(${EXHAUSTIVE.join('|')})).*(${SAMPLED_FILES.join('|')})\\.test\\.ts$`),
   // They open tens of thousands of stores, which takes up to twice as long in a process that has run other files.
-  races: /^packages\/engine\/test\/races\//,
+  races: /^packages\/engine\/test\/races\/writes/,
   storage: /^packages\/(base|replication|state|storage)\//,
   engine: /^packages\/(adapters|engine|namespaces|sharding|store)\//,
   cli: /^(packages\/cli|apps)\//,
@@ -110,6 +111,7 @@ export default defineConfig(({ mode }) => {
       server: { deps: { inline: [/node_modules\/@htkv\//] } },
       // Some tests wait for the disk or for a process.
       maxWorkers: mode === 'release' ? 1 : availableParallelism() + 1,
+      sequence: { sequencer: LongFilesFirst },
       testTimeout: timeoutMs,
       hookTimeout: timeoutMs,
       expect: { poll: { timeout: timeoutMs, interval: 5 } },

@@ -53,12 +53,18 @@ test('a server reuses the samplers of a closed one, so that timers do not accumu
   expect(timers.filter((timer) => !cleared.mock.calls.flat().includes(timer))).toHaveLength(0);
 });
 
+const histograms = Object.getPrototypeOf(Object.getPrototypeOf(monitorEventLoopDelay())) as IntervalHistogram;
+
+test('a server does not report event loop lag from before its start', async () => {
+  await (await served())[Symbol.asyncDispose]();
+  using reset = vi.spyOn(histograms, 'reset');
+  await using _ = await served();
+  expect(reset).toHaveBeenCalledOnce();
+});
+
 test('a scrape does not reset the event loop lag of another server', async () => {
   await using first = await served();
   await using second = await served();
-  const histograms = Object.getPrototypeOf(
-    Object.getPrototypeOf(monitorEventLoopDelay()),
-  ) as IntervalHistogram;
   using reset = vi.spyOn(histograms, 'reset');
   const resetBy = async ({ url }: { url: string }): Promise<Set<unknown>> => {
     reset.mockClear();

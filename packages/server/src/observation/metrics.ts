@@ -212,14 +212,16 @@ const OF_SERVER: readonly Figure<SharedCounts>[] = [
  */
 const unused: Registry[] = [];
 
-function startProcessMetrics(): Registry {
-  const register = new Registry();
-  collectDefaultMetrics({ register });
+function takeProcessMetrics(): Registry {
+  let register = unused.pop();
+  if (register === undefined) collectDefaultMetrics({ register: (register = new Registry()) });
+  // Discards the lag from before this server.
+  else void register.getSingleMetric('nodejs_eventloop_lag_seconds')?.get();
   return register;
 }
 
 export class Metrics {
-  readonly #ofProcess = unused.pop() ?? startProcessMetrics();
+  readonly #ofProcess = takeProcessMetrics();
   readonly #registry = Registry.merge([this.#ofProcess]);
   readonly #store: ServedStore;
   readonly #engines: ServerContext['engines'];

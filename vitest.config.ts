@@ -10,8 +10,8 @@ import { LongFilesFirst } from './packages/repo-tests/runner/long-files-first.ts
 import { reachesSources } from './packages/repo-tests/runner/reaches-sources.ts';
 import { TUNING } from './packages/repo-tests/runner/run-command.ts';
 
-/** Tests that replace modules by others, or measure the memory of their process. */
-const ALONE = '{packages,apps}/*/test/**/*.isolated.test.ts';
+/** The group with a process for each file: tests that replace modules by others, or measure the memory of their process. */
+const ISOLATED = 'isolated';
 
 /** Modes that run something else than the tests of packages and apps. */
 const OTHERS: Readonly<Record<string, string>> = {
@@ -48,11 +48,13 @@ const EXHAUSTIVE = ['storage/test/crash/', 'storage/test/checkpoint/crash', 'eng
 
 /** Each group has processes of its own, which load its code once and take file after file. So none of them grows large. */
 const GROUPS = {
+  [ISOLATED]: /\.isolated\.test\.ts$/,
   // They replace typed arrays by proxies, which leaves the engine's code slow for the rest of the process.
   interleaved: /^packages\/engine\/test\/races\/reads/,
   [SAMPLED]: new RegExp(`^(?!.*(${EXHAUSTIVE.join('|')})).*(${SAMPLED_FILES.join('|')})\\.test\\.ts$`),
-  // They open tens of thousands of stores, which takes up to twice as long in a process that has run other files.
+  // These two open tens of thousands of stores, which takes up to twice as long in a process that has run other files.
   races: /^packages\/engine\/test\/races\/writes/,
+  crashes: /^packages\/storage\/test\/(\w+\/)?crash\b/,
   storage: /^packages\/(base|replication|state|storage)\//,
   engine: /^packages\/(adapters|engine|namespaces|sharding|store)\//,
   cli: /^(packages\/cli|apps)\//,
@@ -81,22 +83,18 @@ export default defineConfig(({ mode }) => {
   const kind = KINDS[mode];
   const files = globSync(`{packages,apps}/*/test/**/*.${kind ?? 'test.ts'}`, { cwd: import.meta.dirname })
     .map((path) => path.replaceAll('\\', '/'))
-    .filter((path) => kind !== undefined || !/\.(long|release|browser|isolated)\.test\.ts$/.test(path));
+    .filter((path) => kind !== undefined || !/\.(long|release|browser)\.test\.ts$/.test(path));
   const groups = Array.from(
     Map.groupBy(files, (path) => {
       const [group] = Object.entries(GROUPS).find(([, pattern]) => pattern.test(path))!;
       // Storage starts few threads, and half of its tests look inside.
-      if (!['all', 'long', 'browser'].includes(mode) || group === 'storage') return group;
+      if (!['all', 'long', 'browser'].includes(mode) || ['storage', 'crashes'].includes(group)) return group;
       if (!reachesSources(join(import.meta.dirname, path))) return `${group}, built`;
       // These are few and short, and each further process would load all sources again.
       return ['engine', 'cli', 'above'].includes(group) ? 'sources' : group;
     }),
-    ([name, include]) => shared(name, include, name.endsWith('built')),
+    ([name, include]) => project(name, include, name.endsWith('built')),
   );
-  const isolated = {
-    extends: true,
-    test: { name: 'isolated', include: kind === undefined ? [ALONE] : [] },
-  } as const;
   // What hangs is told from what is slow on a machine that is busy with other things. The long run has a clock of its own.
   const timeoutMs = kind === undefined || mode === 'browser' ? 600_000 : 24 * 3_600_000;
   return {
@@ -126,12 +124,12 @@ export default defineConfig(({ mode }) => {
         'packages/repo-tests/runner/measure-file.ts',
         'packages/repo-tests/runner/compare-bytes.ts',
       ],
-      projects: mode in OTHERS ? [shared(mode, [OTHERS[mode]!], false)] : [...groups, isolated],
+      projects: mode in OTHERS ? [project(mode, [OTHERS[mode]!], false)] : groups,
     },
   };
 });
 
-function shared(name: string, include: string[], isBuilt: boolean): TestProjectInlineConfiguration {
+function project(name: string, include: string[], isBuilt: boolean): TestProjectInlineConfiguration {
   const sample = process.env['HTKV_SAMPLE'];
   return {
     extends: true,
@@ -139,10 +137,13 @@ function shared(name: string, include: string[], isBuilt: boolean): TestProjectI
     test: {
       name,
       include,
-      isolate: false,
-      setupFiles: ['packages/repo-tests/runner/free-memory.ts'],
-      // Node's own loader: that of Vite turns each use of an import into a call of a getter.
-      ...(RUNS_TESTS_ITSELF && { experimental: { viteModuleRunner: false, nodeLoader: false } }),
+      ...(!name.startsWith(ISOLATED) && {
+        isolate: false,
+        setupFiles: ['packages/repo-tests/runner/free-memory.ts'],
+      }),
+      // Node's own loader: that of Vite turns each use of an import into a call of a getter. Only Vite's replaces modules.
+      ...(RUNS_TESTS_ITSELF &&
+        name !== ISOLATED && { experimental: { viteModuleRunner: false, nodeLoader: false } }),
       ...(isBuilt && { execArgv: [BUILT] }),
       env: {
         ...(isBuilt && { NODE_OPTIONS: BUILT, MODE: 'built' }),

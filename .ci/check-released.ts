@@ -26,7 +26,7 @@ const SECOND_RELEASE = [
   'api/openapi.mjs',
 ];
 /** From the third release on, each has the same checks. */
-const LATER_RELEASES = ['f87adfe', '21aa9dc', '5ecbe38f', 'c654fb0f'];
+const LATER_RELEASES = ['f87adfe', '21aa9dc', '5ecbe38f', 'c654fb0f', 'dd5d6eed'];
 const LATER_CHECKS = [
   'data/check.mjs',
   'api/requests-and-commands.mjs',
@@ -47,6 +47,7 @@ await runScript(async () => {
     ...LATER_RELEASES.flatMap((commit) => LATER_CHECKS.map((script) => [`${commit}/${script}`])),
     ['5ecbe38f/processes/check.mjs'],
     ['c654fb0f/processes/check.mjs'],
+    ['dd5d6eed/processes/check.mjs'],
     ...dealt.map((names) => ['golden/check.mjs', ...names]),
     ['golden/check.mjs', 'files', 'vectors', 'lock'],
     ['behaviours/check.mjs'],

@@ -5,6 +5,7 @@ import type { Awaitable } from '@htkv/store';
 import { isPromise } from '@htkv/store/internal';
 
 import { copyOf } from '../encodings/structured.ts';
+import { runOfZod } from './zod-schema.ts';
 
 export interface Issue {
   readonly message: string;
@@ -30,16 +31,6 @@ export interface Schema<Input, Output> {
  */
 export type Validate = (document: unknown, canWait?: boolean) => Awaitable<unknown>;
 
-/** The documented methods that zod 4 and `zod/mini` have in common. */
-interface ZodSchema {
-  check(
-    observe: (context: { readonly value: unknown; readonly issues: readonly unknown[] }) => void,
-  ): ZodSchema;
-  safeParseAsync(value: unknown): Promise<{ data?: unknown; error?: { readonly issues: readonly Issue[] } }>;
-}
-
-type Run = (value: unknown, canWait?: boolean) => Awaitable<Validation<unknown>>;
-
 export const WITHOUT_SCHEMA: Validate = present;
 
 /** Throws a `TypeError`. */
@@ -50,8 +41,7 @@ export function validatorOf(schema: Schema<unknown, unknown> | undefined): Valid
     throw new ArgumentTypeError(
       'schema must implement Standard Schema version 1, as zod and valibot schemas do',
     );
-  const own: Run = (value) => standard.validate(value);
-  const validate = isZod(schema) ? validatorOfZod(schema, own) : own;
+  const validate = runOfZod<Validation<unknown>>(schema) ?? ((value: unknown) => standard.validate(value));
   // The caller may change its document before an asynchronous schema has finished, so that schema gets a copy.
   let isAsynchronous = false;
   const outputFor = (copy: unknown, canWait?: boolean): Awaitable<unknown> => {
@@ -72,47 +62,6 @@ export function validatorOf(schema: Schema<unknown, unknown> | undefined): Valid
     return ended.then(
       (result) => unlessChanged(() => outputOf(result)),
       () => unlessChanged(() => ended),
-    );
-  };
-}
-
-function isZod(schema: object): schema is ZodSchema {
-  const {
-    check,
-    safeParseAsync,
-    '~standard': standard,
-  } = schema as Partial<ZodSchema> & {
-    readonly '~standard': { readonly vendor?: string };
-  };
-  return standard.vendor === 'zod' && typeof check === 'function' && typeof safeParseAsync === 'function';
-}
-
-/**
- * zod's standard `validate` first tries a synchronous run and drops its promises, so an asynchronous refinement runs twice, and
- * ends the process if it rejects. `safeParseAsync` does neither, but is slower, and defers even synchronous transforms of
- * `zod/mini`. So `validate` serves only a caller that cannot wait, until the schema is known to be asynchronous.
- */
-function validatorOfZod(schema: ZodSchema, own: Run): Run {
-  let isAsynchronous = false;
-  let accepted: Validation<unknown> | undefined;
-  // The last check runs before `safeParseAsync` returns, unless something was deferred.
-  const observed = schema.check(({ value, issues }) => {
-    if (issues.length === 0) accepted = { value };
-  });
-  return (value, canWait = true) => {
-    if (!canWait && !isAsynchronous) {
-      const result = own(value);
-      // A rejection proves nothing: zod also reports in this way that a synchronous transform has thrown.
-      if (isPromise(result)) result.then(() => (isAsynchronous = true), ignore);
-      return result;
-    }
-    accepted = undefined;
-    const parsed = observed.safeParseAsync(value);
-    const result = accepted;
-    accepted = undefined;
-    return (
-      result ??
-      parsed.then(({ data, error }) => (error === undefined ? { value: data } : { issues: error.issues }))
     );
   };
 }

@@ -4,8 +4,9 @@
  * There are three kinds of failure. A wrong argument is a `TypeError` or `RangeError`, with a code as well
  * ({@link ArgumentTypeError}, {@link ArgumentRangeError}). An operating error is a {@link CodedError}. A bug in the
  * code is an `InvariantError` (see `assert.ts`). Callers compare `error.code`, never `instanceof`, because two copies
- * of a package may be installed side by side.
+ * of a package may be installed side by side. A message may contain the text of users, so its control characters are escaped.
  */
+import { withoutControls } from './without-controls.ts';
 
 /**
  * Structured details of an error, such as a path or an offset. They never contain a key, a value or a secret.
@@ -27,9 +28,10 @@ export class CodedError<Code extends string = string> extends Error {
   declare readonly remedy?: string;
 
   constructor(code: Code, problem: string, options: CodedErrorOptions = {}) {
-    const { cause, details, remedy } = options;
+    const { cause, details } = options;
+    const remedy = safeMessage(options.remedy);
     super(
-      remedy === undefined ? problem : `${problem}; ${remedy}`,
+      safeMessage(remedy === undefined ? problem : `${problem}; ${remedy}`),
       cause === undefined ? undefined : { cause },
     );
     this.name = 'CodedError';
@@ -59,9 +61,21 @@ export function errorCode(error: unknown): string | undefined {
 /** An argument has the wrong type. Code `VALIDATION_TYPE`. */
 export class ArgumentTypeError extends TypeError {
   readonly code = 'VALIDATION_TYPE';
+
+  constructor(message?: string, options?: ErrorOptions) {
+    super(safeMessage(message), options);
+  }
 }
 
 /** An argument has the right type, but is out of range. Code `VALIDATION_RANGE`. */
 export class ArgumentRangeError extends RangeError {
   readonly code = 'VALIDATION_RANGE';
+
+  constructor(message?: string, options?: ErrorOptions) {
+    super(safeMessage(message), options);
+  }
+}
+
+function safeMessage(message: string | undefined): string | undefined {
+  return typeof message === 'string' ? withoutControls(message) : message;
 }

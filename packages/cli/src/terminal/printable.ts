@@ -5,6 +5,8 @@
  */
 import { Buffer, isUtf8 } from 'node:buffer';
 
+export { withoutControls } from '@htkv/store/internal';
+
 const UNSAFE = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 /** Everything that JSON leaves as it is and that may be unsafe, found quickly. */
 const BEYOND_ASCII = /[\u007f-\uffff]/;
@@ -68,11 +70,6 @@ export function jsonBytesOf(bytes: Uint8Array): number {
   let sum = 0;
   for (const slice of slicesOf(bytes)) sum += Buffer.byteLength(jsonText(decoder.decode(slice))) - 2;
   return sum;
-}
-
-/** `text` on one line, for messages: backslashes stay, so that paths stay readable. */
-export function withoutControls(text: string): string {
-  return text.replaceAll(UNSAFE, escaped);
 }
 
 /** Views of `bytes` that split no UTF-8 character, and no CR LF. */

@@ -4,7 +4,7 @@
  */
 import { errorCode } from '@htkv/state';
 import type { StoreTransaction } from '@htkv/store';
-import { realTime } from '@htkv/store/internal';
+import { emitWarning, realTime } from '@htkv/store/internal';
 
 import { catalogText } from './catalog.ts';
 import { IndexGaps } from './gaps.ts';
@@ -146,5 +146,5 @@ export class IndexBuilds {
 
 export function warn(consequence: string, cause: unknown): undefined {
   const reason = cause instanceof Error ? cause.message : String(cause);
-  process.emitWarning(`${consequence}: ${reason}`, { code: errorCode(cause) });
+  emitWarning(errorCode(cause), `${consequence}: ${reason}`);
 }

@@ -1,6 +1,6 @@
 /** Damaged records. Such a record cannot be read, but its key is listed, and a write without a condition replaces it. */
 import type { Awaitable } from '@htkv/engine';
-import { catchDamage } from '@htkv/store/internal';
+import { catchDamage, emitWarning } from '@htkv/store/internal';
 
 export { catchDamage, isUnreadableKey } from '@htkv/store/internal';
 
@@ -19,5 +19,5 @@ export function warnOfDamage(consequence: string, damage: Error): void {
   const message = `${consequence}: ${damage.message}`;
   if (warned.has(message)) return;
   warned.add(message);
-  process.emitWarning(message, { code: CODE });
+  emitWarning(CODE, message);
 }

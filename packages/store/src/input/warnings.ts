@@ -2,7 +2,7 @@
  * Process warnings about input that is probably a mistake, but has to stay accepted. Programs that pass an unknown option to a call
  * that was released without a check have to keep running; new calls use `checkKnownOptions`, which refuses it.
  */
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError, withoutControls } from '@htkv/state';
 
 export interface OptionRules {
   /** The options that the call supports. */
@@ -67,9 +67,11 @@ export function warnOnce(code: string, message: string): void {
   emitWarning(code, message);
 }
 
-export function emitWarning(code: string, message: string): void {
+/** Both may come from an error of the application, and so from its users. */
+export function emitWarning(givenCode: string | undefined, text: string): void {
+  const [code, message] = [givenCode && withoutControls(givenCode), withoutControls(text)];
   // Browsers have only a console.
   const { process: runtime, console: log } = globalThis as Partial<typeof globalThis>;
-  if (runtime?.emitWarning === undefined) log?.warn(`[${code}] ${message}`);
+  if (runtime?.emitWarning === undefined) log?.warn(code === undefined ? message : `[${code}] ${message}`);
   else runtime.emitWarning(message, { code });
 }

@@ -12,7 +12,7 @@ import { tierPortOf, type TierPort } from '@htkv/engine/internal';
 import { checkReleasedOptions, PartOfStore } from '@htkv/engine/store';
 import { openS3, Requests, tierClosed } from '@htkv/object-store/internal';
 import { ArgumentTypeError, isExpired } from '@htkv/state';
-import { NAMESPACE_KEYS, type OffloadingStore } from '@htkv/store/internal';
+import { emitWarning, NAMESPACE_KEYS, type OffloadingStore } from '@htkv/store/internal';
 
 import { useBundledS3 } from '../base/bundled-s3.ts';
 import { isLostValue, withKeys } from '../base/lost-keys.ts';
@@ -224,5 +224,5 @@ export class TieredStore extends TieredView {
 }
 
 function warn(error: Error): void {
-  process.emitWarning(`the cold tier has failed: ${error.message}`, { code: errorCode(error) });
+  emitWarning(errorCode(error), `the cold tier has failed: ${error.message}`);
 }

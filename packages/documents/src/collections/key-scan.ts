@@ -168,7 +168,7 @@ export class KeyScan<Item> {
     try {
       for (let most = Infinity; this.#left > 0; most = this.#isOutdated ? REREAD_AT_ONCE : 4 * most) {
         this.#isOutdated = false;
-        this.#loop.beginRead();
+        this.#loop.beginRead(withPrefix(layout.keys.bytes, restOf(range, this.#last), most).keys);
         yield most;
         this.#isOutdated ||= joined === undefined && this.#loop.mayLackResults;
         if (this.#expected > 0 && !this.#isOutdated) return;

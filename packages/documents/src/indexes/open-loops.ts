@@ -1,9 +1,10 @@
 /**
  * Keeps a loop over a query consistent with time, and with the writes of its thread. Before each result, it checks what it has read
  * ahead against its `WriteLog`. Only the place that a document had before its first change cannot be found out afterwards, so
- * writers of indexed documents note that. A loop needs memory only for the documents that are written while it runs.
+ * writers of indexed documents note that. A loop needs memory only for the documents that are written in its range while it runs.
  */
 import { compareBytes, keyText, startsWith } from '@htkv/state';
+import type { CheckedRange } from '@htkv/store';
 import { clockOf, identityOf, WriteLog } from '@htkv/store/internal';
 
 import type { IndexLayout } from './layout.ts';
@@ -28,7 +29,7 @@ export interface LoopSource {
 }
 
 /** By the prefix of their documents. Weak, because an iterator may be abandoned. */
-const loops = new Map<string, Set<WeakRef<OpenLoop>>>();
+const loops = new Map<string, Map<WriteLog, WeakRef<OpenLoop>>>();
 const abandoned = new FinalizationRegistry<() => void>((remove) => remove());
 
 export class OpenLoop {
@@ -53,10 +54,21 @@ export class OpenLoop {
     return loops.size > 0 && loops.has(keyText(indexPrefix));
   }
 
-  /** Call it before the write resolves; for an index, before the commit. It does no harm if the commit then fails. */
-  static noteWrite(layout: IndexLayout, writer: object, key: Uint8Array, keysIn: KeysIn): void {
-    for (const reference of loops.get(keyText(layout.indexPrefix)) ?? []) {
-      const loop = reference.deref();
+  /**
+   * Call it before the write resolves; for an index, before the commit. It does no harm if the commit then fails. `touched` has
+   * the whole keys of the document and of its old and new entries. A loop that has none of them ahead need not remember it: a later
+   * write that moves the document there finds that it had no remaining keys.
+   */
+  static noteWrite(
+    layout: IndexLayout,
+    writer: object,
+    key: Uint8Array,
+    keysIn: KeysIn,
+    touched: readonly Uint8Array[],
+  ): void {
+    const names = touched.map((each) => keyText(each));
+    for (const [log, reference] of loops.get(keyText(layout.indexPrefix)) ?? []) {
+      const loop = names.some((name) => log.isInRange(name)) ? reference.deref() : undefined;
       if (loop === undefined) continue;
       // The document may have been added by another route.
       loop.#catchUp();
@@ -85,16 +97,22 @@ export class OpenLoop {
     abandoned.register(this, this.#remove, this);
   }
 
-  /** Returns whether a document may have changed since the last call. */
-  beginRead(): boolean {
+  /** Takes the whole keys or index entries that are still ahead. Returns whether a document may have changed since the last call. */
+  beginRead(rest: CheckedRange['keys']): boolean {
     this.#catchUp();
-    const hasChanges = this.#isUnknown || this.#changed.size > 0;
+    const hasChanges = this.#isUnknown || this.#changed.size > 0 || this.#log.hasLeftOut;
+    this.#log.follow(rest);
     this.#changed.clear();
     this.#nearest = undefined;
     this.#isUnknown = false;
     this.#hasReturned = false;
     this.#readAt = this.now();
     return hasChanges;
+  }
+
+  /** Takes the documents of a read of an index. Until the next read, no others can become outdated. */
+  endRead(keys: readonly Uint8Array[]): void {
+    this.#log.hold(keys);
   }
 
   /** Whether the loop must read again instead of using this result of its last read. */
@@ -179,10 +197,10 @@ export class OpenLoop {
 }
 
 function register(prefix: string, reference: WeakRef<OpenLoop>, log: WriteLog): () => void {
-  const all = loops.get(prefix) ?? new Set();
-  loops.set(prefix, all.add(reference));
+  const all = loops.get(prefix) ?? new Map<WriteLog, WeakRef<OpenLoop>>();
+  loops.set(prefix, all.set(log, reference));
   return () => {
     log.close();
-    if (all.delete(reference) && all.size === 0) loops.delete(prefix);
+    if (all.delete(log) && all.size === 0) loops.delete(prefix);
   };
 }

@@ -2,12 +2,13 @@
  * The keys that this thread has written since a reader last asked, so that it can check what it has read ahead. A wrapper hides
  * which store a write goes to, so a log has the writes to its keys in every store. That costs a reader at most a needless read.
  */
-import { changesState, copyBytes, KEY_BYTES_MAX, keyText, startsWith } from '@htkv/state';
+import { changesState, copyBytes, KEY_BYTES_MAX, keyText } from '@htkv/state';
 
 import type { Commit } from '../base/commit.ts';
 import { catchDamage } from '../base/damage.ts';
 import { identityOf } from '../base/identity.ts';
 import { keyBytes, valueBytes, type BytesLike } from '../input/key-bytes.ts';
+import type { CheckedRange } from '../input/range.ts';
 
 export interface Write {
   readonly type: 'set' | 'delete';
@@ -22,6 +23,8 @@ export type WriteResult = Pick<Commit, 'applied' | 'outcomes'> & Partial<Pick<Co
 /** The last write of a key. */
 export interface LoggedWrite {
   readonly key: Uint8Array;
+  /** The `keyText` of the key. */
+  readonly name: string;
   /** Undefined for a delete, and empty unless the log keeps the value. */
   readonly value: Uint8Array | undefined;
 }
@@ -43,18 +46,34 @@ export interface LoggedChanges {
   isIncomplete: boolean;
 }
 
+type Copies = readonly (LoggedWrite | undefined)[];
+
 const NO_VALUE = new Uint8Array();
+const AFTER_ALL = '\u0100';
+
+let logCount = 0;
 
 export const openLogs: Set<WriteLog> = new Set();
 
 export class WriteLog {
+  /** Whether a key under `prefix` was written since {@link follow}, but is not held. */
+  hasLeftOut = false;
   readonly #keys: LoggedKeys;
+  readonly #number = (logCount += 1);
+  readonly #prefix: string;
+  readonly #valuesPrefix: string | undefined;
+  /** The range, without its end. Each write is compared with every log's, and texts compare far faster than bytes. */
+  #start = '';
+  #end = '';
+  #held: readonly Uint8Array[] | undefined;
+  #heldNames: Set<string> | undefined;
   #changes: LoggedChanges | undefined;
 
   /** Whether a log needs to know if this key exists before it is written. Throws for an invalid key. */
   static has(store: object, key: BytesLike): boolean {
-    for (const log of openLogs)
-      if (log.#isOver(store) && startsWith(keyBytes(key), log.#keys.prefix)) return true;
+    if (openLogs.size === 0) return false;
+    const name = keyText(keyBytes(key));
+    for (const log of openLogs) if (log.#needsAdded(name, false) && log.#isOver(store)) return true;
     return false;
   }
 
@@ -64,22 +83,29 @@ export class WriteLog {
     writes: readonly Write[],
     local: { has(key: Uint8Array): boolean },
   ): void {
-    for (const log of openLogs)
-      for (const write of log.#isOver(store) ? writes : []) {
-        // The commit has the proper error for a key that is too long.
-        const key = write.key.length > KEY_BYTES_MAX ? undefined : log.#logged(write)?.key;
-        if (key === undefined || write.type === 'delete') continue;
+    if (openLogs.size === 0) return;
+    // The commit has the proper error for a key that is too long.
+    const sets = WriteLog.#copies(
+      writes.filter(({ type, key }) => type === 'set' && key.length <= KEY_BYTES_MAX),
+    );
+    if (sets.every((write) => write === undefined)) return;
+    for (const log of openLogs) {
+      const addsEntry = log.#addsEntry(sets);
+      for (const write of sets) {
+        if (write === undefined || !log.#needsAdded(write.name, addsEntry) || !log.#isOver(store)) continue;
         const exists = catchDamage(
-          () => local.has(key),
+          () => local.has(write.key),
           () => true,
         );
-        if (exists === false) log.#addNew(key);
+        if (exists === false) log.#open.added.set(write.name, write.key);
       }
+    }
   }
 
   static addApplied(writes: readonly Write[]): void {
-    for (const log of openLogs)
-      if (!log.#keys.isTransaction) for (const write of writes) log.#add(log.#logged(write));
+    if (openLogs.size === 0) return;
+    for (const write of WriteLog.#copies(writes))
+      if (write !== undefined) for (const log of openLogs) if (!log.#keys.isTransaction) log.#add(write);
   }
 
   /** For a write whose keys are not listed. */
@@ -91,7 +117,7 @@ export class WriteLog {
     if (openLogs.size === 0) return;
     for (const log of openLogs)
       if (log.#keys.reader === transaction)
-        log.#add(log.#logged({ type: value === undefined ? 'delete' : 'set', key, value }));
+        log.#add(WriteLog.#copy({ type: value === undefined ? 'delete' : 'set', key, value }));
   }
 
   /** Settles as `commit` does, once its writes are logged. One that fails may have been applied all the same. */
@@ -100,16 +126,21 @@ export class WriteLog {
     writes: readonly Write[],
     commit: Promise<Result>,
   ): Promise<Result> {
-    const begun = new Map<WriteLog, (LoggedWrite | undefined)[]>();
+    const newest = logCount;
+    let copies: Copies | undefined;
     try {
-      for (const log of openLogs)
-        begun.set(log, log.#keys.isTransaction ? [] : writes.map((write) => log.#logged(write)));
+      if (openLogs.size > 0) copies = WriteLog.#copies(writes);
     } catch {
       // The caller gets the error for invalid writes from `commit`.
     }
+    // Only now is it known what each reader has read meanwhile.
     const end = (result: Result | undefined): void => {
       if (result?.applied === false || result?.outcomes.length === 0) return;
-      for (const log of openLogs) if (!log.#keys.isTransaction) log.#addEnded(store, begun.get(log), result);
+      for (const log of openLogs) {
+        if (log.#keys.isTransaction) continue;
+        if (copies === undefined || log.#number > newest) log.#open.isIncomplete = true;
+        else log.#addEnded(store, copies, result);
+      }
     };
     return commit.then(
       (result) => {
@@ -123,9 +154,48 @@ export class WriteLog {
     );
   }
 
+  static #copies(writes: readonly Write[]): Copies {
+    return writes.map((write) => WriteLog.#copy(write));
+  }
+
+  /** One copy for all logs, unless the key can concern none. A range of keys under `prefix` only shrinks. */
+  static #copy({ type, key: given, value, system, move }: Write): LoggedWrite | undefined {
+    if (system !== undefined || move !== undefined) return undefined;
+    const key = keyBytes(given);
+    const name = keyText(key);
+    let [isLogged, keepsValue] = [false, false];
+    for (const log of openLogs) {
+      keepsValue = log.#valuesPrefix !== undefined && name.startsWith(log.#valuesPrefix);
+      isLogged ||=
+        keepsValue || (log.#valuesPrefix === undefined ? log.isInRange(name) : name.startsWith(log.#prefix));
+      if (keepsValue) break;
+    }
+    if (!isLogged) return undefined;
+    const kept = type === 'delete' ? undefined : keepsValue ? copyBytes(valueBytes(value!)) : NO_VALUE;
+    return { key: copyBytes(key), name, value: kept };
+  }
+
   constructor(keys: LoggedKeys) {
     this.#keys = keys;
+    this.#prefix = keyText(keys.prefix);
+    this.#valuesPrefix = keys.valuesPrefix && keyText(keys.valuesPrefix);
     openLogs.add(this);
+  }
+
+  /**
+   * Call it before each read, with the whole keys that the reader has yet to pass. Other writes are left out. With a
+   * `valuesPrefix`, the range is one of those keys, and all keys under `prefix` are logged until {@link hold}.
+   */
+  follow({ lower, lowerInclusive, upper, upperInclusive }: CheckedRange['keys']): void {
+    this.#start = lower === undefined ? '' : keyText(lower) + (lowerInclusive ? '' : '\0');
+    this.#end = upper === undefined ? AFTER_ALL : keyText(upper) + (upperInclusive ? '\0' : '');
+    this.#held = this.#heldNames = undefined;
+    this.hasLeftOut = false;
+  }
+
+  /** Of the keys under `prefix`, the reader has only these, which are given without it. */
+  hold(keys: readonly Uint8Array[]): void {
+    this.#held = keys;
   }
 
   /** What was written since the last call, if anything. */
@@ -139,6 +209,11 @@ export class WriteLog {
     openLogs.delete(this);
   }
 
+  /** Takes the `keyText` of a whole key. */
+  isInRange(name: string): boolean {
+    return name < this.#end && name >= this.#start;
+  }
+
   get #open(): LoggedChanges {
     return (this.#changes ??= { writes: new Map(), added: new Map(), isIncomplete: false });
   }
@@ -147,32 +222,40 @@ export class WriteLog {
     return identityOf(store) === identityOf(this.#keys.reader);
   }
 
-  /** A copy, if the log has the key. */
-  #logged({ type, key: given, value, system, move }: Write): LoggedWrite | undefined {
-    if (system !== undefined || move !== undefined) return undefined;
-    const { prefix, valuesPrefix } = this.#keys;
-    const key = keyBytes(given);
-    const keepsValue = valuesPrefix !== undefined && startsWith(key, valuesPrefix);
-    if (!keepsValue && !startsWith(key, prefix)) return undefined;
-    if (type === 'delete') return { key: copyBytes(key), value: undefined };
-    return { key: copyBytes(key), value: keepsValue ? copyBytes(valueBytes(value!)) : NO_VALUE };
+  /** Whether the writes set a key with a kept value in the range, which may refer to any of the others. */
+  #addsEntry(writes: Copies): boolean {
+    if (this.#valuesPrefix === undefined) return false;
+    return writes.some((write) => write?.value !== undefined && this.isInRange(write.name));
   }
 
-  #addEnded(store: object, writes: (LoggedWrite | undefined)[] | undefined, result?: WriteResult): void {
-    if (writes === undefined) this.#open.isIncomplete = true;
-    for (const [at, write] of writes?.entries() ?? []) {
+  #needsAdded(name: string, addsEntry: boolean): boolean {
+    return this.#valuesPrefix === undefined
+      ? this.isInRange(name)
+      : addsEntry && name.startsWith(this.#prefix);
+  }
+
+  #addEnded(store: object, writes: Copies, result: WriteResult | undefined): void {
+    const addsEntry = this.#addsEntry(writes);
+    for (let at = 0; at < writes.length; at += 1) {
+      const write = writes[at];
       if (write === undefined || !changesState(result?.outcomes[at] ?? 'applied')) continue;
       this.#add(write);
-      if (write.value !== undefined && result?.existed?.[at] === false && this.#isOver(store))
-        this.#addNew(write.key);
+      const isNew = write.value !== undefined && result?.existed?.[at] === false;
+      if (isNew && this.#needsAdded(write.name, addsEntry) && this.#isOver(store))
+        this.#open.added.set(write.name, write.key);
     }
   }
 
   #add(write: LoggedWrite | undefined): void {
-    if (write !== undefined) this.#open.writes.set(keyText(write.key), write);
+    if (write !== undefined && this.#concerns(write)) this.#open.writes.set(write.name, write);
   }
 
-  #addNew(key: Uint8Array): void {
-    if (startsWith(key, this.#keys.prefix)) this.#open.added.set(keyText(key), key);
+  #concerns({ name }: LoggedWrite): boolean {
+    if (this.#valuesPrefix === undefined || !name.startsWith(this.#prefix)) return this.isInRange(name);
+    if (this.#held === undefined) return true;
+    this.#heldNames ??= new Set(this.#held.map((each) => this.#prefix + keyText(each)));
+    if (this.#heldNames.has(name)) return true;
+    this.hasLeftOut = true;
+    return false;
   }
 }

@@ -273,14 +273,14 @@ function nested(depth: number): unknown {
 }
 
 function expectUsual(value: unknown): void {
-  const bytes = writeUsual(value, noFindings());
+  const bytes = writeUsual(value, noFindings(value));
   expect(bytes !== undefined && readUsual(bytes, 0) !== UNUSUAL).toBe(true);
   expectSameWriting(value);
 }
 
 function expectSameWriting(value: unknown): void {
   const expected = outcome(() => {
-    const found = noFindings();
+    const found = noFindings(value);
     check(value, 0, found);
     return Buffer.from(writeGeneral(value, found)).toString('hex');
   }, String);

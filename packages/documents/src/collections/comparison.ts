@@ -2,6 +2,7 @@
 import { isDeepStrictEqual, types } from 'node:util';
 import { keyText } from '@htkv/state';
 
+import { isSparse } from '../encodings/extent.ts';
 import { isPlainObject } from '../encodings/structured.ts';
 import { bytesOf, isTypedArray, tagOf } from '../encodings/typed-arrays.ts';
 
@@ -132,7 +133,8 @@ class ValueIds {
   }
 
   #contentOf(value: unknown): string | undefined {
-    if (Array.isArray(value)) return `array ${Array.from(value, (item) => this.of(item)).join()}`;
+    if (Array.isArray(value) && isList(value))
+      return `array ${Array.from(value, (item) => this.of(item)).join()}`;
     if (types.isDate(value)) return `date ${value.getTime()}`;
     if (types.isUint8Array(value)) return `bytes ${keyText(value)}`;
     if (isTypedArray(value)) return `${tagOf(value)} ${keyText(bytesOf(value))}`;
@@ -144,6 +146,7 @@ class ValueIds {
   }
 }
 
+/** Only the copy of a value that is too large has a sparse array, which is compared by identity. */
 function isList(value: unknown): value is unknown[] | Set<unknown> {
-  return Array.isArray(value) || types.isSet(value);
+  return (Array.isArray(value) && !isSparse(value)) || types.isSet(value);
 }

@@ -10,6 +10,8 @@ import {
   type OutputOf,
 } from '@htkv/store/internal';
 
+import { isOutOfMemory } from './general-cbor.ts';
+
 /** Neither begins UTF-8 or CBOR, so a value that was written without compression is not misread. */
 export const STORED = 0xfc;
 const DEFLATED = 0xfd;
@@ -54,6 +56,7 @@ function expanded(bytes: Uint8Array): Uint8Array {
     if (bytes[0] === DEFLATED)
       return new Uint8Array(inflateRawSync(bytes.subarray(1), { maxOutputLength: VALUE_BYTES_MAX }));
   } catch (error) {
+    if (isOutOfMemory(error)) throw error;
     cause = error;
   }
   throw new CodedError(

@@ -1,8 +1,10 @@
 /** Writes and reads any structured value with cbor-x. This defines the stored bytes, which the faster code must match. */
 import { types } from 'node:util';
-import { addExtension, Encoder, Tag } from 'cbor-x';
+import { CodedError } from '@htkv/state';
+import { addExtension, Decoder, Encoder, Tag } from 'cbor-x';
 
-import { Tags } from './cbor-heads.ts';
+import { Major, Tags } from './cbor-heads.ts';
+import { DEPTH_MAX } from './extent.ts';
 import type { Findings } from './storable.ts';
 import { bytesOf, float16ArrayOf, isTypedArray, tagOf } from './typed-arrays.ts';
 
@@ -16,6 +18,18 @@ const OPTIONS = { useRecords: false, variableMapSize: true, tagUint8Array: false
 const codec = new Encoder(OPTIONS);
 /** The other encoder writes -0 as the integer 0. */
 const floatCodec = new Encoder({ ...OPTIONS, alwaysUseFloat: true });
+/** An unpaired surrogate, which no stored string has. */
+const ESCAPE = '\udc00';
+let escapedNames = 0;
+/**
+ * cbor-x assigns properties, which fails for a name of a frozen `Object.prototype`. This decoder escapes such names. It calls
+ * `decodeKey` only if it has a `keyMap`.
+ */
+const escapingDecoder = Object.assign(new Decoder({ ...OPTIONS, keyMap: {} }), {
+  decodeKey: escapedName,
+});
+/** Nested arrays that need more of the stack than any value which can be stored. */
+const DEEPEST = new Uint8Array(4 * DEPTH_MAX).fill(Major.array | 1, 0, -1);
 
 // cbor-x reads the other typed arrays.
 addExtension({ tag: Tags.float16Array, decode: float16ArrayOf } as never);
@@ -32,14 +46,47 @@ export function writeGeneral(value: unknown, found: Findings, hasEncodingGetter 
   return (found.hasNegativeZero ? floatCodec : codec).encode(item);
 }
 
-/** The value that begins at `start` and ends with `bytes`. Throws an error that may quote them. */
+/** The value that begins at `start` and ends with `bytes`. Throws `ENGINE_NOT_DECODABLE` only if they are at fault. */
 export function readGeneral(bytes: Uint8Array, start: number): unknown {
   // Byte strings come back in the class of the source.
-  const item: unknown = codec.decode(
-    new Uint8Array(bytes.buffer, bytes.byteOffset + start, bytes.length - start),
-  );
-  const isPadded = item instanceof Tag && item.tag === PADDED_TEXTS;
-  return isPadded ? withTexts(item.value, unpadded, unchanged) : item;
+  const source = new Uint8Array(bytes.buffer, bytes.byteOffset + start, bytes.length - start);
+  try {
+    const item = decoded(source);
+    const isPadded = item instanceof Tag && item.tag === PADDED_TEXTS;
+    return isPadded ? withTexts(item.value, unpadded, unchanged) : item;
+  } catch (error) {
+    if (error instanceof CodedError || isOutOfMemory(error)) throw error;
+    // This throws too if the caller had left too little of the stack.
+    codec.decode(DEEPEST);
+    // The error of the decoder may quote the value.
+    throw new CodedError(
+      'ENGINE_NOT_DECODABLE',
+      'the stored value is not valid CBOR; read it with the encoding that it was written in',
+    );
+  }
+}
+
+/** V8's error has no code. */
+export function isOutOfMemory(error: unknown): boolean {
+  return error instanceof RangeError && /allocation failed|out of memory/i.test(error.message);
+}
+
+function decoded(source: Uint8Array): unknown {
+  if (Object.isExtensible(Object.prototype)) return codec.decode(source);
+  const before = escapedNames;
+  const item: unknown = escapingDecoder.decode(source);
+  return escapedNames === before ? item : withTexts(item, unescaped, unchanged);
+}
+
+function escapedName(key: unknown): unknown {
+  // cbor-x has its own rule for `__proto__`.
+  if (typeof key !== 'string' || key === '__proto__' || !(key in Object.prototype)) return key;
+  escapedNames += 1;
+  return ESCAPE + key;
+}
+
+function unescaped(text: string): string {
+  return text.startsWith(ESCAPE) ? text.slice(1) : text;
 }
 
 /** A copy of a checked value in this realm, with all texts, names of properties, dates and typed arrays converted. */

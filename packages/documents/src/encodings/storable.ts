@@ -1,14 +1,14 @@
 /** Decides which values the structured encoding accepts, and finds what in them needs a special form. */
 import { types } from 'node:util';
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError, VALUE_BYTES_MAX } from '@htkv/state';
 
+import { ARRAY_LENGTH_MAX, DEPTH_MAX, excessOf, leafBytes, UNMEASURED_BYTES } from './extent.ts';
 import { isTypedArray } from './typed-arrays.ts';
-
-/** Deeper values are refused, and so are those that contain themselves. */
-export const DEPTH_MAX = 256;
 
 /** The subclasses that the fake timers of Jest and Vitest install as `Date`. Their instances can outlive the fake timers. */
 const FAKE_DATES: ReadonlySet<unknown> = new Set(['ClockDate', 'MockDate']);
+
+const TOO_DEEP = `a circular reference, or more than ${DEPTH_MAX} levels of nesting`;
 
 const PROTOTYPES: ReadonlySet<unknown> = new Set([
   null,
@@ -24,14 +24,38 @@ export interface Findings {
    * functions return such objects.
    */
   needsCopy: boolean;
+  readonly whole: unknown;
+  /** How much more may be checked before {@link checkExtent} is due. */
+  unmeasuredBytes: number;
 }
 
-export function noFindings(): Findings {
-  return { hasNegativeZero: false, hasByteOrderMark: false, needsCopy: false };
+export function noFindings(whole: unknown): Findings {
+  return {
+    hasNegativeZero: false,
+    hasByteOrderMark: false,
+    needsCopy: false,
+    whole,
+    unmeasuredBytes: UNMEASURED_BYTES,
+  };
+}
+
+/** Throws for a value that is certain to exceed a limit. Only the first call for a value measures it. */
+export function checkExtent(found: Findings): void {
+  if (found.unmeasuredBytes < 0) return;
+  found.unmeasuredBytes = -1;
+  const excess = excessOf(found.whole);
+  if (excess === 'depth') refuse(TOO_DEEP);
+  if (excess === undefined) return;
+  throw new ArgumentRangeError(
+    excess === 'length'
+      ? `an array can have at most ${ARRAY_LENGTH_MAX} items, including its holes; use a Map for large indexes`
+      : `value must be at most ${VALUE_BYTES_MAX} bytes long, counting a shared part each time it occurs; split it`,
+  );
 }
 
 /** Throws a `TypeError` for a value that would not survive a round trip. */
 export function check(value: unknown, depth: number, found: Findings): void {
+  count(ArrayBuffer.isView(value) ? 1 + value.byteLength : leafBytes(value), found);
   if (typeof value !== 'object' || value === null) {
     if (typeof value === 'string') checkText(value, 'a string');
     if (typeof value === 'function' || typeof value === 'symbol') refuse(`a ${typeof value}`);
@@ -39,7 +63,7 @@ export function check(value: unknown, depth: number, found: Findings): void {
     found.hasNegativeZero ||= Object.is(value, -0);
     return;
   }
-  if (depth === DEPTH_MAX) refuse(`a circular reference, or more than ${DEPTH_MAX} levels of nesting`);
+  if (depth === DEPTH_MAX) refuse(TOO_DEEP);
   let prototype: unknown = Object.getPrototypeOf(value);
   if (!PROTOTYPES.has(prototype) && !(value instanceof Uint8Array)) {
     prototype = counterpartOf(value) ?? refuse(`an instance of ${value.constructor?.name ?? 'a class'}`);
@@ -53,6 +77,7 @@ export function check(value: unknown, depth: number, found: Findings): void {
     // The encoder would take such an object for a list.
     if (Symbol.iterator in value || Symbol.asyncIterator in value) refuse('an iterable');
   } else if (prototype === Array.prototype || prototype === Set.prototype || prototype === Map.prototype) {
+    if (Array.isArray(value) && value.length > UNMEASURED_BYTES) checkExtent(found);
     for (const item of value as Iterable<unknown>) check(item, depth + 1, found);
   } else if (types.isDate(value)) {
     const time = value.getTime();
@@ -63,6 +88,7 @@ export function check(value: unknown, depth: number, found: Findings): void {
 
 export function checkName(name: string, found: Findings): void {
   if (name === '__proto__') refuse('a property named __proto__');
+  count(leafBytes(name), found);
   checkText(name, 'a property name');
   found.hasByteOrderMark ||= name.startsWith('\ufeff');
 }
@@ -86,6 +112,11 @@ export function counterpartOf(value: object): object | undefined {
   if (types.isDate(value)) return Date.prototype;
   if (types.isSet(value)) return Set.prototype;
   return types.isMap(value) ? Map.prototype : undefined;
+}
+
+function count(bytes: number, found: Findings): void {
+  if (bytes > found.unmeasuredBytes) checkExtent(found);
+  else found.unmeasuredBytes -= bytes;
 }
 
 function checkText(text: string, what: string): void {

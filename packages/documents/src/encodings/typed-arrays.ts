@@ -1,6 +1,7 @@
 /** The typed arrays other than `Uint8Array`, and their tags in RFC 8746. */
 import { endianness } from 'node:os';
 import { types } from 'node:util';
+import { CodedError } from '@htkv/state';
 
 type TypedArray = NodeJS.TypedArray;
 type TypedArrayClass = new (buffer: ArrayBufferLike) => TypedArray;
@@ -43,8 +44,13 @@ export function copyOfTypedArray(array: TypedArray): TypedArray {
   return arrayOf(array[Symbol.toStringTag], viewOf(array));
 }
 
-/** Throws in a runtime without this class. */
+/** Throws `ENGINE_UNSUPPORTED` in a runtime without this class. */
 export function float16ArrayOf(bytes: Uint8Array): TypedArray {
+  if (Reflect.get(globalThis, 'Float16Array') === undefined)
+    throw new CodedError(
+      'ENGINE_UNSUPPORTED',
+      'the stored value contains a Float16Array, which this runtime lacks; read it with Node 24 or later',
+    );
   return arrayOf('Float16Array', littleEndian(bytes, 2));
 }
 

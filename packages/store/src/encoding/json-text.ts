@@ -3,13 +3,17 @@
  * into `null`. Its known conversions stay: `toJSON` is called, as for a `Date`, and an `undefined` member is
  * left out.
  */
-import { ArgumentTypeError, errorCode } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError, errorCode, VALUE_BYTES_MAX } from '@htkv/state';
 
 import { isPromise } from '../base/awaitable.ts';
 
+/** Only beyond this size are the sizes of parts remembered, and only those of large parts. */
+const USUAL_BYTES_MAX = 1 << 20;
+const REMEMBERED_BYTES_MIN = 256;
+
 /**
- * Throws a `TypeError` that names the first member which would not survive a round trip. `keepsSign`
- * preserves `-0`.
+ * Throws a `TypeError` that names the first member which would not survive a round trip, and a `RangeError`
+ * for a value that is certain to be too large. `keepsSign` preserves `-0`.
  */
 export function jsonText(value: unknown, keepsSign: boolean): string {
   const check = new JsonCheck();
@@ -19,7 +23,7 @@ export function jsonText(value: unknown, keepsSign: boolean): string {
       ? JSON.stringify(value, withNegativeZero)
       : JSON.stringify(value);
   } catch (error) {
-    if (errorCode(error) === 'VALIDATION_TYPE') throw error;
+    if (errorCode(error) === 'VALIDATION_TYPE' || error instanceof ArgumentRangeError) throw error;
     throw new ArgumentTypeError("the value cannot be encoded as JSON; see the error's cause", {
       cause: error,
     });
@@ -36,6 +40,10 @@ class JsonCheck {
   /** The objects around the present member, and the names that lead to it. */
   readonly #parents: object[] = [];
   readonly #path: (string | number)[] = [];
+  /** A lower bound on the text so far. */
+  #bytes = 0;
+  /** The text repeats a shared part wherever it occurs, but the check need not. */
+  #bytesOfParts: Map<object, number> | undefined;
 
   visit(given: unknown, name: string | number): void {
     const value = this.#converted(given, name);
@@ -48,10 +56,23 @@ class JsonCheck {
     if (typeof value !== 'object')
       return this.#refuse(value === undefined ? 'undefined' : `a ${typeof value}`);
     if (this.#parents.includes(value)) this.#refuse('a circular reference');
+    const known = this.#bytesOfParts?.get(value);
+    if (known !== undefined) return this.#count(known);
+    const before = this.#bytes;
     this.#parents.push(value);
     if (Array.isArray(value)) this.#visitItems(value);
     else this.#visitMembers(value);
     this.#parents.pop();
+    if (this.#bytes > USUAL_BYTES_MAX && this.#bytes - before >= REMEMBERED_BYTES_MIN)
+      (this.#bytesOfParts ??= new Map()).set(value, this.#bytes - before);
+  }
+
+  #count(bytes: number): void {
+    this.#bytes += bytes;
+    if (this.#bytes <= VALUE_BYTES_MAX) return;
+    throw new ArgumentRangeError(
+      `value must be at most ${VALUE_BYTES_MAX} bytes long, counting a shared part each time it occurs; split it`,
+    );
   }
 
   /** What JSON takes in place of an object with `toJSON`. */
@@ -93,6 +114,9 @@ class JsonCheck {
   }
 
   #visitAt(name: string | number, member: unknown): void {
+    this.#count(
+      2 + (typeof name === 'string' ? name.length : 0) + (typeof member === 'string' ? member.length : 0),
+    );
     if (typeof member === 'string') return;
     this.#path.push(name);
     this.visit(member, name);

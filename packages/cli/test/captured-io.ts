@@ -12,6 +12,8 @@ export interface Surroundings {
   readonly isTerminal?: boolean;
   /** Ctrl-C is pressed as soon as the command listens. */
   readonly isInterrupted?: boolean;
+  /** Emits the signals that the command receives. */
+  readonly signals?: NodeJS.EventEmitter;
 }
 
 export interface Completed {
@@ -46,11 +48,12 @@ export async function runCommand(
   argv: readonly string[],
   surroundings: Surroundings = {},
 ): Promise<Completed> {
-  const { env = {}, stdin, isTerminal = false, isInterrupted = false } = surroundings;
+  const { env = {}, stdin, isTerminal = false, isInterrupted = false, signals } = surroundings;
   const stdout = new CapturedStream(isTerminal);
   const stderr = new CapturedStream(isTerminal);
   const on = (signal: string, listener: () => void): void => {
     if (isInterrupted && signal === 'SIGINT') listener();
+    signals?.once(signal, listener);
   };
   const io: Io = { env, stdin: chunksOf(stdin), stdout, stderr, on, off: () => undefined };
   const code = await run(argv, io, '1.2.3');

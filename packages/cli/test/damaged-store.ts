@@ -12,7 +12,7 @@ export function contents(directory: string): [name: string, hex: string][] {
 
 /** Changes one bit of the first file that holds `text`, in its first byte, and returns the path of the file. */
 export function damage(directory: string, text: string): string {
-  for (const name of readdirSync(directory)) {
+  for (const name of readdirSync(directory).filter((each) => !each.startsWith('.'))) {
     const path = join(directory, name);
     const bytes = readFileSync(path);
     const offset = bytes.indexOf(text);

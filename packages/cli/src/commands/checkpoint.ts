@@ -1,7 +1,8 @@
 /** `checkpoint`: saves the index of a store beside its log, so that the next opening reads only what comes after. */
 import type { Command } from 'commander';
-import type { SingleNodeEngine } from '@htkv/engine';
+import { CodedError, type SingleNodeEngine } from '@htkv/engine';
 import { repairOrder } from '@htkv/engine/internal';
+import type { LinkedStore } from '@htkv/shared-store/internal';
 
 import {
   addAnyStoreCommand,
@@ -11,7 +12,7 @@ import {
   type JsonOption,
 } from '../context/command-context.ts';
 import { grouped, readableBytes } from '../print/plain-table.ts';
-import { maintainStore } from '../store/maintain-store.ts';
+import { maintainOrAsk } from '../store/maintain-store.ts';
 import { askJson } from '../store/server-admin.ts';
 
 type Checkpoint = Awaited<ReturnType<SingleNodeEngine['checkpoint']>>;
@@ -32,10 +33,7 @@ export const addCheckpoint: CommandDefinition = (program, context) => {
       const location = storeLocationOf(command, context, directory);
       const { checkpointId, keys, bytes } =
         typeof location === 'string'
-          ? await maintainStore(context, location, async (engine) => {
-              await repairOrder(engine);
-              return engine.checkpoint();
-            })
+          ? await maintainOrAsk(context, location, save, askOwner)
           : await askJson<Checkpoint>(location, 'POST', 'checkpoint');
       if (options.json === true) {
         await stdout.writeJson({ checkpointId, keys, bytes });
@@ -46,3 +44,17 @@ export const addCheckpoint: CommandDefinition = (program, context) => {
       }
     });
 };
+
+async function save(engine: SingleNodeEngine): Promise<Checkpoint> {
+  await repairOrder(engine);
+  return engine.checkpoint();
+}
+
+async function askOwner(store: LinkedStore, signal: AbortSignal): Promise<Checkpoint> {
+  const checkpoint = await store.checkpoint(signal);
+  if (checkpoint !== undefined) return checkpoint;
+  throw new CodedError(
+    'STORAGE_LOCKED',
+    'the process that has the store open runs version 0.7.0 or earlier, which takes checkpoints only by itself; upgrade or stop that process',
+  );
+}

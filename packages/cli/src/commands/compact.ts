@@ -1,6 +1,7 @@
 /** `compact`: runs a full compaction pass, and prints the result. */
 import { type Command, Option } from 'commander';
 import { CodedError, type SingleNodeEngine } from '@htkv/engine';
+import type { LinkedStore } from '@htkv/shared-store/internal';
 import { realTime } from '@htkv/store/internal';
 
 import {
@@ -14,7 +15,7 @@ import {
 import { progressOf } from '../context/progress.ts';
 import type { ServerLocation } from '../context/store-location.ts';
 import { factsOf, grouped, readableBytes } from '../print/plain-table.ts';
-import { maintainStore } from '../store/maintain-store.ts';
+import { maintainOrAsk } from '../store/maintain-store.ts';
 import { askJson } from '../store/server-admin.ts';
 import { damageFound, needsDirectory } from '../terminal/failure.ts';
 import { withoutControls } from '../terminal/printable.ts';
@@ -39,7 +40,7 @@ export const addCompact: CommandDefinition = (program, context) => {
     .description(
       'Reclaim disk space: copy live records out of segments that contain garbage, ' +
         'delete those segments, and take a checkpoint. A segment with unreadable live ' +
-        'data is kept and reported, and the exit code is 5.',
+        'data is kept and reported, and the exit code is 5. If an application has opened the directory with open(), it does the work.',
     )
     .argument('[dir]', 'store directory (same as --data-dir)')
     .option('--whole', 'rewrite every segment; also removes damage that affects no live key')
@@ -55,7 +56,12 @@ export const addCompact: CommandDefinition = (program, context) => {
       if (options.reorder === true && typeof location !== 'string') throw needsDirectory('--reorder');
       const report =
         typeof location === 'string'
-          ? await maintainStore(context, location, (engine) => compactAndSave(context, engine, options))
+          ? await maintainOrAsk(
+              context,
+              location,
+              (engine) => compactAndSave(context, engine, options),
+              (store, signal) => compactShared(store, options, signal),
+            )
           : await compactServer(location);
       await print(context, options, typeof location === 'string' ? location : location.url, report);
       if (report.damages.length > 0) throw damageFound(report.damages.length);
@@ -76,6 +82,17 @@ async function compactAndSave(
   const compacting = engine.runCompactionNow({ whole, reorder });
   const report = await (reorder === true ? withProgress(context, engine, compacting) : compacting);
   if (report.segmentsRemoved > 0) await engine.checkpoint();
+  return report;
+}
+
+/** The same in the owner of a shared directory. One that takes no checkpoint on request takes it by itself. */
+async function compactShared(
+  store: LinkedStore,
+  { whole, reorder }: CompactCommandOptions,
+  signal: AbortSignal,
+): Promise<Report> {
+  const report = await store.compact({ whole, reorder }, signal);
+  if (report.segmentsRemoved > 0) await store.checkpoint(signal);
   return report;
 }
 

@@ -2,8 +2,9 @@
 
 import { CodedError, errorCode, SingleNodeEngine, type KvStore } from '@htkv/engine';
 import type { HttpStore } from '@htkv/client';
+import type { LinkedStore } from '@htkv/shared-store/internal';
 
-import { usage } from '../terminal/failure.ts';
+import { notShared, usage } from '../terminal/failure.ts';
 import type { Io } from '../terminal/io.ts';
 import { holdStore } from './held-stores.ts';
 import { changeStore, readStore } from './open-store.ts';
@@ -71,30 +72,35 @@ export function changeStoreAt<Result>(
   use: (store: KvStore) => Result | Promise<Result>,
 ): Promise<Result> {
   return typeof location === 'string'
-    ? changeDirectory(location, createIfMissing, use)
+    ? changeOrJoin(
+        location,
+        (onOpen) => changeStore(location, createIfMissing, (engine) => (onOpen(), use(engine))),
+        use,
+      )
     : withServer(location, use);
 }
 
-/** Where processes share the directory, the command joins them. */
-async function changeDirectory<Result>(
+/** Runs `alone`, which calls `onOpen` once it has the lock. Where processes share the directory, runs `joined` as one of them instead. */
+export async function changeOrJoin<Result>(
   dataDir: string,
-  createIfMissing: boolean,
-  use: (store: KvStore) => Result | Promise<Result>,
+  alone: (onOpen: () => void) => Promise<Result>,
+  joined: (store: LinkedStore) => Result | Promise<Result>,
 ): Promise<Result> {
   let isOpen = false;
   try {
-    return await changeStore(dataDir, createIfMissing, (engine) => {
-      isOpen = true;
-      return use(engine);
-    });
+    return await alone(() => void (isOpen = true));
   } catch (error) {
     if (isOpen || errorCode(error) !== 'STORAGE_LOCKED') throw error;
     const { isShared } = await import('@htkv/shared-store/internal');
-    if (!isShared(dataDir)) throw error;
+    if (!isShared(dataDir)) throw notShared(error);
     const { openShared } = await import('@htkv/shared-store');
-    const store = await openShared({ dataDir, createIfMissing: false, timeoutMs: TAKEOVER_MS });
+    const store = await openShared({ dataDir, createIfMissing: false, timeoutMs: TAKEOVER_MS }).catch(
+      (cause: unknown) => {
+        throw notShared(cause);
+      },
+    );
     try {
-      return await use(store);
+      return await joined(store as LinkedStore);
     } finally {
       await store.close();
     }

@@ -45,6 +45,14 @@ export function interrupted(): CodedError {
   return new CodedError('CLI_INTERRUPTED', 'interrupted; the command stopped cleanly');
 }
 
+/** Adds advice to a lock error, for a command that could have run beside a process that shares the directory. */
+export function notShared(error: unknown): unknown {
+  if (!(error instanceof CodedError) || error.code !== 'STORAGE_LOCKED') return error;
+  const advice =
+    'stop that process, use --url if it is a server, or have it use open(), which lets this command run beside it';
+  return new CodedError(error.code, `${error.problem}; ${advice}`, { details: error.details, cause: error });
+}
+
 /** A check has found damage. */
 export function damageFound(count: number): CodedError {
   return new CodedError(
@@ -145,8 +153,8 @@ function messageOf(error: unknown): string {
   // A lock error without a remedy is a command's own, and has its advice already.
   if (code === 'STORAGE_LOCKED' && error instanceof CodedError && error.remedy !== undefined)
     return error.withRemedy(
-      'stop that process, use --url if it is a server, or have it use open(), ' +
-        'which lets put, delete, import and queue write concurrently',
+      'this command needs exclusive access, so stop every process that has the directory open, ' +
+        'or use --url if it is a server and the command has that option',
     ).message;
   if (code === 'CRYPTO_KEY_UNKNOWN' && 'keyId' in ((error as CodedError).details ?? {}))
     return (

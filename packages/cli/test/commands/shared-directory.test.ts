@@ -1,10 +1,23 @@
 /** Proves that commands write to a directory that processes share, and that `watch` reports expiry. */
+import { EventEmitter } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
-import { openShared } from '@htkv/shared-store';
-import { expect, test } from 'vitest';
+import { openShared, type SharedStore } from '@htkv/shared-store';
+import { expect, test, vi } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
+import { damage } from '../damaged-store.ts';
+
+const SMALL = {
+  maxSegmentSize: 2 ** 18,
+  memoryBudget: 2 ** 22,
+  ballastBytes: 0,
+  durability: 'os',
+  historyMs: 0,
+} as const;
 
 test('put, import and delete go through the owner', async () => {
   const dataDir = freshDirectory();
@@ -14,6 +27,79 @@ test('put, import and delete go through the owner', async () => {
   expect(await runCommand(['import', '-d', dataDir, '-'], { stdin })).toMatchObject({ code: 0 });
   expect(await runCommand(['delete', '-d', dataDir, 'b'])).toMatchObject({ code: 0 });
   expect(await store.hasMany(['a', 'b', 'c'])).toEqual([true, false, true]);
+});
+
+/** An application with several segments of garbage. */
+async function application(dataDir: string): Promise<SharedStore> {
+  const store = await openShared({ dataDir, ...SMALL });
+  await store.put('kept', 'the kept value');
+  for (let round = 0; round < 24; round += 1) await store.put('a', String(round).padEnd(30_000));
+  return store;
+}
+
+test.for([[], ['--whole'], ['--reorder']])(
+  'the owner runs compact %s, and then a checkpoint',
+  async (options) => {
+    const dataDir = freshDirectory();
+    await using store = await application(dataDir);
+    using checkpoint = vi.spyOn(SingleNodeEngine.prototype, 'checkpoint');
+    const before = (await store.stats()).logBytes;
+    const { code, stdout } = await runCommand(['compact', '--json', ...options, dataDir]);
+    expect([code, JSON.parse(stdout).isReordered]).toEqual([0, options[0] === '--reorder' || undefined]);
+    expect((await store.stats()).logBytes).toBeLessThan(before / 2);
+    expect(checkpoint).toHaveBeenCalledOnce();
+    expect(await store.getString('kept')).toBe('the kept value');
+  },
+);
+
+test('the owner takes a checkpoint; one of an earlier version only compacts', async () => {
+  const dataDir = freshDirectory();
+  await using _ = await application(dataDir);
+  expect(JSON.parse((await runCommand(['checkpoint', '--json', dataDir])).stdout)).toMatchObject({ keys: 2 });
+
+  writeFileSync(join(dataDir, '.htkv-shared', 'protocol-3'), '1');
+  using checkpoint = vi.spyOn(SingleNodeEngine.prototype, 'checkpoint');
+  expect(await runCommand(['checkpoint', dataDir])).toMatchObject({
+    code: 4,
+    stderr: expect.stringContaining('upgrade or stop that process'),
+  });
+  expect(await runCommand(['compact', dataDir])).toMatchObject({ code: 0 });
+  expect(checkpoint).not.toHaveBeenCalled();
+});
+
+test('damage that the owner finds is reported with its code and place', async () => {
+  const dataDir = freshDirectory();
+  await (await application(dataDir)).close();
+  await runCommand(['checkpoint', dataDir]);
+  const path = damage(dataDir, 'the kept value');
+  await using _ = await openShared({ dataDir, ...SMALL, tolerateDamage: true });
+  const { code, stdout } = await runCommand(['compact', '--whole', '--json', dataDir]);
+  expect([code, JSON.parse(stdout).damages]).toMatchObject([
+    5,
+    [{ code: 'STORAGE_CORRUPT', path, offset: expect.any(Number) }],
+  ]);
+});
+
+test('Ctrl-C ends the wait for the owner', async () => {
+  const dataDir = freshDirectory();
+  await using store = await openShared({ dataDir, ...SMALL });
+  const signals = new EventEmitter();
+  using _ = vi
+    .spyOn(SingleNodeEngine.prototype, 'runCompactionNow')
+    .mockImplementation(() => new Promise(() => signals.emit('SIGINT')));
+  expect(await runCommand(['compact', dataDir], { signals })).toMatchObject({
+    code: 130,
+    stderr: expect.stringContaining('continues the work'),
+  });
+  await store.put('a', '1');
+});
+
+test('a command that cannot join the application does not advise open()', async () => {
+  const dataDir = freshDirectory();
+  await using _ = await openShared({ dataDir, ...SMALL });
+  const { code, stderr } = await runCommand(['reset-clock', dataDir]);
+  expect([code, stderr.includes('open()')]).toEqual([4, false]);
+  expect(stderr).toContain('stop every process that has the directory open');
 });
 
 test('watch --expiry prints an entry that has expired, before its next write, and none that was replaced in time', async () => {

@@ -1,0 +1,19 @@
+/** The maintenance that the owner does for another process. */
+import type { SingleNodeEngine } from '@htkv/engine';
+import { repairOrder } from '@htkv/engine/internal';
+
+import type { CompactionReply, Upkeep } from '../protocol/requests.ts';
+
+export async function compact(
+  engine: SingleNodeEngine,
+  { options, withFacts }: Upkeep & { readonly type: 'compact' },
+): Promise<CompactionReply> {
+  const report = await engine.runCompactionNow(options);
+  if (withFacts !== true) return report;
+  return { ...report, damageFacts: report.damages.map(({ code, details }) => ({ code, details })) };
+}
+
+export async function checkpoint(engine: SingleNodeEngine): ReturnType<SingleNodeEngine['checkpoint']> {
+  await repairOrder(engine);
+  return engine.checkpoint();
+}

@@ -1,18 +1,22 @@
 /** Proves that what an operator looks at is true: health, metrics, log lines and spans. */
-import { monitorEventLoopDelay, type IntervalHistogram } from 'node:perf_hooks';
+import { monitorEventLoopDelay, PerformanceObserver, type IntervalHistogram } from 'node:perf_hooks';
 
 import { trace, type Span, type Tracer } from '@opentelemetry/api';
-import { Histogram, Registry } from '@prometheus-io/client';
+import { collectDefaultMetrics, Histogram, Registry } from '@prometheus-io/client';
+import { until } from '@htkv/development/real-time';
 import { prefixed } from '@htkv/engine';
 import { DistantStore } from '@htkv/engine/testing';
 import { serveStore } from '@htkv/server';
 import { ShardedStore } from '@htkv/sharding';
+import { realTime } from '@htkv/store/internal';
+import { Ajv } from 'ajv';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { RequestDurations } from '../src/counts/request-durations.ts';
 import { storeEngines } from '../src/base/store-engines.ts';
 import { backgroundCheck } from '../src/observation/background-log.ts';
 import { poll } from '../src/observation/poll.ts';
+import { collectProcessMetrics } from '../src/observation/process-metrics.ts';
 import { request, sendJson } from './request.ts';
 import { served } from './served.ts';
 
@@ -39,27 +43,82 @@ test('metrics count requests, reads and the store', async () => {
   await request(`${server.url}/metrics`);
 });
 
-test('a server reuses the samplers of a closed one, so that timers do not accumulate', async () => {
-  const serveOnce = async (): Promise<void> => {
-    await using server = await served();
-    expect((await request(`${server.url}/metrics`)).text).toMatch(/^nodejs_eventloop_lag.*^htkv_keys 0$/ms);
-    await sendJson(`${server.url}/kv/a`, { value: '1' }, 'PUT');
-  };
-  await serveOnce();
-  using started = vi.spyOn(globalThis, 'setInterval');
-  using cleared = vi.spyOn(globalThis, 'clearInterval');
-  await serveOnce();
-  const timers = started.mock.results.map(({ value }) => value as NodeJS.Timeout);
-  expect(timers.filter((timer) => !cleared.mock.calls.flat().includes(timer))).toHaveLength(0);
+test('two running servers report their own keys', async () => {
+  await using first = await served();
+  await using second = await served();
+  await sendJson(`${second.url}/kv/a`, { value: '1' }, 'PUT');
+  expect((await request(`${second.url}/metrics`)).text).toMatch(/^nodejs_eventloop_lag.*^htkv_keys 1$/ms);
+  expect((await request(`${first.url}/metrics`)).text).toMatch(/^nodejs_eventloop_lag.*^htkv_keys 0$/ms);
+  const texts = await Promise.all(
+    [first, second].map(async ({ url }) => (await request(`${url}/metrics`)).text),
+  );
+  expect(texts.map((text) => text.match(/^htkv_keys .*/gm))).toEqual([['htkv_keys 0'], ['htkv_keys 1']]);
 });
 
-const histograms = Object.getPrototypeOf(Object.getPrototypeOf(monitorEventLoopDelay())) as IntervalHistogram;
+const intervalHistograms = Object.getPrototypeOf(monitorEventLoopDelay()) as IntervalHistogram;
+const histograms = Object.getPrototypeOf(intervalHistograms) as IntervalHistogram;
 
-test('a server does not report event loop lag from before its start', async () => {
+test.for(['is closed', 'cannot listen'])(
+  'a server that %s has stopped the samplers that it started',
+  async (end) => {
+    await using other = await served();
+    const stop = vi.fn<() => void>();
+    using every = vi.spyOn(realTime, 'every').mockReturnValue(stop);
+    using interval = vi.spyOn(globalThis, 'setInterval');
+    using cleared = vi.spyOn(globalThis, 'clearInterval');
+    using enable = vi.spyOn(intervalHistograms, 'enable');
+    using disable = vi.spyOn(intervalHistograms, 'disable');
+    using observe = vi.spyOn(PerformanceObserver.prototype, 'observe');
+    using disconnect = vi.spyOn(PerformanceObserver.prototype, 'disconnect');
+    const options = { store: other.engine, logLevel: 'silent' } as const;
+    if (end === 'is closed') await (await serveStore({ ...options, port: 0 })).close();
+    else
+      await expect(serveStore({ ...options, port: Number(new URL(other.url).port) })).rejects.toThrow(
+        'in use',
+      );
+    // Its own samplers, so it reports no lag from before its start.
+    expect([enable.mock.calls.length, observe.mock.calls.length]).toEqual([1, 1]);
+    expect(disable.mock.contexts[0]).toBe(enable.mock.contexts[0]);
+    expect(disconnect.mock.contexts[0]).toBe(observe.mock.contexts[0]);
+    expect([every.mock.calls.length > 0, stop.mock.calls.length]).toEqual([true, every.mock.calls.length]);
+    const timers = interval.mock.results.map(({ value }) => value as NodeJS.Timeout);
+    await until(() => timers.every((timer) => cleared.mock.calls.flat().includes(timer)));
+  },
+);
+
+test('a further server compiles no schema', async () => {
   await (await served())[Symbol.asyncDispose]();
-  using reset = vi.spyOn(histograms, 'reset');
+  using compile = vi.spyOn(Ajv.prototype, 'compile');
   await using _ = await served();
-  expect(reset).toHaveBeenCalledOnce();
+  expect(compile).not.toHaveBeenCalled();
+});
+
+test("the metrics of the process are the library's defaults", async () => {
+  const [ours, theirs] = [new Registry(), new Registry()];
+  onTestFinished(collectProcessMetrics(ours));
+  // The library cannot stop its samplers, so they must not start.
+  const spies = [
+    vi.spyOn(globalThis, 'setInterval').mockReturnValue({ unref: () => undefined } as never),
+    vi.spyOn(intervalHistograms, 'enable').mockReturnValue(true),
+    vi.spyOn(PerformanceObserver.prototype, 'observe').mockReturnValue(),
+  ];
+  collectDefaultMetrics({ register: theirs });
+  for (const spy of spies) spy.mockRestore();
+  const declared = (registry: Registry): unknown[] =>
+    registry
+      .getMetricsAsArray()
+      .toSorted((one, other) => one.name.localeCompare(other.name))
+      .map((metric) =>
+        ['name', 'help', 'type', 'labelNames', 'buckets', 'percentiles', 'maxAgeSeconds', 'ageBuckets'].map(
+          (name) => Reflect.get(metric, name) as unknown,
+        ),
+      );
+  expect(declared(ours)).toEqual(declared(theirs));
+  const samples = [
+    /^nodejs_eventloop_lag_max_seconds 0\.0*[1-9]/m,
+    /^nodejs_eventloop_utilization_histogram_count [1-9]/m,
+  ];
+  for (const sample of samples) await until(async () => sample.test(await ours.metrics()));
 });
 
 test('a scrape does not reset the event loop lag of another server', async () => {

@@ -1,7 +1,7 @@
 /** Fastify with the types of its schemas: what a route is given is what its schema says. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
-import { Ajv } from 'ajv';
+import { Ajv, type ValidateFunction } from 'ajv';
 import type {
   FastifyBaseLogger,
   FastifyInstance,
@@ -50,5 +50,13 @@ const forText = new Ajv({ coerceTypes: true });
 /** `verbose` adds the schema to each error, so that a message can name what is allowed. */
 const forBodies = new Ajv({ discriminator: true, verbose: true });
 
-export const compileCheck: FastifySchemaCompiler<Type.TSchema> = ({ schema, httpPart }) =>
-  (httpPart === 'body' ? forBodies : forText).compile(schema);
+/** By their text, because Ajv keeps every object that it has compiled, and each server may make its own. */
+const checks = new Map<string, ValidateFunction>();
+
+export const compileCheck: FastifySchemaCompiler<Type.TSchema> = ({ schema, httpPart }) => {
+  const isBody = httpPart === 'body';
+  const text = JSON.stringify([isBody, schema]);
+  const check = checks.get(text) ?? (isBody ? forBodies : forText).compile(schema);
+  checks.set(text, check);
+  return check;
+};

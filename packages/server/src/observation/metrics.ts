@@ -3,13 +3,14 @@ import type { BackupStats } from '@htkv/backup';
 import type { ClusterStats, ClusterStore } from '@htkv/cluster';
 import type { DamageFinding, EngineStats } from '@htkv/engine';
 import type { TierStats } from '@htkv/tiering';
-import { collectDefaultMetrics, Counter, Gauge, Registry } from '@prometheus-io/client';
+import { Counter, Gauge, Registry } from '@prometheus-io/client';
 
 import type { ServedStore } from '../base/served-store.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import { RequestDurations } from '../counts/request-durations.ts';
 import type { SharedCounts } from '../counts/shared-counts.ts';
 import type { ThreadPart } from '../counts/thread-part.ts';
+import { collectProcessMetrics } from './process-metrics.ts';
 import { findingsOf, uncertainUpTo } from './store-damage.ts';
 
 type Figure<Source> = readonly [name: string, help: string, value: (source: Source) => number];
@@ -206,23 +207,9 @@ const OF_SERVER: readonly Figure<SharedCounts>[] = [
   ],
 ];
 
-/**
- * The process metrics of closed servers, which are reused because the library cannot stop its samplers. Running
- * servers do not share them, since a scrape resets the event loop's lag.
- */
-const unused: Registry[] = [];
-
-function takeProcessMetrics(): Registry {
-  let register = unused.pop();
-  if (register === undefined) collectDefaultMetrics({ register: (register = new Registry()) });
-  // Discards the lag from before this server.
-  else void register.getSingleMetric('nodejs_eventloop_lag_seconds')?.get();
-  return register;
-}
-
 export class Metrics {
-  readonly #ofProcess = takeProcessMetrics();
-  readonly #registry = Registry.merge([this.#ofProcess]);
+  readonly #registry = new Registry();
+  readonly #stopSamplers = collectProcessMetrics(this.#registry);
   readonly #store: ServedStore;
   readonly #engines: ServerContext['engines'];
   readonly #cluster: ClusterStore | undefined;
@@ -268,7 +255,7 @@ export class Metrics {
   }
 
   close(): void {
-    unused.push(this.#ofProcess);
+    this.#stopSamplers();
   }
 
   #update<Source>(figures: readonly Figure<Source>[], source: Source): void {

@@ -33,6 +33,8 @@ const CODE_OF_NAME: ReadonlyMap<string, TieringCode> = new Map([
 ]);
 const TRANSIENT_STATUSES: ReadonlySet<number> = new Set([408, 409, 429]);
 const TEXT_LENGTH_MAX = 400;
+const CHECK_ENDPOINT =
+  "check the endpoint (it must not contain the bucket's name), the addressing option and any proxy";
 
 export type S3Action = 'read' | 'write' | 'remove' | 'list';
 
@@ -40,13 +42,26 @@ export function statusOf(error: unknown): number | undefined {
   return (error as ClientError | undefined)?.$metadata?.httpStatusCode;
 }
 
+/** A successful response that S3 would not have sent. */
+export class ForeignResponse extends Error {
+  constructor(found: string, expected: string) {
+    super(`responded with ${found}, which is not ${expected} from S3`);
+  }
+}
+
 /** `what` names the object. */
-export function s3Failure(action: S3Action, what: string, cause: unknown): Error {
+export function s3Failure(action: S3Action, what: string, endpoint: string, cause: unknown): Error {
   const error = cause as ClientError;
+  if (cause instanceof ForeignResponse) {
+    const message = `cannot ${action} ${what}: ${endpoint} ${cause.message}; ${CHECK_ENDPOINT}`;
+    return tieringFailure('TIERING_UNAVAILABLE', message, cause);
+  }
   const status = statusOf(error);
   const name = status === undefined ? (errorCode(error) ?? error.name) : `${error.name} ${status}`;
   const parts = [name, textOf(error), adviceFor(action, error)].filter((part) => part !== undefined);
-  return tieringFailure(codeOf(action, error), `cannot ${action} ${what}: ${parts.join('; ')}`, cause);
+  // A listing is the first request, so it is the one that meets a wrong endpoint.
+  const subject = action === 'list' || isMisdirected(action, error) ? `${what} at ${endpoint}` : what;
+  return tieringFailure(codeOf(action, error), `cannot ${action} ${subject}: ${parts.join('; ')}`, cause);
 }
 
 function codeOf(action: S3Action, error: ClientError): TieringCode {
@@ -55,6 +70,7 @@ function codeOf(action: S3Action, error: ClientError): TieringCode {
   if (action === 'read' && status === 403 && error.message.includes('s3:ListBucket')) {
     return 'TIERING_OBJECT_MISSING';
   }
+  if (action === 'list' && error.name === 'NoSuchKey') return 'TIERING_REFUSED';
   const code = CODE_OF_NAME.get(error.name);
   if (code !== undefined) return code;
   if (status === 412) return 'TIERING_PREFIX_TAKEN';
@@ -85,5 +101,12 @@ function adviceFor(action: S3Action, error: ClientError): string | undefined {
   if (action === 'read' && error.name === 'AccessDenied' && !error.message.includes('s3:')) {
     return 'without the permission s3:ListBucket, a missing object also causes this error';
   }
-  return undefined;
+  return isMisdirected(action, error) ? CHECK_ENDPOINT : undefined;
+}
+
+/** The server has taken the bucket's name for that of an object, or a web server has responded. */
+function isMisdirected(action: S3Action, { name, $response }: ClientError): boolean {
+  return (
+    (action === 'list' && name === 'NoSuchKey') || /html/i.test($response?.headers?.['content-type'] ?? '')
+  );
 }

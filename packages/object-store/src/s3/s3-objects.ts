@@ -16,7 +16,8 @@ import type { Timeouts } from '../base/requests.ts';
 import { ATTEMPTS_MAX, newClient } from './s3-client.ts';
 import { s3Failure, statusOf, type S3Action } from './s3-failure.ts';
 import { loadS3 } from './s3-loader.ts';
-import { checkS3Options, locationOf, type S3Options } from './s3-options.ts';
+import { checkS3Options, endpointOf, locationOf, type S3Options } from './s3-options.ts';
+import { checked, requireConfirmation, requireListing, requireRange } from './s3-responses.ts';
 
 export type S3ObjectStore = Required<Omit<PagedObjectStore, 'list'>>;
 type Upload = Client.PutObjectCommandInput & { readonly Body: Uint8Array };
@@ -39,6 +40,7 @@ class S3Objects implements S3ObjectStore {
   /** Reads and writes use separate clients, each with its own sockets and time-out. */
   readonly #reading: Client.S3Client;
   readonly #writing: Client.S3Client;
+  readonly #endpoint: string;
   readonly #bucket: string;
   readonly #prefix: string;
   readonly #once: Pick<Upload, 'IfNoneMatch'>;
@@ -50,6 +52,7 @@ class S3Objects implements S3ObjectStore {
     const { bucket, prefix = '', conditionalWrites = true, kmsKeyId, encryption } = options;
     this.location = locationOf(options);
     this.#s3 = s3;
+    this.#endpoint = endpointOf(options);
     this.#bucket = bucket;
     this.#prefix = prefix;
     this.#once = conditionalWrites ? { IfNoneMatch: '*' } : {};
@@ -63,7 +66,7 @@ class S3Objects implements S3ObjectStore {
   }
 
   put(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void> {
-    return withCode('write', name, signal, async () => {
+    return this.#withCode('write', name, signal, async () => {
       for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt += 1) {
         try {
           return await this.#upload({ ...this.#target(name), Body: bytes, ...this.#once }, signal);
@@ -90,11 +93,13 @@ class S3Objects implements S3ObjectStore {
     into: Uint8Array = new Uint8Array(length),
     onProgress?: (bytes: number) => void,
   ): Promise<Uint8Array> {
-    return withCode('read', name, signal, async () => {
+    return this.#withCode('read', name, signal, async () => {
       const Range = `bytes=${offset}-${offset + length - 1}`;
       onProgress?.(0);
       for (let attempt = 1; ; attempt += 1) {
-        const command = new this.#s3.GetObjectCommand({ ...this.#target(name), Range });
+        const command = checked(new this.#s3.GetObjectCommand({ ...this.#target(name), Range }), (response) =>
+          requireRange(response, offset),
+        );
         const response = await this.#reading
           .send(command, { abortSignal: signal })
           .catch((error: unknown) => {
@@ -114,8 +119,8 @@ class S3Objects implements S3ObjectStore {
   }
 
   remove(name: string, signal: AbortSignal): Promise<void> {
-    return withCode('remove', name, signal, async () => {
-      const command = new this.#s3.DeleteObjectCommand(this.#target(name));
+    return this.#withCode('remove', name, signal, async () => {
+      const command = checked(new this.#s3.DeleteObjectCommand(this.#target(name)), requireConfirmation);
       await this.#writing.send(command, { abortSignal: signal }).catch((error: Error) => {
         // Google Cloud Storage reports an object that is already gone.
         if (error.name !== 'NoSuchKey') throw error;
@@ -124,30 +129,21 @@ class S3Objects implements S3ObjectStore {
   }
 
   replace(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void> {
-    return withCode('write', name, signal, () =>
+    return this.#withCode('write', name, signal, () =>
       this.#upload({ ...this.#target(name), Body: bytes }, signal),
     );
   }
 
   [LIST_PAGE]({ after, token }: Cursor, signal: AbortSignal): Promise<Page> {
-    return withCode('list', 'the objects', signal, async () => {
+    return this.#withCode('list', 'the objects', signal, async () => {
       const Prefix = this.#prefix;
       const start = after === '' ? {} : { StartAfter: Prefix + after };
       const input = { Bucket: this.#bucket, Prefix, ...start, ContinuationToken: token };
-      const command = new this.#s3.ListObjectsV2Command(input);
       let time: number | undefined;
-      command.middlewareStack.add(
-        (next) => async (given) => {
-          const result = await next(given);
-          const { headers } = result.response as { headers: Record<string, string | undefined> };
-          // The client would take the page of a proxy for an empty listing.
-          if (headers['content-type']?.includes('html') === true || headers['content-length'] === '0')
-            throw new Error('the response is not an S3 object listing; check the endpoint and any proxy');
-          time = Date.parse(headers['date'] ?? '') || undefined;
-          return result;
-        },
-        { step: 'build' },
-      );
+      const command = checked(new this.#s3.ListObjectsV2Command(input), (response) => {
+        time = Date.parse(response.headers['date'] ?? '') || undefined;
+        return requireListing(response);
+      });
       const page = await this.#reading.send(command, { abortSignal: signal });
       const objects = (page.Contents ?? []).map(
         ({ Key = '', Size = 0 }) => [Key.slice(Prefix.length), Size] as const,
@@ -159,6 +155,28 @@ class S3Objects implements S3ObjectStore {
   close(): void {
     this.#reading.destroy();
     this.#writing.destroy();
+  }
+
+  /** Runs a call, and maps its error to one with a code. Does not wait for a call that ignores its signal. */
+  async #withCode<Result>(
+    action: S3Action,
+    what: string,
+    signal: AbortSignal,
+    call: () => Promise<Result>,
+  ): Promise<Result> {
+    const ended = Promise.withResolvers<never>();
+    const end = (): void => ended.reject(signal.reason);
+    signal.addEventListener('abort', end, { once: true });
+    try {
+      signal.throwIfAborted();
+      return await Promise.race([call(), ended.promise]);
+    } catch (error) {
+      throw errorCode(error)?.startsWith('TIERING_') === true
+        ? error
+        : s3Failure(action, what, this.#endpoint, error);
+    } finally {
+      signal.removeEventListener('abort', end);
+    }
   }
 
   #target(name: string): { readonly Bucket: string; readonly Key: string } {
@@ -198,7 +216,7 @@ class S3Objects implements S3ObjectStore {
       },
       { step: 'build' },
     );
-    await this.#writing.send(command, { abortSignal: signal });
+    await this.#writing.send(checked(command, requireConfirmation), { abortSignal: signal });
     this.#checksum = checksum;
   }
 
@@ -220,26 +238,6 @@ class S3Objects implements S3ObjectStore {
       if (status === 409 || errorCode(failure) === 'TIERING_OBJECT_MISSING') return undefined;
       throw failure;
     }
-  }
-}
-
-/** Runs a call, and maps its error to one with a code. Does not wait for a call that ignores its signal. */
-async function withCode<Result>(
-  action: S3Action,
-  what: string,
-  signal: AbortSignal,
-  call: () => Promise<Result>,
-): Promise<Result> {
-  const ended = Promise.withResolvers<never>();
-  const end = (): void => ended.reject(signal.reason);
-  signal.addEventListener('abort', end, { once: true });
-  try {
-    signal.throwIfAborted();
-    return await Promise.race([call(), ended.promise]);
-  } catch (error) {
-    throw errorCode(error)?.startsWith('TIERING_') === true ? error : s3Failure(action, what, error);
-  } finally {
-    signal.removeEventListener('abort', end);
   }
 }
 

@@ -87,9 +87,16 @@ export function isPathStyle({ endpoint, addressing }: S3Options): boolean {
 
 /** Stores have recorded this text, so it must not change, nor depend on how the bucket is addressed. */
 export function locationOf(options: S3Options): string {
-  const { region } = options;
-  const { endpoint = `https://s3.${region}.amazonaws.com${region.startsWith('cn-') ? '.cn' : ''}` } = options;
+  const endpoint = endpointOf(options);
   return `${URL.parse(endpoint)?.origin ?? endpoint}/${options.bucket}/${options.prefix ?? ''}`;
+}
+
+/** For messages, so without credentials or a query. */
+export function endpointOf({ endpoint, region }: S3Options): string {
+  if (endpoint === undefined)
+    return `https://s3.${region}.amazonaws.com${region.startsWith('cn-') ? '.cn' : ''}`;
+  const url = URL.parse(endpoint);
+  return url === null ? endpoint : `${url.origin}${url.pathname.replace(/\/$/, '')}`;
 }
 
 function requireOneOf(name: string, value: string | undefined, choices: readonly string[]): void {

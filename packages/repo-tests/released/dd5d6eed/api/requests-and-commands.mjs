@@ -34,7 +34,7 @@ await holds('a start that removes writes names the command that recovers them', 
 await holds('the outcome of a redirected write is unknown', async () => {
   await using proxy = createServer((request, response) => request.resume().on('end', () => response.writeHead(request.url === '/sign-in' ? 200 : 302, { location: '/sign-in', connection: 'close' }).end()));
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
-  await using client = new HttpStore(`http://127.0.0.1:${proxy.address().port}`);
+  await using client = new HttpStore(`http://${proxy.address().address}:${proxy.address().port}`);
   await assert.rejects(client.put('a', '1'), { code: 'CLIENT_COMMIT_UNKNOWN' });
 });
 finish();

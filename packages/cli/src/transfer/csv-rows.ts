@@ -1,8 +1,9 @@
 /**
  * Entries as rows of CSV for a spreadsheet. Text that a spreadsheet would take for a formula has an apostrophe before
- * it, as spreadsheets show text, and the import removes it again.
+ * it, as spreadsheets show text, and the import removes it again. An apostrophe within a text could not be told from the text's
+ * own, so an entry that would need one is written as base64.
  */
-import { cellOf, type TransferEntry } from '@htkv/transfer/internal';
+import { cellOf, firstCellOf, hasInnerFormula, type TransferEntry } from '@htkv/transfer/internal';
 
 import { jsonEntry } from '../print/json-entry.ts';
 
@@ -12,9 +13,11 @@ const YEAR_10000 = Date.UTC(10_000, 0);
 export const CSV_HEADER = '\uFEFFkey,value,encoding,expiresAt\r\n';
 
 export function encodeCsvRow({ key, value, expiresAt }: TransferEntry): string {
-  const entry = jsonEntry(key, value, 'utf8');
+  const plain = jsonEntry(key, value, 'utf8');
+  const isUnsafe = hasInnerFormula(plain.key) || hasInnerFormula(plain.value ?? '');
+  const entry = isUnsafe ? jsonEntry(key, value, 'base64') : plain;
   const expiry = expiresAt === undefined ? '' : dateOf(expiresAt);
-  return `${cellOf(entry.key)},${cellOf(entry.value ?? '')},${entry.encoding},${expiry}\r\n`;
+  return `${firstCellOf(entry.key)},${cellOf(entry.value ?? '')},${entry.encoding},${expiry}\r\n`;
 }
 
 /** A date, which spreadsheets do not round; milliseconds after the year 9999, for which they have none. */

@@ -25,6 +25,9 @@ export interface Rows {
  */
 const FORMULA = /^'*[=+\-@\t\r]/;
 const NUMBER = /^[+-]?\d+(?:\.\d+)?$/;
+/** Some readers trim blanks before an equals sign, or accept the full-width signs. A number between two equal separators is no formula. */
+const INNER_FORMULA =
+  /([;\t\r\n])(?![+-]\d+(?:\.\d+)?(?:\1|[\r\n]))(?:"*[+\-@＋－＠]|[ "]*[=＝])|^(?: +=| *[＝＋－＠])/;
 
 /** The complete rows of `text`. With `isPart`, more text follows, so the last row is complete only with its line end. */
 export function rowsOf(
@@ -62,8 +65,21 @@ export function rowsOf(
 
 /** The cell for a text, with an apostrophe before what a spreadsheet would take for a formula. */
 export function cellOf(text: string): string {
-  const shown = FORMULA.test(text) && !NUMBER.test(text) ? `'${text}` : text;
-  return /[",\r\n]|^\s|\s$/.test(shown) ? `"${shown.replaceAll('"', '""')}"` : shown;
+  return NUMBER.test(text) ? text : firstCellOf(text);
+}
+
+/** The same for the start of a row. A reader with another separator takes the rest of the row for a part of it, so a sign begins a formula. */
+export function firstCellOf(text: string): string {
+  const shown = FORMULA.test(text) ? `'${text}` : text;
+  return /[",;\t\r\n]|^\s|\s$/.test(shown) ? `"${shown.replaceAll('"', '""')}"` : shown;
+}
+
+/**
+ * Whether {@link cellOf} cannot keep the text from becoming a formula. A reader that splits at semicolons or tabs ignores the quotes of
+ * a cell in the middle of a row, so it starts a cell after each of those characters, and a row after each line break.
+ */
+export function hasInnerFormula(text: string): boolean {
+  return INNER_FORMULA.test(text);
 }
 
 /** The text that {@link cellOf} has put into a cell. */

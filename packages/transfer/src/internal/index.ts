@@ -8,7 +8,7 @@ export { CborEntries } from '../cbor/cbor-entries.ts';
 export type { CborCodec } from '../cbor/cbor-entries.ts';
 export { countCborValues } from '../cbor/cbor-size.ts';
 export { CBOR_FORM, cborPieces } from '../cbor/cbor-writer.ts';
-export { cellOf } from '../csv/csv-cells.ts';
+export { cellOf, firstCellOf, hasInnerFormula } from '../csv/csv-cells.ts';
 export { decoderOf, readEntryFile } from '../file/entry-file.ts';
 export type { EntryFileOptions } from '../file/entry-file.ts';
 export { SOURCE_FORMS } from '../file/recognise-form.ts';

@@ -1,4 +1,5 @@
 /** What the command line, the server, `open` and tests need beyond the public calls. Internal: it may change in each version. */
+export { shellWord } from '../base/shell-words.ts';
 export { metered } from '../file/backup-file.ts';
 export type { OnBytes, VerifiedFile } from '../file/backup-file.ts';
 export { fillStore } from '../file/fill-store.ts';

@@ -52,7 +52,10 @@ export const addImport: CommandDefinition = (program, context) => {
         'from etcdctl, consul, Cloudflare KV, mdb_dump and ldb. Input can be gzipped.\n\nEntries are ' +
         'written in file order. An interrupted import prints the --skip value to continue with.',
     )
-    .argument('[file]', "file, LevelDB directory or redis://HOST:PORT (default: '-', standard input)")
+    .argument(
+      '[file]',
+      "file, LevelDB or Redis directory, or redis://HOST:PORT (default: '-', standard input)",
+    )
     .addOption(new Option('--from <form>', 'input format, overriding detection').choices(SOURCE_FORMS))
     .addOption(
       new Option('-f, --format <format>', 'same as --from, except that jsonl leaves the format to detection')

@@ -1,13 +1,15 @@
 /**
- * Opens what an import reads: a file in any of the forms that are known, standard input, a directory of LevelDB, or a
+ * Opens what an import reads: a file in any of the forms that are known, standard input, a directory of LevelDB or Redis, or a
  * running Redis.
  */
 import { createReadStream, statSync } from 'node:fs';
+import { basename } from 'node:path';
 
 import { CodedError } from '@htkv/engine';
 import {
   decoderOf,
   readEntryFile,
+  readRedisParts,
   type CborCodec,
   type EntryFileOptions,
   type TransferEntry,
@@ -16,6 +18,7 @@ import {
 import { inputFailure, usage } from '../terminal/failure.ts';
 import { untilAborted } from '../terminal/interruption.ts';
 import type { InputStream } from '../terminal/io.ts';
+import { findRedisDirectory, rdbBaseFault, type RedisDirectory } from './redis-directory.ts';
 
 /** Names a server in place of a file. */
 function isRedisUrl(text: string): boolean {
@@ -46,10 +49,16 @@ export async function openImportSource(
     const { redisServerEntries } = await import('./redis-server.ts');
     return { entries: redisServerEntries(path, options.notes), totalBytes: undefined, doneBytes: () => 0 };
   }
+  // On Linux, this is a link to the file from which standard input is redirected.
+  const file = path ?? ('fd' in stdin && stdin.fd === 0 ? '/proc/self/fd/0' : undefined);
+  const redis = file === undefined ? undefined : findRedisDirectory(file);
+  if (redis !== undefined) return openRedisDirectory(redis, stdin, options);
   if (path !== undefined && statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) {
     const { isLevelDirectory, levelEntries } = await import('./level-entries.ts');
     if (!isLevelDirectory(path))
-      throw usage(`${path} is a directory but not a LevelDB database; name the file to import`);
+      throw usage(
+        `${path} is a directory but not a LevelDB database or the append-only directory of Redis; name the file to import`,
+      );
     requireNoChoice(options, 'a directory');
     options.notes.readAs('a LevelDB directory');
     return { entries: levelEntries(path), totalBytes: undefined, doneBytes: () => 0 };
@@ -61,6 +70,25 @@ export async function openImportSource(
   const source = openSourceFile(path, stdin, options.signal);
   const loadCbor = async (): Promise<CborCodec> => (await import('./cbor-sequence.ts')).cborCodec;
   return { ...source, entries: readEntryFile(source.chunks, { ...options, decoder, loadCbor }) };
+}
+
+function openRedisDirectory(
+  directory: RedisDirectory,
+  stdin: InputStream,
+  options: SourceOptions,
+): ImportSource {
+  requireNoChoice(options, 'the files of Redis');
+  const { notes, signal } = options;
+  notes.readAs(`the Redis append-only files that ${directory.manifest} lists`);
+  const parts = directory.parts.map((path) => ({
+    name: basename(path),
+    ...openSourceFile(path, stdin, signal),
+  }));
+  return {
+    entries: readRedisParts(parts, notes, (name) => rdbBaseFault(directory, name)),
+    totalBytes: parts.reduce((sum, { totalBytes = 0 }) => sum + totalBytes, 0),
+    doneBytes: () => parts.reduce((sum, { doneBytes }) => sum + doneBytes(), 0),
+  };
 }
 
 /** Throws `CLI_USAGE` if the options choose members of a source that has none. */

@@ -22,6 +22,7 @@ interface RedisClient {
     ): Promise<{ readonly cursor: Buffer; readonly keys: readonly Buffer[] }>;
     mGet(keys: readonly Buffer[]): Promise<readonly (Buffer | null)[]>;
   };
+  info(section: string): Promise<string>;
   pTTL(key: Buffer): Promise<number>;
   type(key: Buffer): Promise<string>;
 }
@@ -41,6 +42,7 @@ export async function* redisServerEntries(
     // The calls reject with it, too.
     client.on('error', () => undefined);
     await client.connect();
+    await noteOtherDatabases(client, url, notes);
     const binary = client.withTypeMapping({ [RESP_TYPES.BLOB_STRING]: Buffer });
     let cursor: Buffer = Buffer.from(START);
     do {
@@ -53,6 +55,17 @@ export async function* redisServerEntries(
     throw inputFailure('cannot read from the Redis server', error);
   } finally {
     client?.destroy();
+  }
+}
+
+/** A connection sees only the database that its URL selects. */
+async function noteOtherDatabases(client: RedisClient, url: string, notes: ImportNotes): Promise<void> {
+  // An account may lack the permission.
+  const keyspace = await client.info('keyspace').catch(() => '');
+  const selected = Number(new URL(url).pathname.slice(1));
+  for (const [, database] of keyspace.matchAll(/^db(\d+):keys=[1-9]/gm)) {
+    if (Number(database) !== selected)
+      notes.add('databases of the server skipped; import each with redis://HOST:PORT/NUMBER');
   }
 }
 

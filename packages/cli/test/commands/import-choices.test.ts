@@ -129,3 +129,23 @@ test('--format names an input format as --from does', async () => {
   await runCommand(['import', '-d', dataDir, '--format', 'csv'], { stdin: ['key,value\na,b\n'] });
   expect((await runCommand(['get', '-d', dataDir, 'a'])).stdout).toBe('b');
 });
+
+test("--key takes MongoDB's ObjectId, and follows the log of NeDB", async () => {
+  const dataDir = join(freshDirectory(), 'store');
+  const lines = [
+    { $$indexCreated: { fieldName: 'n' } },
+    { _id: 'gone', n: 1 },
+    { _id: 'back', n: 2 },
+    { _id: { $oid: '0a' }, n: 3 },
+    { $$deleted: true, _id: 'gone' },
+    { _id: 'back', $$deleted: true },
+    { _id: 'back', n: 4 },
+  ];
+  const stdin = lines.map((line) => `${JSON.stringify(line)}\n`);
+  const { stderr } = await runCommand(['import', '-d', dataDir, '--key', '_id'], { stdin });
+  expect(stderr).toMatch(/1 line skipped .*\n2 entries deleted by NeDB/);
+  expect(stderr).not.toContain('expired');
+  expect((await runCommand(['list', '-d', dataDir])).stdout).toBe(
+    '0a\t{"_id":{"$oid":"0a"},"n":3}\nback\t{"_id":"back","n":4}\n',
+  );
+});

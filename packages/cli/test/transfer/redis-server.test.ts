@@ -20,6 +20,7 @@ const ANSWERS: Readonly<Record<string, string>> = {
   'MGET b': array(text('zwei')),
   'PTTL a': ':-1\r\n',
   'PTTL b': ':600000\r\n',
+  'INFO keyspace': text('# Keyspace\r\ndb0:keys=3,expires=1\r\ndb4:keys=1,expires=0\r\n'),
   'TYPE h': '+hash\r\n',
 };
 
@@ -48,7 +49,8 @@ test('the texts of a server are imported, page by page', async () => {
   const before = systemTime();
   expect(await runCommand(['import', '-d', dataDir, `redis://127.0.0.1:${port}`])).toMatchObject({
     code: 0,
-    stderr: '2 entries imported\n1 key skipped because the value is a hash\n',
+    stderr:
+      '2 entries imported\n1 database of the server skipped; import each with redis://HOST:PORT/NUMBER\n1 key skipped because the value is a hash\n',
   });
   expect((await runCommand(['list', '-d', dataDir])).stdout).toBe('a\t1\nb\tzwei\n');
   const { expiresAt } = JSON.parse((await runCommand(['get', '-d', dataDir, '--json', 'b'])).stdout) as {

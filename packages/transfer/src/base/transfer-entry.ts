@@ -24,6 +24,8 @@ export interface TransferEntry {
   readonly outside?: true | undefined;
   /** The entry is not written. It keeps its position, so that a resumed import skips the same entries. */
   readonly isLeftOut?: true | undefined;
+  /** The file deletes the key, which the entry does with an expiry time in the past. */
+  readonly isDeletion?: true | undefined;
 }
 
 export type Members = Readonly<Record<string, unknown>>;

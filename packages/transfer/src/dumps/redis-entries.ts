@@ -17,6 +17,8 @@ const LINE_FEED = 0x0a;
 const RETURN = 0x0d;
 /** No line of the protocol is longer; a timestamp annotation between commands has 24 bytes. */
 const LINE_BYTES_MAX = 64;
+/** How an append-only file begins with `aof-timestamp-enabled`. */
+const TIMESTAMP = /^#TS:\d+\s+(?:\*|$)/;
 const INVALID_PROTOCOL = 'invalid Redis protocol data; check the file with redis-check-aof';
 
 export class RedisEntries implements EntryParser {
@@ -29,8 +31,9 @@ export class RedisEntries implements EntryParser {
   #offset = 0;
   #isProtocol: boolean | undefined;
 
-  constructor(notes: ImportNotes) {
-    this.#texts = new RedisTexts(notes);
+  /** The parts of an append-only directory share their `texts`. */
+  constructor(notes: ImportNotes, texts: RedisTexts = new RedisTexts(notes)) {
+    this.#texts = texts;
     this.#lines = new Lines((line, number) =>
       located(
         () => `line ${number}`,
@@ -44,7 +47,9 @@ export class RedisEntries implements EntryParser {
   }
 
   push(chunk: Uint8Array): void {
-    this.#isProtocol ??= chunk[0] === STAR;
+    if (chunk.length === 0) return;
+    this.#isProtocol ??=
+      chunk[0] === STAR || TIMESTAMP.test(Buffer.from(chunk.subarray(0, LINE_BYTES_MAX)).toString('latin1'));
     if (!this.#isProtocol) {
       this.#lines.push(chunk);
       return;
@@ -58,16 +63,29 @@ export class RedisEntries implements EntryParser {
   }
 
   end(entries: TransferEntry[]): void {
+    this.finish();
+    for (const entry of this.#texts.entries()) entries.push(entry);
+  }
+
+  /** Runs the last commands of the file. */
+  finish(): void {
     if (this.#isProtocol === true) {
       // Editors leave out the last line end, or add some.
       this.#rest.push(Uint8Array.of(LINE_FEED));
       this.#bytes += 1;
       this.#runWhole();
-      if (this.#rest.some((piece) => /\S/.test(Buffer.from(piece).toString('latin1')))) {
+      if (
+        this.#rest.some((piece) =>
+          /\S/.test(
+            Buffer.from(piece)
+              .toString('latin1')
+              .replace(/^\s*#TS:\d+/, ''),
+          ),
+        )
+      ) {
         throw malformedInput(`byte ${this.#offset}`, 'incomplete Redis command; the file may be truncated');
       }
     } else this.#lines.end();
-    for (const entry of this.#texts.entries()) entries.push(entry);
   }
 
   /** Runs the whole commands of what has been collected. */
@@ -138,7 +156,7 @@ function commandAt(
 }
 
 /** The words of a line as `redis-cli` reads it: with quotes, and in double quotes with escapes. */
-function wordsOf(line: string): readonly Buffer[] {
+export function wordsOf(line: string): readonly Buffer[] {
   const words: Buffer[] = [];
   let rest = line.trim();
   while (rest !== '' && !rest.startsWith('#')) {

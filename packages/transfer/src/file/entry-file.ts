@@ -25,6 +25,9 @@ export interface EntryFileOptions extends RecordOptions {
   readonly onBytes?: (bytes: number) => void;
 }
 
+/** How a server begins each of its files. Their contents do not tell a part from the single file of Redis 6. */
+const APPEND_ONLY = /^(?:#TS:\d+\s+)?\*2\s+\$6\s+SELECT\s/;
+
 /** The entries in the order of the file, some at a time. Throws {@link MalformedFile}, and what `bytes` throws. */
 export async function* readEntryFile(
   bytes: AsyncIterable<Uint8Array>,
@@ -33,11 +36,15 @@ export async function* readEntryFile(
   const { notes } = options;
   const { sample, chunks } = await fileBytesOf(bytes, options.decoder, notes.optionNames);
   const parser = await parserOf(options.form ?? recogniseForm(sample, options, notes.optionNames), options);
+  if (parser instanceof RedisEntries && APPEND_ONLY.test(new TextDecoder().decode(sample.subarray(0, 64))))
+    notes.readAs(
+      'a complete Redis append-only file. Since Redis 7, one file has only a part of the data; give htkvctl import the path of its directory',
+    );
   const keys = new RecentKeys();
   const now = Date.now();
   for await (const entries of entriesOf(chunks, parser, options.onBytes)) {
-    for (const { key, expiresAt, isLeftOut } of entries) {
-      if (isLeftOut === true) continue;
+    for (const { key, expiresAt, isLeftOut, isDeletion } of entries) {
+      if (isLeftOut === true || isDeletion === true) continue;
       if (keys.repeats(key)) notes.add('entries with a duplicate key; only one value per key is kept');
       if (expiresAt !== undefined && expiresAt <= now) notes.add('entries had already expired');
     }

@@ -7,6 +7,7 @@ import { Buffer } from 'node:buffer';
 import { MalformedFile, malformedInput } from '../base/entry-fault.ts';
 import type { OptionNames } from '../base/import-notes.ts';
 import { findHeader, incompleteHeader, withoutHeader } from '../csv/csv-entries.ts';
+import { RDB_START, REDIS_MANIFEST } from './redis-parts.ts';
 import type { RecordOptions } from '../parser/record-entries.ts';
 
 export const SOURCE_FORMS = [
@@ -31,7 +32,11 @@ const OTHERS: readonly (readonly [start: string | RegExp, what: string])[] = [
     'SQLite format 3\0',
     'an SQLite database; import the output of sqlite3 -json FILE "SELECT key, value FROM ..."',
   ],
-  ['REDIS', 'a Redis RDB file; import the append-only file or a file of commands'],
+  [
+    RDB_START,
+    'a Redis RDB file; run htkvctl import redis://HOST:PORT with the server that wrote it, or with one that you start on a copy of its files and configuration',
+  ],
+  [REDIS_MANIFEST, 'a Redis manifest without its files; give htkvctl import the path of its directory'],
   ['PK\u0003\u0004', 'a ZIP archive or spreadsheet workbook; extract it, or save it as CSV'],
   ['BZh', 'a bzip2 file; decompress it first'],
   ['\u00fd7zXZ\0', 'an xz file; decompress it first'],
@@ -63,7 +68,7 @@ const FORMS: readonly (readonly [form: SourceForm, start: RegExp])[] = [
   ['json', /^\s*(?:[[{]|$)/],
   [
     'redis',
-    /^\*\d+\s*[\r\n]+\$|^(?:#.*[\r\n]|\s)*(?:SET|MSET|SETEX|HSET|SADD|LPUSH|RPUSH|ZADD|SELECT|DEL|FLUSHALL) /i,
+    /^(?:#TS:\d+\s+)?\*\d+\s*[\r\n]+\$|^(?:#.*[\r\n]|\s)*(?:SET|MSET|SETEX|HSET|SADD|LPUSH|RPUSH|ZADD|SELECT|DEL|FLUSHALL) /i,
   ],
 ];
 

@@ -9,6 +9,7 @@ export type { CborCodec } from '../cbor/cbor-entries.ts';
 export { countCborValues } from '../cbor/cbor-size.ts';
 export { CBOR_FORM, cborPieces } from '../cbor/cbor-writer.ts';
 export { cellOf, firstCellOf, hasInnerFormula } from '../csv/csv-cells.ts';
+export { partsOfManifest, readRedisParts, REDIS_MANIFEST } from '../file/redis-parts.ts';
 export { decoderOf, readEntryFile } from '../file/entry-file.ts';
 export type { EntryFileOptions } from '../file/entry-file.ts';
 export { SOURCE_FORMS } from '../file/recognise-form.ts';

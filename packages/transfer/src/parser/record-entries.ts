@@ -42,6 +42,10 @@ export interface FileRecord {
 /** What an entry may have beside its key and its value. */
 const ATTRIBUTES: ReadonlySet<string> = new Set(['encoding', 'version', 'timestamp', 'expiresAt']);
 
+/** The data file of NeDB is a log, which also has these lines. */
+const NEDB_INDEXES = ['$$indexCreated', '$$indexRemoved'];
+const NOTHING = new Uint8Array();
+
 /** A media type that an HTTP header can carry. */
 const MEDIA_TYPE = /^[\t\x20-\x7e\x80-\xff]{1,16384}$/;
 
@@ -78,11 +82,24 @@ export class RecordEntries {
   entryOf(record: FileRecord): TransferEntry {
     const { members } = record;
     const keyName = nameIn(members, this.#options.key ?? 'key');
+    if (
+      keyName === undefined &&
+      this.#options.key !== undefined &&
+      NEDB_INDEXES.some((name) => name in members)
+    ) {
+      this.#notes.add('lines skipped as index declarations of NeDB');
+      return { key: NOTHING, value: NOTHING, isLeftOut: true };
+    }
     if (keyName === undefined) throw this.#missing('key', record);
+    if (this.#options.key !== undefined && members['$$deleted'] === true) {
+      this.#notes.add("entries deleted by NeDB's $$deleted markers");
+      const key = bytesOf(namedKeyOf(record, keyName), 'utf8', 'key');
+      return { ...checkedEntry({ key, value: NOTHING, expiresAt: 1 }), isDeletion: true };
+    }
     const valueName = nameIn(members, this.#options.value ?? 'value');
     this.#isWhole ??= this.#isRecord(members, keyName, valueName);
     const isPlain = this.#options.key === undefined && !this.#isWhole;
-    const key = isPlain || typeof members[keyName] !== 'number' ? members[keyName] : record.jsonOf(keyName);
+    const key = isPlain ? members[keyName] : namedKeyOf(record, keyName);
     if (this.#isWhole) {
       this.countUnpairedSurrogate(key);
       return checkedEntry({
@@ -186,6 +203,14 @@ export function missingFault(
 export function nameIn(members: Members, wanted: string): string | undefined {
   if (Object.hasOwn(members, wanted)) return wanted;
   return Object.keys(members).find((name) => name.toLowerCase() === wanted.toLowerCase());
+}
+
+/** The text of a number, and of an ObjectId as mongoexport writes it. */
+function namedKeyOf(record: FileRecord, name: string): unknown {
+  const key = record.members[name];
+  if (typeof key === 'number') return record.jsonOf(name);
+  const isObjectId = typeof key === 'object' && key !== null && '$oid' in key && typeof key.$oid === 'string';
+  return isObjectId ? key.$oid : key;
 }
 
 function hasUnpairedSurrogate(text: unknown): boolean {

@@ -103,7 +103,7 @@ test('a command that is locked out says what open() would allow', async () => {
     const { code, stderr } = await runCommand([...line.split(' '), '-d', dataDir]);
     expect([code, stderr]).toEqual([
       4,
-      expect.stringContaining('use open(), which lets put, delete, import and queue write'),
+      expect.stringContaining('use open(), which lets this command run beside it'),
     ]);
   }
 });

@@ -20,6 +20,7 @@ import {
   KeyQueues,
   nextAttempt,
   NO_OPTIONS,
+  realTime,
   setCommand,
   trackCommit,
   unsupported,
@@ -98,7 +99,7 @@ class RecordedReads {
 export class DocumentWrites {
   readonly #registry: IndexRegistry;
   readonly #layout: IndexLayout;
-  /** Writers of one document take turns, where reads take time. */
+  /** Writers of one document take turns, where reads take time or a commit has to wait. */
   readonly #turns = new KeyQueues();
 
   constructor(registry: IndexRegistry) {
@@ -221,15 +222,25 @@ export class DocumentWrites {
           await this.#registry.register('write');
           continue;
         }
+        const whole = [...commands, ...plan.entries];
+        const local = root.freeLocalStore;
+        if (endTurn === undefined && local?.reservations?.holdsBack(whole) === true) continue;
         const conditions = options.conditions?.concat(reads.conditions) ?? reads.conditions;
         // An engine decides calls in the order in which they were made, so it is asked before a later call can write.
         const early =
           isAtOnce && (hasConditions || plan.effective === 0) ? this.#refusal(commands, options) : undefined;
         early?.catch(() => undefined);
-        const whole = [...commands, ...plan.entries];
         const submit = (): Promise<Commit> =>
           trackCommit(root, whole, root.commit(whole, { ...options, conditions }));
-        const commit = await (contender === undefined ? submit() : contender.commit(whole, submit));
+        const stamp = local?.stamp;
+        const committing = contender === undefined ? submit() : contender.commit(whole, submit);
+        if (endTurn !== undefined && local?.stamp !== stamp) {
+          // It is applied. Callers that came straight back would keep the queue from emptying, and all writes off the direct path.
+          contender?.end();
+          endTurn();
+          await Promise.allSettled([committing, realTime.nextTurn()]);
+        }
+        const commit = await committing;
         // A failed condition of the commit makes every outcome a conflict.
         if (commit.applied || !commit.outcomes.every(isConflict)) return commit;
         if (hasConditions || commands.every(isConditional)) {

@@ -18,6 +18,7 @@ import {
   type CommitBasis,
   type CommitBatch,
   type LocalStore,
+  type Reservations,
   type SnapshotEngine,
   type Take,
   type TakenRange,
@@ -43,6 +44,7 @@ interface Context {
 export const LOCAL_ENGINE: unique symbol = Symbol('local engine');
 
 export class LocalEngine implements LocalStore {
+  reservations: Reservations | undefined;
   readonly #engine: Engine;
   readonly #source: EntrySource;
   readonly #keys: ReadContext['keys'];
@@ -132,6 +134,7 @@ export class LocalEngine implements LocalStore {
     result?: Result,
   ): Promise<Result> | undefined {
     for (const command of commands) if (isTooLarge(command)) return undefined;
+    if (this.reservations?.holdsBack(commands) === true) return undefined;
     const { areCurrent } = this.#steady;
     const isApplied = basis === undefined ? this.#apply(commands, undefined) : this.#applyOn(basis, commands);
     if (!isApplied) return undefined;

@@ -69,7 +69,14 @@ export class LocalKeys {
     return { key: this.#whole(key, system), version, system: system === undefined ? this.#system : true };
   }
 
-  /** Applies checked commands, all or none. Returns `undefined` if they were refused. Requires a {@link state}. */
+  /** Whether a commit of these commands has to go through the store: it is not local, or they have to wait for a reservation. */
+  needsStore(commands: readonly SingleInput[]): boolean {
+    const store = this.#free();
+    if (store?.reservations?.isIdle !== false) return store === undefined;
+    return store.reservations.holdsBack(commands.map((command) => this.condition(command)));
+  }
+
+  /** Applies checked commands, all or none. Returns `undefined` if they were refused. Ask {@link needsStore} first. */
   commit(
     given: readonly SingleInput[],
     { since, conditions, durability, freesRoom }: LocalCommit,

@@ -300,7 +300,12 @@ export class Ledger {
     if (isWriting && spansShards) commands.push(this.#mark!.command());
     const hasNewSystem = this.#noteSystems(commands);
     const planned = { group, decisions, commands, conditions, listed };
-    if (local?.state === undefined || hasNewSystem || group.some(({ write }) => this.#needsStore(write))) {
+    if (
+      local === undefined ||
+      local.needsStore(commands) ||
+      hasNewSystem ||
+      group.some(({ write }) => this.#needsStore(write))
+    ) {
       const ended = this.#commitToStore(planned);
       if (!this.#space.isImmediate || hasNewSystem) yield ended;
       return;

@@ -46,6 +46,7 @@ export async function runProgram(
   const local = (db.store as StoreHooks).freeLocalStore!;
   const spies = [vi.spyOn(local, 'commit'), vi.spyOn(local, 'takeRange')] as const;
   if (!run.isDirect) turnOff(run.general, spies[0], [db, guest]);
+  else if (run.general === 'without a local store') hideWhileReserved(db, local);
 
   const hasRaces = run.general === 'without local commits';
   const watched = watchUntilLast(db);
@@ -102,6 +103,15 @@ function engineOf({ store }: Database): SingleNodeEngine {
   return reads.mock.contexts[0] as SingleNodeEngine;
 }
 
+/** With a local store, a write of a reserved key is decided after its wait, and without one before. Another caller may then win. */
+function hideWhileReserved({ store }: Database, local: LocalStore): void {
+  const get = (): unknown =>
+    local.reservations!.isIdle
+      ? Reflect.get(Object.getPrototypeOf(store) as object, 'freeLocalStore', store)
+      : undefined;
+  Object.defineProperty(store, 'freeLocalStore', { get });
+}
+
 function turnOff(
   general: General,
   commit: MockInstance<LocalStore['commit']>,
@@ -121,7 +131,9 @@ async function takeStep(random: Random, stage: Stage): Promise<void> {
   if (choice < 7 * callers.paused) return callers.resumeOne(random);
   // Calls that start together keep their order only while none of them has to wait.
   const mayOverlap =
-    hasRaces && !callers.areWaiting && (scene.db.store as StoreHooks).freeLocalStore !== undefined;
+    hasRaces &&
+    !callers.areWaiting &&
+    (scene.db.store as StoreHooks).freeLocalStore?.reservations!.isIdle === true;
   const kind = random.below(mayOverlap ? 30 : 22);
   if (kind < 8) void start(WRITES, random, stage);
   else if (kind < 12) void start(READS, random, stage);

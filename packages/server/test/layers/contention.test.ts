@@ -2,103 +2,21 @@
  * Every process has slow and fast callers, on contended keys and on others. On a simulated clock, each transaction commits within a
  * few attempts, contended calls wait for a bounded time, and all other calls do not wait at all.
  */
-import { setImmediate } from 'node:timers/promises';
-
-import { freshDirectory } from '@htkv/development/fresh-directory';
 import { Resources } from '@htkv/development/resources';
 import { forSeeds, numberOf } from '@htkv/development/trials';
-import { open, type Database, type DatabaseTransaction, type OpenOptions } from '@htkv/open';
-import { realTime } from '@htkv/store/internal';
-import { expect, test, vi } from 'vitest';
+import type { Database, DatabaseTransaction } from '@htkv/open';
+import { expect, test } from 'vitest';
 
-import { served } from '../served.ts';
+import { Clock, processesAt, TICK_MS, type Place } from './simulated-processes.ts';
 
-const CONFIG = { memoryBudget: 2 ** 22, ballastBytes: 0, durability: 'memory' } as const;
-const TICK_MS = 100;
 const ATTEMPT_MS_MAX = 1_000;
 /** Two plain attempts, one that an earlier reservation or a write in flight may spoil, and one more. */
 const ATTEMPTS_MAX = 4;
 const SLOW_CALLERS = 2;
-/** More than the requests that one call makes in a row. */
-const QUIET_ROUNDS = 6;
-
-type Place = 'memory' | 'a directory' | 'a server';
 
 interface Item {
   readonly id: string;
   readonly count: number;
-}
-
-/** Time passes only while every caller sleeps or waits for another. */
-class Clock implements Disposable {
-  now = 0;
-  /** Grows with whatever a caller does. */
-  events = 0;
-  requests = 0;
-  readonly #timers = new Set<{ readonly at: number; readonly task: () => void }>();
-
-  constructor() {
-    const { later } = realTime;
-    vi.spyOn(realTime, 'now').mockImplementation(() => this.now);
-    // Shorter timers belong to commits.
-    vi.spyOn(realTime, 'later').mockImplementation((delayMs, task) => {
-      if (delayMs < TICK_MS / 2) return later(delayMs, task);
-      const timer = { at: this.now + delayMs, task };
-      this.#timers.add(timer);
-      return () => void this.#timers.delete(timer);
-    });
-  }
-
-  readonly fetch: typeof fetch = async (...given) => {
-    this.requests += 1;
-    try {
-      const response = await fetch(...given);
-      return new Response(response.body && (await response.arrayBuffer()), response);
-    } finally {
-      this.requests -= 1;
-      this.events += 1;
-    }
-  };
-
-  async sleep(delayMs: number): Promise<void> {
-    this.events += 1;
-    if (delayMs > 0) await realTime.sleep(delayMs);
-  }
-
-  /** A guest's requests are answered in order, so its own read shows that the earlier ones have arrived. */
-  async runUntil(done: Promise<unknown>, guests: readonly Database[]): Promise<void> {
-    const state = { isDone: false };
-    const end = (): boolean => (state.isDone = true);
-    done.then(end, end);
-    while (!state.isDone) {
-      for (let quiet = 0; quiet < QUIET_ROUNDS;) {
-        const { events } = this;
-        await Promise.all([setImmediate(), ...guests.map(async ({ store }) => store.count({ limit: 0 }))]);
-        quiet = events === this.events && this.requests === 0 ? quiet + 1 : 0;
-      }
-      this.now += TICK_MS;
-      for (const timer of this.#timers) if (timer.at <= this.now && this.#timers.delete(timer)) timer.task();
-    }
-    await done;
-  }
-
-  [Symbol.dispose](): void {
-    vi.restoreAllMocks();
-  }
-}
-
-async function processesAt(place: Place, clock: Clock, stack: Resources): Promise<Database[]> {
-  const opened = async (location: string, options: OpenOptions): Promise<Database> =>
-    stack.use(await open(location, options));
-  if (place === 'memory') return [await opened(':memory:', CONFIG)];
-  if (place === 'a server')
-    return [await opened(stack.use(await served({}, CONFIG)).url, { fetch: clock.fetch })];
-  const directory = freshDirectory();
-  const all: Database[] = [];
-  // Handles with different options do not share a connection.
-  for (const timeoutMs of [60_000, 60_001, 60_002])
-    all.push(await opened(directory, { ...CONFIG, timeoutMs }));
-  return all;
 }
 
 function itemsOf(db: Database) {

@@ -8,10 +8,13 @@ import { randomUUID } from 'node:crypto';
 
 import type { Commit } from '@htkv/store';
 import {
-  Footprint,
   LOSSES_BEFORE_RESERVING,
   NAMESPACE_KEYS,
   realTime,
+  spanOf,
+  spansRead,
+  SpanTree,
+  type Party,
   type Reservations,
   type UsedKey,
   type UsedKeys,
@@ -27,8 +30,8 @@ const FIRST_KEY = new Uint8Array();
 /** A call whose last commit was refused. */
 interface Loser {
   readonly id: string;
-  /** Has read every key that its last commit used. */
-  touched: Footprint;
+  /** Every key and range that its last commit used. */
+  touched: SpanTree<true>;
   /** Whether that commit had commands. */
   isWriter: boolean;
   losses: number;
@@ -38,10 +41,12 @@ interface Loser {
 
 export class LosingCommits {
   readonly #reservations: Reservations;
+  readonly #party: Party | undefined;
   #losers: Loser[] = [];
 
-  constructor(reservations: Reservations) {
+  constructor(reservations: Reservations, party: Party | undefined) {
     this.#reservations = reservations;
+    this.#party = party;
   }
 
   /** The reservations that `used` may be an attempt of. */
@@ -51,7 +56,7 @@ export class LosingCommits {
 
   /** Any read of the process may be that of an attempt. */
   afterRead(read: UsedKeys): void {
-    for (const { id } of this.#losers) this.#reservations.footprintOf(id)?.addReads(read);
+    for (const { id } of this.#losers) this.#reservations.extend(id, read);
   }
 
   /** A namespace confirms a refusal with an empty commit, which is no success for the writer. */
@@ -64,32 +69,29 @@ export class LosingCommits {
   async afterRefusal(used: UsedKeys, { outcomes }: Commit, isOlderGuest: boolean): Promise<void> {
     if (!dependsOnReads(used) || (isDryRun(used) && !outcomes.slice(0, -1).includes('conflict'))) return;
     const now = realTime.now();
-    const touched = new Footprint({ commands: [], conditions: keysOf(used), ranges: used.ranges });
+    const touched = new SpanTree<true>();
+    for (const span of spansRead({ commands: [], conditions: keysOf(used), ranges: used.ranges }))
+      touched.add(span, 0, true);
     const isWriter = used.commands.length > 0;
     const loser =
       this.#losersLike(used)[0] ??
       this.#add({ id: randomUUID(), touched, isWriter, losses: 0, retriedAt: now });
     const attemptMs = Math.max(0, now - loser.retriedAt);
     Object.assign(loser, { touched, isWriter, losses: loser.losses + 1 });
-    const reserved = this.#reservations.footprintOf(loser.id);
-    if (reserved !== undefined) reserved.addReads(used);
+    if (this.#reservations.has(loser.id)) this.#reservations.extend(loser.id, used);
     else if (isOlderGuest || loser.losses >= LOSSES_BEFORE_RESERVING) {
       const durationMs = Math.min(RESERVATION_MS + 2 * attemptMs, RESERVATION_MS_MAX);
       loser.retriedAt = Infinity;
-      await this.#reservations.reserve({ id: loser.id, used, durationMs, within: [] });
+      await this.#reservations.reserve({ id: loser.id, used, durationMs, within: [] }, this.#party);
     }
     loser.retriedAt = realTime.now();
   }
 
-  end(): void {
-    for (const loser of this.#losers) this.#forget(loser);
-  }
-
   #losersLike(used: UsedKeys): Loser[] {
     if (this.#losers.length === 0) return [];
-    const [keys, since] = [keysOf(used), realTime.now() - RESERVATION_MS_MAX];
+    const [spans, since] = [keysOf(used).map(spanOf), realTime.now() - RESERVATION_MS_MAX];
     for (const loser of this.#losers) if (loser.retriedAt < since) this.#forget(loser);
-    return this.#losers.filter(({ touched }) => touched.hasReadAny(keys));
+    return this.#losers.filter(({ touched }) => touched.latest(spans, Infinity));
   }
 
   #add(loser: Loser): Loser {

@@ -9,6 +9,7 @@ import type { Commit } from '../base/commit.ts';
 import type { CommitBatch } from '../input/commit-input.ts';
 import type { CheckedRange } from '../input/range.ts';
 import type { HeldSnapshot } from '../transaction/held-snapshot.ts';
+import type { Reservations } from '../transaction/reservations.ts';
 import type { VersionCondition } from '../transaction/transaction-hooks.ts';
 
 /**
@@ -29,6 +30,8 @@ export interface LocalReader<Unknown = 'unknown'> {
 export interface LocalStore extends LocalReader<never> {
   /** Grows with every write and every rollback. */
   readonly stamp: number;
+  /** The table that its writes wait for. The handle or the owner that keeps one sets it. */
+  reservations?: Reservations | undefined;
   /**
    * {@link readEntry} for a key that is rarely written. It keeps the array, and may return the same object while the key is
    * unchanged. Returns `'unknown'` if the key expires, or if other threads may write.
@@ -52,8 +55,8 @@ export interface LocalStore extends LocalReader<never> {
   snapshot(): HeldSnapshot;
   /**
    * Applies all of some well-formed commands or none, as one atomic unit, and resolves with `result` when they have the durability.
-   * Returns `undefined` if it has written nothing; the store's `commit` then gives the proper result or error. Throws what that
-   * rejects with. A layer over a handle calls `commitLocally` instead.
+   * Returns `undefined` if it has written nothing, as when a key is reserved; the store's `commit` then gives the proper result or
+   * error. Throws what that rejects with. A layer over a handle calls `commitLocally` instead.
    */
   commit<Result = void>(
     commands: readonly SingleCommand[],
@@ -63,7 +66,7 @@ export interface LocalStore extends LocalReader<never> {
   ): Promise<Result> | undefined;
   /**
    * {@link commit} for a layer that needs the result. The batch must be valid, and may have system keys. It depends on
-   * `conditions` unless the store still has `stamp`. Returns `undefined` if it was refused.
+   * `conditions` unless the store still has `stamp`. Returns `undefined` if it was refused. The caller asks `reservations` first.
    */
   commitBatch(
     batch: CommitBatch,

@@ -1,6 +1,6 @@
 /** One call that repeats its commit after conflicts. Once it keeps losing, it reserves what it has read. */
 import { realTime } from '../base/real-time.ts';
-import type { RunningReads, UsedKey, UsedKeys } from './footprint.ts';
+import type { UsedKey, UsedKeys } from './footprint.ts';
 import { holders, withPrecedence, type Precedence } from './precedence.ts';
 import type { Reservations, Reserver } from './reservations.ts';
 
@@ -36,14 +36,19 @@ export class Contender {
     this.#gate = ofStore === undefined ? own : undefined;
   }
 
+  get hasReserved(): boolean {
+    return this.#id !== undefined;
+  }
+
   /** Runs an attempt, whose own writes do not wait for its reservation. */
   run<Result>(attempt: () => Promise<Result>): Promise<Result> {
     const id = this.#id;
     return id === undefined ? attempt() : holders.enter(id, attempt).finally(() => holders.leave(id));
   }
 
-  follow(reads: RunningReads): void {
-    if (this.#id !== undefined) this.#reserver.follow?.(this.#id, reads);
+  /** Adds what the running attempt reads to its reservation. */
+  extend(read: UsedKeys): void {
+    if (this.#id !== undefined) this.#reserver.extend?.(this.#id, read);
   }
 
   /** `submit` must start the commit before it first awaits. */
@@ -58,7 +63,7 @@ export class Contender {
       : this.#gate.admit(keys, precedence, submit);
   }
 
-  /** Notes a refused commit, whose keys it borrows until {@link end}. The next attempt awaits the result. */
+  /** Notes a refused commit. The next attempt awaits the result. */
   lose(used: UsedKeys, isLastChance = false): Promise<void> | undefined {
     this.#losses += 1;
     this.#retriedAt = realTime.now();

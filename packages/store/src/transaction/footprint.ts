@@ -1,8 +1,8 @@
-/** The keys and ranges that an attempt has read, and the keys that it has tried to write. */
-import type { KeyBounds } from '@htkv/state';
+/** The keys and ranges that an attempt has read, and the keys that it has tried to write, as spans. */
+import { keyText, type KeyBounds } from '@htkv/state';
 
-import { checkRange, isInside, type KeyRange } from '../input/range.ts';
-import { ByKey } from './by-key.ts';
+import { checkRange } from '../input/range.ts';
+import { Span } from './span-tree.ts';
 
 export interface UsedKey {
   readonly key: Uint8Array;
@@ -16,53 +16,29 @@ export interface UsedKeys {
   readonly ranges?: readonly (KeyBounds & { readonly system?: unknown })[] | undefined;
 }
 
-/** An attempt that is still reading. Its keys are those of users. */
-export interface RunningReads {
-  hasRead(key: Uint8Array): boolean;
+const FIRST_KEY = new Uint8Array();
+/** After the text of any key, and of the mark that system keys begin with. */
+const END = '\u0101';
+const SYSTEM_START = keyText(FIRST_KEY, true);
+
+export function spanOf({ key, system }: UsedKey): Span {
+  const text = textOf(key, system);
+  return new Span(text, `${text}\0`);
 }
 
-interface SpaceReads {
-  readonly keys: ByKey<UsedKey>;
-  readonly ranges: KeyRange[];
+export function spansRead({ commands, conditions = [], ranges = [] }: UsedKeys): Span[] {
+  const compared = commands.filter(({ ifVersion, ifAbsent }) => ifVersion !== undefined || ifAbsent === true);
+  const wide = ranges.map(spanOfRange).filter(({ from, to }) => from < to);
+  return [...[...conditions, ...compared].map(spanOf), ...wide];
 }
 
-export class Footprint {
-  readonly written: readonly UsedKey[];
-  running: RunningReads | undefined;
-  readonly #user: SpaceReads = { keys: new ByKey(), ranges: [] };
-  readonly #system: SpaceReads = { keys: new ByKey(), ranges: [] };
+function spanOfRange({ gt, gte, lt, lte, system }: KeyBounds & { readonly system?: unknown }): Span {
+  const { lower, lowerInclusive, upper, upperInclusive } = checkRange({ gt, gte, lt, lte }).keys;
+  const from = textOf(lower ?? FIRST_KEY, system) + (lower === undefined || lowerInclusive ? '' : '\0');
+  if (upper === undefined) return new Span(from, system === undefined ? SYSTEM_START : END);
+  return new Span(from, textOf(upper, system) + (upperInclusive ? '\0' : ''));
+}
 
-  /** Borrows the keys. */
-  constructor(used: UsedKeys) {
-    this.written = used.commands.map(({ key, system }) => ({ key, system }));
-    this.addReads(used);
-  }
-
-  addReads({ commands, conditions = [], ranges = [] }: UsedKeys): void {
-    const compared = commands.filter(
-      ({ ifVersion, ifAbsent }) => ifVersion !== undefined || ifAbsent === true,
-    );
-    for (const { key, system } of [...conditions, ...compared]) this.#readsIn(system).keys.set({ key });
-    for (const { gt, gte, lt, lte, system } of ranges)
-      this.#readsIn(system).ranges.push(checkRange({ gt, gte, lt, lte }).keys);
-  }
-
-  hasReadAny(keys: readonly UsedKey[]): boolean {
-    for (const { key, system } of keys) {
-      const reads = this.#readsIn(system);
-      if (reads.keys.find(key) !== undefined || reads.ranges.some((range) => isInside(key, range)))
-        return true;
-      if (system === undefined && this.running?.hasRead(key) === true) return true;
-    }
-    return false;
-  }
-
-  /** Whether one writes what the other has read. */
-  conflictsWith(other: Footprint): boolean {
-    return this.hasReadAny(other.written) || other.hasReadAny(this.written);
-  }
-
-  #readsIn(system: unknown): SpaceReads {
-    return system === undefined ? this.#user : this.#system;
-  }
+function textOf(key: Uint8Array, system: unknown): string {
+  return keyText(key, system === undefined ? undefined : true);
 }

@@ -2,12 +2,16 @@
  * The reservations of one store. A write waits for those that were granted before it and have read one of its keys. A reservation
  * is granted once no earlier one conflicts with it. Everything waits only for what is older, so nothing deadlocks or starves.
  * Versions keep the writes correct with or without reservations.
+ *
+ * Whatever waits is listed with the latest thing in its way, and is looked at again only when that ends.
  */
-import { copyBytes, keyText } from '@htkv/state';
-
 import { realTime, type RealTime } from '../base/real-time.ts';
-import { Footprint, type RunningReads, type UsedKey, type UsedKeys } from './footprint.ts';
+import { spanOf, spansRead, type UsedKey, type UsedKeys } from './footprint.ts';
 import { currentPrecedence, type Precedence } from './precedence.ts';
+import { SpanTree, type Span, type SpanNode } from './span-tree.ts';
+
+/** A process that has sent nothing for so long when one of its reservations expires is taken to be paused. */
+const SILENCE_MS = 500;
 
 export interface ReservationTerms {
   readonly id: string;
@@ -21,153 +25,290 @@ export interface ReservationTerms {
 
 /** The way to a store's reservations, which may be in another process. */
 export interface Reserver {
-  /** Resolves when it is granted or released, with `false` if it existed; only what it reserves is then replaced. Never rejects. */
+  /**
+   * Resolves with `true` when it is granted, and with `false` if it ends before that. If it exists, what it reserves is
+   * replaced, and the result is `false` too. Never rejects.
+   */
   reserve(terms: ReservationTerms): Promise<boolean>;
-  /** Also reserves what an attempt reads from now on. */
-  follow?(id: string, reads: RunningReads): void;
+  /** Also reserves the conditions and ranges of `read`. */
+  extend?(id: string, read: UsedKeys): void;
   /** Idempotent. */
   release(id: string): void;
 }
 
+/** A process that uses a table. */
+export class Party {
+  readonly reservations: Set<Reservation> = new Set();
+  /** By key, its last held write that later ones must follow. */
+  readonly lastWrites: Map<string, HeldWrite> = new Map();
+  /** The time of its last message, and the last rank by then. The table's own process cannot be paused while the table runs. */
+  heardAt: number = Infinity;
+  heardAtRank = 0;
+}
+
 interface Reservation {
-  footprint: Footprint;
+  readonly id: string;
+  readonly party: Party;
+  readonly durationMs: number;
+  /** Its place among the requests. */
+  readonly age: number;
   /** Its place among the writes and the other grants, once it is granted. */
   rank: number;
-  granted?: Promise<void>;
-  readonly ended: PromiseWithResolvers<void>;
-  cancelTimer?: () => void;
+  reads: Span[];
+  writes: Span[];
+  nodes: (readonly [SpanTree<Reservation>, SpanNode<Reservation>])[];
+  readonly granted: PromiseWithResolvers<boolean>;
+  readonly heldWrites: HeldWrite[];
+  readonly heldRequests: Reservation[];
+  cancelTimer: (() => void) | undefined;
 }
 
 interface HeldWrite {
-  readonly keys: readonly UsedKey[];
+  readonly party: Party;
+  readonly spans: readonly Span[];
   readonly rank: number;
-  /** Its keys in the name of its caller. Empty for the holder of a reservation, since an earlier write may be waiting for that. */
-  readonly names: readonly string[];
-  /** Whether later writes with one of these names wait for it. */
-  readonly isFollowed: boolean;
-  readonly start: () => void;
-  blocker?: Reservation | undefined;
+  /** The earlier writes of its party that it follows. */
+  readonly ahead: HeldWrite[];
+  readonly heldWrites: HeldWrite[];
+  /** Undefined once it has started. */
+  start: (() => void) | undefined;
 }
 
 export class Reservations implements Reserver {
   readonly #startTimer: RealTime['later'] | undefined;
+  readonly #own = new Party();
   readonly #byId = new Map<string, Reservation>();
-  /** In the order of their requests. */
-  readonly #queue: Reservation[] = [];
-  readonly #granted = new Set<Reservation>();
-  #held: HeldWrite[] = [];
-  readonly #followed = new Set<string>();
+  /** What all reservations read and write, by their ages. */
+  readonly #reads = new SpanTree<Reservation>();
+  readonly #writes = new SpanTree<Reservation>();
+  /** What the granted ones read, by their ranks. */
+  readonly #granted = new SpanTree<Reservation>();
+  /** Those whose waiters have to be looked at again. Undefined unless that is being done. */
+  #ended: Reservation[] | undefined;
+  #heldCount = 0;
   #lastRank = 0;
 
   constructor(startTimer?: RealTime['later']) {
     this.#startTimer = startTimer;
   }
 
-  /** Whether nothing is reserved or requested. */
+  /** Whether nothing is reserved, requested or waiting. */
   get isIdle(): boolean {
-    return this.#queue.length === 0;
+    return this.#byId.size === 0 && this.#heldCount === 0;
   }
 
-  async reserve(terms: ReservationTerms): Promise<boolean> {
-    const footprint = new Footprint(terms.used);
-    const known = this.#byId.get(terms.id);
-    const reservation = known ?? { footprint, rank: Infinity, ended: Promise.withResolvers() };
-    if (known === undefined) {
-      this.#byId.set(terms.id, reservation);
-      this.#queue.push(reservation);
-      reservation.granted = this.#grant(reservation, terms);
-    } else known.footprint = footprint;
-    await Promise.race([reservation.granted, reservation.ended.promise]);
-    return known === undefined;
+  get hasHeldWrites(): boolean {
+    return this.#heldCount > 0;
   }
 
-  footprintOf(id: string): Footprint | undefined {
-    return this.#byId.get(id)?.footprint;
+  has(id: string): boolean {
+    return this.#byId.has(id);
   }
 
-  follow(id: string, reads: RunningReads): void {
-    const footprint = this.footprintOf(id);
-    if (footprint !== undefined) footprint.running = reads;
+  reserve(terms: ReservationTerms, party: Party = this.#own): Promise<boolean> {
+    const { id, used, durationMs, within } = terms;
+    const known = this.#byId.get(id);
+    if (known !== undefined) {
+      this.#cover(known, used);
+      return known.granted.promise.then(() => false);
+    }
+    const reservation: Reservation = {
+      id,
+      party,
+      durationMs,
+      age: (this.#lastRank += 1),
+      rank: Infinity,
+      reads: [],
+      writes: [],
+      nodes: [],
+      granted: Promise.withResolvers(),
+      heldWrites: [],
+      heldRequests: [],
+      cancelTimer: undefined,
+    };
+    this.#byId.set(id, reservation);
+    party.reservations.add(reservation);
+    this.#cover(reservation, used);
+    // Those in the queue may be waiting for the callback that has made this request.
+    const inherited = this.#rankOf(within);
+    if (inherited === undefined) this.#grantOrQueue(reservation);
+    else this.#grant(reservation, inherited);
+    return reservation.granted.promise;
+  }
+
+  extend(id: string, read: UsedKeys): void {
+    const reservation = this.#byId.get(id);
+    if (reservation !== undefined) this.#addReads(reservation, read);
   }
 
   release(id: string): void {
     const reservation = this.#byId.get(id);
-    if (reservation === undefined) return;
-    this.#byId.delete(id);
-    this.#queue.splice(this.#queue.indexOf(reservation), 1);
-    this.#granted.delete(reservation);
-    reservation.cancelTimer?.();
-    reservation.ended.resolve();
-    const held = this.#held;
-    this.#held = [];
-    this.#followed.clear();
-    for (const write of held) if (!this.#hold(write)) write.start();
+    if (reservation !== undefined) this.#end([reservation]);
   }
 
-  /** Calls `write` once it has nothing to wait for, which may be at once. The waiting writes of one `caller` and key keep their order. */
+  releaseAll(party: Party = this.#own): void {
+    this.#end([...party.reservations]);
+  }
+
+  /** Call it for each message of another process. */
+  hear(party: Party): void {
+    party.heardAt = realTime.now();
+    party.heardAtRank = this.#lastRank;
+  }
+
+  /** Whether a write of this process that starts now would have to wait. */
+  holdsBack(keys: readonly UsedKey[]): boolean {
+    return !this.isIdle && this.#toHold(keys, currentPrecedence(), this.#own) !== undefined;
+  }
+
+  /** Calls `write` once it has nothing to wait for, which may be at once. The waiting writes of one party and key keep their order. */
   admit<Result>(
     keys: readonly UsedKey[],
-    { within, isRetried, isUrgent }: Precedence,
+    precedence: Precedence,
     write: () => Result,
-    caller = 0,
+    party: Party = this.#own,
   ): Result | Promise<Awaited<Result>> {
-    if (this.#granted.size === 0 || isUrgent === true) return write();
-    const rank = this.#rankOf(within);
+    const held = this.isIdle ? undefined : this.#toHold(keys, precedence, party);
+    if (held === undefined) return write();
     const { promise, resolve, reject } = Promise.withResolvers<Awaited<Result>>();
-    const start = async (): Promise<void> => resolve(await write());
-    const isHeld = this.#hold({
-      keys,
-      rank: rank ?? (this.#lastRank += 1),
-      names: rank === undefined ? keys.map(({ key }) => `${caller} ${keyText(key)}`) : [],
-      isFollowed: isRetried !== true,
-      start: () => void start().catch(reject),
-    });
-    return isHeld ? promise : write();
+    held.start = () => {
+      try {
+        resolve(write() as Awaited<Result>);
+      } catch (error) {
+        reject(error);
+      }
+    };
+    this.#heldCount += 1;
+    if (precedence.isRetried !== true && this.#rankOf(precedence.within) === undefined)
+      for (const { from } of held.spans) party.lastWrites.set(from, held);
+    this.#obstacleOf(held)!.heldWrites.push(held);
+    return promise;
+  }
+
+  /** Resolves when a write of `key` that starts now would be applied; undefined if that is at once. */
+  turnOf(key: Uint8Array): Promise<undefined> | undefined {
+    if (this.isIdle || !this.holdsBack([{ key }])) return undefined;
+    return this.admit([{ key }], currentPrecedence(), () => undefined);
   }
 
   /** For a store that applies a write in the call: delays only the result of `write`, which pauses a loop of such writes. */
   delay<Outcome>(key: Uint8Array, write: Promise<Outcome>): Promise<Outcome> {
-    if (this.#granted.size === 0) return write;
-    const admitted = this.admit([{ key: copyBytes(key) }], currentPrecedence(), () => undefined);
-    return admitted === undefined ? write : write.then((outcome) => admitted.then(() => outcome));
+    const turn = this.turnOf(key);
+    return turn === undefined ? write : write.then((outcome) => turn.then(() => outcome));
   }
 
-  async #grant(reservation: Reservation, { id, durationMs, within }: ReservationTerms): Promise<void> {
-    // Those in the queue may be waiting for the callback that has made this request.
+  /** Replaces what is reserved. */
+  #cover(reservation: Reservation, used: UsedKeys): void {
+    for (const [tree, node] of reservation.nodes.splice(0)) tree.remove(node);
+    reservation.reads = [];
+    reservation.writes = used.commands.map(spanOf);
+    enter(reservation, this.#writes, reservation.writes, reservation.age);
+    this.#addReads(reservation, used);
+  }
+
+  #addReads(reservation: Reservation, used: UsedKeys): void {
+    const spans = spansRead(used);
+    for (const span of spans) reservation.reads.push(span);
+    enter(reservation, this.#reads, spans, reservation.age);
+    if (reservation.rank !== Infinity) enter(reservation, this.#granted, spans, reservation.rank);
+  }
+
+  #grantOrQueue(reservation: Reservation): void {
+    const { reads, writes, age } = reservation;
+    const [reader, writer] = [this.#reads.latest(writes, age), this.#writes.latest(reads, age)];
+    const rival = (reader?.age ?? 0) > (writer?.age ?? 0) ? reader : writer;
+    if (rival === undefined) this.#grant(reservation, (this.#lastRank += 1));
+    else rival.heldRequests.push(reservation);
+  }
+
+  #grant(reservation: Reservation, rank: number): void {
+    reservation.rank = rank;
+    enter(reservation, this.#granted, reservation.reads, rank);
+    const startTimer = this.#startTimer ?? realTime.later;
+    reservation.cancelTimer = startTimer(reservation.durationMs, () => this.#expire(reservation));
+    reservation.granted.resolve(true);
+  }
+
+  /** A paused process would let each of its requests expire in turn, so it loses all that it has not begun to use. */
+  #expire(expired: Reservation): void {
+    const { heardAt, heardAtRank, reservations } = expired.party;
+    if (!reservations.has(expired)) return;
+    const isPaused = realTime.now() - heardAt >= SILENCE_MS;
+    this.#end(
+      isPaused ? [...reservations].filter((each) => each === expired || each.rank > heardAtRank) : [expired],
+    );
+  }
+
+  #end(reservations: readonly Reservation[]): void {
+    // A write that starts below may end the reservation of its caller.
+    const isOutermost = this.#ended === undefined;
+    const ended = (this.#ended ??= []);
+    for (const reservation of reservations) {
+      this.#byId.delete(reservation.id);
+      reservation.party.reservations.delete(reservation);
+      for (const [tree, node] of reservation.nodes.splice(0)) tree.remove(node);
+      reservation.cancelTimer?.();
+      reservation.granted.resolve(false);
+      ended.push(reservation);
+    }
+    if (!isOutermost) return;
+    // Writes come first, so that they do not spoil the attempts that are granted next.
+    for (const { heldWrites } of ended) this.#startWrites(heldWrites.splice(0));
+    this.#ended = undefined;
+    for (const { heldRequests } of ended)
+      for (const request of heldRequests.splice(0))
+        if (request.party.reservations.has(request)) this.#grantOrQueue(request);
+  }
+
+  /** Adds their followers to `writes`. */
+  #startWrites(writes: HeldWrite[]): void {
+    for (const write of writes) {
+      const obstacle = this.#obstacleOf(write);
+      if (obstacle !== undefined) {
+        obstacle.heldWrites.push(write);
+        continue;
+      }
+      const { start, party } = write;
+      write.start = undefined;
+      this.#heldCount -= 1;
+      for (const { from } of write.spans)
+        if (party.lastWrites.get(from) === write) party.lastWrites.delete(from);
+      start!();
+      for (const follower of write.heldWrites.splice(0)) writes.push(follower);
+    }
+  }
+
+  /** Undefined if the write has nothing to wait for. */
+  #toHold(keys: readonly UsedKey[], { within, isUrgent }: Precedence, party: Party): HeldWrite | undefined {
+    if (isUrgent === true) return undefined;
+    const spans = keys.map(spanOf);
     const inherited = this.#rankOf(within);
-    for (let rival; inherited === undefined && (rival = this.#lastRivalOf(reservation)) !== undefined;)
-      await rival.ended.promise;
-    if (this.#byId.get(id) !== reservation) return;
-    reservation.rank = inherited ?? (this.#lastRank += 1);
-    this.#granted.add(reservation);
-    reservation.cancelTimer = (this.#startTimer ?? realTime.later)(durationMs, () => this.release(id));
+    // A holder follows no write, since that may be waiting for it.
+    const mayFollow = inherited === undefined && party.lastWrites.size > 0;
+    const ahead = mayFollow ? spans.flatMap(({ from }) => party.lastWrites.get(from) ?? []) : [];
+    const rank = inherited ?? this.#lastRank + 1;
+    const write: HeldWrite = { party, spans, rank, ahead, heldWrites: [], start: undefined };
+    return this.#obstacleOf(write) && write;
   }
 
-  /** The last, so that the end of a reservation wakes only the next one for its key. */
-  #lastRivalOf(reservation: Reservation): Reservation | undefined {
-    for (let index = this.#queue.indexOf(reservation) - 1; index >= 0; index -= 1)
-      if (this.#queue[index]!.footprint.conflictsWith(reservation.footprint)) return this.#queue[index];
-    return undefined;
+  #obstacleOf({ ahead, spans, rank }: HeldWrite): HeldWrite | Reservation | undefined {
+    while (ahead.length > 0 && ahead.at(-1)!.start === undefined) ahead.pop();
+    return ahead.at(-1) ?? this.#granted.latest(spans, rank);
   }
 
   /** The earliest rank of those that are granted. */
   #rankOf(ids: readonly string[] = []): number | undefined {
-    const rank = Math.min(...ids.map((id) => this.#byId.get(id)?.rank ?? Infinity));
+    let rank = Infinity;
+    for (const id of ids) rank = Math.min(rank, this.#byId.get(id)?.rank ?? Infinity);
     return rank === Infinity ? undefined : rank;
   }
+}
 
-  /** Returns whether the write has to wait. */
-  #hold(write: HeldWrite): boolean {
-    if (write.blocker === undefined || !this.#granted.has(write.blocker))
-      write.blocker = this.#blockerOf(write);
-    if (write.blocker === undefined && !write.names.some((name) => this.#followed.has(name))) return false;
-    this.#held.push(write);
-    if (write.isFollowed) for (const name of write.names) this.#followed.add(name);
-    return true;
-  }
-
-  #blockerOf({ keys, rank }: HeldWrite): Reservation | undefined {
-    for (const each of this.#granted) if (each.rank < rank && each.footprint.hasReadAny(keys)) return each;
-    return undefined;
-  }
+function enter(
+  reservation: Reservation,
+  tree: SpanTree<Reservation>,
+  spans: readonly Span[],
+  age: number,
+): void {
+  for (const span of spans) reservation.nodes.push([tree, tree.add(span, age, reservation)]);
 }

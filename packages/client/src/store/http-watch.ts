@@ -131,10 +131,11 @@ export class HttpWatch extends BufferedStream<Item, Position> {
         let items: Item[] = [];
         for await (const block of readEvents((alive) => this.#connect(since, alive, over, moved))) {
           if (block.id === undefined || block.event !== undefined || block.data !== '') {
-            items.push(changeOf(block));
+            const change = changeOf(block);
+            items.push({ ...change, sequence: this.#notBefore(since, change.sequence) });
             continue;
           }
-          since = positionOf(block.id);
+          since = this.#notBefore(since, positionOf(block.id));
           if (typeof since === 'number') this.#connection.notePosition(since);
           hasBegun = true;
           this.#begin(since === '' ? undefined : since);
@@ -159,6 +160,13 @@ export class HttpWatch extends BufferedStream<Item, Position> {
     this.#failing.signal.throwIfAborted();
     if (since !== undefined || !this.#emptyPosition.standsFor(this.#start)) this.#begin(since);
     else void this.#askForStart().then(this.#begin, () => this.#begin(undefined));
+  }
+
+  /** An older node of a cluster reports only what it has synced. A single server does so for a reason: it may lose the rest. */
+  #notBefore(since: Position | undefined, position: Position): Position {
+    const isComparable =
+      this.#connection.isCluster && typeof since === 'number' && typeof position === 'number';
+    return isComparable ? Math.max(since, position) : position;
   }
 
   /** For a watch that has reported `''` and ended before it started. One attempt, short enough that no waiting call times out. */

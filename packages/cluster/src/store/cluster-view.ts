@@ -33,6 +33,7 @@ import { clusterFailure } from '../base/failure.ts';
 import { checkRequestId, encodeCommit } from '../replica/check-commit.ts';
 import { KEYS_PER_CHECK } from '../shards/mender.ts';
 import type { RunningNode } from '../start/running-node.ts';
+import { ClusterWatch } from './cluster-watch.ts';
 
 export interface ClusterCommitOptions extends Omit<CommitOptions, 'receipt'> {
   /**
@@ -189,8 +190,9 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
   watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
   watch(options?: WatchOptions<Position>): StoreWatch;
   watch(options?: WatchOptions<Position>): ExpiryWatch<Position> {
-    this.#context.running.node.requireOpen();
-    return this.#keys.watch(options);
+    const { node } = this.#context.running;
+    node.requireOpen();
+    return new ClusterWatch(this.#keys.watch(options), Number(options?.since ?? node.replica.mark.position));
   }
 
   override system(name: string): KvStore {

@@ -4,6 +4,7 @@ import { withoutPassword } from '@htkv/store/internal';
 
 import { membersOf } from '../wire/wire.ts';
 import { codeNote, whyNotSent } from './fetch-failure.ts';
+import { watchNote } from './open-watches.ts';
 
 /** Gateways send `{ error, code }` too, with codes of their own. */
 const OWN_CODE = new RegExp(
@@ -28,9 +29,11 @@ export function timedOut(): Error {
 export function unreachable(url: string, cause: unknown, isWrite = false): CodedError {
   const [shown, notSent] = [withoutPassword(url), whyNotSent(cause)];
   const outcome = isWrite ? ', so nothing was written' : '';
+  const note = noteOnSilence(url, cause);
+  const remedy = `${note === undefined ? '' : `${note}. Otherwise `}check the URL and that the server is running`;
   const message =
     notSent === undefined
-      ? `no response from ${shown}${codeNote(cause)}${outcome}; check the URL and that the server is running`
+      ? `no response from ${shown}${codeNote(cause)}${outcome}; ${remedy}`
       : `cannot send the request to ${shown}${outcome}: ${notSent.reason}`;
   return new CodedError('CLIENT_UNREACHABLE', message, { cause: shownCause(url, cause) });
 }
@@ -49,9 +52,10 @@ export function commitUnknown(url: string, cause: unknown): CodedError {
   const problem = isForeign(cause)
     ? `the response from ${shown} to a write is not that of an htkv server`
     : `no result from ${shown} for a write${codeNote(cause)}`;
+  const note = noteOnSilence(url, cause);
   return new CodedError(
     'CLIENT_COMMIT_UNKNOWN',
-    `${problem}; it may have been applied, so check before repeating it`,
+    `${problem}; it may have been applied, so check before repeating it${note === undefined ? '' : `. ${note}`}`,
     { cause: shownCause(url, cause) },
   );
 }
@@ -81,6 +85,11 @@ export function foreign({ status, redirected }: { status: number; redirected?: b
 
 export function isForeign(error: unknown): error is CodedError {
   return error instanceof CodedError && error.code === 'CLIENT_NO_STORE';
+}
+
+/** A request that waits for a connection fails only by its timeout. A call that has waited for a watch to start has no cause. */
+function noteOnSilence(url: string, cause: unknown): string | undefined {
+  return cause === undefined || membersOf(cause)['name'] === 'TimeoutError' ? watchNote(url) : undefined;
 }
 
 /** The errors of `fetch` can quote the URL in any property, so with a password only their messages and codes are kept. */

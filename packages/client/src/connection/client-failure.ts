@@ -77,7 +77,9 @@ export function foreign({ status, redirected }: { status: number; redirected?: b
     redirected === true
       ? `the request was redirected, and the response (HTTP status ${status}) is not an htkv server's answer to it; ` +
         "use the server's final URL, and check any proxy"
-      : `the response (HTTP status ${status}) is not from an htkv server; check the URL and any proxy`;
+      : status === 413
+        ? 'a proxy refused the request as too large (HTTP status 413); send less in one request, or raise the limit of the proxy'
+        : `the response (HTTP status ${status}) is not from an htkv server; check the URL and any proxy`;
   return new CodedError('CLIENT_NO_STORE', message, {
     details: redirected === true ? { status, redirected } : { status },
   });

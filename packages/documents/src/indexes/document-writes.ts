@@ -18,6 +18,7 @@ import {
   commitLocally,
   Contender,
   KeyQueues,
+  mayBeTooLarge,
   nextAttempt,
   NO_OPTIONS,
   realTime,
@@ -29,6 +30,7 @@ import {
 } from '@htkv/store/internal';
 
 import { entryChanges, entryChangesAtOnce, readReplaced, type DocumentChange } from './entry-changes.ts';
+import { deleteInSteps } from './large-deletion.ts';
 import type { Index, IndexLayout } from './layout.ts';
 import { all, readEntry, readOnePastDamage } from './reads.ts';
 import type { IndexRegistry } from './registry.ts';
@@ -230,17 +232,33 @@ export class DocumentWrites {
         const early =
           isAtOnce && (hasConditions || plan.effective === 0) ? this.#refusal(commands, options) : undefined;
         early?.catch(() => undefined);
-        const submit = (): Promise<Commit> =>
-          trackCommit(root, whole, root.commit(whole, { ...options, conditions }));
+        const submit = (given: readonly SingleInput[], expected: typeof conditions): Promise<Commit> => {
+          const send = (): Promise<Commit> =>
+            trackCommit(root, given, root.commit(given, { ...options, conditions: expected }));
+          return contender === undefined ? send() : contender.commit(whole, send);
+        };
         const stamp = local?.stamp;
-        const committing = contender === undefined ? submit() : contender.commit(whole, submit);
+        const committing = submit(whole, conditions);
         if (endTurn !== undefined && local?.stamp !== stamp) {
           // It is applied. Callers that came straight back would keep the queue from emptying, and all writes off the direct path.
           contender?.end();
           endTurn();
           await Promise.allSettled([committing, realTime.nextTurn()]);
         }
-        const commit = await committing;
+        let commit: Commit;
+        try {
+          commit = await committing;
+        } catch (error) {
+          // A document can grow in steps beyond what one commit can remove.
+          const isDeletion = commands.length === 1 && commands[0]!.type === 'delete' && !hasConditions;
+          if (!isDeletion || plan.entries.length === 0 || !mayBeTooLarge(error)) throw error;
+          commit = await deleteInSteps(layout, plan.entries, options, (entries, isKept) =>
+            submit(
+              [...commands, ...entries],
+              reads.conditions.filter(({ key }) => isKept(key)),
+            ),
+          );
+        }
         // A failed condition of the commit makes every outcome a conflict.
         if (commit.applied || !commit.outcomes.every(isConflict)) return commit;
         if (hasConditions || commands.every(isConditional)) {

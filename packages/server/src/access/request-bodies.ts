@@ -84,7 +84,8 @@ export class RequestBodies {
     const declared = declaredBytes(request);
     const admit = (bytes: number, extraCopies: number): void => {
       const most = bytes > SMALL_BYTES ? request.routeOptions.bodyLimit : this.#bytesMax;
-      if (bytes > most) throw tooLarge(`the body exceeds the limit of ${most} bytes`);
+      if (bytes > most)
+        throw tooLarge(`the body exceeds the limit of ${most} bytes; send less in one request`);
       held.grow(bytes, extraCopies * bytes);
     };
     const chunks: Buffer[] = [];

@@ -147,6 +147,13 @@ function problemOf(
     return `the body must be a JSON object, such as {}; its optional fields are ${Object.keys(properties).join(', ')}`;
   if (keyword === 'type' && /(?:^|\/)ttl$/.test(subject))
     return `${subject} must be a ${params['type'] === 'number' ? '' : 'whole '}number of seconds`;
+  if (keyword === 'maxItems' && subject === 'commands')
+    return (
+      `a commit is limited to ${String(params['limit'])} writes, including those of index entries; ` +
+      'split it into smaller commits, and delete a document with more entries outside a transaction'
+    );
+  if (keyword === 'maxItems')
+    return `${subject} has more than ${String(params['limit'])} items; split the request`;
   if (typeof params['type'] === 'string') return `${subject} must be of type ${params['type']}`;
   if (typeof unknown !== 'string') return `${subject} ${message ?? 'is not valid'}`;
   return isQuery ? `unknown query parameter ${unknown}` : `${subject} has an unknown field ${unknown}`;

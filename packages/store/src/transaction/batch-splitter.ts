@@ -1,5 +1,5 @@
 /** Fits the library's own batches to a store. Limits differ by store and configuration, so they are learned from refusals. */
-import { errorCode, type ApplyOutcome } from '@htkv/state';
+import { errorCode, type ApplyOutcome, type CodedError } from '@htkv/state';
 
 import { wait, type Awaitable, type Steps } from '../base/awaitable.ts';
 
@@ -13,11 +13,17 @@ const SIZE_CODES: ReadonlySet<string | undefined> = new Set([
 
 /** Whether nothing was written, and a smaller commit may succeed. */
 export function mayBeTooLarge(error: unknown): boolean {
-  return SIZE_CODES.has(errorCode(error));
+  const code = errorCode(error);
+  // A proxy's refusal has no code of its own.
+  return code === 'CLIENT_NO_STORE' ? (error as CodedError).details['status'] === 413 : SIZE_CODES.has(code);
 }
+
+/** After so many commits in a row, it tries larger ones again, because one large command may have caused the refusal. */
+const COMMITS_BEFORE_GROWTH = 16;
 
 export class BatchSplitter {
   #commandsMax = Number.POSITIVE_INFINITY;
+  #commitsInRow = 0;
 
   /** Submits independent commands in as many commits as the store requires. */
   *submit<Command>(
@@ -30,9 +36,11 @@ export class BatchSplitter {
       try {
         outcomes.push(...(yield* wait(commit(part))));
         start += part.length;
+        if ((this.#commitsInRow += 1) % COMMITS_BEFORE_GROWTH === 0) this.#commandsMax *= 2;
       } catch (error) {
         if (part.length === 1 || !mayBeTooLarge(error)) throw error;
         this.#commandsMax = Math.ceil(part.length / 2);
+        this.#commitsInRow = 0;
       }
     }
     return outcomes;

@@ -15,7 +15,7 @@ import type {
 } from '@htkv/engine';
 import { keyBytes, valueBytes } from '@htkv/engine/store';
 import { ArgumentRangeError, errorCode, firstForm, keyText, withOwnBytes } from '@htkv/state';
-import { pooledCopy, pooledValue } from '@htkv/store/internal';
+import { nextAttempt, pooledCopy, pooledValue, whenReady } from '@htkv/store/internal';
 
 import { MEDIA_TYPES } from '../backing/key-layout.ts';
 import {
@@ -129,10 +129,20 @@ export class Namespace {
     this.#context.requireOpen();
     const { sizeOf } = this.#context.space;
     const bytes = withOwnBytes(keyBytes(key));
-    const entry = sizeOf === undefined ? await this.#store.getEntry(bytes) : sizeOf(bytes);
-    const record = entry && (await this.#store.system(MEDIA_TYPES).getEntry(bytes));
-    if (entry === undefined || record?.version !== entry.version + 1) return undefined;
-    return new TextDecoder().decode(firstForm(record.value, 'the media type of a value'));
+    const [store, types] = [this.#store, this.#store.system(MEDIA_TYPES)];
+    let last: number | undefined;
+    for (let attempt = 1; ; attempt = nextAttempt(attempt)) {
+      const [entry, record] = await whenReady(
+        sizeOf === undefined ? store.getEntry(bytes) : sizeOf(bytes),
+        (head) => whenReady(head && types.getEntry(bytes), (found) => [head, found] as const),
+      );
+      if (entry === undefined || record === undefined || record.version <= entry.version) return undefined;
+      if (record.version === entry.version + 1)
+        return new TextDecoder().decode(firstForm(record.value, 'the media type of a value'));
+      // The record is that of a later value, unless this one was written with an explicit version.
+      if (entry.version === last) return undefined;
+      last = entry.version;
+    }
   }
 
   /** Watches the namespace for changes, like `KvStore.watch`. */

@@ -27,7 +27,14 @@ import { isDamage, systemKeysOf } from '@htkv/engine/internal';
 import { allKeyBytes, checkKnownOptions, checkRange, commandFrom } from '@htkv/engine/store';
 import { commitCommand, keyBytes, PartOfStore } from '@htkv/engine/store';
 import { ArgumentTypeError, withOwnBytes, type BatchCommand } from '@htkv/state';
-import { JSON_WARNING, wholeOf, type Clocked, type ReplicatedKeys } from '@htkv/store/internal';
+import {
+  followLinks,
+  JSON_WARNING,
+  wholeOf,
+  type Clocked,
+  type Link,
+  type ReplicatedKeys,
+} from '@htkv/store/internal';
 
 import { clusterFailure } from '../base/failure.ts';
 import { checkRequestId, encodeCommit } from '../replica/check-commit.ts';
@@ -147,6 +154,12 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
 
   override versions(range?: RangeOptions): StoreRange<[key: Uint8Array, version: number]> {
     return this.#range(range, (own) => this.#keys.versions(own));
+  }
+
+  /** @internal One barrier serves the links and their targets. */
+  async readLinks(range: RangeOptions, prefix: Uint8Array): Promise<Link[]> {
+    await this.#beforeRead();
+    return followLinks(new ClusterView({ ...this.#context, isLocal: true }), range, prefix);
   }
 
   async commit(

@@ -13,6 +13,7 @@ import type {
   TransactionEntry,
 } from '@htkv/store';
 import {
+  all,
   ByKey,
   clockOf,
   commitLocally,
@@ -32,7 +33,7 @@ import {
 import { entryChanges, entryChangesAtOnce, readReplaced, type DocumentChange } from './entry-changes.ts';
 import { deleteInSteps } from './large-deletion.ts';
 import type { Index, IndexLayout } from './layout.ts';
-import { all, readEntry, readOnePastDamage } from './reads.ts';
+import { readEntry, readOnePastDamage } from './reads.ts';
 import type { IndexRegistry } from './registry.ts';
 
 type Stored = TransactionEntry | undefined;

@@ -32,6 +32,8 @@ export interface IndexBatch {
   readonly values: readonly (Fetched | undefined)[];
   /** Only for a loop over a store. */
   readonly expiries: readonly (number | undefined)[] | undefined;
+  /** Whether each entry is known to be of the same state as its document. By default, none is. */
+  readonly areConfirmed?: readonly boolean[];
 }
 
 /** For `terms`, their bytes take the place of a document. */

@@ -12,6 +12,11 @@ import { canHaveType, MEDIA_TYPES } from './system-keys.ts';
 /** A command whose key is bytes. */
 export type KeyCommand = SingleInput & { readonly key: Uint8Array };
 
+/** In place of a type: the record is that of a later value. */
+export const REPLACED: unique symbol = Symbol('replaced');
+
+type FoundType = string | undefined | typeof REPLACED;
+
 const decoder = new TextDecoder();
 
 export class MediaTypes {
@@ -24,8 +29,8 @@ export class MediaTypes {
     this.#records = store.system(MEDIA_TYPES);
   }
 
-  /** The type of the value that has `version`. */
-  of(key: Uint8Array, version: number): Awaitable<string | undefined> {
+  /** The type of the value that has `version`, or {@link REPLACED}. */
+  of(key: Uint8Array, version: number): Awaitable<FoundType> {
     if (!canHaveType(key)) return undefined;
     const record = this.#records.getEntry(key);
     return record instanceof Promise
@@ -107,7 +112,8 @@ export class MediaTypes {
   }
 }
 
-function typeIn(record: Entry | undefined, version: number): string | undefined {
-  if (record?.version !== version + 1) return undefined;
+function typeIn(record: Entry | undefined, version: number): FoundType {
+  if (record === undefined || record.version <= version) return undefined;
+  if (record.version > version + 1) return REPLACED;
   return decoder.decode(firstForm(record.value, 'the media type of a value'));
 }

@@ -1,5 +1,6 @@
 /** Reads the entries of many keys, and stops as soon as they are too long for one response. */
-import type { Entry } from '@htkv/engine';
+import type { Awaitable, Entry, RangeOptions } from '@htkv/engine';
+import { followLinks, type Link } from '@htkv/store/internal';
 
 import { HttpFailure } from '../base/http-failure.ts';
 import type { ServedStore } from '../base/served-store.ts';
@@ -40,6 +41,21 @@ export async function readKeys(
   await Promise.all(Array.from({ length: READS_AT_ONCE }, readOn));
   if (bytes <= VALUES_BYTES_MAX || keys.length === 1) return entries;
   throw tooLarge();
+}
+
+/** The same for the links of a range, and their targets. A single link may be of any size. */
+export function readLinkedKeys(
+  store: ServedStore,
+  range: RangeOptions,
+  prefix: Uint8Array,
+  hold: (bytes: number) => void,
+): Awaitable<Link[]> {
+  let bytes = 0;
+  return followLinks(store, range, prefix, ({ value }) => {
+    bytes += value.length;
+    if (bytes > VALUES_BYTES_MAX && range.limit !== 1) throw tooLarge();
+    hold(bytes);
+  });
 }
 
 function tooLarge(): HttpFailure {

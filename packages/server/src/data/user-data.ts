@@ -20,7 +20,7 @@ import type {
 } from '@htkv/engine';
 import { errorCode } from '@htkv/engine';
 import { isDamage } from '@htkv/engine/internal';
-import { definedBounds } from '@htkv/store/internal';
+import { definedBounds, nextAttempt, whenReady, type Link } from '@htkv/store/internal';
 import type { ColdHead } from '@htkv/tiering';
 import { entriesPastLoss, type LostValues } from '@htkv/transfer/internal';
 
@@ -29,8 +29,8 @@ import type { ServedStore } from '../base/served-store.ts';
 import type { DurableReads } from './durable-reads.ts';
 import { checkStamps, hasStamp, withSafeTimestamps, type Reach } from './given-stamps.ts';
 import type { HiddenKeys } from './hidden-keys.ts';
-import type { KeyCommand, MediaTypes } from './media-types.ts';
-import { readKeys } from './read-keys.ts';
+import { REPLACED, type KeyCommand, type MediaTypes } from './media-types.ts';
+import { readKeys, readLinkedKeys } from './read-keys.ts';
 import { versionsPastDamage } from './versions-past-damage.ts';
 import type { CounterChange, RequestWriter } from './writer.ts';
 
@@ -147,6 +147,20 @@ export class UserData {
     return this.#reads.read(() => readKeys(this.#store, keys, (bytes) => this.#permission.hold(bytes)));
   }
 
+  /** Neither `range` nor `prefix` may cover hidden keys. Throws `SERVER_BODY_TOO_LARGE` as {@link getEntries} does. */
+  links(
+    range: RangeOptions,
+    prefix: Uint8Array,
+    order: Pick<RangeOptions, 'limit' | 'reverse'>,
+  ): Promise<Link[]> {
+    for (const keys of [range, { prefix }]) {
+      this.requireRange('read', keys);
+      if (this.#hidden.partsOf(keys).length > 1) throw forbidden('read', RESERVED);
+    }
+    const hold = (bytes: number): void => this.#permission.hold(bytes);
+    return this.#reads.read(() => readLinkedKeys(this.#store, { ...range, ...order }, prefix, hold));
+  }
+
   /** Entries with their values. The page ends before a damaged record, and fails if that is its first. */
   page(range: RangeOptions, options: PageOptions): Promise<Page<readonly [Uint8Array, Entry]>> {
     const sizeOf = ([, { value }]: readonly [Uint8Array, Entry]): number => value.length;
@@ -188,16 +202,17 @@ export class UserData {
       getEntry: (key: Uint8Array) => this.getEntry(key),
       keys: (rest: RangeOptions) => this.#keys(rest, beforePage),
     };
-    for await (const [key, entry] of entriesPastLoss(source, range, lost)) {
+    for await (const [key, listed] of entriesPastLoss(source, range, lost)) {
+      let entry: Entry | undefined = listed;
       let contentType: string | undefined;
       try {
-        contentType = await this.typeOf(key, entry);
+        [entry, contentType] = await this.withType(key, listed);
       } catch (error) {
         if (!isDamage(error)) throw error;
         // Only the media type is lost, so the value is still exported.
         lost.add(key, error);
       }
-      yield [key, contentType === undefined ? entry : { ...entry, contentType }];
+      if (entry !== undefined) yield [key, contentType === undefined ? entry : { ...entry, contentType }];
     }
   }
 
@@ -269,9 +284,34 @@ export class UserData {
     return this.#types !== undefined;
   }
 
-  /** The media type of a value that was read. */
-  typeOf(key: Uint8Array, { version }: Pick<Entry, 'version'>): Awaitable<string | undefined> {
-    return this.#types?.of(key, version);
+  /** What was read of a key, and its media type. If the type was replaced since, it is the present entry, if any. */
+  withType<Found extends Pick<Entry, 'version'>>(
+    key: Uint8Array,
+    found: Found | undefined,
+  ): Awaitable<[found: Found | Entry | undefined, type: string | undefined]> {
+    return whenReady(
+      found && this.#types?.of(key, found.version),
+      (type): Awaitable<[Found | Entry | undefined, string | undefined]> =>
+        type === REPLACED ? this.#readWithType(key, found!.version) : [found, type],
+    );
+  }
+
+  /** Reads both before it waits for the disk, so that a busy writer rarely comes in between. */
+  async #readWithType(key: Uint8Array, version: number): Promise<[Entry | undefined, string | undefined]> {
+    for (let attempt = 1, last = version; ; attempt = nextAttempt(attempt)) {
+      const [entry, type] = await this.#reads.read(() =>
+        whenReady(this.#store.getEntry(key), (read) =>
+          whenReady(
+            read && this.#types!.of(key, read.version),
+            (found) => [this.#held(read), found] as const,
+          ),
+        ),
+      );
+      if (type !== REPLACED) return [entry, type];
+      // A value that was written with an explicit version can precede the record of an earlier one.
+      if (entry!.version === last) return [entry, undefined];
+      last = entry!.version;
+    }
   }
 
   /** Throws `SERVER_FORBIDDEN` unless the request may see what such a watch shows. */

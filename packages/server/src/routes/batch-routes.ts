@@ -1,5 +1,8 @@
-/** `/batch` and `/read`: several keys in one request, which may be any bytes of any length. */
+/** `/batch`, `/read` and `/read/links`: several keys in one request, which may be any bytes of any length. */
+import { Buffer } from 'node:buffer';
+
 import type { Commit, RangeContent } from '@htkv/engine';
+import type { Link } from '@htkv/store/internal';
 import { Type } from 'typebox';
 
 import { NeedsBarrier } from '../access/assumed-callers.ts';
@@ -8,13 +11,14 @@ import type { ServerContext } from '../context/server-context.ts';
 import { hasCondition, hasStamp } from '../data/given-stamps.ts';
 import type { KeyCommand } from '../data/media-types.ts';
 import type { HttpServer } from '../http/schema-types.ts';
-import { bytesOfText, EncodingSchema } from '../wire/byte-text.ts';
+import { bytesOfText, EncodingSchema, type ByteEncoding } from '../wire/byte-text.ts';
 import { expiryOf, type Clock } from '../wire/expiry.ts';
 import { entryPieces, JsonEntrySchema } from '../wire/json-entry.ts';
 import { listPieces } from '../wire/json-pieces.ts';
 import { DurabilitySchema, FailureSchema, sendPieces } from './route-schemas.ts';
 
 const COMMANDS_MAX = 10_000;
+const LINKS_MAX = 1_024;
 
 const strict = { additionalProperties: false };
 const Version = Type.Integer({ minimum: 1 });
@@ -127,6 +131,38 @@ const ReadResponse = Type.Object(
   },
   { title: 'FoundEntries' },
 );
+const LinksBody = Type.Object(
+  {
+    gt: bound,
+    gte: bound,
+    lt: bound,
+    lte: bound,
+    reverse: Type.Optional(Type.Boolean()),
+    limit: Type.Integer({ minimum: 1, maximum: LINKS_MAX }),
+    targetPrefix: Type.String({
+      description: "A target's key is this prefix, followed by the link's value.",
+    }),
+    encoding: Type.Optional(EncodingSchema),
+  },
+  { title: 'LinkRange', ...strict },
+);
+const LinksResponse = Type.Object(
+  {
+    links: Type.Array(
+      Type.Object(
+        {
+          entry: JsonEntrySchema,
+          target: Type.Union([JsonEntrySchema, Type.Null()], { description: '`null` for an absent key.' }),
+          confirmed: Type.Boolean({
+            description: 'False if the entry may have changed before its target was read.',
+          }),
+        },
+        { title: 'Link' },
+      ),
+    ),
+  },
+  { title: 'FoundLinks' },
+);
 const tags = ['batches'];
 
 export function addBatchRoutes(server: HttpServer, { dataFor, clock, asyncWrites }: ServerContext): void {
@@ -207,6 +243,42 @@ export function addBatchRoutes(server: HttpServer, { dataFor, clock, asyncWrites
       );
     },
   });
+
+  server.route({
+    method: 'POST',
+    url: '/read/links',
+    schema: {
+      operationId: 'getLinks',
+      tags,
+      summary: 'Get the entries of a range, and those that their values refer to',
+      needs: 'read',
+      body: LinksBody,
+      response: { 200: LinksResponse, '4xx': FailureSchema },
+    },
+    handler: async (request, reply) => {
+      const { encoding, targetPrefix, limit, reverse, ...bounds } = request.body;
+      const prefix = bytesOfText(targetPrefix, encoding, 'targetPrefix');
+      const links = await dataFor(request).links(boundsOf(bounds, encoding), prefix, { limit, reverse });
+      return sendPieces(
+        reply,
+        listPieces('links', links, (link) => linkPieces(link, prefix, encoding)),
+      );
+    },
+  });
+}
+
+function* linkPieces(
+  { key, entry, target, isConfirmed }: Link,
+  prefix: Uint8Array,
+  encoding: ByteEncoding | undefined,
+): Generator<string, void, undefined> {
+  yield '{"entry":';
+  yield* entryPieces(key, entry, encoding);
+  yield ',"target":';
+  yield* target === undefined
+    ? ['null']
+    : entryPieces(Buffer.concat([prefix, entry.value]), target, encoding);
+  yield `,"confirmed":${isConfirmed}}`;
 }
 
 function commandOf(command: JsonCommand, clock: Clock): KeyCommand {
@@ -220,11 +292,17 @@ function commandOf(command: JsonCommand, clock: Clock): KeyCommand {
 
 function contentOf(range: Type.Static<typeof RangeSchema>): RangeContent {
   const { encoding, versions, ...bounds } = range;
-  const given = Object.entries(bounds).map(
-    ([name, text]) => [name, bytesOfText(text, encoding, name)] as const,
-  );
   return {
-    ...Object.fromEntries(given),
+    ...boundsOf(bounds, encoding),
     versions: versions.map(([key, version]) => [bytesOfText(key, encoding, 'versions'), version] as const),
   };
+}
+
+function boundsOf(
+  texts: Record<string, string>,
+  encoding: ByteEncoding | undefined,
+): Record<string, Uint8Array> {
+  return Object.fromEntries(
+    Object.entries(texts).map(([name, text]) => [name, bytesOfText(text, encoding, name)]),
+  );
 }

@@ -79,11 +79,12 @@ export function addValueRoutes(server: HttpServer, context: ServerContext): void
       const { headers, method } = request;
       const mayNeedNoValue = method === 'HEAD' || 'if-none-match' in headers || 'if-match' in headers;
       const header = mayNeedNoValue ? await sufficientHeader(data, key, request) : undefined;
-      const found = header ?? (await tiers.read(key, () => data.getEntry(key))).found;
+      const read = header ?? (await tiers.read(key, () => data.getEntry(key))).found;
+      const [found, type] = await data.withType(key, read);
       const verdict = evaluateRead(headers, found?.version);
       if (verdict === 'failed') throw conditionFailed();
       if (found === undefined) throw keyNotFound(pathKey(request));
-      describe(reply, found, await data.typeOf(key, found));
+      describe(reply, found, type);
       if (verdict === 'notModified') return reply.code(304).send(undefined);
       // Fastify takes the length from any body but a stream.
       if (!('value' in found))

@@ -124,6 +124,8 @@ describe('no route shows or changes users and API keys, whatever the token', () 
     ['POST', `/batch`, batch],
     ['POST', `/batch`, { commands: [], conditions: [{ key: 'auth/secret' }] }],
     ['POST', `/read`, { keys: ['auth/secret'] }],
+    ['POST', `/read/links`, { gte: 'auth/user/usr-x', lte: 'auth/user/usr-x', limit: 1, targetPrefix: 'b' }],
+    ['POST', `/read/links`, { gte: 'b', limit: 1, targetPrefix: 'a' }],
     ['GET', `/export?prefix=auth/user/usr-`],
     ['POST', `/import`, { key: 'auth/secret', value: '' }],
   ] as const;

@@ -2,7 +2,7 @@
  * Runs a schema of zod 4 once, to its end. No public call does that. The standard `validate` first tries a synchronous run and
  * drops its promises, so an asynchronous refinement runs twice, and ends the process if it rejects. `safeParseAsync` defers even
  * a synchronous schema, so a read could not use it. This file uses `_zod.run`, on which both are built, if a trial shows that it
- * works as expected.
+ * works as expected. zod 3 drops promises too, but its standard `validate` can be given a copy of the schema that handles them.
  */
 import type { Awaitable } from '@htkv/store';
 import { isPromise } from '@htkv/store/internal';
@@ -14,7 +14,7 @@ type Run<Result> = (value: unknown, canWait?: boolean) => Awaitable<Result>;
 interface ZodSchema<Result> {
   readonly '~standard': { readonly vendor?: string; validate(value: unknown): Awaitable<Result> };
   readonly _zod: Internals;
-  clone(): ZodSchema<Result>;
+  clone(def: object): ZodSchema<Result>;
   safeParseAsync(value: unknown): Promise<{ data?: unknown; error?: { readonly issues: unknown } }>;
 }
 
@@ -38,13 +38,25 @@ interface Internals {
 
 type Step = (payload: Payload, context?: object) => unknown;
 
-const watched = new WeakSet<Internals>();
+/** A schema of zod 3. */
+interface OlderSchema {
+  readonly constructor: new (def: object) => OlderSchema;
+  readonly _def: Readonly<Record<string, unknown>>;
+  _parse: (this: OlderSchema, input: unknown) => unknown;
+}
 
-/** Undefined for the schema of another library, or of zod 3. */
+const watched = new WeakSet<Internals>();
+const copies = new WeakMap<object, OlderSchema>();
+
+/** Undefined for the schema of another library. */
 export function runOfZod<Result>(given: object): Run<Result> | undefined {
-  const schema = given as ZodSchema<Result>;
-  const isZod = schema['~standard'].vendor === 'zod' && typeof schema.safeParseAsync === 'function';
-  if (!isZod || !('_zod' in given)) return undefined;
+  // zod 4 stores a method on the object from which it is first read, and a frozen schema would refuse that.
+  const schema = (Object.isExtensible(given) ? given : Object.create(given)) as ZodSchema<Result>;
+  if (schema['~standard'].vendor !== 'zod' || typeof schema.safeParseAsync !== 'function') return undefined;
+  if (!('_zod' in given)) {
+    const { '~standard': standard } = handlingCopy(given) as ZodSchema<Result>;
+    return (value) => standard.validate(value);
+  }
   const describe = describerOf(schema);
   if (describe === undefined) return publicRun(schema);
   const { _zod: internals } = schema;
@@ -85,7 +97,11 @@ function describerOf<Result>(schema: ZodSchema<Result>): ((ended: Payload) => Aw
   try {
     const { _zod: internals } = schema;
     if (internals.version?.major !== 4 || typeof internals.run !== 'function') return undefined;
-    const { _zod: copied, '~standard': standard } = schema.clone();
+    // The constructor of an object schema changes the definition that it is given.
+    const def = {};
+    for (const [name, member] of Object.entries(Object.getOwnPropertyDescriptors(internals.def)))
+      Object.defineProperty(def, name, { ...member, configurable: true });
+    const { _zod: copied, '~standard': standard } = schema.clone(def);
     if (copied === internals) return undefined;
     copied.run = ({ value }) => value;
     const trial = standard.validate({ value: schema, issues: [] }) as Awaitable<Partial<Payload>>;
@@ -98,15 +114,16 @@ function describerOf<Result>(schema: ZodSchema<Result>): ((ended: Payload) => Aw
 /**
  * zod itself abandons promises: that of a second refinement while the first is pending, and that of a union's option if a later
  * one matches. So the promises of each part are marked as handled, which changes no result. A part is looked into only when it
- * runs, because a recursive schema may create its parts on demand.
+ * runs, because a recursive schema may create its parts on demand. A frozen part stays as it is.
  */
 function watch(part: unknown): void {
   const { _zod: internals } = Object(part) as { readonly _zod?: Internals };
   if (internals === undefined || watched.has(internals)) return;
   watched.add(internals);
   const { def, run, check } = internals;
-  if (def.check === 'custom' && check !== undefined) internals.check = handling(check);
-  if (def.type === 'transform' && def.transform !== undefined) def.transform = handling(def.transform);
+  if (def.check === 'custom' && check !== undefined) Reflect.set(internals, 'check', handling(check));
+  if (def.type === 'transform' && def.transform !== undefined)
+    Reflect.set(def, 'transform', handling(def.transform));
   if (run === undefined) return;
   let next: Step | undefined;
   const first: Step = (payload, context) => {
@@ -115,11 +132,11 @@ function watch(part: unknown): void {
       for (const each of parts) watch(each);
       next = parts.length === 0 && def.type !== 'custom' && def.type !== 'transform' ? run : handling(run);
       // zod's compiler may have taken this function as its fallback.
-      if (internals.run === first) internals.run = next;
+      if (internals.run === first) Reflect.set(internals, 'run', next);
     }
     return next(payload, context);
   };
-  internals.run = Object.assign(first, run);
+  Reflect.set(internals, 'run', Object.assign(first, run));
 }
 
 /** The schemas and refinements directly below a schema. */
@@ -134,12 +151,69 @@ function partsOf(internals: Internals): unknown[] {
   });
 }
 
-/** It keeps the properties of `step`, by which zod's compiler finds the original function. */
+/**
+ * A copy of a schema of zod 3 whose promises are marked as handled: the synchronous try drops that of an effect, and an object
+ * awaits its properties one by one. Anything but zod's own schemas, and lists of them, is returned as it is.
+ */
+function handlingCopy(part: unknown): unknown {
+  if (Array.isArray(part)) return part.some(isOlderSchema) ? part.map(handlingCopy) : part;
+  if (!isOlderSchema(part)) return part;
+  const known = copies.get(part);
+  if (known !== undefined) return known;
+  const { _def: original } = part;
+  const def = { ...original };
+  for (const [name, member] of Object.entries(def)) def[name] = copiedMember(name, member);
+  // A string or a number, for example, creates no promise.
+  if (Object.keys(def).every((name) => def[name] === original[name])) return part;
+  const copy = new part.constructor(def);
+  copy['_parse'] = handlingParse;
+  copies.set(part, copy);
+  return copy;
+}
+
+function handlingParse(this: OlderSchema, input: unknown): unknown {
+  const { _parse: parse } = Object.getPrototypeOf(this) as OlderSchema;
+  return handled(parse.call(this, input));
+}
+
+/** A subclass of the application may have another constructor, or state of its own. */
+function isOlderSchema(part: unknown): part is OlderSchema {
+  const { _parse: parse, _def: def, constructor } = Object(part) as OlderSchema;
+  // `brand()` makes the only class of zod that has no `create`.
+  return (
+    typeof parse === 'function' && (Object.hasOwn(constructor, 'create') || def['typeName'] === 'ZodBranded')
+  );
+}
+
+function copiedMember(name: string, member: unknown): unknown {
+  const mapped = (object: unknown, convert: (value: unknown) => unknown): object =>
+    Object.fromEntries(Object.entries(object as object).map(([key, value]) => [key, convert(value)]));
+  switch (name) {
+    case 'getter':
+      return () => handlingCopy((member as () => unknown)());
+    case 'shape':
+      return () => mapped((member as () => unknown)(), handlingCopy);
+    case 'optionsMap':
+      return new Map(
+        Array.from(member as Map<unknown, unknown>, ([key, option]) => [key, handlingCopy(option)]),
+      );
+    case 'effect':
+      return mapped(member, (value) => (typeof value === 'function' ? handling(value as Step) : value));
+    default:
+      return handlingCopy(member);
+  }
+}
+
+/** It keeps the properties and the prototype of `step`, by which zod's compiler finds the original, and sees if it is `async`. */
 function handling(step: Step): Step {
-  const handled: Step = (payload, context) => {
-    const result = step(payload, context);
-    if (result instanceof Promise) result.catch(() => undefined);
-    return result;
-  };
-  return Object.assign(handled, step);
+  const wrapper: Step = Object.assign(
+    (payload: Payload, context?: object) => handled(step(payload, context)),
+    step,
+  );
+  return Object.setPrototypeOf(wrapper, Object.getPrototypeOf(step) as object) as Step;
+}
+
+function handled(result: unknown): unknown {
+  if (result instanceof Promise) result.catch(() => undefined);
+  return result;
 }

@@ -22,3 +22,11 @@ test.for(['the collection', 'the owner'])('the first refusal is right if it is f
   if (first === 'the owner') expect(schema.safeParse({ id: 1 }).success).toBe(false);
   expect([await codeOf(parts.get(1)), await parts.put({ id: 2 })]).toEqual(['DOCUMENTS_INVALID', 2]);
 });
+
+test('the compiler still recognizes the asynchronous steps of a schema that a collection has used', async () => {
+  const make = () => z.object({ id: z.number() }).transform(async (part) => part);
+  const [used, unused] = [make(), make()];
+  await (await collection(trialEngine(), 'parts', { key, schema: used })).put({ id: 1 });
+  const tagOf = (schema: typeof used): string => Object.prototype.toString.call(schema.out.def.transform);
+  expect(tagOf(used)).toBe(tagOf(unused));
+});

@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import * as mini from 'zod/mini';
+import { z as z3 } from 'zod/v3';
 
 import type { Schema } from '../../src/collections/schema.ts';
 import { codeOf, trialEngine } from '../trial-engine.ts';
@@ -34,6 +35,7 @@ const soon = (order: Order): Promise<boolean> => Promise.resolve(order).then(who
 
 const zod = z.object({ id: z.number(), code: z.string() });
 const zodMini = mini.object({ id: mini.number(), code: mini.string() });
+const zod3 = z3.object({ id: z3.number(), code: z3.string() });
 const valibot = v.object({ id: v.number(), code: v.string() });
 const ark = type({ id: 'number', code: 'string' });
 
@@ -60,6 +62,32 @@ const ASYNCHRONOUS = {
       zodMini as never,
     ),
   ),
+  'a property in zod 3': zod3.extend({ code: z3.string().refine(lookUp) }),
+  'two properties in zod 3': z3.object({
+    id: z3.number().refine(() => lookUp('ok').then(() => lookUp('ok'))),
+    code: z3.string().refine(lookUp),
+  }),
+  'a brand in zod 3': zod3.refine(whole).brand('order').readonly(),
+  'a lazy object in zod 3': z3.lazy(() => zod3.refine(soon).refine(whole)),
+  'an option of a union in zod 3': z3.union([zod3.refine(whole), z3.string()]),
+  'a discriminated union in zod 3': z3.discriminatedUnion('id', [
+    z3.object({ id: z3.literal(0), code: z3.string() }),
+    z3.object({ id: z3.literal(1), code: z3.string().refine(lookUp) }),
+    z3.object({ id: z3.literal(2), code: z3.string().refine(lookUp) }),
+  ]),
+  'a transform in zod 3': zod3.transform(async (order) => ((await whole(order)) ? order : null)).pipe(zod3),
+  'two properties in Valibot': v.objectAsync({
+    id: v.pipeAsync(
+      v.number(),
+      v.checkAsync(() => lookUp('ok').then(() => lookUp('ok'))),
+    ),
+    code: v.pipeAsync(v.string(), v.checkAsync(lookUp)),
+  }),
+  'a transform in Valibot': v.pipeAsync(
+    valibot,
+    v.transformAsync(async (order) => ((await whole(order)) ? order : null)),
+    v.check((order) => order !== null),
+  ),
   'a property in Valibot': v.objectAsync({
     id: v.number(),
     code: v.pipeAsync(v.string(), v.checkAsync(lookUp)),
@@ -72,6 +100,7 @@ const SYNCHRONOUS = {
   'a property in zod': zod.extend({ code: z.string().refine(isKnown) }),
   'an object in zod': zod.refine(wholeNow),
   'a union in zod/mini': mini.union([zodMini, zodMini]).check(mini.refine(wholeNow)),
+  'an object in zod 3': zod3.refine(wholeNow),
   'an object in Valibot': v.pipe(valibot, v.check(wholeNow)),
   'a property in ArkType': type({ id: 'number', code: type('string').narrow(isKnown) }),
   'an object in ArkType': ark.narrow(wholeNow),
@@ -126,6 +155,11 @@ test.for(Object.entries(ASYNCHRONOUS))('a migrating read survives a rejection: %
   await settle();
   await expect(orders.reencode()).rejects.toMatchObject({ code: 'DOCUMENTS_INVALID', key: 1 });
   await settle();
+});
+
+test('a migrating read applies a synchronous schema of zod 3', async () => {
+  const orders = await migratedOrders(zod3.extend({ note: z3.string().default('none') }));
+  expect(await orders.get(0)).toEqual({ id: 0, code: 'ok', note: 'none' });
 });
 
 test('a union of zod may abandon an option that rejects', async () => {

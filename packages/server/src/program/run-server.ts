@@ -22,7 +22,7 @@ import { masterKeysOf } from './master-key.ts';
 import { LAST_SHIPPING, openOrRestore, startShipping } from './open-backup.ts';
 import { serveNode } from './serve-node.ts';
 import { listenWhileStarting } from './starting-server.ts';
-import { stopRequestOf, warningsTo, type Surroundings } from './surroundings.ts';
+import { stopRequestOf, warningsTo, withEscapedLines, type Surroundings } from './surroundings.ts';
 import { configFailure } from './variables.ts';
 
 const OPTIONS = {
@@ -83,7 +83,8 @@ export async function runServer(
     await runHttpThread(thread);
     return 0;
   }
-  const { env, stdout, stderr } = surroundings;
+  const escaping = withEscapedLines(surroundings);
+  const { env, stdout, stderr } = escaping;
   try {
     const { values, positionals } = parseArgs({ args: [...argv], options: OPTIONS, allowPositionals: true });
     const [command, ...others] = positionals;
@@ -106,7 +107,7 @@ export async function runServer(
             'master.key` and pass --master-key-file master.key',
         );
       }
-      stdout.write(`${await createFirstKey(settings, masterKey, isAnother, surroundings)}\n`);
+      stdout.write(`${await createFirstKey(settings, masterKey, isAnother, escaping)}\n`);
       stderr.write('Save this admin token; it will not be shown again.\n');
       return 0;
     }
@@ -118,9 +119,8 @@ export async function runServer(
     }
     const isOpen = values.open === true;
     const server = { ...settings.server, isOpen, trustsLocal: values['trust-local'], version };
-    if (settings.cluster === undefined)
-      await serve({ ...settings, server }, masterKey, surroundings, program);
-    else await serveNode({ ...settings, server }, settings.cluster, masterKey, surroundings);
+    if (settings.cluster === undefined) await serve({ ...settings, server }, masterKey, escaping, program);
+    else await serveNode({ ...settings, server }, settings.cluster, masterKey, escaping);
     return 0;
   } catch (error) {
     const code = errorCode(error);

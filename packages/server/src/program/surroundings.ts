@@ -1,4 +1,6 @@
 /** What the program uses of its process. */
+import { withoutControls } from '@htkv/store/internal';
+
 import type { Environment } from './variables.ts';
 
 /** `process`, or a substitute. */
@@ -12,6 +14,17 @@ export interface Surroundings {
 export interface StopRequest {
   readonly signal: AbortSignal;
   readonly stopped: Promise<void>;
+}
+
+/** Makes each write to standard error one line: a message may quote stored text, or the answer of another server. */
+export function withEscapedLines(surroundings: Surroundings): Surroundings {
+  const { env, stdout, stderr } = surroundings;
+  return {
+    env,
+    stdout,
+    stderr: { write: (line) => stderr.write(`${withoutControls(line.replace(/\n$/, ''))}\n`) },
+    once: (signal, listener) => surroundings.once(signal, listener),
+  };
 }
 
 /** From now on Ctrl-C and SIGTERM do not end the process, but ask the caller to. */

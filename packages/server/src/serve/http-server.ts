@@ -28,6 +28,8 @@ import { protectKey } from '../wire/path-key.ts';
 const SILENCE_MS = 120_000;
 /** How long a connection may wait for the next request. */
 const IDLE_MS = 72_000;
+/** JSON allows these in a string, but some readers of a log end a line at them, and a terminal obeys them. */
+const UNESCAPED_BY_JSON = /[\u007F-\u009F\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 /** How long the headers of a request may take to arrive. */
 const HEADERS_MS = 60_000;
 
@@ -75,7 +77,7 @@ export function createHttpServer(
       invalidRequest(errors.map((each) => problemOf(each, part)).join(', ')),
     rewriteUrl: (request) => protectKey(request.url ?? '/'),
     routerOptions: { querystringParser: parseQuery },
-    logger: { level: logLevel, stream: { write: (line) => void process.stderr.write(withoutSecrets(line)) } },
+    logger: { level: logLevel, stream: { write: writeLine } },
     logController: new ServerLog({ disableRequestLogging: true }),
   }) as unknown as HttpServer;
   server.setValidatorCompiler(compileCheck);
@@ -157,6 +159,14 @@ function problemOf(
   if (typeof params['type'] === 'string') return `${subject} must be of type ${params['type']}`;
   if (typeof unknown !== 'string') return `${subject} ${message ?? 'is not valid'}`;
   return isQuery ? `unknown query parameter ${unknown}` : `${subject} has an unknown field ${unknown}`;
+}
+
+function writeLine(line: string): void {
+  const escaped = withoutSecrets(line).replaceAll(
+    UNESCAPED_BY_JSON,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+  process.stderr.write(escaped);
 }
 
 /** A token can be in any path, parameter or message, so whole lines are filtered. Its key id stays. */

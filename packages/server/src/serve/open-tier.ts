@@ -1,5 +1,6 @@
 /** The store of a server whose unused values live in object storage: a tiered store, with the calls of its engine. */
 import { errorCode, type KvStore, type SingleNodeEngine } from '@htkv/engine';
+import { emitWarning } from '@htkv/store/internal';
 import {
   TieredStore,
   type S3Options,
@@ -43,6 +44,5 @@ export function probeBucket({ tier }: Pick<ServedStore, 'tier'>, warn: (message:
 /** The server's log has the failures of jobs, from `tier.stats()`. A failure to store a setting is not among them. */
 function onFailure(error: Error): void {
   const code = errorCode(error);
-  if (code?.startsWith('TIERING_') !== true)
-    process.emitWarning(`the cold tier has failed: ${error.message}`, { code });
+  if (code?.startsWith('TIERING_') !== true) emitWarning(code, `the cold tier has failed: ${error.message}`);
 }

@@ -104,7 +104,7 @@ function checkScopes(scopes: unknown): readonly string[] {
   if (!Array.isArray(scopes)) throw wrongType(`scopes must be an array, received ${kindOf(scopes)}`);
   if (scopes.length > SCOPES_MAX)
     throw outOfRange(`an API key can have at most ${SCOPES_MAX} scopes, received ${scopes.length}`);
-  return [...new Set(scopes.map((scope) => checkText(scope, 'a scope', 1, SCOPE_BYTES_MAX)))];
+  return [...new Set(Array.from(scopes, (scope) => checkText(scope, 'a scope', 1, SCOPE_BYTES_MAX)))];
 }
 
 function checkText(text: unknown, name: string, least: number, most: number): string {

@@ -221,6 +221,8 @@ test('label, scopes, expiry time and metadata can be changed, each without the o
   for (const change of [{ expiresAt: 5 }, { scopes: [''] }, { label: 'x'.repeat(257) }])
     expect(await rejection(service.updateApiKey(keyId, change))).toMatchObject({ code: 'VALIDATION_RANGE' });
   expect(await rejection(service.updateApiKey(keyId, { name: 'x' } as never))).toBeInstanceOf(TypeError);
+  const holes = Object.assign(['read'], { length: 3 });
+  expect(await rejection(service.updateApiKey(keyId, { scopes: holes }))).toBeInstanceOf(TypeError);
   const unknown = service.updateApiKey('key-0123456789abcdef', {});
   expect(await rejection(unknown)).toMatchObject({ code: 'AUTH_API_KEY_NOT_FOUND' });
 });

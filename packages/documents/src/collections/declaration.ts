@@ -4,6 +4,7 @@ import { checkKnownOptions, type KeyPart } from '@htkv/store';
 import { checkFunction, checkInteger, isPromise, kindOf, shown } from '@htkv/store/internal';
 
 import type { EncryptionOptions } from '../encodings/encrypted.ts';
+import { presentItems } from '../encodings/extent.ts';
 import { isPlainObject } from '../encodings/structured.ts';
 import {
   checkDefinitions,
@@ -163,8 +164,10 @@ function definitionOf(name: string, index: IndexOption<unknown>, documentVersion
   const allOf = (document: unknown): Terms[] => {
     const terms = each!(document) ?? [];
     // A text is iterable too.
-    if (typeof terms === 'object' && Symbol.iterator in terms)
-      return Array.from(terms, termsOf).filter((parts) => parts !== undefined);
+    if (typeof terms === 'object' && Symbol.iterator in terms) {
+      const present = Array.isArray(terms) ? (presentItems(terms) as typeof terms) : terms;
+      return Array.from(present, termsOf).filter((parts) => parts !== undefined);
+    }
     throw new ArgumentTypeError(
       `${what} must return an array, received ${isPromise(terms) ? 'a promise' : kindOf(terms)}`,
     );

@@ -30,7 +30,7 @@ import {
   type Commit,
   type SingleInput,
 } from '@htkv/store';
-import { checkFunction, isInside } from '@htkv/store/internal';
+import { checkFunction, isInside, withoutHoles } from '@htkv/store/internal';
 
 /** The outcome of each command. A batch has an array with one outcome per item. */
 export type EntryOutcomes = readonly (ApplyOutcome | readonly ApplyOutcome[])[];
@@ -89,7 +89,7 @@ export function entryOfCommands(
 /** The commands of an entry, checked. Throws a `TypeError` or `RangeError`. */
 function entryCommands(commands: readonly CommandInput[]): StampedCommand[] {
   if (!Array.isArray(commands)) throw new ArgumentTypeError('commands must be an array');
-  return commands.map((input: CommandInput) => {
+  return withoutHoles(commands, 'commands').map((input: CommandInput) => {
     const command = commandFrom(input);
     if (isStamped(command)) return command;
     // Replicas that filled them in would differ.
@@ -124,7 +124,7 @@ export function entryOfCommits(
   if (typeof freesRoom !== 'boolean') throw new ArgumentTypeError('freesRoom must be a boolean');
   checkTimestamp(now, 'now');
   if (extraWrites !== undefined) checkFunction(extraWrites, 'extraWrites');
-  const batches = inputs.map(batchFrom);
+  const batches = withoutHoles(inputs, 'batches').map(batchFrom);
   return {
     commands: batches,
     freesRoom,

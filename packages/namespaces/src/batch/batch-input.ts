@@ -2,10 +2,11 @@
 import type { BytesLike } from '@htkv/engine';
 import { valueBytes } from '@htkv/engine/store';
 import { ArgumentTypeError } from '@htkv/state';
+import { withoutHoles } from '@htkv/store/internal';
 
 export function keysOf(keys: Iterable<BytesLike>): BytesLike[] {
   checkIterable(keys, 'keys');
-  return Array.from(keys, copyOf);
+  return Array.from(withoutHoles(keys, 'keys'), copyOf);
 }
 
 export function entriesOf(

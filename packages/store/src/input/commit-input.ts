@@ -13,6 +13,7 @@ import type { Commit } from '../base/commit.ts';
 import { checkKnownOptions, kindOf } from '../base/known-options.ts';
 import { commandFrom, type ConditionInput, type SingleInput } from './command-input.ts';
 import { keyBytes, type BytesLike } from './key-bytes.ts';
+import { withoutHoles } from './long-lists.ts';
 import { boundsOf, checkRange } from './range.ts';
 import { checkCommitOptions, type DurabilityOption } from './write-options.ts';
 
@@ -99,11 +100,12 @@ type KeyVersion = readonly [key: Uint8Array, version: number];
  */
 export function rangeConditions(ranges: readonly RangeContent[]): RangeCondition[] {
   requireArray(ranges, 'ranges');
-  return ranges.map((range, index) => {
+  return withoutHoles(ranges, 'ranges').map((range, index) => {
     const name = `ranges[${index}]`;
     checkKnownOptions(range, NAMES, name);
     const { versions, ...bounds } = range;
     requireArray(versions, `${name}.versions`);
+    withoutHoles(versions, 'versions');
     const content = versions.map((item) => keyVersion(item, `each item of ${name}.versions`));
     return { ...boundsOf(checkRange(bounds).keys), digest: digestVersions(inOrder(content)) };
   });

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 
 import { DEFAULT_CONFIG, type SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 import { checkKnownOptions } from '@htkv/engine/store';
-import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError, withoutControls } from '@htkv/state';
 import { checkInteger } from '@htkv/store/internal';
 
 import type { LogServers } from '../log/log.ts';
@@ -145,8 +145,10 @@ export function checkOptions(options: ClusterOptions, randomId: () => string): C
   checkType('onWait', options.onWait, 'function');
   checkType('beforeJoin', options.beforeJoin, 'function');
   checkType('onWarning', options.onWarning, 'function');
-  const { onWarning = (message: string): void => process.emitWarning(message, 'HtkvClusterWarning') } =
-    options;
+  const {
+    onWarning = (message: string): void =>
+      process.emitWarning(withoutControls(message), 'HtkvClusterWarning'),
+  } = options;
   return {
     ...options,
     dataDir: resolve(options.dataDir),

@@ -36,7 +36,11 @@ interface Internals {
   check?: Step;
 }
 
-type Step = (payload: Payload, context?: object) => unknown;
+/** In the context of a run that this file has started, the errors that its parts have thrown. */
+const THROWN = Symbol('thrown');
+
+type Context = { readonly [THROWN]?: unknown[] };
+type Step = (payload: Payload, context?: Context) => unknown;
 
 /** A schema of zod 3. */
 interface OlderSchema {
@@ -45,7 +49,12 @@ interface OlderSchema {
   _parse: (this: OlderSchema, input: unknown) => unknown;
 }
 
+/** The kinds of check that run the application's code. */
+const OPEN_CHECKS: ReadonlySet<unknown> = new Set(['custom', 'property', 'overwrite']);
+
 const watched = new WeakSet<Internals>();
+/** Those on which a check has returned a promise. */
+const deferred = new WeakSet<Payload>();
 const copies = new WeakMap<object, OlderSchema>();
 
 /** Undefined for the schema of another library. */
@@ -60,17 +69,20 @@ export function runOfZod<Result>(given: object): Run<Result> | undefined {
   const describe = describerOf(schema);
   if (describe === undefined) return publicRun(schema);
   const { _zod: internals } = schema;
-  const resultOf = (ended: Payload): Awaitable<Result> =>
-    ended.issues.length === 0 ? ({ value: ended.value } as Result) : describe(ended);
+  const resultOf = (ended: Payload, thrown: readonly unknown[]): Awaitable<Result> => {
+    // A union has passed over the option that threw.
+    if (thrown.length > 0) throw thrown[0];
+    return ended.issues.length === 0 ? ({ value: ended.value } as Result) : describe(ended);
+  };
   watch(schema);
   return (value, canWait = true) => {
+    // `true` defers every transform of zod/mini. `false` makes zod throw at the first promise.
+    const context = { async: canWait || undefined, [THROWN]: [] };
     try {
-      // `true` defers every transform of zod/mini. `false` makes zod throw at the first promise.
-      const run = internals.run!(
-        { value, issues: [] },
-        { async: canWait || undefined },
-      ) as Awaitable<Payload>;
-      return isPromise(run) ? run.then(resultOf) : resultOf(run);
+      const run = internals.run!({ value, issues: [] }, context) as Awaitable<Payload>;
+      return isPromise(run)
+        ? run.then((ended) => resultOf(ended, context[THROWN]))
+        : resultOf(run, context[THROWN]);
     } catch (error) {
       // As zod's own calls do. A read also gets here at an asynchronous transform of zod/mini.
       return rejectedWith(error);
@@ -113,15 +125,18 @@ function describerOf<Result>(schema: ZodSchema<Result>): ((ended: Payload) => Aw
 
 /**
  * zod itself abandons promises: that of a second refinement while the first is pending, and that of a union's option if a later
- * one matches. So the promises of each part are marked as handled, which changes no result. A part is looked into only when it
- * runs, because a recursive schema may create its parts on demand. A frozen part stays as it is.
+ * one matches. So the promises of each part are marked as handled, which changes no result. An exception would abandon those that
+ * zod has derived from them, so it becomes a rejection. A part is looked into only when it runs,
+ * because a recursive schema may create its parts on demand. A frozen part stays as it is.
  */
 function watch(part: unknown): void {
   const { _zod: internals } = Object(part) as { readonly _zod?: Internals };
   if (internals === undefined || watched.has(internals)) return;
   watched.add(internals);
   const { def, run, check } = internals;
-  if (def.check === 'custom' && check !== undefined) Reflect.set(internals, 'check', handling(check));
+  if (OPEN_CHECKS.has(def.check) && check !== undefined)
+    Reflect.set(internals, 'check', handling(check, runCheck));
+  if (def.check === 'property') for (const each of partsOf(internals)) watch(each);
   if (def.type === 'transform' && def.transform !== undefined)
     Reflect.set(def, 'transform', handling(def.transform));
   if (run === undefined) return;
@@ -130,7 +145,10 @@ function watch(part: unknown): void {
     if (next === undefined) {
       const parts = partsOf(internals);
       for (const each of parts) watch(each);
-      next = parts.length === 0 && def.type !== 'custom' && def.type !== 'transform' ? run : handling(run);
+      next =
+        parts.length === 0 && def.type !== 'custom' && def.type !== 'transform'
+          ? run
+          : handling(run, runPart);
       // zod's compiler may have taken this function as its fallback.
       if (internals.run === first) Reflect.set(internals, 'run', next);
     }
@@ -147,7 +165,7 @@ function partsOf(internals: Internals): unknown[] {
   const members = Object.values(Object.getOwnPropertyDescriptors(def)).flatMap(({ value }): unknown => value);
   return [...members, ...inner].filter((member) => {
     const { _zod: own } = Object(member) as { readonly _zod?: Internals };
-    return own?.run !== undefined || own?.def.check === 'custom';
+    return own?.run !== undefined || OPEN_CHECKS.has(own?.def.check);
   });
 }
 
@@ -205,12 +223,35 @@ function copiedMember(name: string, member: unknown): unknown {
 }
 
 /** It keeps the properties and the prototype of `step`, by which zod's compiler finds the original, and sees if it is `async`. */
-function handling(step: Step): Step {
+function handling(step: Step, run?: typeof runPart): Step {
   const wrapper: Step = Object.assign(
-    (payload: Payload, context?: object) => handled(step(payload, context)),
+    (payload: Payload, context?: Context) =>
+      handled(run === undefined ? step(payload, context) : run(step, payload, context)),
     step,
   );
   return Object.setPrototypeOf(wrapper, Object.getPrototypeOf(step) as object) as Step;
+}
+
+function runPart(run: Step, payload: Payload, context: Context | undefined): unknown {
+  try {
+    return run(payload, context);
+  } catch (error) {
+    if (context?.[THROWN] === undefined) throw error;
+    context[THROWN].push(error);
+    return rejectedWith(error);
+  }
+}
+
+/** A check has no context. After a promise, the run is asynchronous, whoever has started it. */
+function runCheck(check: Step, payload: Payload): unknown {
+  try {
+    const result = check(payload);
+    if (isPromise(result)) deferred.add(payload);
+    return result;
+  } catch (error) {
+    if (!deferred.has(payload)) throw error;
+    return rejectedWith(error);
+  }
 }
 
 function handled(result: unknown): unknown {

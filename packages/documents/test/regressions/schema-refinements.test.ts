@@ -52,6 +52,23 @@ const ASYNCHRONOUS = {
   'a lazy object in zod': z.lazy(() => zod.refine(soon).refine(whole)),
   'a union in zod': z.union([z.string(), zod]).refine((order) => whole(order as Order)),
   'an option of a union in zod': z.union([zod.refine(whole), z.string()]),
+  'a property in zod, before a check that throws': zod.extend({
+    code: z.string().refine(lookUp).refine(isKnown),
+  }),
+  'a property in zod, before an object that throws': z.intersection(
+    zod.extend({ code: z.string().refine(lookUp) }),
+    zod.refine(wholeNow),
+  ),
+  'z.property in zod': zod.check(
+    z.property(
+      'code',
+      z
+        .string()
+        .refine(() => lookUp('ok').then(() => lookUp('ok')))
+        .refine(lookUp),
+    ),
+  ),
+  'an object in zod 3, before one that throws': z3.intersection(zod3.refine(whole), zod3.refine(wholeNow)),
   'a property in zod/mini': mini.extend(zodMini, { code: mini.string().check(mini.refine(lookUp)) }),
   'an object in zod/mini': zodMini.check(mini.refine(whole), mini.refine(soon)),
   'a union in zod/mini': mini.union([zodMini, zodMini]).check(mini.refine(whole)),
@@ -165,6 +182,19 @@ test('a migrating read applies a synchronous schema of zod 3', async () => {
 test('a union of zod may abandon an option that rejects', async () => {
   const orders = await ordersWith(z.union([zod.extend({ code: z.string().refine(lookUp) }), zod]));
   expect(await orders.put({ id: 1, code: 'down' })).toBe(1);
+  await settle();
+});
+
+test.for([
+  z.object({ id: z.number().refine(() => lookUp('down')), code: z.string().refine(isKnown) }),
+  mini.object({
+    id: mini.number().check(mini.refine(() => lookUp('down'))),
+    code: mini.pipe(mini.string(), mini.transform(isKnown)),
+  }),
+  z.union([zod.refine(wholeNow), zod]),
+])('an exception in zod refuses the document, whatever else is pending or matches: %#', async (schema) => {
+  await expect((await ordersWith(schema)).put({ id: 1, code: 'down' })).rejects.toThrow('no connection');
+  expect(await (await migratedOrders(schema)).get(2)).toEqual({ id: 2, code: 'down' });
   await settle();
 });
 

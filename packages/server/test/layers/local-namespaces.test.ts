@@ -143,7 +143,7 @@ test.for(KINDS)(
   },
 );
 
-test('a handle that is read-only, closed or has a reservation makes no local commit', async () => {
+test('a handle that is read-only or closed makes no local commit, nor does a write of a reserved key', async () => {
   const directory = freshDirectory();
   const db = await kept(open(directory, ENGINE));
   const viewOf = ({ store }: typeof db): KvStore => prefixed(store, 'view/');
@@ -154,11 +154,20 @@ test('a handle that is read-only, closed or has a reservation makes no local com
   await expect(ofReader!.namespace('app').set('k', 'v')).rejects.toMatchObject({ code: 'STORAGE_READ_ONLY' });
   await closed.close();
   await Promise.allSettled([ofClosed!.namespace('app').delete('k')]);
-  const { reserver } = db.store as StoreHooks;
-  const used = { commands: [], conditions: [{ key: Uint8Array.of(1), version: undefined }] };
-  await reserver!.reserve({ id: 'one', used, durationMs: 60_000, within: [] });
-  await app.set('k', 'v');
-  reserver!.release('one');
+  const table = (db.store as StoreHooks).freeLocalStore!.reservations!;
+  const terms = { durationMs: 60_000, within: [] };
+  const everything = { commands: [], ranges: [{}, { system: true }] } as const;
+  await table.reserve({ id: 'all', used: everything, ...terms });
+  const held = app.set('k', 'v');
+  await until(() => table.hasHeldWrites);
+  table.release('all');
+  await held;
   expect(commits).not.toHaveBeenCalled();
   expect(await app.stats()).toEqual({ keyCount: 1, totalSize: 1 });
+
+  const unrelated = { commands: [], conditions: [{ key: Uint8Array.of(1) }] };
+  await table.reserve({ id: 'one', used: unrelated, ...terms });
+  await app.set('k', 'w');
+  table.release('one');
+  expect(commits).toHaveBeenCalledOnce();
 });

@@ -24,6 +24,7 @@ export const TABLES: readonly string[] = [
   'quiet',
   'path',
   'processes',
+  'contention',
   'limited',
   'idle',
   'threads',
@@ -63,7 +64,7 @@ export function readArguments(given: readonly string[]): Arguments {
 /** The given options that cannot change a table, because its contestants, rows or sizes are fixed. */
 export function inapplicableOptions(table: string, { stores, only, keys, rounds }: Arguments): string[] {
   const hasWorkloads = workloadsOf(table).length > 0;
-  const hasStores = hasWorkloads || ['quiet', 'processes', 'limited'].includes(table);
+  const hasStores = hasWorkloads || ['quiet', 'processes', 'contention', 'limited'].includes(table);
   return [
     ...(stores.length < Object.keys(STORES).length && !hasStores ? ['--stores'] : []),
     ...(only.length > 0 && !hasWorkloads ? ['--only'] : []),

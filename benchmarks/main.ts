@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 
 import { measureCluster, missingClusterPrograms } from './cluster/measure.ts';
 import { inapplicableOptions, readArguments, type Arguments } from './command-line.ts';
+import { measureContention } from './contention/measure.ts';
 import { measureCrypto } from './crypto.ts';
 import { measureIdle } from './idle.ts';
 import { measureIndexBudget } from './index-budget.ts';
@@ -88,6 +89,7 @@ async function measure(name: string, directory: string, given: Arguments): Promi
   if (name === 'open') return measureOpen(directory, stores, given.only, given.keys, given.rounds);
   if (name === 'quiet') return measureQuiet(directory, stores, given.keys, given.rounds);
   if (name === 'processes') return measureProcesses(directory, stores, given.keys, given.rounds);
+  if (name === 'contention') return measureContention(directory, stores, given.keys, given.rounds);
   if (name === 'limited') return measureLimited(directory, stores, given.keys, given.rounds);
   const keys = given.keys ?? SUITES[name]!.keys;
   const rounds = given.rounds ?? SUITES[name]!.rounds;

@@ -1,17 +1,22 @@
 /**
  * Makes a run the published one: `node publish.ts [FILE...]`, by default the results file of the last run. Several files are
- * the parts of a run that was made in several calls. Writes `published.json`, and the pages and charts that show it.
+ * the parts of a run that was made in several calls. With `--add`, their tables join the published run instead.
+ * Writes `published.json`, and the pages and charts that show it.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 
 import { RESULTS_FILE, TABLES } from './command-line.ts';
 import { publishedFiles } from './report/pages.ts';
-import { joinParts, type Results } from './report/results.ts';
+import { joinParts, withTables, type Results } from './report/results.ts';
 
 const root = join(import.meta.dirname, '..');
-const paths = process.argv.length > 2 ? process.argv.slice(2) : [RESULTS_FILE];
-const results = joinParts(paths.map((path) => JSON.parse(readFileSync(path, 'utf8')) as Results));
+const { values, positionals } = parseArgs({ options: { add: { type: 'boolean' } }, allowPositionals: true });
+const read = (path: string): Results => JSON.parse(readFileSync(path, 'utf8')) as Results;
+const given = joinParts((positionals.length > 0 ? positionals : [RESULTS_FILE]).map(read));
+const results =
+  values.add === true ? withTables(read(join(root, 'benchmarks/published.json')), given) : given;
 if (!results.isComplete || !TABLES.every((name) => name in results.tables))
   throw new RangeError(`expected a run of ${TABLES.join(', ')}, without --only and --stores`);
 

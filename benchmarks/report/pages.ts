@@ -46,7 +46,8 @@ function passageOf(name: string, results: Results): string {
   const table = results.tables[name];
   if (table === undefined) throw new RangeError(`there is no table named ${name}`);
   const size = table.keys === undefined ? '' : `${sizeOf(table)}:\n\n`;
-  return size + tableOf(table);
+  const origin = table.origin === undefined ? '' : `Measured on ${table.origin}:\n\n`;
+  return origin + size + tableOf(table);
 }
 
 function summaryOf({ machine, tables }: Results): string {

@@ -23,6 +23,8 @@ export interface Table {
   readonly comparesEach?: boolean;
   /** Its columns are not rivals, so it has no ratios, and a row may omit a column. */
   readonly isUnranked?: boolean;
+  /** The machine and date, if it was added to a published run later. */
+  readonly origin?: string;
 }
 
 export interface Results {
@@ -58,6 +60,14 @@ export function joinParts(parts: readonly Results[]): Results {
   }
   const versions = Object.fromEntries(parts.flatMap((part) => Object.entries(part.versions)));
   return { ...first, versions, isComplete: parts.every((part) => part.isComplete), tables };
+}
+
+/** Adds or replaces the tables of `later`, which may be from another machine. */
+export function withTables(published: Results, later: Results): Results {
+  const origin = `${later.machine}; ${later.date}`;
+  const added = Object.entries(later.tables).map(([name, table]) => [name, { ...table, origin }] as const);
+  const isComplete = published.isComplete && later.isComplete;
+  return { ...published, isComplete, tables: { ...published.tables, ...Object.fromEntries(added) } };
 }
 
 /** The first contestant, and its variants such as `htkv+2GiB`. */

@@ -3,9 +3,10 @@
  * `ulimit -v`, by what the system says of its limits.
  */
 import { DEFAULT_CONFIG } from '@htkv/engine';
+import { budgetsFor } from '@htkv/storage/internal';
 import { expect, test, vi } from 'vitest';
 
-import { budgetForLog, budgetsFor } from '../../src/config/memory-budget.ts';
+import { budgetForLog } from '../../src/config/memory-budget.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
 
 const MEBIBYTE = 1024 * 1024;

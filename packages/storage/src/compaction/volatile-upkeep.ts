@@ -6,7 +6,7 @@ import { memoryFull } from '../base/failure.ts';
 import type { VolatileOptions } from '../base/store-identity.ts';
 import type { WriteDraft } from '../format/stored-record.ts';
 import type { LogContext } from '../log/log-context.ts';
-import { leftMemory } from '../threads/left-memory.ts';
+import { leftMemory } from '../fs/memory/left-memory.ts';
 import { Field } from '../threads/store-fields.ts';
 import type { CompactionPass } from './compaction-pass.ts';
 import { ExpirySweep } from './expiry-sweep.ts';

@@ -2,7 +2,7 @@
  * The memory of volatile files: blocks of equal size, cut from slabs. Shrinking a resizable buffer returns its memory to the system at
  * once. Other buffers wait for the garbage collector, and the allocator may then keep them.
  */
-import { roomInProcess } from './node-memory-limits.ts';
+import { processMemory } from './memory/memory-account.ts';
 
 export const BLOCK_BYTES: number = 32 * 1024;
 const SLAB_BLOCKS_MIN = 4;
@@ -11,9 +11,6 @@ const SLAB_BLOCKS_MAX = 32;
 const SPARE_BLOCKS = 128;
 /** Fewer blocks are not why a process lacks memory, so their writes are not refused. */
 const UNLIMITED_BLOCKS = 256;
-/** While so much memory is free, it is measured only once for so many new blocks. */
-const AMPLE_BYTES = 128 * 1024 * 1024;
-const BLOCKS_PER_MEASUREMENT = 128;
 
 export interface Block {
   /** May hold the bytes of an earlier file. */
@@ -31,9 +28,6 @@ export class VolatileBlocks {
   readonly #open = new Set<Slab>();
   #used = 0;
   #unused = 0;
-  #measure: (() => number) | undefined;
-  #measured = 0;
-  #takenSince = 0;
 
   /** The memory of all slabs. */
   get bytes(): number {
@@ -43,11 +37,7 @@ export class VolatileBlocks {
   /** The bytes that more blocks can take before the process reaches a limit; infinite without one. */
   get freeBytes(): number {
     if (this.#used < UNLIMITED_BLOCKS) return Infinity;
-    if (this.#measured < AMPLE_BYTES || this.#takenSince >= BLOCKS_PER_MEASUREMENT) {
-      this.#measured = (this.#measure ??= roomInProcess())();
-      this.#takenSince = 0;
-    }
-    return Math.max(0, this.#measured + this.#unused * BLOCK_BYTES);
+    return Math.max(0, processMemory.fileRoomBytes + this.#unused * BLOCK_BYTES);
   }
 
   /** Throws a `RangeError` if the system refuses the memory. */
@@ -56,7 +46,6 @@ export class VolatileBlocks {
     if (slab.unused.length === 1) this.#open.delete(slab);
     this.#used += 1;
     this.#unused -= 1;
-    this.#takenSince += 1;
     return slab.unused.pop()!;
   }
 
@@ -86,6 +75,7 @@ export class VolatileBlocks {
       slab.unused.push({ bytes: new Uint8Array(slab.buffer, at, BLOCK_BYTES), slab });
     this.#open.add(slab);
     this.#unused += count;
+    processMemory.take(bytes);
     return slab;
   }
 }

@@ -60,10 +60,19 @@ export function joinStore(handle: StoreHandle, surroundings: ThreadSurroundings,
   // A copy: closing this store drops its memory, and the handle may be used to attach again.
   const memory = { ...handle.memory };
   const { identity, report } = handle;
-  const { fileSystem, now, randomBytes } = surroundings;
+  const { fileSystem, now, randomBytes, memoryTerms } = surroundings;
   const { startRunner, onLeft, ...place } = link;
   const role = { isAttached: true, isReadOnly: false, canCommitInBackground: true };
-  const context = storeContext({ ...role, ...place, identity, memory, fileSystem, now, randomBytes });
+  const context = storeContext({
+    ...role,
+    ...place,
+    identity,
+    memory,
+    fileSystem,
+    now,
+    randomBytes,
+    memoryTerms,
+  });
   const leave = (): void => {
     context.slots.free(context.slot);
     onLeft?.();

@@ -1,6 +1,7 @@
 /** Builds the contexts of all layers for one thread, from the memory of the store. Reads nothing of the log. */
 import type { StoreIdentity } from '../base/store-identity.ts';
 import { OrderFiles } from '../checkpoint/order-save.ts';
+import { processMemory } from '../fs/memory/memory-account.ts';
 import { fencedFiles } from '../fs/writer-fence.ts';
 import { indexContext } from '../index/index-context.ts';
 import type { MemoryGrowth, StoreMemory } from '../index/store-memory.ts';
@@ -42,6 +43,7 @@ export function storeContext(access: StoreAccess): StoreContext {
     fileSystem: given,
     now,
     randomBytes,
+    memoryTerms = { account: processMemory, isBudgetSet: true },
     ...role
   } = access;
   const { directory, storeId, pageLog2, claim } = identity;
@@ -52,7 +54,8 @@ export function storeContext(access: StoreAccess): StoreContext {
     segments.lent = new LentFiles(shared.lentFiles, fileSystem, role.isAttached);
   const ring = new PageRing(memory.ring, wholeArray(memory.pageTable), pageLog2, shared);
   ring.isShared = role.isAttached;
-  const setup = { identity, fileSystem, directory, storeId, now, randomBytes };
+  const memoryUse = memoryTerms.account.join(ring);
+  const setup = { identity, fileSystem, directory, storeId, now, randomBytes, memoryTerms, memoryUse };
   const base = { ...threadContext(shared, role, slot), ...setup, segments, ring };
   const values = new ValueFiles(fileSystem, directory, { storeId, salt: randomBytes(16) });
   const files = { ...base, values, catalog: new Catalog(base, generations) };

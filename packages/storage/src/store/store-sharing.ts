@@ -6,7 +6,7 @@ import { isMainThread } from 'node:worker_threads';
 
 import { notShared } from '../base/failure.ts';
 import type { BackgroundCommit } from '../commit/background-commit.ts';
-import { addressSpaceLeft, machineMemory } from '../fs/node-memory-limits.ts';
+import { addressSpaceLeft, machineMemory } from '../fs/memory/node-memory-limits.ts';
 import type { MemoryGrowth } from '../index/store-memory.ts';
 import { arrayOver } from '../threads/allocate.ts';
 import { handleEvent, retryUntil } from '../threads/poison.ts';
@@ -47,6 +47,7 @@ export class StoreSharing {
           ? growth.indexBytesMax
           : furtherIndexBytes(growth.indexBytesMax, index.table.bytes);
       const { indexBytes, orderedBytes } = sharedReserve({ ...growth, indexBytesMax });
+      ring.source?.finish();
       memory.ordered = arrayOver(index.ordered.share(growth.allocate, orderedBytes));
       memory.indexTables = index.table.share(growth.allocate, indexBytes);
       const onGone = (): void => retryUntil(() => handleEvent(poison, () => this.#reap()));

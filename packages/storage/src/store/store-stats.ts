@@ -4,7 +4,6 @@
  */
 import { STATE_NAMES } from '../check/store-survey.ts';
 import type { CommitThreadStats } from '../commit/background-commit.ts';
-import type { VolatileUpkeep } from '../compaction/volatile-upkeep.ts';
 import { IncompatibleFeature } from '../format/file-header.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
 import type { KeyIndex } from '../index/key-index.ts';
@@ -119,7 +118,7 @@ export interface StoreStats {
 /** The statistics of a store. Any thread may call it at any time. Keys count as expired by `now`. */
 export function statsOf(
   context: StoreContext,
-  volatile: VolatileUpkeep | undefined,
+  lacksMemory: boolean,
   commitThread: CommitThreadStats,
   report: RecoveryReport,
   now: number,
@@ -176,7 +175,7 @@ export function statsOf(
     oldestSnapshot: context.pins.oldest,
     coldReads: reader.coldReads,
     compaction: compactionStats(fields, logBytes),
-    readOnlyReason: readOnlyReasonOf(context, volatile, segments.length),
+    readOnlyReason: readOnlyReasonOf(context, lacksMemory, segments.length),
     space: context.space.statsFrom(fields, segments),
     recovery: report,
   };
@@ -199,13 +198,13 @@ function coldIndexStats(index: KeyIndex, keys: number): ColdIndexStats | undefin
 
 function readOnlyReasonOf(
   { isReadOnly, poison, space, index, segments }: StoreContext,
-  volatile: VolatileUpkeep | undefined,
+  lacksMemory: boolean,
   segmentCount: number,
 ): StoreStats['readOnlyReason'] {
   if (isReadOnly) return 'openedReadOnly';
   if (poison.failure !== undefined) return 'poisoned';
   const isLogFull = segments.addresses.slotCount - segmentCount < SlotReserve.newKeys;
-  return isLogFull || index.table.isFull || space.isFull || volatile?.isFull === true ? 'noSpace' : undefined;
+  return isLogFull || index.table.isFull || space.isFull || lacksMemory ? 'noSpace' : undefined;
 }
 
 function compactionStats(fields: Float64Array, logBytes: number): CompactionStats {

@@ -3,9 +3,8 @@
  * a few frames, so that opening is quick, and returns memory to the system by moving to a new buffer. Callers hold the writer lock.
  */
 import { PAGES_MIN } from '../format/geometry.ts';
-import { lentBytesOf } from '../index/store-memory.ts';
 import { allocateOrRefuse } from '../threads/allocate.ts';
-import { leftMemory } from '../threads/left-memory.ts';
+import { leftMemory } from '../fs/memory/left-memory.ts';
 import type { StoreContext } from './store-context.ts';
 
 /** The least that is worth a garbage collection. */
@@ -25,7 +24,7 @@ export function fitRing(context: StoreContext): boolean {
   const { memory, ring, space } = context;
   const { logBytes, touchedBytes } = ring;
   if (ring.enlarge !== undefined) return false;
-  const lentBytes = lentBytesOf(memory);
+  const lentBytes = memory.fullBytes!.cacheCells;
   const isReduced = ring.frames * ring.pageBytes < memory.ring.byteLength - lentBytes;
   const isWorthIt = isReduced
     ? space.hasRoomFor(2 * memory.ring.byteLength)

@@ -48,6 +48,11 @@ export function extended({ buffer }: Int32Array, length: number): Int32Array {
   return wordsOf(buffer);
 }
 
+/** Extends a growable buffer to `bytes`. Any other buffer has its final size. Throws `STORAGE_NO_MEMORY`. */
+export function extendBuffer(buffer: Buffer, bytes: number): void {
+  allocateOrRefuse(() => extended(arrayOver(buffer), bytes / Int32Array.BYTES_PER_ELEMENT).buffer, bytes);
+}
+
 /** The length that {@link extended} can reach. A view of a buffer that cannot grow may be only a part of it. */
 export function lengthMax({ buffer, length }: Int32Array): number {
   const canGrow = 'growable' in buffer && buffer.growable;

@@ -114,6 +114,12 @@ export class TableSpace {
     return this.#words[prepared] !== 0;
   }
 
+  /** The memory that the next table would add to the process. */
+  bytesFor(capacityLog2: number): number {
+    const region = regionOf(this.#words[current]!) === 0 ? 1 : 0;
+    return Math.max(0, wordsOfTable(capacityLog2) - this.#touchedIn(region)) * Int32Array.BYTES_PER_ELEMENT;
+  }
+
   /**
    * Reserves the region that the current table does not use. Throws `STORAGE_FULL` if the table does not fit.
    */

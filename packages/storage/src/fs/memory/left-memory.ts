@@ -1,17 +1,22 @@
 /**
- * Counts the shared memory of closed stores. V8 frees it when it collects garbage, but does not take its size
- * into account. With stores opened and closed one after the other, more and more would remain, until the
- * system refuses to start a process or kills this one. So if much of it remains, a garbage collection is
- * requested before the next store is opened.
+ * Returns the memory of closed stores to the system. V8 frees shared memory when it collects garbage, but does not take its size
+ * into account, and an idle program collects none. So a garbage collection is requested shortly after stores have left much,
+ * or before the next one is opened if they have left very much.
  */
-import { memoryLimit } from '../fs/node-memory-limits.ts';
+import { setTimeout } from 'node:timers';
 
-/**
- * Limits for the remaining memory: a quarter of what the process may use, and the memory of four typical
- * stores.
- */
-const LEFT_SHARE = 1 / 4;
-const LEFT_BYTES_MAX = 1024 * 1024 * 1024;
+import { addressSpaceLeft, memoryLimit } from './node-memory-limits.ts';
+
+const MEBIBYTE = 1024 * 1024;
+/** The most that remains when a store is opened, and its share of what the process may use. */
+const LEFT_BYTES_MAX = 1024 * MEBIBYTE;
+const LEFT_SHARE = 1 / 8;
+/** The least that is worth a collection otherwise. Its cost grows with the heap, so it must also exceed that. */
+const GAIN_BYTES_MIN = 32 * MEBIBYTE;
+/** Stores that are closed together share a collection, and their commit threads have ended by then. */
+const DELAY_MS = 250;
+/** What address space counts for beside memory, unless it is limited. */
+const RESERVED_WEIGHT = 1 / 256;
 
 export class LeftMemory {
   #bytes = 0;
@@ -19,6 +24,9 @@ export class LeftMemory {
   #held = 0;
   #survived = 0;
   #collections = 0;
+  /** The memory in use that the next collection returns. */
+  #gain = 0;
+  #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #collect: () => void;
   readonly #registry = new FinalizationRegistry<{ bytes: number; collections: number }>(
     ({ bytes, collections }) => {
@@ -35,9 +43,23 @@ export class LeftMemory {
   add(buffer: ArrayBuffer | SharedArrayBuffer): void {
     // V8 takes the size of other buffers into account.
     if (!(buffer instanceof SharedArrayBuffer)) return;
-    const bytes = buffer.maxByteLength;
+    const { byteLength, maxByteLength } = buffer;
+    const weight = maxByteLength > byteLength && addressSpaceLeft() === Infinity ? RESERVED_WEIGHT : 1;
+    const bytes = byteLength + (maxByteLength - byteLength) * weight;
     this.#bytes += bytes;
     this.#registry.register(buffer, { bytes, collections: this.#collections });
+  }
+
+  /** Requests a garbage collection soon, if closed stores have used much memory since the last; this one has used `bytes`. */
+  collectSoon(bytes: number): void {
+    this.#gain += bytes;
+    if (this.#gain < GAIN_BYTES_MIN || this.#timer !== undefined) return;
+    this.#timer = setTimeout(() => {
+      this.#timer = undefined;
+      if (this.#held > 0) this.collectSoon(0);
+      else if (this.#gain >= Math.max(GAIN_BYTES_MIN, process.memoryUsage().heapUsed)) this.collect();
+    }, DELAY_MS);
+    this.#timer.unref();
   }
 
   /** Records that a thread keeps `bytes` of a closed store alive until it has `ended`. */
@@ -60,6 +82,7 @@ export class LeftMemory {
   collect(): void {
     this.#collect();
     this.#bytes = 0;
+    this.#gain = Math.min(this.#gain, this.#held);
     this.#survived = this.#held;
     this.#collections += 1;
   }

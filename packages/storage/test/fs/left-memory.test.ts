@@ -1,7 +1,7 @@
 /** Proves that memory which closed stores have left is collected once it is much, and not before. */
 import { expect, test } from 'vitest';
 
-import { LeftMemory } from '../../src/threads/left-memory.ts';
+import { LeftMemory } from '../../src/fs/memory/left-memory.ts';
 
 test('V8 is asked to collect when more is left than may be, and the count begins again', () => {
   let collections = 0;

@@ -1,0 +1,222 @@
+/**
+ * The one account of memory that the stores of a thread share. It knows the limit, measures what is in use, and decides who may
+ * grow: caches stop first, then work that can wait, and then new keys. See `docs/internals/memory.md`.
+ */
+import { monotonicMs } from '../../base/diagnostics.ts';
+import { leftMemory } from './left-memory.ts';
+import { addressSpaceLeft, fatalLimit, hasMachineRoom, memoryLimit } from './node-memory-limits.ts';
+
+const MEBIBYTE = 1024 * 1024;
+
+/** The share of memory for the program and its garbage, of which V8 allows more the more memory there is. */
+export const PROGRAM_SHARE: number = 1 / 4;
+
+/** What each use leaves free: a share of the limit, and at most so many bytes. The earlier ones yield to the later ones. */
+const SPARED: Readonly<Record<MemoryPurpose, readonly [share: number, bytesMax: number]>> = {
+  /** Pages of stores with the default budget. */
+  cache: [PROGRAM_SHARE, Infinity],
+  /** Pages within a budget that the user has set, the ordered index, and the bodies of requests. */
+  budget: [1 / 8, 256 * MEBIBYTE],
+  /** Work that can wait, such as building an index. */
+  deferrable: [3 / 32, 96 * MEBIBYTE],
+  /** The indexes of new keys. */
+  keys: [1 / 16, 64 * MEBIBYTE],
+  /** The indexes of existing keys, without which a store cannot be opened. */
+  opening: [0, 0],
+};
+
+export type MemoryPurpose = 'cache' | 'budget' | 'deferrable' | 'keys' | 'opening';
+
+/** What stores in memory leave free of the limit, and of the address space: Node cannot recover from a lack of either. */
+const FILES_SPARED_SHARE = 1 / 16;
+const FILES_SPARED_BYTES = 16 * MEBIBYTE;
+const SPARED_ADDRESS_BYTES = 128 * MEBIBYTE;
+/** The pages of one store with the default budget grow to this share of the memory, and those of all to twice that. */
+const PAGES_SHARE = 1 / 8;
+/** Stores that have less than this together are not why the process lacks memory, so their keys are not refused. */
+const BLAMELESS_BYTES = 8 * MEBIBYTE;
+/** While so much memory is free, a measurement is used again for a while. */
+const AMPLE_BYTES = 128 * MEBIBYTE;
+const MEASUREMENT_MS = 100;
+/** A container can be resized while it runs. */
+const LIMIT_MS = 10_000;
+/** The pause after a garbage collection that precedes a refusal, as a multiple of its duration. */
+const COLLECTION_REST = 20;
+
+/** What the account needs of the system. */
+export interface MemoryMeter {
+  readonly memoryLimit: () => number;
+  readonly fatalLimit: typeof fatalLimit;
+  readonly addressSpaceLeft: () => number;
+  readonly hasMachineRoom: () => boolean;
+  readonly collectGarbage: () => void;
+  /** Monotonic, in milliseconds. */
+  readonly now: () => number;
+}
+
+/** How a store draws on the memory of its process. */
+export interface MemoryTerms {
+  readonly account: MemoryAccount;
+  /** Whether the user has set `memoryBudget`. The pages then grow to it for writes too, and no further. */
+  readonly isBudgetSet: boolean;
+  readonly warn?: ((message: string) => void) | undefined;
+}
+
+/** The entry of an open store, which keeps it up to date. */
+export interface MemoryUse {
+  /** Its pages, if it has the default budget. */
+  pooledBytes: number;
+  indexBytes: number;
+  /** The next table of its hash index. */
+  nextTableBytes: number;
+}
+
+export class MemoryAccount {
+  readonly meter: MemoryMeter;
+  readonly #uses = new Set<MemoryUse>();
+  readonly #abandoned = new FinalizationRegistry<MemoryUse>((use) => this.leave(use));
+  #limit: ReturnType<typeof fatalLimit>;
+  #hasAddressLimit = false;
+  #limitReadAt = -Infinity;
+  /** The last measurement, less what was taken since. */
+  #roomBytes = 0;
+  #measuredAt = -Infinity;
+  /** The room after the last garbage collection, and when the next may begin. */
+  #collected = { roomBytes: 0, restsUntil: -Infinity };
+  #hasWarned = false;
+
+  constructor(meter: MemoryMeter) {
+    this.meter = meter;
+  }
+
+  /** Adds the entry of `store`, which counts until {@link leave}, or until the store is garbage. */
+  join(store: object): MemoryUse {
+    const use = { pooledBytes: 0, indexBytes: 0, nextTableBytes: 0 };
+    this.#uses.add(use);
+    this.#abandoned.register(store, use);
+    this.#limitReadAt = this.#measuredAt = -Infinity;
+    return use;
+  }
+
+  leave(use: MemoryUse): void {
+    this.#uses.delete(use);
+  }
+
+  /** The bytes at which the system ends the process; infinite unless a container limits it. */
+  get limitBytes(): number {
+    const now = this.meter.now();
+    if (now - this.#limitReadAt >= LIMIT_MS) {
+      this.#limitReadAt = now;
+      this.#limit = this.meter.fatalLimit();
+      this.#hasAddressLimit = this.meter.addressSpaceLeft() !== Infinity;
+    }
+    return this.#limit?.bytes ?? Infinity;
+  }
+
+  /** The bytes by which the files of stores in memory may still grow; infinite without a limit. */
+  get fileRoomBytes(): number {
+    const { limitBytes } = this;
+    return Math.min(
+      limitBytes === Infinity
+        ? Infinity
+        : this.#room() - limitBytes * FILES_SPARED_SHARE - FILES_SPARED_BYTES,
+      this.#hasAddressLimit ? this.meter.addressSpaceLeft() - SPARED_ADDRESS_BYTES : Infinity,
+    );
+  }
+
+  /** The most that the pages of a store can take if `budget` is the default. A reservation counts against `ulimit -v`. */
+  pageBytesMax(budget: number): number {
+    const { addressSpaceLeft: left, memoryLimit: limit } = this.meter;
+    return left() === Infinity ? Math.max(budget, limit() * PAGES_SHARE) : budget;
+  }
+
+  /**
+   * Whether a store with the default `budget` and its {@link pageBytesMax} may have `bytes` more for pages. It gets no more than
+   * remains for the others, so a store that comes later still finds some.
+   */
+  isInShare({ pooledBytes }: MemoryUse, bytes: number, budget: number, bytesMax: number): boolean {
+    const wanted = pooledBytes + bytes;
+    const left = 2 * bytesMax - this.#sum('pooledBytes') - bytes;
+    return wanted <= left && (wanted <= budget || this.meter.hasMachineRoom());
+  }
+
+  /** Whether the process may take `bytes` more. Garbage is collected before anything but a cache is refused. O(stores) under a limit. */
+  hasRoomFor(purpose: MemoryPurpose, bytes: number): boolean {
+    const { limitBytes } = this;
+    if (limitBytes === Infinity) return true;
+    const [share, most] = SPARED[purpose];
+    const needed = bytes + Math.min(most, limitBytes * share);
+    const room = this.#room(needed);
+    if (purpose === 'cache' || purpose === 'budget') return room - this.#nextTableBytes(room) >= needed;
+    if (room >= needed || this.#sum('indexBytes') + bytes < BLAMELESS_BYTES) return true;
+    if (purpose === 'opening' || this.meter.now() >= this.#collected.restsUntil) this.#collect();
+    // What the process has taken since a recent collection is most likely garbage again.
+    return this.#collected.roomBytes >= needed && this.#roomBytes >= bytes;
+  }
+
+  /** Records memory that is about to be used, until the next measurement sees it. */
+  take(bytes: number): void {
+    this.#roomBytes -= bytes;
+  }
+
+  /** Calls `warn` once each time that the memory has become short. */
+  warnIfShort(warn: MemoryTerms['warn']): void {
+    const { limitBytes } = this;
+    if (limitBytes === Infinity || warn === undefined) return;
+    const room = this.#room();
+    if (room > limitBytes / 2) this.#hasWarned = false;
+    if (room >= limitBytes * PROGRAM_SHARE || this.#hasWarned) return;
+    this.#hasWarned = true;
+    warn(
+      `the process uses ${inMebibytes(limitBytes - room)} of its memory limit of ${inMebibytes(limitBytes)}, so caches ` +
+        'have stopped growing; closer to the limit, index builds pause and new keys are refused; raise the limit',
+    );
+  }
+
+  #room(needed = 0): number {
+    const now = this.meter.now();
+    if (this.#roomBytes - needed < AMPLE_BYTES || now - this.#measuredAt >= MEASUREMENT_MS) {
+      this.#roomBytes = this.#limit?.roomBytes() ?? Infinity;
+      this.#measuredAt = now;
+    }
+    return this.#roomBytes;
+  }
+
+  /** Caches leave room for the largest table that an index may need next, unless there is none for it anyway. */
+  #nextTableBytes(room: number): number {
+    let largest = 0;
+    for (const { nextTableBytes } of this.#uses)
+      if (nextTableBytes <= room) largest = Math.max(largest, nextTableBytes);
+    return largest;
+  }
+
+  #sum(field: keyof MemoryUse): number {
+    let sum = 0;
+    for (const use of this.#uses) sum += use[field];
+    return sum;
+  }
+
+  #collect(): void {
+    const beganAt = this.meter.now();
+    this.meter.collectGarbage();
+    const now = this.meter.now();
+    this.#collected = {
+      roomBytes: this.#room(Infinity),
+      restsUntil: now + COLLECTION_REST * (now - beganAt),
+    };
+  }
+}
+
+export function inMebibytes(bytes: number): string {
+  return `${Math.round(bytes / MEBIBYTE)} MiB`;
+}
+
+/** The account of this thread. Its measurements cover the whole process. */
+export const processMemory: MemoryAccount = new MemoryAccount({
+  memoryLimit,
+  fatalLimit,
+  addressSpaceLeft,
+  hasMachineRoom,
+  collectGarbage: () => leftMemory.collect(),
+  now: monotonicMs,
+});

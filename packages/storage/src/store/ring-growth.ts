@@ -1,0 +1,130 @@
+/**
+ * Decides when the ring of a store in a directory gets more frames. It starts with what its log needs, grows for writes to a part
+ * of the budget, and grows beyond that only for reads. The caller holds the writer lock; see `docs/internals/memory.md`.
+ */
+import { errorCode } from '@htkv/base';
+
+import { UNIT_BYTES } from '../format/geometry.ts';
+import type { Manifest } from '../format/manifest.ts';
+import type { MemoryTerms, MemoryUse } from '../fs/memory/memory-account.ts';
+import { cacheTableBytesFor, FRAMES_FIRST } from '../index/store-memory.ts';
+import type { FrameSource, PageRing } from '../segment/page-ring.ts';
+import type { StoreContext } from './store-context.ts';
+
+const MEBIBYTE = 1024 * 1024;
+/** A record may begin one page, and its trailer another. */
+const FRAMES_FOR_RECORD = 3;
+/** Writes grow the default budget to this share, and to no more than a few times the live data. */
+const WRITTEN_SHARE = 1 / 4;
+const WRITTEN_BYTES_MIN = 8 * MEBIBYTE;
+const LIVE_FACTOR = 4;
+/** The ring grows by half at a time, up to so much. */
+const STEP_BYTES_MAX = 8 * MEBIBYTE;
+/** A page that was not used for so long gives up its frame, instead of the ring growing. */
+const IDLE_MS = 60_000;
+
+export class RingGrowth implements FrameSource {
+  readonly #context: StoreContext;
+  readonly #ring: PageRing;
+  readonly #terms: MemoryTerms;
+  readonly #use: MemoryUse;
+  readonly #budget: number;
+  /** The count of loaded pages at two times that are at least {@link IDLE_MS} apart. */
+  #idleBefore = 0;
+  #mark = { loaded: 0, time: -Infinity };
+
+  /** Gives the empty ring frames for the newest pages of the log, and a few for writes. */
+  constructor(context: StoreContext, manifest: Manifest | undefined) {
+    const { memory, ring } = context;
+    this.#context = context;
+    this.#ring = ring;
+    this.#terms = context.memoryTerms;
+    this.#use = context.memoryUse;
+    this.#budget = memory.fullBytes!.ring;
+    ring.framesBudgeted = (this.#budget - memory.fullBytes!.cacheCells) / ring.pageBytes;
+    const pages =
+      manifest?.segments.reduce((sum, { bytes }) => sum + Math.ceil(bytes / ring.pageBytes), 0) ?? 0;
+    const wanted = Math.min(Math.ceil((8 / 7) * pages), this.#framesForWrites(Infinity));
+    ring.lend((ring.framesMax - FRAMES_FIRST) * ring.pageBytes);
+    this.#grow(wanted - FRAMES_FIRST);
+  }
+
+  growToWrite(): boolean {
+    const { segments, shared } = this.#context;
+    const liveBytes = segments.inOrder.reduce(
+      (sum, { bytes, slot }) => sum + bytes - shared.garbage[slot]! * UNIT_BYTES,
+      0,
+    );
+    return this.#growToward(this.#framesForWrites(liveBytes));
+  }
+
+  growForBatch(): boolean {
+    const { frames, framesBudgeted, pageBytes } = this.#ring;
+    const isAllowed = frames < framesBudgeted && this.#terms.account.hasRoomFor('budget', pageBytes);
+    return (frames < FRAMES_FOR_RECORD || isAllowed) && this.#add(1);
+  }
+
+  provideForReads(): boolean {
+    const ring = this.#ring;
+    const time = this.#context.now();
+    if (Math.abs(time - this.#mark.time) >= IDLE_MS) {
+      this.#idleBefore = this.#mark.loaded;
+      this.#mark = { loaded: ring.pagesLoaded, time };
+    }
+    const tableFrames = this.#context.memory.fullBytes!.cacheCells / ring.pageBytes;
+    return ring.hasUnusedFrame(this.#idleBefore) || this.#growToward(ring.framesMax - tableFrames);
+  }
+
+  finish(): void {
+    const { memory, reader } = this.#context;
+    const ring = this.#ring;
+    ring.extend(this.#budget);
+    ring.addFrames(Math.max(0, ring.framesBudgeted - ring.frames));
+    reader.cache.extendTable(memory.fullBytes!.cacheCells);
+    if (!this.#terms.isBudgetSet) this.#use.pooledBytes = ring.bytes.length;
+    ring.source = undefined;
+  }
+
+  #framesForWrites(liveBytes: number): number {
+    const { framesBudgeted, pageBytes } = this.#ring;
+    if (this.#terms.isBudgetSet) return framesBudgeted;
+    const bytes = Math.min(this.#budget * WRITTEN_SHARE, WRITTEN_BYTES_MIN + LIVE_FACTOR * liveBytes);
+    return Math.floor(bytes / pageBytes);
+  }
+
+  #growToward(most: number): boolean {
+    const { frames, pageBytes } = this.#ring;
+    return this.#grow(Math.min(most - frames, Math.ceil(frames / 2), STEP_BYTES_MAX / pageBytes));
+  }
+
+  /** Adds as many of `count` frames as the account allows; false if none. */
+  #grow(count: number): boolean {
+    if (count < 1) return false;
+    const { account, isBudgetSet, warn } = this.#terms;
+    const { framesMax, pageBytes } = this.#ring;
+    const bytes = count * pageBytes;
+    if (!isBudgetSet && !account.isInShare(this.#use, bytes, this.#budget, framesMax * pageBytes))
+      return this.#grow(count >>> 1);
+    if (account.hasRoomFor(isBudgetSet ? 'budget' : 'cache', bytes)) return this.#add(count);
+    if (count > 1) return this.#grow(count >>> 1);
+    account.warnIfShort(warn);
+    return false;
+  }
+
+  #add(count: number): boolean {
+    const { memory, reader } = this.#context;
+    const ring = this.#ring;
+    const bytes = (ring.frames + count) * ring.pageBytes;
+    try {
+      reader.cache.extendTable(cacheTableBytesFor(bytes, memory.fullBytes!.cacheCells));
+      ring.addFrames(count);
+    } catch (error) {
+      if (errorCode(error) !== 'STORAGE_NO_MEMORY') throw error;
+      // The system has refused the memory, and the ring works without it.
+      return false;
+    }
+    this.#terms.account.take(count * ring.pageBytes);
+    if (!this.#terms.isBudgetSet) this.#use.pooledBytes = bytes;
+    return true;
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * Refuses new keys before their indexes make the process exceed its memory limit. The account is asked for each mebibyte by
+ * which the indexes grow, and for the next hash table shortly before it is due. See `docs/internals/memory.md`.
+ */
+import { CodedError } from '@htkv/base';
+
+import {
+  inMebibytes,
+  type MemoryAccount,
+  type MemoryTerms,
+  type MemoryUse,
+} from '../fs/memory/memory-account.ts';
+import type { IndexContext } from '../index/index-context.ts';
+import { Field } from '../threads/store-fields.ts';
+
+const STEP_BYTES = 1024 * 1024;
+/** For each key, besides the two indexes: its expiry time, and its share of a checkpoint's buffers. */
+const KEY_BYTES = 16;
+/** More keys than the fast path appends between two checks. */
+const UNCHECKED_KEYS = 8192;
+/** The last cells of a table are kept for writes that also change existing keys, such as an update that moves an index entry. */
+const KEPT_CELLS_SHARE = 1 / 128;
+
+export class KeyAdmission {
+  readonly #context: IndexContext;
+  readonly #account: MemoryAccount;
+  readonly #use: MemoryUse;
+  readonly #warn: MemoryTerms['warn'];
+  /** The size up to which the indexes may grow without asking. */
+  #grantedBytes: number;
+
+  constructor(context: IndexContext) {
+    const { account, warn } = context.memoryTerms;
+    this.#context = context;
+    this.#account = account;
+    this.#use = context.memoryUse;
+    this.#warn = warn;
+    this.#grantedBytes = this.#noteBytes() + STEP_BYTES;
+  }
+
+  /** Whether writes that add `count` keys, and change no others, are accepted. Any thread may call it at any time. */
+  admits(count: number): boolean {
+    if (this.#account.limitBytes === Infinity) return true;
+    const bytes = this.#noteBytes();
+    const tableBytes = this.#context.index.table.bytesDue(count + this.#keptCells);
+    if (bytes <= this.#grantedBytes && tableBytes === 0) return true;
+    this.#account.warnIfShort(this.#warn);
+    if (!this.#account.hasRoomFor('keys', STEP_BYTES + tableBytes)) return false;
+    this.#grantedBytes = bytes + STEP_BYTES;
+    return true;
+  }
+
+  /** Whether `count` keys fit the reserve for writes that also change existing ones. */
+  hasKept(count: number): boolean {
+    const isWithin = this.#noteBytes() <= this.#grantedBytes + STEP_BYTES;
+    return isWithin && this.#context.index.table.bytesDue(count) === 0;
+  }
+
+  /** Whether work that can wait should add no keys, so that the program's own writes get what is left. */
+  get isShort(): boolean {
+    if (this.#account.limitBytes === Infinity) return false;
+    const tableBytes = this.#context.index.table.bytesDue(2 * this.#keptCells);
+    return this.#noteBytes() > STEP_BYTES && !this.#account.hasRoomFor('deferrable', tableBytes);
+  }
+
+  refusal(): CodedError {
+    const { limitBytes } = this.#account;
+    const { keys } = this.#context.index;
+    return new CodedError(
+      'STORAGE_FULL',
+      `not committed: the indexes of more keys would exceed the process's memory limit of ${inMebibytes(limitBytes)}; ` +
+        'raise the limit, or delete keys',
+      { details: { keys, limit: limitBytes } },
+    );
+  }
+
+  get #keptCells(): number {
+    return Math.max(UNCHECKED_KEYS, this.#context.index.table.cellCount * KEPT_CELLS_SHARE);
+  }
+
+  /** Updates the store's entry in the account. Returns the memory that grows with each key. */
+  #noteBytes(): number {
+    const { control, index } = this.#context;
+    const keyBytes = index.cold === undefined ? KEY_BYTES * control.peek(Field.keys) : 0;
+    this.#use.indexBytes = index.table.bytes + index.orderedBytes;
+    this.#use.nextTableBytes = index.table.bytesDue(index.table.cellCount / 2);
+    return keyBytes + index.orderedBytes;
+  }
+}

@@ -5,6 +5,9 @@ import type { Awaitable } from '@htkv/store';
 import { isPromise } from '@htkv/store/internal';
 
 import { copyOf } from '../encodings/structured.ts';
+import { runOfArkType } from './arktype-schema.ts';
+import { handled } from './unawaited.ts';
+import { runOfValibot } from './valibot-schema.ts';
 import { runOfZod } from './zod-schema.ts';
 
 export interface Issue {
@@ -15,6 +18,8 @@ export interface Issue {
 type Validation<Output> =
   | { readonly value: Output; readonly issues?: undefined }
   | { readonly issues: readonly Issue[] };
+
+type Run = (value: unknown, canWait?: boolean) => Awaitable<Validation<unknown>>;
 
 /** A Standard Schema, as implemented by zod, valibot, arktype and other libraries. */
 export interface Schema<Input, Output> {
@@ -41,7 +46,7 @@ export function validatorOf(schema: Schema<unknown, unknown> | undefined): Valid
     throw new ArgumentTypeError(
       'schema must implement Standard Schema version 1, as zod and valibot schemas do',
     );
-  const validate = runOfZod<Validation<unknown>>(schema) ?? ((value: unknown) => standard.validate(value));
+  const validate = runOf(schema, standard);
   // The caller may change its document before an asynchronous schema has finished, so that schema gets a copy.
   let isAsynchronous = false;
   const outputFor = (copy: unknown, canWait?: boolean): Awaitable<unknown> => {
@@ -66,7 +71,16 @@ export function validatorOf(schema: Schema<unknown, unknown> | undefined): Valid
   };
 }
 
-function ignore(): void {}
+function runOf(schema: object, standard: Schema<unknown, unknown>['~standard']): Run {
+  const run: Run = (value) => standard.validate(value);
+  const { vendor } = standard as { readonly vendor?: string };
+  if (vendor === 'valibot') return runOfValibot(schema, run);
+  return (
+    (vendor === 'arktype'
+      ? runOfArkType<Validation<unknown>>(schema)
+      : runOfZod<Validation<unknown>>(schema)) ?? run
+  );
+}
 
 /** `issues` is not enumerable, and not in the message: what a schema says may quote the value. */
 export function invalid(
@@ -91,7 +105,7 @@ function outputOf(result: Validation<unknown>): unknown {
 function present(document: unknown): unknown {
   if (document !== undefined && !isPromise(document)) return document;
   // Avoid an unhandled rejection: the caller gets this error instead.
-  if (document instanceof Promise) document.catch(ignore);
+  void handled(document);
   const message =
     document === undefined
       ? 'a document is required, received undefined; to remove one, call delete()'

@@ -4,10 +4,12 @@
  * a synchronous schema, so a read could not use it. This file uses `_zod.run`, on which both are built, if a trial shows that it
  * works as expected. zod 3 drops promises too, but its standard `validate` can be given a copy of the schema that handles them.
  */
+import { types } from 'node:util';
 import type { Awaitable } from '@htkv/store';
 import { isPromise } from '@htkv/store/internal';
 
 import { rejectedWith } from '../indexes/rejected-with.ts';
+import { handled, unawaited } from './unawaited.ts';
 
 type Run<Result> = (value: unknown, canWait?: boolean) => Awaitable<Result>;
 
@@ -29,6 +31,7 @@ interface Internals {
     readonly type?: string;
     readonly check?: string;
     readonly shape?: object;
+    readonly fn?: unknown;
     transform?: Step;
   };
   readonly innerType?: unknown;
@@ -140,7 +143,8 @@ function watch(part: unknown): void {
   if (def.type === 'transform' && def.transform !== undefined)
     Reflect.set(def, 'transform', handling(def.transform));
   if (run === undefined) return;
-  let next: Step | undefined;
+  const isUnawaited = def.check === 'string_format' && types.isAsyncFunction(def.fn);
+  let next = isUnawaited ? handling(run, refuseFormat) : undefined;
   const first: Step = (payload, context) => {
     if (next === undefined) {
       const parts = partsOf(internals);
@@ -242,19 +246,23 @@ function runPart(run: Step, payload: Payload, context: Context | undefined): unk
   }
 }
 
-/** A check has no context. After a promise, the run is asynchronous, whoever has started it. */
+/** zod takes the promise of a format's function for true. */
+function refuseFormat(run: Step, payload: Payload, context: Context | undefined): unknown {
+  if (context?.[THROWN] === undefined) return run(payload, context);
+  context[THROWN].push(unawaited('the function of stringFormat()', 'use refine() instead'));
+  return Promise.resolve(payload);
+}
+
+/** A check has no context. After a promise, the run is asynchronous, regardless of which call started it. */
 function runCheck(check: Step, payload: Payload): unknown {
   try {
     const result = check(payload);
     if (isPromise(result)) deferred.add(payload);
+    // `overwrite` leaves a promise as the value, which cannot be stored.
+    handled(payload.value);
     return result;
   } catch (error) {
     if (!deferred.has(payload)) throw error;
     return rejectedWith(error);
   }
-}
-
-function handled(result: unknown): unknown {
-  if (result instanceof Promise) result.catch(() => undefined);
-  return result;
 }

@@ -67,8 +67,9 @@ export class OpenLoop {
     touched: readonly Uint8Array[],
   ): void {
     const names = touched.map((each) => keyText(each));
-    for (const [log, reference] of loops.get(keyText(layout.indexPrefix)) ?? []) {
-      const loop = names.some((name) => log.isInRange(name)) ? reference.deref() : undefined;
+    const references = loops.get(keyText(layout.indexPrefix));
+    for (const log of WriteLog.concernedWith(names)) {
+      const loop = names.some((name) => log.isInRange(name)) ? references?.get(log)?.deref() : undefined;
       if (loop === undefined) continue;
       // The document may have been added by another route.
       loop.#catchUp();

@@ -1,7 +1,7 @@
 /** The keys and ranges that an attempt has read, and the keys that it has tried to write, as spans. */
 import { keyText, type KeyBounds } from '@htkv/state';
 
-import { checkRange } from '../input/range.ts';
+import { checkRange, type CheckedRange } from '../input/range.ts';
 import { Span } from './span-tree.ts';
 
 export interface UsedKey {
@@ -22,7 +22,11 @@ const END = '\u0101';
 const SYSTEM_START = keyText(FIRST_KEY, true);
 
 export function spanOf({ key, system }: UsedKey): Span {
-  const text = textOf(key, system);
+  return spanOfText(textOf(key, system));
+}
+
+/** Takes the `keyText` of a key. */
+export function spanOfText(text: string): Span {
   return new Span(text, `${text}\0`);
 }
 
@@ -32,11 +36,16 @@ export function spansRead({ commands, conditions = [], ranges = [] }: UsedKeys):
   return [...[...conditions, ...compared].map(spanOf), ...wide];
 }
 
-function spanOfRange({ gt, gte, lt, lte, system }: KeyBounds & { readonly system?: unknown }): Span {
-  const { lower, lowerInclusive, upper, upperInclusive } = checkRange({ gt, gte, lt, lte }).keys;
+/** It may be empty. */
+export function spanOfKeys(keys: CheckedRange['keys'], system?: unknown): Span {
+  const { lower, lowerInclusive, upper, upperInclusive } = keys;
   const from = textOf(lower ?? FIRST_KEY, system) + (lower === undefined || lowerInclusive ? '' : '\0');
   if (upper === undefined) return new Span(from, system === undefined ? SYSTEM_START : END);
   return new Span(from, textOf(upper, system) + (upperInclusive ? '\0' : ''));
+}
+
+function spanOfRange({ gt, gte, lt, lte, system }: KeyBounds & { readonly system?: unknown }): Span {
+  return spanOfKeys(checkRange({ gt, gte, lt, lte }).keys, system);
 }
 
 function textOf(key: Uint8Array, system: unknown): string {

@@ -71,6 +71,18 @@ export class SpanTree<Item> {
     for (const span of spans) found = latestIn(this.#root, span, before, found);
     return found?.item;
   }
+
+  /** Adds the items that overlap `span` to `found`. */
+  collect(span: Span, found: Set<Item>): void {
+    collectIn(this.#root, span, found);
+  }
+}
+
+function collectIn<Item>(node: Subtree<Item>, span: Span, found: Set<Item>): void {
+  if (node === undefined || !span.overlaps(node.fromMin, node.toMax)) return;
+  if (span.overlaps(node.span.from, node.span.to)) found.add(node.item);
+  collectIn(node.left, span, found);
+  collectIn(node.right, span, found);
 }
 
 function latestIn<Item>(node: Subtree<Item>, span: Span, before: number, best: Subtree<Item>): Subtree<Item> {

@@ -1,7 +1,7 @@
 /**
  * Entries as rows of CSV for a spreadsheet. Text that a spreadsheet would take for a formula has an apostrophe before
- * it, as spreadsheets show text, and the import removes it again. An apostrophe within a text could not be told from the text's
- * own, so an entry that would need one is written as base64.
+ * it, as spreadsheets show text, and the import removes it again. An apostrophe added inside a string could not be
+ * distinguished from the string's own, so an entry that would need one is written as base64.
  */
 import { cellOf, firstCellOf, hasInnerFormula, type TransferEntry } from '@htkv/transfer/internal';
 

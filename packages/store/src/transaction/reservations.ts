@@ -169,26 +169,15 @@ export class Reservations implements Reserver {
     party: Party = this.#own,
   ): Result | Promise<Awaited<Result>> {
     const held = this.isIdle ? undefined : this.#toHold(keys, precedence, party);
-    if (held === undefined) return write();
-    const { promise, resolve, reject } = Promise.withResolvers<Awaited<Result>>();
-    held.start = () => {
-      try {
-        resolve(write() as Awaited<Result>);
-      } catch (error) {
-        reject(error);
-      }
-    };
-    this.#heldCount += 1;
-    if (precedence.isRetried !== true && this.#rankOf(precedence.within) === undefined)
-      for (const { from } of held.spans) party.lastWrites.set(from, held);
-    this.#obstacleOf(held)!.heldWrites.push(held);
-    return promise;
+    return held === undefined ? write() : this.#hold(held, precedence, write);
   }
 
   /** Resolves when a write of `key` that starts now would be applied; undefined if that is at once. */
   turnOf(key: Uint8Array): Promise<undefined> | undefined {
-    if (this.isIdle || !this.holdsBack([{ key }])) return undefined;
-    return this.admit([{ key }], currentPrecedence(), () => undefined);
+    if (this.isIdle) return undefined;
+    const precedence = currentPrecedence();
+    const held = this.#toHold([{ key }], precedence, this.#own);
+    return held && this.#hold(held, precedence, () => undefined);
   }
 
   /** For a store that applies a write in the call: delays only the result of `write`, which pauses a loop of such writes. */
@@ -289,6 +278,22 @@ export class Reservations implements Reserver {
     const rank = inherited ?? this.#lastRank + 1;
     const write: HeldWrite = { party, spans, rank, ahead, heldWrites: [], start: undefined };
     return this.#obstacleOf(write) && write;
+  }
+
+  #hold<Result>(held: HeldWrite, precedence: Precedence, write: () => Result): Promise<Awaited<Result>> {
+    const { promise, resolve, reject } = Promise.withResolvers<Awaited<Result>>();
+    held.start = () => {
+      try {
+        resolve(write() as Awaited<Result>);
+      } catch (error) {
+        reject(error);
+      }
+    };
+    this.#heldCount += 1;
+    if (precedence.isRetried !== true && this.#rankOf(precedence.within) === undefined)
+      for (const { from } of held.spans) held.party.lastWrites.set(from, held);
+    this.#obstacleOf(held)!.heldWrites.push(held);
+    return promise;
   }
 
   #obstacleOf({ ahead, spans, rank }: HeldWrite): HeldWrite | Reservation | undefined {

@@ -41,7 +41,7 @@ test('each page of 64 GiB has its two entries in the table, beside those of the 
   expect(plan(17, 1, 10_240).pageTable.buffer.byteLength).toBe(8 * (2 ** 36 / 2 ** 17) + 132 * 1024);
 });
 
-test('both indexes begin with what they may take, and with a mebibyte each if that is more', () => {
+test('both indexes begin small, and with no more than they may take', () => {
   const bytes = (indexBytesMax: number, orderedBytesMax: number): number[] => {
     const memory = plan(17, 1, indexBytesMax, orderedBytesMax);
     const { first, second } = tablesOf(memory);
@@ -49,7 +49,7 @@ test('both indexes begin with what they may take, and with a mebibyte each if th
   };
   expect(bytes(10_240, 0)).toEqual([8192, 8192, 0]);
   expect(bytes(2 ** 16, 1)).toEqual([16_384, 16_384, 4096]);
-  expect(bytes(2 ** 30, 2 ** 29)).toEqual([MEBIBYTE / 2, MEBIBYTE / 2, MEBIBYTE]);
+  expect(bytes(2 ** 30, 2 ** 29)).toEqual([65_536, 65_536, 4096]);
 });
 
 test('a system that gives too little is an error', () => {

@@ -20,6 +20,9 @@ import { ThreadSlots } from '../../src/threads/thread-slots.ts';
 import { SteppedCommitRunner } from '../commit/stepped-commit-runner.ts';
 import { DIRECTORY, openTrialStore, TRIAL_COMPACTION, type TrialOptions } from '../trial-store.ts';
 
+/** For each of the two indexes. */
+const INDEX_BYTES = 2 ** 20;
+
 /** A thread that has joined. */
 export interface Joined {
   readonly store: LogStore;
@@ -53,18 +56,7 @@ export class SharedStore {
 
   /** The memory, piece by piece. */
   get buffers(): readonly ArrayBufferLike[] {
-    const { ring, pageTable, index, ordered, control } = this.memory;
-    const { first, second } = tablesOf(this.memory);
-    return [
-      ring,
-      this.memory.cacheCells,
-      pageTable.buffer,
-      index.buffer,
-      first,
-      second,
-      ordered.buffer,
-      control,
-    ];
+    return buffersOf(this.memory);
   }
 
   join(options: JoinOptions = {}): Joined {
@@ -130,7 +122,7 @@ export class SharedStore {
 /** Copies of one store for as long as `use` runs; each call of what it is given makes the one before useless. */
 export class SharedStoreTemplate {
   readonly #disk: MemoryFileSystem;
-  readonly #buffers: readonly ArrayBuffer[];
+  readonly #buffers: readonly ArrayBufferLike[];
   readonly #copies: readonly ArrayBuffer[];
   readonly #identity: StoreIdentity;
 
@@ -140,15 +132,18 @@ export class SharedStoreTemplate {
     prepare: (store: LogStore, reopen: () => LogStore) => void,
   ) {
     const disk = new MemoryFileSystem();
-    let buffers: ArrayBuffer[] = [];
+    const allocate = (bytes: number): ArrayBuffer => new ArrayBuffer(bytes);
+    let buffers: readonly ArrayBufferLike[] = [];
     const open = (): LogStore => {
-      buffers = [];
-      const allocate = (bytes: number): ArrayBuffer => {
-        const buffer = new ArrayBuffer(bytes);
-        buffers.push(buffer);
-        return buffer;
-      };
-      return openTrialStore({ ...options, fileSystem: disk, allocate });
+      const store = openTrialStore({ ...options, fileSystem: disk, allocate });
+      const { indexBytesMax, orderedBytesMax } = store.context.growth!;
+      // The memory gets its final size, as when a store is shared.
+      const { memory, ring, index } = store.context;
+      ring.source!.finish();
+      memory.indexTables = index.table.share(allocate, Math.min(indexBytesMax, INDEX_BYTES));
+      memory.ordered = arrayOver(index.ordered.share(allocate, Math.min(orderedBytesMax, INDEX_BYTES)));
+      buffers = buffersOf(memory);
+      return store;
     };
     prepare(open(), open);
     const { manifest } = scanManifests(disk, DIRECTORY, scanDirectory(disk, DIRECTORY)!.manifests);
@@ -189,4 +184,10 @@ export class SharedStoreTemplate {
     };
     return new SharedStore(this.#disk.killed(), memory, this.#identity);
   }
+}
+
+function buffersOf(memory: StoreMemory): ArrayBufferLike[] {
+  const { ring, cacheCells, pageTable, index, ordered, control } = memory;
+  const { first, second } = tablesOf(memory);
+  return [ring, cacheCells, pageTable.buffer, index.buffer, first, second, ordered.buffer, control];
 }

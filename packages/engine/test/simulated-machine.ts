@@ -5,6 +5,7 @@
  */
 
 import { nodeEnvironment, SingleNodeEngine, type Environment, type StoreConfig } from '@htkv/engine';
+import { MemoryAccount, processMemory } from '@htkv/storage/internal';
 import {
   FaultyFileSystem,
   MemoryFileSystem,
@@ -44,6 +45,8 @@ export interface MachineOptions {
    */
   readonly concurrency?: SeededRandom;
   readonly storeLimits?: Environment['storeLimits'];
+  /** The share of requests for more pages that the process has no memory for. */
+  readonly refusedMemory?: number | undefined;
   /** Sees every call to the disk before it is made. */
   readonly onCall?: (kind: FileCallKind, path: string) => void;
 }
@@ -71,6 +74,7 @@ export class SimulatedMachine {
   readonly syncs: LateSyncFileSystem | undefined;
   readonly #concurrency: SeededRandom | undefined;
   readonly #isManual: boolean;
+  readonly #refusedMemory: number | undefined;
   readonly #hasLanded: (() => boolean) | undefined;
   readonly #timers = new Set<Timer>();
   #elapsed = 0;
@@ -80,6 +84,7 @@ export class SimulatedMachine {
     this.disk = options.disk ?? new MemoryFileSystem();
     const { concurrency, onCall, storeLimits } = options;
     this.#concurrency = concurrency;
+    this.#refusedMemory = options.refusedMemory;
     this.faults = new FaultyFileSystem(this.disk, {
       onCall: (kind, path) => {
         const isReading = kind === 'open' || kind === 'read';
@@ -95,6 +100,10 @@ export class SimulatedMachine {
     this.environment = {
       fileSystem: this.syncs ?? this.faults,
       storeLimits,
+      memory:
+        options.refusedMemory === undefined
+          ? undefined
+          : shortAccount(options.refusedMemory, random.fork('memory')),
       warn: (message) => void this.warnings.push(message),
       systemTime: () => this.now,
       monotonicTime: () => this.#elapsed,
@@ -270,10 +279,18 @@ export class SimulatedMachine {
       now: this.now,
       isManual: this.#isManual,
       storeLimits: this.environment.storeLimits,
+      refusedMemory: this.#refusedMemory,
       ...(this.#concurrency === undefined ? {} : { concurrency: this.#concurrency }),
       ...(this.#hasLanded === undefined ? {} : { hasLanded: this.#hasLanded }),
     });
   }
+}
+
+/** An account that has room for pages only at times, and always for keys, so it gives no warning. */
+function shortAccount(refusedShare: number, random: SeededRandom): MemoryAccount {
+  const account = new MemoryAccount({ ...processMemory.meter, fatalLimit: () => undefined });
+  account.hasRoomFor = (purpose) => purpose !== 'budget' || !random.chance(refusedShare);
+  return account;
 }
 
 /** Resolves when the continuations of everything settled so far have run. */

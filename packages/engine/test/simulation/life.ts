@@ -291,6 +291,7 @@ export class Life {
       isManual: true,
       concurrency: this.random.fork(this.next()),
       storeLimits: this.profile.storeLimits,
+      refusedMemory: this.profile.refusedMemory,
       onCall: (kind, path) => {
         if (machine === this.machine && machine.faults.strikes === 0) this.#beforeCall(kind, path);
       },

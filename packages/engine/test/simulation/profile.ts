@@ -5,6 +5,8 @@ import type { SeededRandom } from '@htkv/storage/testing';
 export interface Profile {
   readonly config: StoreConfig & { readonly maxSegmentSize: number };
   readonly storeLimits: Environment['storeLimits'];
+  /** How often the ring is refused further frames, of which it has two at first. */
+  readonly refusedMemory: number | undefined;
   /** The longest keys and values, in bytes, and the most writes of a batch. */
   readonly keyBytes: number;
   readonly valueBytes: number;
@@ -33,7 +35,7 @@ const KIB = 1024;
 
 export function profileOf(random: SeededRandom, kind: KindOfLife): Profile {
   const [fillsSegments, evictsKeys] = [kind === 'fills segments', kind.startsWith('evicts')];
-  // There are seven frames, and each segment has pages of its own: the eighth segment evicts the first.
+  // There are up to seven frames, and each segment has pages of its own: the eighth segment evicts the first.
   const config = {
     memoryBudget: 1024 * KIB,
     maxSegmentSize: (fillsSegments ? 4 : random.pick([4, 4, 4, 16, 16, 64, 256])) * KIB,
@@ -70,6 +72,7 @@ export function profileOf(random: SeededRandom, kind: KindOfLife): Profile {
     valueBytes: random.pick([10, 100, 100, 1000]),
     batchMax: random.pick([5, 30, 30, 150]),
     hasSmallDevice: random.chance(0.25),
+    refusedMemory: random.pick([undefined, undefined, 0.9, 1]),
     fillsSegments,
     evictsKeys,
     system: kind === 'macos' || kind === 'windows' ? kind : 'linux',

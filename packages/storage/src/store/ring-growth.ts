@@ -17,7 +17,7 @@ const FRAMES_FOR_RECORD = 3;
 /** Writes grow the default budget to this share, and to no more than a few times the live data. */
 const WRITTEN_SHARE = 1 / 4;
 const WRITTEN_BYTES_MIN = 8 * MEBIBYTE;
-const LIVE_FACTOR = 4;
+const LIVE_FACTOR = 3;
 /** The ring grows by half at a time, up to so much. */
 const STEP_BYTES_MAX = 8 * MEBIBYTE;
 /** A page that was not used for so long gives up its frame, instead of the ring growing. */
@@ -107,7 +107,7 @@ export class RingGrowth implements FrameSource {
       return this.#grow(count >>> 1);
     if (account.hasRoomFor(isBudgetSet ? 'budget' : 'cache', bytes)) return this.#add(count);
     if (count > 1) return this.#grow(count >>> 1);
-    account.warnIfShort(warn);
+    account.warnIfShort(warn, bytes);
     return false;
   }
 

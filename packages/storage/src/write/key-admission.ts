@@ -28,6 +28,7 @@ export class KeyAdmission {
   readonly #warn: MemoryTerms['warn'];
   /** The size up to which the indexes may grow without asking. */
   #grantedBytes: number;
+  #refusedKeys = 1;
 
   constructor(context: IndexContext) {
     const { account, warn } = context.memoryTerms;
@@ -44,7 +45,7 @@ export class KeyAdmission {
     const bytes = this.#noteBytes();
     const tableBytes = this.#context.index.table.bytesDue(count + this.#keptCells);
     if (bytes <= this.#grantedBytes && tableBytes === 0) return true;
-    this.#account.warnIfShort(this.#warn);
+    this.#account.warnIfShort(this.#warn, this.#use.nextTableBytes);
     if (!this.#account.hasRoomFor('keys', STEP_BYTES + tableBytes)) return false;
     this.#grantedBytes = bytes + STEP_BYTES;
     return true;
@@ -63,7 +64,15 @@ export class KeyAdmission {
     return this.#noteBytes() > STEP_BYTES && !this.#account.hasRoomFor('deferrable', tableBytes);
   }
 
-  refusal(): CodedError {
+  /** Whether the keys that were refused last, or else one key, would be refused now. */
+  get isFull(): boolean {
+    return !this.admits(this.#refusedKeys);
+  }
+
+  /** Records that `count` keys are refused, and returns the error. */
+  refuse(count: number): CodedError {
+    // A store that has room for so many is not full, even if it has refused more.
+    this.#refusedKeys = Math.min(count, this.#keptCells);
     const { limitBytes } = this.#account;
     const { keys } = this.#context.index;
     return new CodedError(

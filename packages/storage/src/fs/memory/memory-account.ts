@@ -83,7 +83,7 @@ export class MemoryAccount {
   #measuredAt = -Infinity;
   /** The room after the last garbage collection, and when the next may begin. */
   #collected = { roomBytes: 0, restsUntil: -Infinity };
-  #hasWarned = false;
+  #warnedAtRoom = -Infinity;
 
   constructor(meter: MemoryMeter) {
     this.meter = meter;
@@ -159,14 +159,14 @@ export class MemoryAccount {
     this.#roomBytes -= bytes;
   }
 
-  /** Calls `warn` once each time that the memory has become short. */
-  warnIfShort(warn: MemoryTerms['warn']): void {
+  /** Calls `warn` once each time that the memory has become short, or will with `bytes` more. */
+  warnIfShort(warn: MemoryTerms['warn'], bytes: number): void {
     const { limitBytes } = this;
     if (limitBytes === Infinity || warn === undefined) return;
     const room = this.#room();
-    if (room > limitBytes / 2) this.#hasWarned = false;
-    if (room >= limitBytes * PROGRAM_SHARE || this.#hasWarned) return;
-    this.#hasWarned = true;
+    if (room > this.#warnedAtRoom + limitBytes * PROGRAM_SHARE) this.#warnedAtRoom = -Infinity;
+    if (room - bytes >= limitBytes * PROGRAM_SHARE || this.#warnedAtRoom !== -Infinity) return;
+    this.#warnedAtRoom = room;
     warn(
       `the process uses ${inMebibytes(limitBytes - room)} of its memory limit of ${inMebibytes(limitBytes)}, so caches ` +
         'have stopped growing; closer to the limit, index builds pause and new keys are refused; raise the limit',

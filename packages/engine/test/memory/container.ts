@@ -1,0 +1,42 @@
+/** Engines on real files and threads, in a process whose limit and free memory the test decides. */
+import { freshDirectory } from '@htkv/development/fresh-directory';
+import { nodeEnvironment, SingleNodeEngine, type StoreConfig } from '@htkv/engine';
+import { MemoryAccount } from '@htkv/storage/internal';
+import { onTestFinished } from 'vitest';
+
+export const MEBIBYTE: number = 1024 * 1024;
+
+export class Container {
+  roomBytes = Infinity;
+  /** How far the stores' clock is ahead. */
+  laterMs = 0;
+  readonly warnings: string[] = [];
+  readonly #account: MemoryAccount;
+
+  constructor(limitBytes: number) {
+    let now = 0;
+    this.#account = new MemoryAccount({
+      memoryLimit: () => limitBytes,
+      fatalLimit: () => ({ bytes: limitBytes, roomBytes: () => this.roomBytes }),
+      addressSpaceLeft: () => Infinity,
+      hasMachineRoom: () => true,
+      collectGarbage: () => undefined,
+      // No measurement is used twice.
+      now: () => (now += 1000),
+    });
+  }
+
+  open(config: StoreConfig = {}): SingleNodeEngine {
+    const engine = SingleNodeEngine.openSync(
+      { dataDir: freshDirectory(), ballastBytes: 0, durability: 'os', ...config },
+      {
+        ...nodeEnvironment(),
+        memory: this.#account,
+        systemTime: () => Date.now() + this.laterMs,
+        warn: (_message, code) => void this.warnings.push(code),
+      },
+    );
+    onTestFinished(() => engine.close());
+    return engine;
+  }
+}

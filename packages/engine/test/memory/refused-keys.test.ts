@@ -1,0 +1,107 @@
+/** Proves that a store refuses new keys before their indexes exceed the memory limit, and that everything else goes on. */
+import { freshDirectory } from '@htkv/development/fresh-directory';
+import { resultOfSync } from '@htkv/development/results';
+import type { SingleNodeEngine } from '@htkv/engine';
+import { expect, test } from 'vitest';
+
+import { Container, MEBIBYTE } from './container.ts';
+
+const LIMIT = 256 * MEBIBYTE;
+/** A table of 2^20 cells takes 8 MiB, and holds 104,857 keys. */
+const CONFIG = { indexLoadFactor: 0.1 };
+const KEYS_MAX = 104_857;
+
+/** Adds keys until one is refused. */
+function fill(engine: SingleNodeEngine, from = 0): { count: number; error: unknown } {
+  for (let count = from; count < 2 * KEYS_MAX; count += 1) {
+    try {
+      engine.putSync(`${count}`, 'a');
+    } catch (error) {
+      return { count, error };
+    }
+  }
+  return { count: Infinity, error: undefined };
+}
+
+test('new keys are refused shortly before a table that does not fit, and accepted again with room', async () => {
+  const container = new Container(LIMIT);
+  const dataDir = freshDirectory();
+  // Enough for a table of 8 MiB, beside the 16 that are spared.
+  container.roomBytes = 30 * MEBIBYTE;
+  let engine = container.open({ ...CONFIG, dataDir });
+  const { count, error } = fill(engine);
+  expect(error).toMatchObject({ code: 'STORAGE_FULL', details: { limit: LIMIT } });
+  expect(String(error)).toContain('memory limit of 256 MiB; raise the limit');
+  expect(container.warnings).toEqual(['HTKV_LOW_MEMORY']);
+  expect(count).toBeGreaterThanOrEqual(KEYS_MAX - 8192);
+  expect(count).toBeLessThanOrEqual(KEYS_MAX - 4096);
+
+  for (const isReopened of [false, true]) {
+    if (isReopened) {
+      await engine.close();
+      engine = container.open({ ...CONFIG, dataDir });
+    }
+    expect([engine.stats().readOnlyReason, engine.parts.store.isMemoryShort]).toEqual(['noSpace', true]);
+    engine.putSync('1', 'b');
+    engine.deleteSync(isReopened ? '2' : '3');
+    expect([resultOfSync(() => engine.putSync('new', 'a')), engine.getString('1')]).toEqual([
+      'STORAGE_FULL',
+      'b',
+    ]);
+  }
+
+  // Writes that also change a key get the last cells, and no more.
+  const change = (index: number): unknown =>
+    resultOfSync(() =>
+      engine.putManySync([
+        ['1', 'c'],
+        [`moved ${index}`, 'c'],
+      ]),
+    );
+  let changes = 0;
+  while (changes < KEYS_MAX && change(changes) !== 'STORAGE_FULL') changes += 1;
+  expect([count + changes, engine.stats().indexBytes < 13 * MEBIBYTE]).toEqual([KEYS_MAX, true]);
+
+  container.roomBytes = LIMIT;
+  expect([engine.stats().readOnlyReason, engine.parts.store.isMemoryShort]).toEqual([undefined, false]);
+  for (let index = 0; index < 1000; index += 1) engine.putSync(`later ${index}`, 'a');
+});
+
+test('between two tables, keys are refused only when the process has no room at all, and builds pause before', () => {
+  const container = new Container(LIMIT);
+  const engine = container.open(CONFIG);
+  for (let index = 0; index < KEYS_MAX + 100; index += 1) engine.putSync(`first ${index}`, 'a');
+  const states = [30, 20].map((room) => {
+    container.roomBytes = room * MEBIBYTE;
+    return [engine.parts.store.isMemoryShort, engine.stats().readOnlyReason];
+  });
+  expect(states).toEqual([
+    [false, undefined],
+    [true, undefined],
+  ]);
+  container.roomBytes = 10 * MEBIBYTE;
+  const { count, error } = fill(engine);
+  expect([count <= MEBIBYTE / 16 + 8192, error]).toMatchObject([true, { code: 'STORAGE_FULL' }]);
+});
+
+test('a small store is not refused because the program has taken the memory', () => {
+  const container = new Container(LIMIT);
+  container.roomBytes = MEBIBYTE;
+  const engine = container.open();
+  for (let index = 0; index < 100_000; index += 1) engine.putSync(`${index}`, 'a');
+  expect(engine.stats().readOnlyReason).toBeUndefined();
+});
+
+test('a store whose index does not fit says so at opening, and is unchanged', async () => {
+  const container = new Container(LIMIT);
+  const config = { ...CONFIG, dataDir: freshDirectory() };
+  const engine = container.open(config);
+  for (let index = 0; index < 60_000; index += 1) engine.putSync(`${index}`, 'a');
+  await engine.close();
+  container.roomBytes = 7 * MEBIBYTE;
+  expect(() => container.open(config)).toThrow(
+    expect.objectContaining({ code: 'STORAGE_NO_MEMORY', message: expect.stringContaining('too large for') }),
+  );
+  container.roomBytes = 12 * MEBIBYTE;
+  expect(container.open(config).stats().size).toBe(60_000);
+});

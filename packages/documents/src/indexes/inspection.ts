@@ -62,12 +62,13 @@ export async function runStep<Result>(
   }
 }
 
-/** All faults of an index. O(documents + entries). */
+/** All faults of an index. Throws `DOCUMENTS_BUILD_PAUSED`, since a list of what that lacks needs memory too. O(documents + entries). */
 export async function inspect(
   layout: IndexLayout,
   name: string,
   mode: 'verify' | 'repair',
 ): Promise<RawIndexFault[]> {
+  if (layout.pauses.has(name)) throw layout.buildPaused(name);
   return [
     ...(await pass(layout, name, mode, inspectDocuments)),
     ...(await pass(layout, name, mode, inspectEntries)),

@@ -168,7 +168,7 @@ test('failures of background tasks are counted, and logged once each', async () 
   await using server = await served();
   const stats = server.engine.stats();
   const lastFailure = { task: 'compaction', code: 'STORAGE_IO', message: 'EIO', at: 0 };
-  const log = { error: vi.fn<() => void>() };
+  const log = { error: vi.fn<() => void>(), warn: vi.fn<() => void>() };
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   onTestFinished(() => void vi.useRealTimers());
   const stop = poll('tasks', backgroundCheck(await storeEngines(server.engine), log), console);

@@ -2,6 +2,7 @@
 import type { Socket } from 'node:net';
 
 import { VALUE_BYTES_MAX } from '@htkv/engine';
+import { processMemory } from '@htkv/engine/internal';
 
 import { HttpFailure } from '../base/http-failure.ts';
 import type { ServerLimits } from '../base/server-options.ts';
@@ -9,16 +10,25 @@ import type { SharedCounts } from '../counts/shared-counts.ts';
 import { onConnection } from '../http/connections.ts';
 import type { HttpServer } from '../http/schema-types.ts';
 import type { Exchange } from './exchange.ts';
-import { Quota } from './quota.ts';
+import { Quota, type QuotaSize } from './quota.ts';
 
-export type CheckedLimits = Readonly<Record<keyof ServerLimits, number>>;
+export type CheckedLimits = Readonly<Record<Exclude<keyof ServerLimits, 'memoryBytes'>, number>> & {
+  readonly memoryBytes: number | QuotaSize;
+};
+
+const BODIES_BYTES_MAX = 1024 ** 3;
+/** Garbage collection lags, so bodies take up to twice this share: the quarter of the memory that caches leave free. */
+const BODIES_SHARE = 1 / 8;
 
 export const DEFAULT_LIMITS: CheckedLimits = {
   connections: 10_000,
   requests: 10_000,
   watches: 5000,
   bodyBytes: VALUE_BYTES_MAX,
-  memoryBytes: 1024 ** 3,
+  get memoryBytes(): QuotaSize {
+    const share = Math.floor(processMemory.meter.memoryLimit() * BODIES_SHARE);
+    return { together: Math.min(share, BODIES_BYTES_MAX), alone: BODIES_BYTES_MAX };
+  },
 };
 
 /** Counts connections. Returns a function that counts a request until it ends, or throws `SERVER_BUSY`. */

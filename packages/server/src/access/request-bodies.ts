@@ -2,6 +2,7 @@
 import { Buffer, isUtf8 } from 'node:buffer';
 import { callbackify } from 'node:util';
 
+import { processMemory } from '@htkv/engine/internal';
 import { errorCodes, type FastifyRequest } from 'fastify';
 
 import { HttpFailure, invalidRequest } from '../base/http-failure.ts';
@@ -131,10 +132,16 @@ export class RequestBodies {
       done(null, body);
       return;
     }
-    if (declared !== undefined && declared > SMALL_BYTES) whole = Buffer.allocUnsafeSlow(declared);
+    if (declared !== undefined && declared > SMALL_BYTES) whole = bufferFor(declared);
     this.#access.follow(request, { check, fail });
     raw.on('data', onData).on('end', onEnd).on('error', onError);
   }
+}
+
+/** Under a limit, it is written at once: measurements would miss the untouched memory of a slow upload, and grant it again. */
+function bufferFor(bytes: number): Buffer {
+  const buffer = Buffer.allocUnsafeSlow(bytes);
+  return processMemory.limitBytes === Infinity ? buffer : buffer.fill(0);
 }
 
 function tooLarge(message: string): HttpFailure {

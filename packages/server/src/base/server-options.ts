@@ -25,7 +25,10 @@ export interface ServerLimits {
   readonly watches?: number | undefined;
   /** Maximum size of a request body. Default: 256 MiB, the maximum value size. */
   readonly bodyBytes?: number | undefined;
-  /** Maximum total size of the request and response bodies in memory. Default: 1 GiB. */
+  /**
+   * Maximum total size of the request and response bodies in memory. Default: an eighth of the memory limit, at most
+   * 1 GiB; a request that is alone may take 1 GiB.
+   */
   readonly memoryBytes?: number | undefined;
 }
 

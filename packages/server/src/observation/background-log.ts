@@ -1,13 +1,20 @@
-/** Logs the failures of the engines' background tasks, such as compaction. No request would report them. */
-import type { EngineStats } from '@htkv/engine';
+/** Logs what no request would report: the failures of the engines' background tasks, such as compaction, and a lack of memory. */
+import { errorCode, type EngineStats } from '@htkv/engine';
 import type { FastifyBaseLogger } from 'fastify';
 
 import type { StoreEngines } from '../base/store-engines.ts';
 import type { Check } from './poll.ts';
 
-export function backgroundCheck(engines: StoreEngines, log: Pick<FastifyBaseLogger, 'error'>): Check {
+/** The process's latest warning `HTKV_LOW_MEMORY`. One listener serves all servers, so none has to be removed. */
+let lowMemory: Error | undefined;
+
+export function backgroundCheck(engines: StoreEngines, log: Pick<FastifyBaseLogger, 'error' | 'warn'>): Check {
+  if (!process.listeners('warning').includes(noteWarning)) process.on('warning', noteWarning);
+  let logged = lowMemory;
   let before: readonly EngineStats['background'][] = [];
   return async () => {
+    if (lowMemory !== logged) log.warn({ code: 'HTKV_LOW_MEMORY', reason: lowMemory!.message }, 'memory is short');
+    logged = lowMemory;
     const now = (await engines.stats()).map(({ background }) => background);
     for (const [index, { failures, lastFailure }] of now.entries()) {
       if (lastFailure === undefined || failures === before[index]?.failures) continue;
@@ -16,4 +23,8 @@ export function backgroundCheck(engines: StoreEngines, log: Pick<FastifyBaseLogg
     }
     before = now;
   };
+}
+
+function noteWarning(warning: Error): void {
+  if (errorCode(warning) === 'HTKV_LOW_MEMORY') lowMemory = warning;
 }

@@ -6,7 +6,7 @@ import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 
-import { DEFAULT_CONFIG, errorCode, type StoreConfig } from '@htkv/engine';
+import { errorCode, type StoreConfig } from '@htkv/engine';
 import { ACCESS_VARIABLES, bucketFrom, NO_BUCKET, TIER_VARIABLES } from '@htkv/tiering/internal';
 
 import type { LogLevel, ServerOptions } from '../base/server-options.ts';
@@ -83,8 +83,7 @@ export function settingsOf(environment: Environment, isInit = false): Settings {
     threads,
     store: {
       dataDir: env['DATA_DIR'] ?? './data',
-      memoryBudget:
-        (numberOf(env, 'MEMORY_MAX_SIZE_MB', 1, 1024 * 1024) ?? DEFAULT_CONFIG.memoryBudget / MIB) * MIB,
+      memoryBudget: scaled(numberOf(env, 'MEMORY_MAX_SIZE_MB', 1, 1024 * 1024), MIB),
       // Up to half of a log is garbage.
       maxLogSize: diskBytesMax && Math.min(2 * diskBytesMax, LOG_BYTES_MAX),
       historyMs: scaled(numberOf(env, 'WATCH_HISTORY_SECONDS', 0, 1_000_000_000), 1000),

@@ -70,6 +70,7 @@ const gates: readonly Gate[] = [
     isForRelease: true,
     command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'benchmarks'],
   },
+  { name: 'memory', of: 'build', isForRelease: true, command: ['node', '.ci/check-memory.ts'] },
   { name: 's3', of: 'sources', isForRelease: true, command: ['node', '.ci/test-s3.ts'] },
   {
     name: 'runtimes',

@@ -21,12 +21,14 @@ export interface Arguments {
 export const TABLES: readonly string[] = [
   ...Object.keys(SUITES),
   'open',
+  'million',
   'quiet',
   'path',
   'processes',
   'contention',
   'limited',
   'idle',
+  'further',
   'threads',
   'server',
   'cluster',
@@ -64,17 +66,17 @@ export function readArguments(given: readonly string[]): Arguments {
 /** The given options that cannot change a table, because its contestants, rows or sizes are fixed. */
 export function inapplicableOptions(table: string, { stores, only, keys, rounds }: Arguments): string[] {
   const hasWorkloads = workloadsOf(table).length > 0;
-  const hasStores = hasWorkloads || ['quiet', 'processes', 'contention', 'limited'].includes(table);
+  const hasStores = hasWorkloads || ['quiet', 'processes', 'contention', 'limited', 'further'].includes(table);
   return [
     ...(stores.length < Object.keys(STORES).length && !hasStores ? ['--stores'] : []),
     ...(only.length > 0 && !hasWorkloads ? ['--only'] : []),
-    ...(keys !== undefined && ['path', 'crypto', 'originals'].includes(table) ? ['--keys'] : []),
+    ...(keys !== undefined && ['path', 'further', 'crypto', 'originals'].includes(table) ? ['--keys'] : []),
     ...(rounds !== undefined && table === 'path' ? ['--rounds'] : []),
   ];
 }
 
 function workloadsOf(table: string): readonly { readonly name: string }[] {
-  return table === 'open' ? [...WORKLOADS, ...COLD_WORKLOADS] : (SUITES[table]?.workloads ?? []);
+  return table === 'open' || table === 'million' ? [...WORKLOADS, ...COLD_WORKLOADS] : (SUITES[table]?.workloads ?? []);
 }
 
 /** In the order of `known`. */

@@ -10,6 +10,7 @@ import { measureCluster, missingClusterPrograms } from './cluster/measure.ts';
 import { inapplicableOptions, readArguments, type Arguments } from './command-line.ts';
 import { measureContention } from './contention/measure.ts';
 import { measureCrypto } from './crypto.ts';
+import { measureFurther } from './further/measure.ts';
 import { measureIdle } from './idle.ts';
 import { measureIndexBudget } from './index-budget.ts';
 import { cgroupProblem } from './limited/cgroup.ts';
@@ -87,6 +88,8 @@ async function measure(name: string, directory: string, given: Arguments): Promi
   const stores = known.filter((store) => given.stores.includes(store));
   if (stores.length === 0) throw new RangeError(`expected --stores from ${known.join(', ')} for ${name}`);
   if (name === 'open') return measureOpen(directory, stores, given.only, given.keys, given.rounds);
+  if (name === 'million') return measureOpen(directory, stores, given.only, given.keys ?? 1_000_000, given.rounds);
+  if (name === 'further') return measureFurther(directory, stores, given.rounds);
   if (name === 'quiet') return measureQuiet(directory, stores, given.keys, given.rounds);
   if (name === 'processes') return measureProcesses(directory, stores, given.keys, given.rounds);
   if (name === 'contention') return measureContention(directory, stores, given.keys, given.rounds);

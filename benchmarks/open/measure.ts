@@ -1,5 +1,5 @@
 /** An application on `open`, beside the same application on lmdb and on SQLite. The stores take turns within each row. */
-import { rmSync } from 'node:fs';
+import { closeSync, openSync, readdirSync, readSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 
@@ -8,7 +8,7 @@ import { alternate } from '../rounds.ts';
 import { rowsOf } from '../workloads/compare.ts';
 import type { Measurement } from '../workloads/run-store.ts';
 import { startContestant, type Contestant } from './contestant.ts';
-import type { Timing } from './runner.ts';
+import { FIRST_SECOND_FOLDER, type Timing } from './runner.ts';
 import { COLD_WORKLOADS, LOAD, TURNS, WORKLOADS } from './workloads.ts';
 
 export const OPEN_STORES: readonly string[] = ['htkv', 'lmdb', 'SQLite'];
@@ -41,6 +41,7 @@ export async function measureOpen(
     }
     for (const { name, title } of COLD_WORKLOADS.filter(isChosen)) {
       for (const store of stores) {
+        readIntoCache(join(directory, store, FIRST_SECOND_FOLDER));
         await using contestant = start(store);
         runs[store]![round]!.push({ title, ...summaryOf([await contestant.run({ workload: name })], 0) });
       }
@@ -48,6 +49,17 @@ export async function measureOpen(
     rmSync(directory, { recursive: true });
   }
   return { keys, rounds, rows: rowsOf(runs) };
+}
+
+/** The rows before may have evicted these files from the page cache, and not equally for all stores. */
+function readIntoCache(folder: string): void {
+  const buffer = new Uint8Array(2 ** 20);
+  for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
+    if (!entry.isFile()) continue;
+    const file = openSync(join(entry.parentPath, entry.name), 'r');
+    while (readSync(file, buffer) > 0);
+    closeSync(file);
+  }
 }
 
 /** The rate leaves out the turns of the warm-up, whereas the digest covers them. */

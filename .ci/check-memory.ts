@@ -90,7 +90,9 @@ async function runStep(step: string, limitMebibytes: number, command: readonly s
     const [code, signal] = (await once(child, 'exit')) as [number | null, string | null];
     const verdict = code === 0 ? 'passed' : signal === null ? 'FAILED' : `KILLED by ${signal}`;
     const peak = Math.round(peakBytes / MEBIBYTE);
-    console.log(`${step}: ${verdict}, with a peak of ${peak} of ${limitMebibytes} MiB of unreclaimable memory`);
+    console.log(
+      `${step}: ${verdict}, with a peak of ${peak} of ${limitMebibytes} MiB of unreclaimable memory`,
+    );
     return code === 0;
   } finally {
     clearInterval(sampling);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import type * as Package from 'hightower-kv';
+import type * as Package from '../packages/open/src/index.ts';
 
 /** About 250 bytes as JSON. Version 1 renames `name` to `fullName`. */
 interface Customer {
@@ -24,7 +24,24 @@ const CITIES = 500;
 const SAMPLES = 1000;
 /** A build may pause until garbage is collected or compacted, but not for good. */
 const PAUSES_MAX = 60;
-const SYLLABLES = ['an', 'bel', 'cor', 'da', 'él', 'fi', 'gun', 'ha', 'is', 'jo', 'ka', 'lü', 'mi', 'no', 'ra', 'su'];
+const SYLLABLES = [
+  'an',
+  'bel',
+  'cor',
+  'da',
+  'él',
+  'fi',
+  'gun',
+  'ha',
+  'is',
+  'jo',
+  'ka',
+  'lü',
+  'mi',
+  'no',
+  'ra',
+  'su',
+];
 
 const [entry, step, directory, documents] = process.argv.slice(2) as [string, string, string, string];
 const { open } = (await import(entry)) as typeof Package;
@@ -120,7 +137,10 @@ function customersIn(db: Package.Database, version: number) {
   });
 }
 
-async function checkCustomers(customers: Awaited<ReturnType<typeof customersIn>>, version: number): Promise<void> {
+async function checkCustomers(
+  customers: Awaited<ReturnType<typeof customersIn>>,
+  version: number,
+): Promise<void> {
   const count = Number(documents);
   const { email, name, city } = customers.by;
   for (const counted of [customers, email, name, city]) assert.equal(await counted.count(), count);

@@ -66,7 +66,8 @@ export function readArguments(given: readonly string[]): Arguments {
 /** The given options that cannot change a table, because its contestants, rows or sizes are fixed. */
 export function inapplicableOptions(table: string, { stores, only, keys, rounds }: Arguments): string[] {
   const hasWorkloads = workloadsOf(table).length > 0;
-  const hasStores = hasWorkloads || ['quiet', 'processes', 'contention', 'limited', 'further'].includes(table);
+  const hasStores =
+    hasWorkloads || ['quiet', 'processes', 'contention', 'limited', 'further'].includes(table);
   return [
     ...(stores.length < Object.keys(STORES).length && !hasStores ? ['--stores'] : []),
     ...(only.length > 0 && !hasWorkloads ? ['--only'] : []),
@@ -76,7 +77,9 @@ export function inapplicableOptions(table: string, { stores, only, keys, rounds 
 }
 
 function workloadsOf(table: string): readonly { readonly name: string }[] {
-  return table === 'open' || table === 'million' ? [...WORKLOADS, ...COLD_WORKLOADS] : (SUITES[table]?.workloads ?? []);
+  return table === 'open' || table === 'million'
+    ? [...WORKLOADS, ...COLD_WORKLOADS]
+    : (SUITES[table]?.workloads ?? []);
 }
 
 /** In the order of `known`. */

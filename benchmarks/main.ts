@@ -88,7 +88,8 @@ async function measure(name: string, directory: string, given: Arguments): Promi
   const stores = known.filter((store) => given.stores.includes(store));
   if (stores.length === 0) throw new RangeError(`expected --stores from ${known.join(', ')} for ${name}`);
   if (name === 'open') return measureOpen(directory, stores, given.only, given.keys, given.rounds);
-  if (name === 'million') return measureOpen(directory, stores, given.only, given.keys ?? 1_000_000, given.rounds);
+  if (name === 'million')
+    return measureOpen(directory, stores, given.only, given.keys ?? 1_000_000, given.rounds);
   if (name === 'further') return measureFurther(directory, stores, given.rounds);
   if (name === 'quiet') return measureQuiet(directory, stores, given.keys, given.rounds);
   if (name === 'processes') return measureProcesses(directory, stores, given.keys, given.rounds);

@@ -20,7 +20,11 @@ const ROWS: readonly (readonly [title: string, figure: keyof Figures, unit: Unit
   ['threads of the whole process', 'threads', ''],
 ];
 
-export async function measureFurther(directory: string, stores: readonly string[], rounds = 5): Promise<Table> {
+export async function measureFurther(
+  directory: string,
+  stores: readonly string[],
+  rounds = 5,
+): Promise<Table> {
   const results = await alternate(rounds, stores, async (store) => {
     mkdirSync(directory, { recursive: true });
     const command = [...process.execArgv, PROGRAM, store, directory, String(FURTHER_STORES)];

@@ -8,12 +8,16 @@ import type { Check } from './poll.ts';
 /** The process's latest warning `HTKV_LOW_MEMORY`. One listener serves all servers, so none has to be removed. */
 let lowMemory: Error | undefined;
 
-export function backgroundCheck(engines: StoreEngines, log: Pick<FastifyBaseLogger, 'error' | 'warn'>): Check {
+export function backgroundCheck(
+  engines: StoreEngines,
+  log: Pick<FastifyBaseLogger, 'error' | 'warn'>,
+): Check {
   if (!process.listeners('warning').includes(noteWarning)) process.on('warning', noteWarning);
   let logged = lowMemory;
   let before: readonly EngineStats['background'][] = [];
   return async () => {
-    if (lowMemory !== logged) log.warn({ code: 'HTKV_LOW_MEMORY', reason: lowMemory!.message }, 'memory is short');
+    if (lowMemory !== logged)
+      log.warn({ code: 'HTKV_LOW_MEMORY', reason: lowMemory!.message }, 'memory is short');
     logged = lowMemory;
     const now = (await engines.stats()).map(({ background }) => background);
     for (const [index, { failures, lastFailure }] of now.entries()) {

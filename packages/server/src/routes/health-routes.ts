@@ -41,7 +41,10 @@ const HealthResponse = Type.Object(
       }),
     ),
     shardsNotWritable: Type.Optional(
-      Type.Integer({ description: 'Shards that refuse writes or new keys: a full disk, log or index, the memory limit, or a failed write.' }),
+      Type.Integer({
+        description:
+          'Shards that refuse writes or new keys: a full disk, log or index, the memory limit, or a failed write.',
+      }),
     ),
     copiesMissing: Type.Optional(
       Type.Integer({ description: 'Missing copies of values across all running members.' }),

@@ -1,4 +1,6 @@
 /** The response to a request that was refused or failed: status, and `{ error, code }`. */
+import type { Socket } from 'node:net';
+
 import { errorCode, type CodedError } from '@htkv/engine';
 import type { FastifyError, FastifyReply, FastifyRequest } from 'fastify';
 
@@ -65,6 +67,8 @@ const REFUSALS: Readonly<Record<number, string>> = {
 
 /** A body that is refused as too large is read and discarded if it states a length up to this. */
 const DISCARDED_BYTES_MAX = 256 * 2 ** 20;
+/** How long a connection that is closing still discards a refused body. */
+const LINGER_MS = 30_000;
 
 export interface ErrorResponse {
   readonly status: number;
@@ -116,7 +120,10 @@ export function sendFailure(error: unknown, request: FastifyRequest, reply: Fast
   const isExpected = code === 'SERVER_STOPPING' || status === 501 || hasLeft || isQuota;
   // Fastify closes the connection if a body is refused, and a client that is still sending would only see a reset, above all on Windows.
   const isDiscardable = status === 413 && Number(request.headers['content-length']) <= DISCARDED_BYTES_MAX;
-  if (code === 'SERVER_BUSY' || isDiscardable) void reply.removeHeader('connection');
+  if (code === 'SERVER_BUSY' || isDiscardable) {
+    void reply.removeHeader('connection');
+    if (!reply.raw.shouldKeepAlive && !request.raw.complete) lingerOnClose(request.raw.socket);
+  }
   // These errors come in floods, so they are logged without a stack trace.
   if (code === 'SERVER_BUSY' || code === 'CLUSTER_UNAVAILABLE') request.log.warn({ reqId }, message);
   else if (isExpected) request.log.debug({ reqId }, message);
@@ -126,4 +133,12 @@ export function sendFailure(error: unknown, request: FastifyRequest, reply: Fast
     .headers({ 'x-request-id': reqId, ...headers })
     .type('application/json')
     .send({ error: message, code });
+}
+
+/** If the client has asked for it, Node closes both directions after the response. This leaves the incoming one to the client. */
+function lingerOnClose(socket: Socket): void {
+  socket.destroySoon = () => {
+    const timer = setTimeout(() => socket.destroy(), LINGER_MS).unref();
+    socket.once('close', () => clearTimeout(timer)).end();
+  };
 }

@@ -1,6 +1,7 @@
 /** The server follows the memory limit of its container, and reports truthfully when that stops new keys. */
 import { once } from 'node:events';
 import { request as httpRequest } from 'node:http';
+import { connect } from 'node:net';
 
 import { until } from '@htkv/development/real-time';
 import { expect, test, vi } from 'vitest';
@@ -50,6 +51,21 @@ test('near the limit, only small bodies and a lone large one are accepted', asyn
   memory.refused = [];
   expect((await put(server.url, 100_000)).status).toBe(204);
   await finish();
+});
+
+test('a client that has asked to close the connection is not reset while it sends a refused body', async () => {
+  await using server = await served({ limits: { memoryBytes: MIB } });
+  const socket = connect({ port: Number(new URL(server.url).port), host: '127.0.0.1', allowHalfOpen: true });
+  let response = '';
+  socket.on('data', (data) => (response += data.toString())).on('error', () => undefined);
+  socket.write(
+    `PUT /values/a HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: ${2 * MIB}\r\n\r\n`,
+  );
+  await once(socket, 'end');
+  expect(response).toMatch(/^HTTP\/1.1 503 .*SERVER_BUSY/s);
+  for (let part = 0; part < 8; part += 1)
+    expect(await new Promise((resolve) => socket.write(new Uint8Array(MIB / 4), resolve))).toBeFalsy();
+  await once(socket.end(), 'close');
 });
 
 test('a server that refuses new keys is degraded, and does not blame the disk', async () => {

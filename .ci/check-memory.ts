@@ -12,11 +12,19 @@ import { parseArgs } from 'node:util';
 import { MemoryGroup } from './memory-group.ts';
 
 const MEBIBYTE = 1024 * 1024;
-/** Each step of `memory-program.ts` is a process of its own, and the steps of a case share a directory. */
+/** Each step of `memory-program.ts` is a process of its own, with a limit in mebibytes. The steps of a case share a directory. */
 const CASES = {
-  stores: { limitMebibytes: 512, steps: ['stores'] },
-  indexes: { limitMebibytes: 256, steps: ['load', 'rebuild', 'restart'] },
-  keys: { limitMebibytes: 256, steps: ['fill', 'reopen'] },
+  stores: [['stores', 512]],
+  indexes: [
+    ['load', 256],
+    ['rebuild', 256],
+    ['restart', 256],
+    ['finish', 384],
+  ],
+  keys: [
+    ['fill', 256],
+    ['reopen', 256],
+  ],
 } as const;
 const ENTRY = new URL('../packages/open/dist/index.js', import.meta.url).href;
 const SAMPLE_MS = 20;
@@ -62,9 +70,9 @@ async function runCases(): Promise<boolean> {
     const source = readFileSync(new URL('memory-program.ts', import.meta.url), 'utf8');
     writeFileSync(program, stripTypeScriptTypes(source));
     let hasPassed = true;
-    for (const [name, { limitMebibytes, steps }] of Object.entries(CASES)) {
+    for (const [name, steps] of Object.entries(CASES)) {
       if (positionals.length > 0 && !positionals.includes(name)) continue;
-      for (const step of steps) {
+      for (const [step, limitMebibytes] of steps) {
         const command = [program, ENTRY, step, join(folder, name), values.documents];
         if (!interruption.signal.aborted && (await runStep(step, limitMebibytes, command))) continue;
         hasPassed = false;

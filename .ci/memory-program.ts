@@ -1,7 +1,6 @@
 /** One step of the gate `memory`, with the default options of `open`: `memory-program.ts ENTRY STEP DIRECTORY DOCUMENTS`. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 
 import type * as Package from '../packages/open/src/index.ts';
 
@@ -22,8 +21,6 @@ const DOCUMENTS_PER_STORE = 100;
 const BATCH_LENGTH = 1000;
 const CITIES = 500;
 const SAMPLES = 1000;
-/** A build may pause until garbage is collected or compacted, but not for good. */
-const PAUSES_MAX = 60;
 const SYLLABLES = [
   'an',
   'bel',
@@ -45,7 +42,15 @@ const SYLLABLES = [
 
 const [entry, step, directory, documents] = process.argv.slice(2) as [string, string, string, string];
 const { open } = (await import(entry)) as typeof Package;
-const steps: Readonly<Record<string, () => Promise<void>>> = { stores, load, rebuild, restart, fill, reopen };
+const steps: Readonly<Record<string, () => Promise<void>>> = {
+  stores,
+  load,
+  rebuild,
+  restart: rebuild,
+  finish,
+  fill,
+  reopen,
+};
 await steps[step]!();
 
 async function stores(): Promise<void> {
@@ -72,19 +77,20 @@ async function load(): Promise<void> {
   await checkCustomers(customers, 0);
 }
 
+/** Both sets of index entries may not fit. The build then pauses, and the documents must still be usable. */
 async function rebuild(): Promise<void> {
   await using db = await open(directory);
   const customers = await customersIn(db, 1);
-  for (let pauses = 1; await isRefused(customers.ready(), 'DOCUMENTS_BUILD_PAUSED'); pauses += 1) {
-    assert(pauses < PAUSES_MAX, `the build stays paused, at ${(await db.stats()).keys} keys`);
-    await sleep(1000);
-  }
-  await checkCustomers(customers, 1);
+  if (!(await isRefused(customers.ready(), 'DOCUMENTS_BUILD_PAUSED'))) return checkCustomers(customers, 1);
+  console.log(`the build has paused at ${(await db.stats()).keys} keys`);
+  for (const id of samplesOf(Number(documents))) assert.deepEqual(await customers.get(id), customerOf(id, 1));
+  await db.put('paused', true);
 }
 
-async function restart(): Promise<void> {
+async function finish(): Promise<void> {
   await using db = await open(directory);
   const customers = await customersIn(db, 1);
+  await customers.ready();
   await checkCustomers(customers, 1);
   const added = customerOf(Number(documents), 1);
   await customers.add(added);

@@ -8,7 +8,7 @@ export const MEBIBYTE: number = 1024 * 1024;
 
 export class Container {
   roomBytes = Infinity;
-  /** How far the stores' clock is ahead. */
+  /** The stores' clock moves only with this. */
   laterMs = 0;
   readonly warnings: string[] = [];
   readonly #account: MemoryAccount;
@@ -32,7 +32,7 @@ export class Container {
       {
         ...nodeEnvironment(),
         memory: this.#account,
-        systemTime: () => Date.now() + this.laterMs,
+        systemTime: () => 1_700_000_000_000 + this.laterMs,
         warn: (_message, code) => void this.warnings.push(code),
       },
     );

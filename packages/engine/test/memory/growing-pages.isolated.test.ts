@@ -1,5 +1,6 @@
 /** Proves that the pages of a store take memory for the work that it does, and that stores share one allowance. */
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { until } from '@htkv/development/real-time';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { afterEach, expect, test, vi } from 'vitest';
 
@@ -7,6 +8,8 @@ import { Container, MEBIBYTE } from './container.ts';
 
 const VALUE_BYTES = 2000;
 const KEYS_PER_MEBIBYTE = 500;
+/** Reads then load their pages themselves, so that sizes do not depend on timing. */
+const WITHOUT_THREAD = { workerThreads: 0 };
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -49,7 +52,7 @@ test('writes take a quarter of the default budget, reads what they need, and the
   expect(mebibytesOf(engine)).toBe(2);
   await write(engine, 20);
   expect(mebibytesOf(engine)).toBe(4);
-  expect(read(engine, 0, 20)).toBe(0);
+  await until(() => read(engine, 0, 20) === 0);
   expect(mebibytesOf(engine)).toBeGreaterThan(20);
   expect(mebibytesOf(engine)).toBeLessThanOrEqual(32);
   await write(engine, 40, 'b');
@@ -74,9 +77,24 @@ test('a small store stays small however often it is overwritten', async () => {
   expect(mebibytesOf(engine)).toBeLessThanOrEqual(12);
 });
 
+test('a few old records that a load keeps reading add no pages', async () => {
+  const engine = containerOf(512).open(WITHOUT_THREAD);
+  await write(engine, 1);
+  for (let round = 0; round < 6; round += 1) {
+    await engine.putMany(
+      Array.from({ length: 12 }, (_, index) => [`${round} ${index}`, new Uint8Array(200_000)]),
+    );
+    await engine.putMany(
+      Array.from({ length: 12 }, (_, index) => [`${index} ${round}`, new Uint8Array(200_000)]),
+    );
+    for (let pass = 0; pass < 4; pass += 1) engine.get(`${round}`);
+  }
+  expect(mebibytesOf(engine)).toBe(4);
+});
+
 test('pages that are no longer read make room for others', async () => {
   const container = containerOf(512);
-  const engine = container.open();
+  const engine = container.open(WITHOUT_THREAD);
   await write(engine, 24);
   const sizes = [0, 4, 8, 12, 16].map((from) => {
     container.laterMs += 61_000;
@@ -88,7 +106,7 @@ test('pages that are no longer read make room for others', async () => {
 
 test('stores share the allowance, a later one still finds some, and closing returns it', async () => {
   const container = containerOf(160);
-  const engines = [container.open(), container.open(), container.open()];
+  const engines = Array.from({ length: 3 }, () => container.open(WITHOUT_THREAD));
   for (const engine of engines) await write(engine, 22);
   const readAll = (engine: SingleNodeEngine): number => {
     read(engine, 0, 22);

@@ -64,7 +64,7 @@ export class RingGrowth implements FrameSource {
     return (frames < FRAMES_FOR_RECORD || isAllowed) && this.#add(1);
   }
 
-  provideForReads(): boolean {
+  provideForReads(count: number): boolean {
     const ring = this.#ring;
     const time = this.#context.now();
     if (Math.abs(time - this.#mark.time) >= IDLE_MS) {
@@ -72,7 +72,10 @@ export class RingGrowth implements FrameSource {
       this.#mark = { loaded: ring.pagesLoaded, time };
     }
     const tableFrames = this.#context.memory.fullBytes!.cacheCells / ring.pageBytes;
-    return ring.hasUnusedFrame(this.#idleBefore) || this.#growToward(ring.framesMax - tableFrames);
+    return (
+      ring.hasUnusedFrame(this.#idleBefore) ||
+      this.#growToward(Math.min(ring.frames + count, ring.framesMax - tableFrames))
+    );
   }
 
   finish(): void {

@@ -1,7 +1,7 @@
 /** Proves that a ring keeps every page when it gets more frames: in any state, and wherever the thread that adds them dies. */
 import { forSeeds } from '@htkv/development/trials';
 import { SeededRandom } from '@htkv/storage/testing';
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 
 import { PageRing } from '../../src/segment/page-ring.ts';
 import { ControlMemory, controlBytes } from '../../src/threads/shared-memory.ts';
@@ -35,7 +35,10 @@ class Trial {
     const pages = Array.from({ length: this.#pages }, (_, page) => page + 1);
     const found = pages.filter((page) => ring.find(addressOf(page)) >= 0);
     ring.followGrowth();
-    expect(found.map((page) => ring.bytes[ring.find(addressOf(page))])).toEqual(found);
+    assert.deepEqual(
+      found.map((page) => ring.bytes[ring.find(addressOf(page))]),
+      found,
+    );
     return found;
   }
 

@@ -87,7 +87,7 @@ test('a few old records that a load keeps reading add no pages', async () => {
     await engine.putMany(
       Array.from({ length: 12 }, (_, index) => [`${index} ${round}`, new Uint8Array(200_000)]),
     );
-    for (let pass = 0; pass < 4; pass += 1) engine.get(`${round}`);
+    for (let read = 0; read < 12; read += 1) engine.get(`${round + 100 * (read % 3)}`);
   }
   expect(mebibytesOf(engine)).toBe(4);
 });

@@ -6,6 +6,7 @@
 
 import { nodeEnvironment, SingleNodeEngine, type Environment, type StoreConfig } from '@htkv/engine';
 import { MemoryAccount, processMemory } from '@htkv/storage/internal';
+import { startThreadOnDemand } from '@htkv/engine/internal';
 import {
   FaultyFileSystem,
   MemoryFileSystem,
@@ -44,12 +45,16 @@ export interface MachineOptions {
    * each {@link SimulatedMachine.turn}, and between the engine's own writes and syncs.
    */
   readonly concurrency?: SeededRandom;
+  /** Makes its engines start their threads as a store of `open` does, with or without four other threads in the process. */
+  readonly onDemand?: OnDemand | undefined;
   readonly storeLimits?: Environment['storeLimits'];
   /** The share of requests for more pages that the process has no memory for. */
   readonly refusedMemory?: number | undefined;
   /** Sees every call to the disk before it is made. */
   readonly onCall?: (kind: FileCallKind, path: string) => void;
 }
+
+export type OnDemand = 'alone' | 'beside many threads';
 
 interface Timer {
   readonly due: number;
@@ -67,6 +72,8 @@ export class SimulatedMachine {
   readonly warnings: string[] = [];
   /** Milliseconds since the epoch. Setting it moves the clock of the system only; see {@link advance}. */
   now: number;
+  /** How far each sync that blocks the engine's thread moves the monotonic clock. */
+  syncMs = 0;
   /** The thread of the engine that was opened last, once it has one. */
   runner: SteppedCommitRunner | undefined;
   /** With `concurrency`: the commit thread of the engine that was opened last, once it has one, and the syncs. */
@@ -75,6 +82,7 @@ export class SimulatedMachine {
   readonly #concurrency: SeededRandom | undefined;
   readonly #isManual: boolean;
   readonly #refusedMemory: number | undefined;
+  readonly #onDemand: OnDemand | undefined;
   readonly #hasLanded: (() => boolean) | undefined;
   readonly #timers = new Set<Timer>();
   #elapsed = 0;
@@ -89,6 +97,7 @@ export class SimulatedMachine {
       onCall: (kind, path) => {
         const isReading = kind === 'open' || kind === 'read';
         while (!isReading && concurrency?.chance(0.2) === true) this.thread?.step();
+        if (kind === 'sync' && this.isBlocked) this.#elapsed += this.syncMs;
         onCall?.(kind, path);
       },
     });
@@ -96,6 +105,7 @@ export class SimulatedMachine {
     this.now = options.now ?? 1_700_000_000_000;
     this.#isManual = options.isManual ?? false;
     this.#hasLanded = options.hasLanded;
+    this.#onDemand = options.onDemand;
     const random = new SeededRandom(concurrency?.word() ?? 'simulated machine');
     this.environment = {
       fileSystem: this.syncs ?? this.faults,
@@ -108,6 +118,7 @@ export class SimulatedMachine {
       systemTime: () => this.now,
       monotonicTime: () => this.#elapsed,
       startCommitThread: this.#threadStart(),
+      hasManyThreads: () => options.onDemand === 'beside many threads',
       randomBytes: (count) => random.bytes(count),
       soon: (task) => {
         if (this.#isManual) this.#tasks.push(task);
@@ -121,11 +132,13 @@ export class SimulatedMachine {
 
   open(config: StoreConfig = {}): SingleNodeEngine {
     // Syncs take no time here, so no lone write would reach the thread that the test has asked for.
-    const inlineSync = this.environment.startCommitThread === undefined;
-    return SingleNodeEngine.openSync(
+    const inlineSync = this.environment.startCommitThread === undefined || this.#onDemand !== undefined;
+    const engine = SingleNodeEngine.openSync(
       { dataDir: DIRECTORY, memoryBudget: MEMORY_BUDGET, inlineSync, ...config },
       this.environment,
     );
+    if (this.#onDemand !== undefined) startThreadOnDemand(engine);
+    return engine;
   }
 
   /** Lets time pass, timers included. */
@@ -177,14 +190,17 @@ export class SimulatedMachine {
     return this.#tasks.length;
   }
 
+  /** Removes the waiting tasks, for a test that runs them itself. */
+  takeTasks(): (() => void)[] {
+    return this.#tasks.splice(0);
+  }
+
   /**
    * Runs the waiting tasks, applies the result of a finished commit job, and then runs the continuations of
    * the promises that these settled.
    */
   async turn(): Promise<void> {
-    const tasks = this.#tasks;
-    this.#tasks = [];
-    for (const task of tasks) task();
+    for (const task of this.takeTasks()) task();
     this.runner?.step();
     const random = this.#concurrency;
     if (random !== undefined) {
@@ -278,6 +294,7 @@ export class SimulatedMachine {
       disk,
       now: this.now,
       isManual: this.#isManual,
+      onDemand: this.#onDemand,
       storeLimits: this.environment.storeLimits,
       refusedMemory: this.#refusedMemory,
       ...(this.#concurrency === undefined ? {} : { concurrency: this.#concurrency }),

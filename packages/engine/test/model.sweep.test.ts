@@ -13,10 +13,15 @@ import { expect, test } from 'vitest';
 
 import { lives, livesWithMoves, openEngine } from './model-commands.ts';
 import { Model, type Real } from './model-state.ts';
-import { SimulatedMachine } from './simulated-machine.ts';
+import { SimulatedMachine, type MachineOptions } from './simulated-machine.ts';
 
 /** Lives of each seed. */
 const LIVES = 20;
+
+function threadOf(random: SeededRandom): MachineOptions {
+  const onDemand = random.pick([undefined, undefined, 'alone', 'beside many threads'] as const);
+  return { hasLanded: () => random.chance(0.4), onDemand };
+}
 
 test('an engine is a sorted map over lives with crashes', async () => {
   let commands = 0;
@@ -27,7 +32,7 @@ test('an engine is a sorted map over lives with crashes', async () => {
     fc.assert(
       fc.asyncProperty(lives, fc.boolean(), fc.nat(), async (life, hasThread, landingSeed) => {
         const landing = new SeededRandom(landingSeed);
-        const thread = hasThread ? { hasLanded: () => landing.chance(0.4) } : {};
+        const thread = hasThread ? threadOf(landing) : {};
         const machine = new SimulatedMachine({ isManual: true, ...thread });
         const real: Real = { machine, engine: openEngine(machine) };
         commands += [...life].length;
@@ -56,7 +61,7 @@ test('an engine is a sorted map while values are offloaded and made local again'
     fc.assert(
       fc.asyncProperty(livesWithMoves, fc.boolean(), fc.nat(), async (life, hasThread, landingSeed) => {
         const landing = new SeededRandom(landingSeed);
-        const thread = hasThread ? { hasLanded: () => landing.chance(0.4) } : {};
+        const thread = hasThread ? threadOf(landing) : {};
         const machine = new SimulatedMachine({ isManual: true, ...thread });
         const real: Real = { machine, engine: openEngine(machine) };
         const model = new Model(machine.now);

@@ -292,10 +292,13 @@ export class Life {
       concurrency: this.random.fork(this.next()),
       storeLimits: this.profile.storeLimits,
       refusedMemory: this.profile.refusedMemory,
+      onDemand: this.profile.onDemand,
       onCall: (kind, path) => {
         if (machine === this.machine && machine.faults.strikes === 0) this.#beforeCall(kind, path);
       },
     });
+    // Such a store gets its thread when its syncs have taken some time.
+    if (this.profile.onDemand !== undefined) machine.syncMs = 3;
     return machine;
   }
 

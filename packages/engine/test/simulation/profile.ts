@@ -2,11 +2,15 @@
 import type { Environment, StoreConfig } from '@htkv/engine';
 import type { SeededRandom } from '@htkv/storage/testing';
 
+import type { OnDemand } from '../simulated-machine.ts';
+
 export interface Profile {
   readonly config: StoreConfig & { readonly maxSegmentSize: number };
   readonly storeLimits: Environment['storeLimits'];
   /** How often the ring is refused further frames, of which it has two at first. */
   readonly refusedMemory: number | undefined;
+  /** Set if the store starts its commit thread as one of `open` does. */
+  readonly onDemand: OnDemand | undefined;
   /** The longest keys and values, in bytes, and the most writes of a batch. */
   readonly keyBytes: number;
   readonly valueBytes: number;
@@ -76,5 +80,8 @@ export function profileOf(random: SeededRandom, kind: KindOfLife): Profile {
     fillsSegments,
     evictsKeys,
     system: kind === 'macos' || kind === 'windows' ? kind : 'linux',
+    onDemand: config.inlineSync
+      ? random.pick([undefined, 'alone', 'beside many threads'] as const)
+      : undefined,
   };
 }

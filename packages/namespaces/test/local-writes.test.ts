@@ -1,5 +1,6 @@
 /** Proves that a write to an engine in this thread, which reads nothing again while the stamp is unchanged, misses no change. */
 import { on } from 'node:events';
+import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 
 import {
@@ -62,6 +63,37 @@ test('the totals of a write that a full device has rolled back are gone, and a d
   expect(await app.delete('a')).toBe(true);
   expect(commits.mock.lastCall![0].freesRoom).toBe(true);
   expect(await app.stats()).toEqual({ keyCount: 1, totalSize: 2 });
+});
+
+test('the counters of several shards stay exact through a rollback, a batch and a resize', async () => {
+  const storage = await storageOf({
+    dataDir: freshDirectory(),
+    engine: { memoryBudget: 2 ** 22, workerThreads: 0, durability: 'os' },
+  });
+  const app = await storage.createNamespace('app', { shardCount: 3 });
+  const sizes = new Map<string, number>();
+  const setAll = async (size: number): Promise<void> => {
+    for (const key of 'abcdefghijkl')
+      await app.set(key, 'v'.repeat(size)).then(() => sizes.set(key, size), errorCode);
+    const totalSize = [...sizes.values()].reduce((sum, each) => sum + each);
+    expect(await app.stats()).toEqual({ keyCount: sizes.size, totalSize });
+  };
+  await setAll(1);
+  onTestFinished(() => void vi.restoreAllMocks());
+  await setAll(2);
+
+  const file = nodeEnvironment().fileSystem.create(join(freshDirectory(), 'file'));
+  file.close();
+  vi.spyOn(Object.getPrototypeOf(file) as typeof file, 'write').mockImplementationOnce(() => {
+    throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
+  });
+  await setAll(30);
+  expect(sizes.get('a')).toBe(2);
+  // A batch over several shards takes another path.
+  await app.store.putMany([...sizes.keys()].map((key) => [key, 'v'.repeat(400)]));
+  await setAll(5);
+  await app.resizeShards(4);
+  await setAll(7);
 });
 
 test('a write sees a deletion of its namespace that was committed after its reads', async () => {

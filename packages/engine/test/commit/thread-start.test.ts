@@ -4,7 +4,7 @@ import { endInlineSyncs, limitInlineSyncs, startThreadOnDemand } from '@htkv/eng
 import { SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test } from 'vitest';
 
-import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
+import { continuations, DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 
 const CONFIG = { memoryBudget: 2 ** 21, maxSegmentSize: 2 ** 20, ballastBytes: 0, durability: 'os' } as const;
 
@@ -102,7 +102,10 @@ describe.for(Object.entries(SETTINGS))(
               .has(`${count} ${count}`),
           ).toBe(true);
         };
-        await machine.runUntil(program());
+        const running = program();
+        // Writes that need no turn of the event loop get none.
+        await Promise.race([running, continuations()]);
+        await machine.runUntil(running);
         engine.closeSync();
         machine.thread = undefined;
       }
@@ -123,7 +126,7 @@ describe.for([
   ['at disk', { config: { durability: 'disk' } }],
   ['at os beside many threads', { hasManyThreads: true }],
   ['at memory beside many threads', { hasManyThreads: true, config: { durability: 'memory' } }],
-] as const)('a store of open %s', ([, setting]) => {
+] as const)('a store of open %s', ([name, setting]) => {
   test('starts no thread while it is quiet, also after reopening', async () => {
     const machine = newMachine();
     for (const together of [1, 3]) {
@@ -147,7 +150,8 @@ describe.for([
     const engine = open(machine, setting);
     expect(await roundsToThread(machine, engine, { rounds: 2 })).toBeUndefined();
     machine.syncMs = 10;
-    expect(await roundsToThread(machine, engine, { rounds: 2 })).toBeDefined();
+    // Only a commit for waiters starts it ahead of the next write.
+    expect(await roundsToThread(machine, engine)).toBe(name.includes('memory') ? 2 : 1);
   });
 
   test('starts it for a guest or a server', async () => {

@@ -14,7 +14,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 const execute = promisify(execFile);
 /** Without types, because Node needs more address space to take them out than there is. */
 const program = stripTypeScriptTypes(readFileSync(join(import.meta.dirname, 'stores-in-a-row.ts'), 'utf8'));
-/** The memory budget for pages of the log, which a store gets from the beginning, in MiB. */
+/** The memory budget for pages of the log, which a store reserves if address space is limited, in MiB. */
 const BUDGET = 256;
 
 let directory: string;
@@ -31,10 +31,10 @@ interface Outcome {
 }
 
 /** Runs the program in a shell, after `limit`. */
-async function run(limit: string, stores: number): Promise<Outcome> {
+async function run(limit: string, stores: number, field = 'VmSize'): Promise<Outcome> {
   const script = `${limit} exec "$0" "$@"`;
   const code = ['--input-type=module', '--eval', program];
-  const parameters = ['program', join(directory, 'store'), `${stores}`];
+  const parameters = ['program', join(directory, 'store'), `${stores}`, field];
   const { stdout } = await execute(
     'sh',
     ['-c', script, process.execPath, ...process.execArgv, ...code, ...parameters],
@@ -63,9 +63,20 @@ test.runIf(process.platform === 'linux')(
   'stores that are opened and closed in a row leave address space for others, and for processes',
   async () => {
     // Else the C library reserves 128 MiB for a thread of Node, whenever that first takes memory.
-    const { first, most, status, keys } = await run('export MALLOC_ARENA_MAX=1;', 15);
+    const { first, most, status, keys } = await run('export MALLOC_ARENA_MAX=1; ulimit -v 16000000;', 15);
     expect(first - (await spaceOfEmptyThread())).toBeLessThan(BUDGET + 128);
     expect(most).toBeLessThan(1024 + 3 * BUDGET);
+    expect([status, keys]).toEqual([0, 16]);
+  },
+);
+
+// The system counts only writable memory when it decides whether to start a process.
+test.runIf(process.platform === 'linux')(
+  'without a limit, stores make little of their reservation writable',
+  async () => {
+    const { first, most, status, keys } = await run('export MALLOC_ARENA_MAX=1;', 15, 'VmData');
+    expect(first).toBeLessThan(BUDGET / 2);
+    expect(most).toBeLessThan(BUDGET);
     expect([status, keys]).toEqual([0, 16]);
   },
 );

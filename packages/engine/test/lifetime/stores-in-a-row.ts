@@ -1,6 +1,6 @@
 /**
  * A program of its own: opens and closes stores one after the other, keeps the closed engines, and starts a process in the end.
- * Says what address space that took, in MiB.
+ * Says what address space that took, in MiB: all (`VmSize`), or what can be written (`VmData`).
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -8,10 +8,10 @@ import { setImmediate } from 'node:timers/promises';
 
 import { SingleNodeEngine } from '@htkv/engine';
 
-const [directory = '', count = ''] = process.argv.slice(2);
+const [directory = '', count = '', field = ''] = process.argv.slice(2);
 
 function addressSpace(): number {
-  const found = /^VmSize:\s+(\d+)/m.exec(readFileSync('/proc/self/status', 'utf8'));
+  const found = new RegExp(`^${field}:\\s+(\\d+)`, 'm').exec(readFileSync('/proc/self/status', 'utf8'));
   return Number(found![1]) / 1024;
 }
 

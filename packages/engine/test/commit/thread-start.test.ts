@@ -1,8 +1,9 @@
 /** Proves that no write is acknowledged without a sync or a commit thread, and that a store starts its thread only if it must, or if it pays. */
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 import { endInlineSyncs, limitInlineSyncs, startThreadOnDemand } from '@htkv/engine/internal';
+import { processMemory } from '@htkv/storage/internal';
 import { SeededRandom } from '@htkv/storage/testing';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 
 import { continuations, DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 
@@ -126,7 +127,7 @@ describe.for([
   ['at disk', { config: { durability: 'disk' } }],
   ['at os beside many threads', { hasManyThreads: true }],
   ['at memory beside many threads', { hasManyThreads: true, config: { durability: 'memory' } }],
-] as const)('a store of open %s', ([name, setting]) => {
+] as const)('a store of open %s', ([, setting]) => {
   test('starts no thread while it is quiet, also after reopening', async () => {
     const machine = newMachine();
     for (const together of [1, 3]) {
@@ -145,15 +146,6 @@ describe.for([
     );
   });
 
-  test('starts it after one slow sync, but not for the syncs of a manifest', async () => {
-    const machine = newMachine(9);
-    const engine = open(machine, setting);
-    expect(await roundsToThread(machine, engine, { rounds: 2 })).toBeUndefined();
-    machine.syncMs = 10;
-    // Only a commit for waiters starts it ahead of the next write.
-    expect(await roundsToThread(machine, engine)).toBe(name.includes('memory') ? 2 : 1);
-  });
-
   test('starts it for a guest or a server', async () => {
     const machine = newMachine();
     const engine = open(machine, setting);
@@ -163,6 +155,46 @@ describe.for([
     endInlineSyncs(engine, () => true);
     expect(await roundsToThread(machine, engine, { rounds: 3 })).toBeUndefined();
     isAlone = false;
+    expect(await roundsToThread(machine, engine)).toBe(1);
+  });
+});
+
+test('a store of open starts its thread after one slow sync, but not for the syncs of a manifest', async () => {
+  const machine = newMachine(9);
+  const engine = open(machine, { config: { durability: 'disk' } });
+  expect(await roundsToThread(machine, engine, { rounds: 2 })).toBeUndefined();
+  machine.syncMs = 10;
+  expect(await roundsToThread(machine, engine)).toBe(1);
+});
+
+describe.for(['disk', 'os', 'memory'] as const)('beside many threads, at %s', (durability) => {
+  const setting = { hasManyThreads: true, config: { durability } };
+
+  test('neither a slow sync nor a large batch or value starts one, but many do', async () => {
+    const machine = newMachine(12);
+    const engine = open(machine, setting);
+    const writeLarge = (): Promise<unknown> =>
+      machine.runUntil(
+        engine.putMany([
+          ['a', 'v'.repeat(100_000)],
+          ['b', 'v'.repeat(300_000)],
+        ]),
+      );
+    await roundsToThread(machine, engine, { rounds: 2 });
+    await writeLarge();
+    await machine.runFor(100);
+    expect(hasThread(engine)).toBe(false);
+    for (let round = 0; round < 10; round += 1) await writeLarge();
+    expect(hasThread(engine)).toBe(true);
+  });
+
+  test('not even a load starts one while the process lacks the memory', async () => {
+    const machine = newMachine();
+    const engine = open(machine, setting);
+    const room = vi.spyOn(processMemory, 'hasRoomFor').mockReturnValue(false);
+    onTestFinished(() => room.mockRestore());
+    expect(await roundsToThread(machine, engine)).toBeUndefined();
+    room.mockReturnValue(true);
     expect(await roundsToThread(machine, engine)).toBe(1);
   });
 });

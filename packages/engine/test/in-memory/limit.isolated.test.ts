@@ -2,23 +2,19 @@
 import { until } from '@htkv/development/real-time';
 import { resultOfSync } from '@htkv/development/results';
 import type { SingleNodeEngine } from '@htkv/engine';
-import { processMemory } from '@htkv/storage/internal';
 import { afterEach, expect, test, vi } from 'vitest';
 
 import { heldBytes, MEBIBYTE, opened, valueOf, wrongValues } from './memory-store.ts';
 
 const LIMIT = 256 * MEBIBYTE;
-/** The part of a program that the system can reclaim. */
-const CODE_BYTES = 16 * MEBIBYTE;
 
 afterEach(() => void vi.restoreAllMocks());
 
 /** The process consists of the store and of `program.bytes`. */
 function inContainer(program: { bytes: number }): SingleNodeEngine {
   vi.spyOn(process, 'constrainedMemory').mockReturnValue(LIMIT);
-  const roomBytes = (): number => LIMIT + CODE_BYTES - program.bytes - heldBytes(engine);
-  vi.spyOn(processMemory.meter, 'fatalLimit').mockReturnValue({ bytes: LIMIT, roomBytes });
-  const engine: SingleNodeEngine = opened();
+  const engine = opened();
+  vi.spyOn(process.memoryUsage, 'rss').mockImplementation(() => program.bytes + heldBytes(engine));
   return engine;
 }
 

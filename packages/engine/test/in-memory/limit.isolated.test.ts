@@ -2,6 +2,7 @@
 import { until } from '@htkv/development/real-time';
 import { resultOfSync } from '@htkv/development/results';
 import type { SingleNodeEngine } from '@htkv/engine';
+import { processMemory } from '@htkv/storage/internal';
 import { afterEach, expect, test, vi } from 'vitest';
 
 import { heldBytes, MEBIBYTE, opened, valueOf, wrongValues } from './memory-store.ts';
@@ -13,6 +14,8 @@ afterEach(() => void vi.restoreAllMocks());
 /** The process consists of the store and of `program.bytes`. */
 function inContainer(program: { bytes: number }): SingleNodeEngine {
   vi.spyOn(process, 'constrainedMemory').mockReturnValue(LIMIT);
+  const roomBytes = (): number => LIMIT - process.memoryUsage.rss();
+  vi.spyOn(processMemory.meter, 'fatalLimit').mockReturnValue({ bytes: LIMIT, roomBytes });
   const engine = opened();
   vi.spyOn(process.memoryUsage, 'rss').mockImplementation(() => program.bytes + heldBytes(engine));
   return engine;

@@ -31,7 +31,7 @@ test('new keys are refused shortly before a table that does not fit, and accepte
   let engine = container.open({ ...CONFIG, dataDir });
   const { count, error } = fill(engine);
   expect(error).toMatchObject({ code: 'STORAGE_FULL', details: { limit: LIMIT } });
-  expect(String(error)).toContain('memory limit of 256 MiB; raise the limit');
+  expect(String(error)).toContain("need another 17 MiB, too much for the process's memory limit of 256 MiB");
   expect(container.warnings).toEqual(['HTKV_LOW_MEMORY']);
   expect(count).toBeGreaterThanOrEqual(KEYS_MAX - 8192);
   expect(count).toBeLessThanOrEqual(KEYS_MAX - 4096);
@@ -104,4 +104,33 @@ test('a store whose index does not fit says so at opening, and is unchanged', as
   );
   container.roomBytes = 12 * MEBIBYTE;
   expect(container.open(config).stats().size).toBe(60_000);
+});
+
+test('recovery needs no larger table for overwrites, and segments are short enough for it', () => {
+  const container = new Container(64 * MEBIBYTE);
+  const dataDir = freshDirectory();
+  const engine = container.open({ ...CONFIG, dataDir });
+  for (let index = 0; index < 2 * 50_000; index += 1) engine.putSync(`${index % 50_000}`, 'a'.repeat(400));
+  engine.commitSync([], { durability: 'os' });
+  expect(Math.max(...engine.stats().segments.map(({ bytes }) => bytes))).toBeLessThanOrEqual(4 * MEBIBYTE);
+  const unclosed = container.open({ ...CONFIG, dataDir, readOnly: true });
+  expect([unclosed.stats().size, unclosed.stats().indexBytes < 5 * MEBIBYTE]).toEqual([50_000, true]);
+});
+
+test('near the limit, the ordered index stops growing and goes on from a file', async () => {
+  const container = new Container(LIMIT);
+  const engine = container.open();
+  container.roomBytes = 30 * MEBIBYTE;
+  for (let index = 0; index < 30_000; index += 1) engine.putSync(`${index} `.padEnd(500, `${index}`), 'a');
+  expect(await engine.count({ lt: '2' })).toBe(11_112);
+  expect(engine.stats().orderedBytes).toBeLessThanOrEqual(9 * MEBIBYTE);
+});
+
+test('a few stores open whatever the room, and further ones only with some', () => {
+  const container = new Container(LIMIT);
+  container.roomBytes = 10 * MEBIBYTE;
+  const results = Array.from({ length: 9 }, () => resultOfSync(() => void container.open()));
+  expect(results.indexOf('STORAGE_NO_MEMORY')).toBe(8);
+  container.roomBytes = 20 * MEBIBYTE;
+  expect(container.open().size).toBe(0);
 });

@@ -51,6 +51,7 @@ const GROUP = 32;
 
 export class IndexBuilder {
   readonly #loader: IndexLoader;
+  readonly #isLimited: boolean;
   readonly #reader: LogReader;
   readonly #damaged: DamagedRecords;
   readonly #segments: SegmentTable;
@@ -80,6 +81,7 @@ export class IndexBuilder {
   readonly #prefetched = new Int32Array(1);
 
   constructor(loader: IndexLoader, context: IndexContext) {
+    this.#isLimited = context.memoryTerms.account.limitBytes !== Infinity;
     this.#loader = loader;
     this.#reader = context.reader;
     this.#damaged = context.index.damaged;
@@ -116,8 +118,9 @@ export class IndexBuilder {
     this.#oldestTombstones = undefined;
   }
 
-  /** Makes space for `count` more keys. */
+  /** Makes space for up to `count` more keys. They may be overwrites, so under a memory limit the table grows only when it is full. */
   expectMore(count: number): void {
+    if (this.#isLimited) return;
     this.#loader.expect(this.#loader.used + count);
   }
 

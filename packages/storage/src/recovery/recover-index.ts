@@ -12,7 +12,6 @@ import type { AddressSpace } from '../format/address.ts';
 import type { LogPosition } from '../format/checkpoint.ts';
 import type { Manifest } from '../format/manifest.ts';
 import { orderFileId } from '../format/order.ts';
-import { inMebibytes } from '../fs/memory/memory-account.ts';
 import type { ColdKeys } from '../index/cold/cold-keys.ts';
 import { IndexLoader, Mark } from '../index/hash/index-loader.ts';
 import type { IndexContext } from '../index/index-context.ts';
@@ -85,7 +84,9 @@ export function recoverIndex(source: RecoverySource): RecoveredIndex {
   const { cold } = context.index;
   const { table } = context.index;
   const newLoader = (): IndexLoader =>
-    new IndexLoader(table.largestLog2, identity.indexLoadFactor, (bytes) => requireMemory(context, bytes));
+    new IndexLoader(table.largestLog2, identity.indexLoadFactor, (bytes) =>
+      context.memoryTerms.account.requireForOpening(context.directory, bytes),
+    );
   const loader = newLoader();
   const index = new IndexBuilder(loader, context);
   const found = fromBestSource(source, index);
@@ -118,18 +119,6 @@ export function recoverIndex(source: RecoverySource): RecoveredIndex {
   if (!found.areKeysCounted) context.index.recount();
   found.recovered.tolerated?.countKeys(context);
   return found;
-}
-
-/** Throws `STORAGE_NO_MEMORY` if a table of `bytes` would get the process killed. */
-function requireMemory({ directory, memoryTerms: { account } }: IndexContext, bytes: number): void {
-  if (account.hasRoomFor('opening', bytes)) return account.take(bytes);
-  const { limitBytes } = account;
-  throw new CodedError(
-    'STORAGE_NO_MEMORY',
-    `the store in ${directory} is too large for the process's memory limit of ${inMebibytes(limitBytes)}: ` +
-      `its index needs at least ${inMebibytes(bytes)}; raise the limit`,
-    { details: { path: directory, bytes, limit: limitBytes } },
-  );
 }
 
 /** Tries the checkpoint that the manifest lists, then older ones that still exist, and then the whole log. */

@@ -110,7 +110,9 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
   let highestVersion = Math.max(manifest.highestVersion, checkpoint?.highestVersion ?? 0);
   let lastSequence = Math.max(manifest.lastSequence, checkpoint?.lastSequence ?? 0);
   let predecessor: ManifestEntry | undefined;
-  const buffer = new SegmentBuffer();
+  const buffer = new SegmentBuffer((bytes) =>
+    options.context.memoryTerms.account.requireForOpening(options.context.directory, bytes),
+  );
   for (const entry of manifest.segments) {
     const from = startOf(entry, checkpoint);
     const scanned = scanOrTolerate(options, entry, predecessor, from, buffer);
@@ -356,7 +358,10 @@ function readPart(
   try {
     const fileBytes = file.size();
     const groupsEnd = entry.state === SegmentState.active ? fileBytes : entry.bytes;
-    const bytes = buffer.take(Math.min(fileBytes, from === undefined ? SEGMENT_HEADER_BYTES : groupsEnd));
+    const bytes = buffer.take(
+      Math.min(fileBytes, from === undefined ? SEGMENT_HEADER_BYTES : groupsEnd),
+      from ?? 0,
+    );
     const header = file.read(bytes.subarray(0, SEGMENT_HEADER_BYTES), 0);
     const start = Math.min(from ?? Infinity, bytes.length);
     const read = from === undefined ? 0 : file.read(bytes.subarray(start), start);
@@ -373,14 +378,23 @@ function readPart(
  * stay in memory until V8 collects them, which is too much for a small container.
  */
 class SegmentBuffer {
+  readonly #requireMemory: (bytes: number) => void;
   #bytes = new Uint8Array();
+
+  constructor(requireMemory: (bytes: number) => void) {
+    this.#requireMemory = requireMemory;
+  }
 
   /**
    * A buffer for a segment of `size` bytes, valid until the next call. It is not zeroed, since that would
-   * take as long as reading; the caller only uses what it has read.
+   * take as long as reading; the caller only uses what it has read, from byte `from` on.
    */
-  take(size: number): Uint8Array {
-    if (this.#bytes.length < size) this.#bytes = new Uint8Array(Buffer.allocUnsafeSlow(size).buffer);
+  take(size: number, from: number): Uint8Array {
+    if (this.#bytes.length < size) {
+      this.keep();
+      this.#requireMemory(Math.max(0, size - from));
+      this.#bytes = new Uint8Array(Buffer.allocUnsafeSlow(size).buffer);
+    }
     return this.#bytes.subarray(0, size);
   }
 

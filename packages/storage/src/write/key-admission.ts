@@ -74,10 +74,11 @@ export class KeyAdmission {
     // A store that has room for so many is not full, even if it has refused more.
     this.#refusedKeys = Math.min(count, this.#keptCells);
     const { limitBytes } = this.#account;
-    const { keys } = this.#context.index;
+    const { keys, table } = this.#context.index;
+    const needed = inMebibytes(STEP_BYTES + table.bytesDue(count + this.#keptCells));
     return new CodedError(
       'STORAGE_FULL',
-      `not committed: the indexes of more keys would exceed the process's memory limit of ${inMebibytes(limitBytes)}; ` +
+      `not committed: the indexes of more keys need another ${needed}, too much for the process's memory limit of ${inMebibytes(limitBytes)}; ` +
         'raise the limit, or delete keys',
       { details: { keys, limit: limitBytes } },
     );

@@ -2,6 +2,8 @@
  * The one account of memory that the stores of a thread share. It knows the limit, measures what is in use, and decides who may
  * grow: caches stop first, then work that can wait, and then new keys. See `docs/internals/memory.md`.
  */
+import { CodedError } from '@htkv/base';
+
 import { monotonicMs } from '../../base/diagnostics.ts';
 import { leftMemory } from './left-memory.ts';
 import { addressSpaceLeft, fatalLimit, hasMachineRoom, memoryLimit } from './node-memory-limits.ts';
@@ -21,20 +23,25 @@ const SPARED: Readonly<Record<MemoryPurpose, readonly [share: number, bytesMax: 
   deferrable: [3 / 32, 96 * MEBIBYTE],
   /** The indexes of new keys. */
   keys: [1 / 16, 64 * MEBIBYTE],
+  /** A commit thread, without which a store is slow. */
+  thread: [1 / 16, 16 * MEBIBYTE],
   /** The indexes of existing keys, without which a store cannot be opened. */
   opening: [0, 0],
 };
 
-export type MemoryPurpose = 'cache' | 'budget' | 'deferrable' | 'keys' | 'opening';
+export type MemoryPurpose = 'cache' | 'budget' | 'deferrable' | 'keys' | 'thread' | 'opening';
 
 /** What stores in memory leave free of the limit, and of the address space: Node cannot recover from a lack of either. */
 const FILES_SPARED_SHARE = 1 / 16;
-const FILES_SPARED_BYTES = 16 * MEBIBYTE;
 const SPARED_ADDRESS_BYTES = 128 * MEBIBYTE;
 /** The pages of one store with the default budget grow to this share of the memory, and those of all to twice that. */
 const PAGES_SHARE = 1 / 8;
+/** What an empty store takes. */
+const STORE_BYTES = MEBIBYTE;
+/** Recovery reads a segment at once, so new ones take at most this share of the limit. */
+const SEGMENT_SHARE = 1 / 16;
 /** Stores that have less than this together are not why the process lacks memory, so their keys are not refused. */
-const BLAMELESS_BYTES = 8 * MEBIBYTE;
+const BLAMELESS_BYTES = 9 * MEBIBYTE;
 /** While so much memory is free, a measurement is used again for a while. */
 const AMPLE_BYTES = 128 * MEBIBYTE;
 const MEASUREMENT_MS = 100;
@@ -116,12 +123,18 @@ export class MemoryAccount {
   /** The bytes by which the files of stores in memory may still grow; infinite without a limit. */
   get fileRoomBytes(): number {
     const { limitBytes } = this;
+    // Node's code counts too: deleting small entries takes memory before it frees any, and the system then evicts that code.
+    const room =
+      limitBytes === Infinity ? Infinity : Math.min(this.#room(), limitBytes - this.#residentBytes);
     return Math.min(
-      limitBytes === Infinity
-        ? Infinity
-        : this.#room() - limitBytes * FILES_SPARED_SHARE - FILES_SPARED_BYTES,
+      room === Infinity ? room : room - limitBytes * FILES_SPARED_SHARE,
       this.#hasAddressLimit ? this.meter.addressSpaceLeft() - SPARED_ADDRESS_BYTES : Infinity,
     );
+  }
+
+  /** The length at which a segment should end, so that the store can be recovered under the same limit. */
+  get segmentBytesMax(): number {
+    return 2 ** Math.floor(Math.log2(this.limitBytes * SEGMENT_SHARE));
   }
 
   /** The most that the pages of a store can take if `budget` is the default. A reservation counts against `ulimit -v`. */
@@ -148,10 +161,35 @@ export class MemoryAccount {
     const needed = bytes + Math.min(most, limitBytes * share);
     const room = this.#room(needed);
     if (purpose === 'cache' || purpose === 'budget') return room - this.#nextTableBytes(room) >= needed;
-    if (room >= needed || this.#sum('indexBytes') + bytes < BLAMELESS_BYTES) return true;
+    if (room >= needed || purpose === 'thread') return room >= needed;
+    if (this.#uses.size * STORE_BYTES + this.#sum('indexBytes') + bytes < BLAMELESS_BYTES) return true;
     if (purpose === 'opening' || this.meter.now() >= this.#collected.restsUntil) this.#collect();
     // What the process has taken since a recent collection is most likely garbage again.
     return this.#collected.roomBytes >= needed && this.#roomBytes >= bytes;
+  }
+
+  /** Throws `STORAGE_NO_MEMORY` unless there is room for one more store. */
+  requireStore(directory: string): void {
+    if (!this.hasRoomFor('keys', STORE_BYTES))
+      throw this.#noMemory(
+        directory,
+        STORE_BYTES,
+        'cannot be opened so near',
+        'close other stores, or raise the limit',
+      );
+  }
+
+  /** Throws `STORAGE_NO_MEMORY` if `bytes` for opening a store would get the process killed. */
+  requireForOpening(directory: string, bytes: number): void {
+    if (this.hasRoomFor('opening', bytes)) return this.take(bytes);
+    const remedy = `opening needs another ${inMebibytes(bytes)}; raise the limit, after a crash at least for one start`;
+    throw this.#noMemory(directory, bytes, 'is too large for', remedy);
+  }
+
+  #noMemory(path: string, bytes: number, problem: string, remedy: string): CodedError {
+    const limit = this.limitBytes;
+    const message = `the store in ${path} ${problem} the process's memory limit of ${inMebibytes(limit)}: ${remedy}`;
+    return new CodedError('STORAGE_NO_MEMORY', message, { details: { path, bytes, limit } });
   }
 
   /** Records memory that is about to be used, until the next measurement sees it. */
@@ -180,6 +218,11 @@ export class MemoryAccount {
       this.#measuredAt = now;
     }
     return this.#roomBytes;
+  }
+
+  /** While there is ample room, any figure will do. */
+  get #residentBytes(): number {
+    return this.#roomBytes < 2 * AMPLE_BYTES ? process.memoryUsage.rss() : 0;
   }
 
   /** Caches leave room for the largest table that an index may need next, unless there is none for it anyway. */

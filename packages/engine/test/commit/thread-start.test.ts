@@ -137,14 +137,19 @@ describe.for([
     }
   });
 
-  test.for([1, 3])('starts it once %i writers at full speed have blocked for 50 ms', async (together) => {
-    const machine = newMachine();
-    const engine = open(machine, setting);
-    expect(await roundsToThread(machine, engine, { together })).toBeDefined();
-    expect(engine.stats().commits * machine.syncMs).toSatisfy(
-      (blockedMs) => blockedMs > 50 && blockedMs < 70,
-    );
-  });
+  const limitMs = 'hasManyThreads' in setting ? 1000 : 50;
+
+  test.for([1, 3])(
+    `starts it once %i writers at full speed have blocked for ${limitMs} ms`,
+    async (together) => {
+      const machine = newMachine();
+      const engine = open(machine, setting);
+      expect(await roundsToThread(machine, engine, { together, rounds: 1000 })).toBeDefined();
+      expect(engine.stats().commits * machine.syncMs).toSatisfy(
+        (blockedMs) => blockedMs > limitMs && blockedMs < 1.4 * limitMs,
+      );
+    },
+  );
 
   test('starts it for a guest or a server', async () => {
     const machine = newMachine();
@@ -184,19 +189,22 @@ describe.for(['disk', 'os', 'memory'] as const)('beside many threads, at %s', (d
     await writeLarge();
     await machine.runFor(100);
     expect(hasThread(engine)).toBe(false);
-    for (let round = 0; round < 10; round += 1) await writeLarge();
+    for (let round = 0; round < 120 && !hasThread(engine); round += 1) await writeLarge();
     expect(hasThread(engine)).toBe(true);
   });
 
-  test('not even a load starts one while the process lacks the memory', async () => {
-    const machine = newMachine();
-    const engine = open(machine, setting);
-    const room = vi.spyOn(processMemory, 'hasRoomFor').mockReturnValue(false);
-    onTestFinished(() => room.mockRestore());
-    expect(await roundsToThread(machine, engine)).toBeUndefined();
-    room.mockReturnValue(true);
-    expect(await roundsToThread(machine, engine)).toBe(1);
-  });
+  test.for([true, false])(
+    'not even a load starts one while the process lacks the memory (many: %s)',
+    async (hasManyThreads) => {
+      const machine = newMachine();
+      const engine = open(machine, { ...setting, hasManyThreads });
+      const room = vi.spyOn(processMemory, 'hasRoomFor').mockReturnValue(false);
+      onTestFinished(() => room.mockRestore());
+      expect(await roundsToThread(machine, engine, { rounds: 700 })).toBeUndefined();
+      room.mockReturnValue(true);
+      expect(await roundsToThread(machine, engine)).toBe(1);
+    },
+  );
 });
 
 test('stores that are each quiet start threads if together they block for more than a tenth of the time', async () => {

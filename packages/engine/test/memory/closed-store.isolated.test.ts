@@ -24,10 +24,7 @@ test('closing frees both indexes', async () => {
   const engine = new Container(8192 * MEBIBYTE).open({ indexLoadFactor: 0.1, workerThreads: 0 });
   for (let index = 0; index < 60_000; index += 1) engine.putSync(`${index}`.padEnd(60, `${index}`), 'a');
   expect(await engine.clear({ lt: '2' })).toBeGreaterThan(0);
-  expect([await engine.keys({ limit: 5 }).toArray(), engine.has('missing')]).toMatchObject([
-    { length: 5 },
-    false,
-  ]);
+  expect([engine.keys({ limit: 5 }).toArray(), engine.has('missing')]).toMatchObject([{ length: 5 }, false]);
   expect((await bufferBytes()) - before).toBeGreaterThan(12 * MEBIBYTE);
   await engine.close();
   expect((await bufferBytes()) - before).toBeLessThan(6 * MEBIBYTE);

@@ -117,12 +117,12 @@ test('recovery needs no larger table for overwrites, and segments are short enou
   expect([unclosed.stats().size, unclosed.stats().indexBytes < 5 * MEBIBYTE]).toEqual([50_000, true]);
 });
 
-test('near the limit, the ordered index stops growing and goes on from a file', async () => {
+test('near the limit, the ordered index stops growing and goes on from a file', () => {
   const container = new Container(LIMIT);
   const engine = container.open();
   container.roomBytes = 30 * MEBIBYTE;
   for (let index = 0; index < 30_000; index += 1) engine.putSync(`${index} `.padEnd(500, `${index}`), 'a');
-  expect(await engine.count({ lt: '2' })).toBe(11_112);
+  expect(engine.count({ lt: '2' })).toBe(11_112);
   expect(engine.stats().orderedBytes).toBeLessThanOrEqual(9 * MEBIBYTE);
 });
 

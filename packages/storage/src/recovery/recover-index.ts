@@ -83,10 +83,12 @@ export function recoverIndex(source: RecoverySource): RecoveredIndex {
   const { identity } = context;
   const { cold } = context.index;
   const { table } = context.index;
-  const newLoader = (): IndexLoader =>
-    new IndexLoader(table.largestLog2, identity.indexLoadFactor, (bytes) =>
-      context.memoryTerms.account.requireForOpening(context.directory, bytes),
-    );
+  const newLoader = (): IndexLoader => {
+    const created = new IndexLoader(table.largestLog2, identity.indexLoadFactor);
+    created.requireMemory = (bytes) =>
+      context.memoryTerms.account.requireForOpening(context.directory, bytes);
+    return created;
+  };
   const loader = newLoader();
   const index = new IndexBuilder(loader, context);
   const found = fromBestSource(source, index);

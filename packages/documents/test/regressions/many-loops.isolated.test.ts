@@ -1,4 +1,7 @@
-/** Proves that a write outside the ranges of open loops costs about the same, however many they are. */
+/**
+ * Proves that a write outside the ranges of open loops costs about the same, however many they are. All loops of a thread share
+ * one tree, whose shape and content depend on the earlier ones, so this file needs a process of its own.
+ */
 import { collection } from '@htkv/documents';
 import { Span, WriteLog } from '@htkv/store/internal';
 import { expect, test, vi } from 'vitest';

@@ -112,6 +112,7 @@ export class ReadStage {
 
   /** Memory that is not shared is faster to reset. */
   #copyOf<Part>(part: Part): Part {
+    if (typeof part !== 'object') return part;
     if (part instanceof Int32Array) return new Int32Array(this.#copyOf(part.buffer), 0, 0) as Part;
     if (!(part instanceof SharedArrayBuffer)) {
       const entries = Object.entries(part as object).map(([name, value]) => [name, this.#copyOf(value)]);

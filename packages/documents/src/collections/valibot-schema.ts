@@ -7,7 +7,7 @@ import type { Awaitable } from '@htkv/store';
 import { isPromise } from '@htkv/store/internal';
 
 import { rejectedWith } from '../indexes/rejected-with.ts';
-import { handled, unawaited } from './unawaited.ts';
+import { handled, promisesOf, unawaited, type Promises } from './unawaited.ts';
 
 /** A schema or an action. */
 interface Part {
@@ -24,6 +24,10 @@ interface Part {
 /** A part, and the type of the synchronous part that uses its result, if any. */
 type Use = readonly [part: unknown, user: string | undefined];
 
+/** The synchronous parts that call a function of the application, by type, and the promises that each has returned. */
+type Checks = [type: string, promises: Promises][];
+
+const CHECKS: ReadonlySet<string> = new Set(['check', 'check_items', 'partial_check', 'custom']);
 /** A recursive schema may create its parts on demand, without end. */
 const PARTS_MAX = 10_000;
 /** `pipe` inherits `async` from its first item, so only its code differs from `pipeAsync`: it assigns without `await`. */
@@ -36,12 +40,18 @@ export function runOfValibot<Result>(
 ): (value: unknown) => Awaitable<Result> {
   let isInspected = false;
   let culprit: string | undefined;
+  const checks: Checks = [];
   return (value) => {
     // Not at the declaration, where a `lazy` may refer to a schema that does not exist yet.
-    if (!isInspected) [culprit, isInspected] = [culpritIn(schema), true];
+    if (!isInspected) [culprit, isInspected] = [culpritIn(schema, checks), true];
     if (culprit !== undefined) return refused(culprit);
+    const before = checks.map(([, { count }]) => count);
+    const ended = (result: Result): Awaitable<Result> => {
+      const check = checks.find(([, { count }], at) => count !== before[at]);
+      return check === undefined ? ifComplete(result) : refused(check[0]);
+    };
     const result = validate(value);
-    return isPromise(result) ? Promise.resolve(result).then(ifComplete) : ifComplete(result);
+    return isPromise(result) ? Promise.resolve(result).then(ended) : ended(result);
   };
 }
 
@@ -59,8 +69,8 @@ function refused(type: string): Promise<never> {
   return rejectedWith(unawaited(`an asynchronous part of ${name}()`, `use ${name}Async() instead`));
 }
 
-/** The type of a part that would not await a promise. */
-function culpritIn(schema: object): string | undefined {
+/** The type of a part that would not await a promise. Adds to `checks` those that may turn out to be such parts. */
+function culpritIn(schema: object, checks: Checks): string | undefined {
   const [awaited, used] = [new Set<Part>(), new Set<Part>()];
   const uses: Use[] = [[schema, undefined]];
   for (const [part, user] of uses) {
@@ -68,8 +78,11 @@ function culpritIn(schema: object): string | undefined {
     if (!isPart(part) || seen.has(part)) continue;
     if (seen.add(part).size > PARTS_MAX) break;
     if (part.async && user !== undefined) return user;
-    if (!part.async && ['check', 'check_items', 'partial_check', 'custom'].includes(part.type))
-      if (types.isAsyncFunction(part['requirement'] ?? part['check'])) return part.type;
+    const name = part.type === 'custom' ? 'check' : 'requirement';
+    if (!part.async && CHECKS.has(part.type) && typeof part[name] === 'function') {
+      if (types.isAsyncFunction(part[name])) return part.type;
+      checks.push([part.type, promisesOf(part, name)]);
+    }
     try {
       uses.push(...usesIn(part, user));
     } catch {

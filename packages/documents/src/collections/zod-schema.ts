@@ -9,7 +9,7 @@ import type { Awaitable } from '@htkv/store';
 import { isPromise } from '@htkv/store/internal';
 
 import { rejectedWith } from '../indexes/rejected-with.ts';
-import { handled, unawaited } from './unawaited.ts';
+import { handled, promisesOf, unawaited } from './unawaited.ts';
 
 type Run<Result> = (value: unknown, canWait?: boolean) => Awaitable<Result>;
 
@@ -143,8 +143,8 @@ function watch(part: unknown): void {
   if (def.type === 'transform' && def.transform !== undefined)
     Reflect.set(def, 'transform', handling(def.transform));
   if (run === undefined) return;
-  const isUnawaited = def.check === 'string_format' && types.isAsyncFunction(def.fn);
-  let next = isUnawaited ? handling(run, refuseFormat) : undefined;
+  const isFormat = def.check === 'string_format' && typeof def.fn === 'function';
+  let next = isFormat ? handling(run, formatRunner(def)) : undefined;
   const first: Step = (payload, context) => {
     if (next === undefined) {
       const parts = partsOf(internals);
@@ -247,10 +247,18 @@ function runPart(run: Step, payload: Payload, context: Context | undefined): unk
 }
 
 /** zod takes the promise of a format's function for true. */
-function refuseFormat(run: Step, payload: Payload, context: Context | undefined): unknown {
-  if (context?.[THROWN] === undefined) return run(payload, context);
-  context[THROWN].push(unawaited('the function of stringFormat()', 'use refine() instead'));
-  return Promise.resolve(payload);
+function formatRunner(def: Internals['def']): typeof runPart {
+  const promises = types.isAsyncFunction(def.fn) ? undefined : promisesOf(def, 'fn');
+  return (run, payload, context) => {
+    if (context?.[THROWN] === undefined) return run(payload, context);
+    if (promises !== undefined) {
+      const { count } = promises;
+      const result = run(payload, context);
+      if (promises.count === count) return result;
+    }
+    context[THROWN].push(unawaited('the function of stringFormat()', 'use refine() instead'));
+    return Promise.resolve(payload);
+  };
 }
 
 /** A check has no context. After a promise, the run is asynchronous, regardless of which call started it. */

@@ -48,6 +48,16 @@ const REFUSED: Record<string, readonly [schema: unknown, remedy: string]> = {
   'the start of a pipe': [v.pipe(order, v.check(Boolean) as never), 'pipeAsync()'],
   'an async function in check': [v.object({ code: v.pipe(v.string(), v.check(failing)) }), 'checkAsync()'],
   'an async function in custom': [v.custom(failing), 'customAsync()'],
+  'a promise from check': [v.object({ code: v.pipe(v.string(), v.check(failingLater)) }), 'checkAsync()'],
+  'a promise from check after an await': [
+    v.objectAsync({ code: v.pipeAsync(checked, v.check(failingLater) as never) as never }),
+    'checkAsync()',
+  ],
+  'a promise from checkItems': [
+    v.object({ list: v.pipe(v.array(v.string()), v.checkItems(failingLater)) }),
+    'checkItemsAsync()',
+  ],
+  'a promise from custom': [v.custom(failingLater), 'customAsync()'],
   'a lazy that depends on its input': [v.lazy((_input) => v.object({ code: checked })), 'objectAsync()'],
   'narrow in ArkType': [type({ code: 'string' }).narrow(failing), 'before the write'],
   'a promise from narrow': [type({ code: type('string').narrow(failingLater) }), 'before the write'],
@@ -60,6 +70,7 @@ const REFUSED: Record<string, readonly [schema: unknown, remedy: string]> = {
     'before the write',
   ],
   'stringFormat in zod': [z.object({ code: z.stringFormat('code', failing) }), 'refine()'],
+  'a promise from stringFormat': [z.object({ code: z.stringFormat('code', failingLater) }), 'refine()'],
 };
 
 const ACCEPTED: Record<string, unknown> = {
@@ -148,6 +159,14 @@ test.for<unknown>([
       own.issues === undefined ? own.value : Array.from(own.issues, (each) => each.message),
     );
   }
+});
+
+test('only the writes for which a check returns a promise are refused, and Valibot itself is unaffected', async () => {
+  const schema = v.object({ code: v.custom(((value: unknown) => value === 'ok' || isOk(value)) as never) });
+  const orders = await ordersWith(schema);
+  expect(await codeOf(orders.put({ code: 'bad' }))).toBe('VALIDATION_TYPE');
+  expect(await orders.put({ code: 'ok' })).toBe(1);
+  expect(v.safeParse(schema, { code: 'bad' }).success).toBe(true);
 });
 
 test('an asynchronous overwrite of zod stores nothing, and may reject', async () => {

@@ -30,6 +30,7 @@ interface ImportCommandOptions extends JsonOption {
   readonly key?: string;
   readonly value?: string;
   readonly jsonValues?: boolean;
+  readonly requireManifest?: boolean;
   readonly existing: Existing;
   readonly dryRun?: boolean;
   readonly skip?: number;
@@ -70,6 +71,7 @@ export const addImport: CommandDefinition = (program, context) => {
         'it has no "value", or if --key is given and it has further fields)',
     )
     .option('--json-values', 'store non-string values, such as numbers and objects, as JSON')
+    .option('--require-manifest', 'refuse a Redis append-only file that no manifest lists')
     .addOption(
       new Option('--existing <choice>', 'what to do if a key already exists')
         .choices(['replace', 'keep', 'fail'])
@@ -114,6 +116,7 @@ export const addImport: CommandDefinition = (program, context) => {
         key: options.key,
         value: options.value,
         keepsJson: options.jsonValues === true,
+        requiresManifest: options.requireManifest === true,
         keepsVersions: options.keepVersions === true,
         existing: options.existing,
         skip: options.skip ?? 0,

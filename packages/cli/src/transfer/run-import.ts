@@ -27,6 +27,7 @@ export interface ImportRequest {
   readonly key: string | undefined;
   readonly value: string | undefined;
   readonly keepsJson: boolean;
+  readonly requiresManifest: boolean;
   readonly keepsVersions: boolean;
   readonly existing: Existing;
   readonly skip: number;

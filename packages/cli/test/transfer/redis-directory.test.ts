@@ -126,6 +126,12 @@ test('on standard input, a manifest is refused, and a file that may be a part is
   });
 });
 
+test('--require-manifest refuses a part that has lost its name, and accepts the directory', async () => {
+  const renamed = join(directoryOf({ data: FILES['x.3.incr.aof']! }), 'data');
+  expect(await outcomeOf(renamed, '--require-manifest')).toMatch(/without its manifest/);
+  expect(await outcomeOf(directoryOf(FILES), '--require-manifest')).toBe(WHOLE);
+});
+
 test('another file that is named like a manifest is read as before', async () => {
   expect(await outcomeOf(join(directoryOf({ 'x.manifest': 'key,value\na,1\n' }), 'x.manifest'))).toBe(
     'a\t1\n',

@@ -19,6 +19,8 @@ export interface EntryFileOptions extends RecordOptions {
   /** The decoder for a text that is neither UTF-8 nor UTF-16; see {@link decoderOf}. */
   readonly decoder: Decoder | undefined;
   readonly notes: ImportNotes;
+  /** Whether to refuse a single append-only file of Redis, which may be a part of a directory. */
+  readonly requiresManifest?: boolean;
   /** Called only for a file of CBOR. */
   readonly loadCbor: () => CborCodec | Promise<CborCodec>;
   /** Gets the length of each chunk, unpacked, before it is parsed. May throw. */
@@ -36,10 +38,15 @@ export async function* readEntryFile(
   const { notes } = options;
   const { sample, chunks } = await fileBytesOf(bytes, options.decoder, notes.optionNames);
   const parser = await parserOf(options.form ?? recogniseForm(sample, options, notes.optionNames), options);
-  if (parser instanceof RedisEntries && APPEND_ONLY.test(new TextDecoder().decode(sample.subarray(0, 64))))
+  if (parser instanceof RedisEntries && APPEND_ONLY.test(new TextDecoder().decode(sample.subarray(0, 64)))) {
+    if (options.requiresManifest === true)
+      throw new MalformedFile(
+        'the input is a Redis append-only file without its manifest, so it may have only a part of the data; import its directory',
+      );
     notes.readAs(
       'a complete Redis append-only file. Since Redis 7, one file has only a part of the data; give htkvctl import the path of its directory',
     );
+  }
   const keys = new RecentKeys();
   const now = Date.now();
   for await (const entries of entriesOf(chunks, parser, options.onBytes)) {

@@ -41,8 +41,9 @@ export class KeyAdmission {
 
   /** Whether writes that add `count` keys, and change no others, are accepted. Any thread may call it at any time. */
   admits(count: number): boolean {
-    if (this.#account.limitBytes === Infinity) return true;
+    // Also without a limit, since the container may get one later.
     const bytes = this.#noteBytes();
+    if (this.#account.limitBytes === Infinity) return true;
     const tableBytes = this.#context.index.table.bytesDue(count + this.#keptCells);
     if (bytes <= this.#grantedBytes && tableBytes === 0) return true;
     this.#account.warnIfShort(this.#warn, this.#use.nextTableBytes);

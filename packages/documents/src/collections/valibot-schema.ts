@@ -27,7 +27,16 @@ type Use = readonly [part: unknown, user: string | undefined];
 /** The synchronous parts that call a function of the application, by type, and the promises that each has returned. */
 type Checks = [type: string, promises: Promises][];
 
-const CHECKS: ReadonlySet<string> = new Set(['check', 'check_items', 'partial_check', 'custom']);
+/** The types of those parts, and the function to use instead. */
+const CHECKS: Readonly<Record<string, string>> = {
+  check: 'check',
+  check_items: 'checkItems',
+  partial_check: 'partialCheck',
+  custom: 'custom',
+  every_item: 'checkItems',
+  some_item: 'check',
+  guard: 'check',
+};
 /** A recursive schema may create its parts on demand, without end. */
 const PARTS_MAX = 10_000;
 /** `pipe` inherits `async` from its first item, so only its code differs from `pipeAsync`: it assigns without `await`. */
@@ -66,7 +75,9 @@ function ifComplete<Result>(result: Result): Awaitable<Result> {
 
 function refused(type: string): Promise<never> {
   const name = type.replaceAll(/_(.)/g, (_, letter: string) => letter.toUpperCase());
-  return rejectedWith(unawaited(`an asynchronous part of ${name}()`, `use ${name}Async() instead`));
+  return rejectedWith(
+    unawaited(`an asynchronous part of ${name}()`, `use ${CHECKS[type] ?? name}Async() instead`),
+  );
 }
 
 /** The type of a part that would not await a promise. Adds to `checks` those that may turn out to be such parts. */
@@ -79,7 +90,7 @@ function culpritIn(schema: object, checks: Checks): string | undefined {
     if (seen.add(part).size > PARTS_MAX) break;
     if (part.async && user !== undefined) return user;
     const name = part.type === 'custom' ? 'check' : 'requirement';
-    if (!part.async && CHECKS.has(part.type) && typeof part[name] === 'function') {
+    if (!part.async && part.type in CHECKS && typeof part[name] === 'function') {
       if (types.isAsyncFunction(part[name])) return part.type;
       checks.push([part.type, promisesOf(part, name)]);
     }

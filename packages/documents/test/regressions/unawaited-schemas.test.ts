@@ -57,6 +57,8 @@ const REFUSED: Record<string, readonly [schema: unknown, remedy: string]> = {
     v.object({ list: v.pipe(v.array(v.string()), v.checkItems(failingLater)) }),
     'checkItemsAsync()',
   ],
+  someItem: [v.object({ list: v.pipe(v.array(v.string()), v.someItem(failing)) }), 'checkAsync()'],
+  guard: [v.object({ code: v.pipe(v.string(), v.guard(failingLater) as never) }), 'checkAsync()'],
   'a promise from custom': [v.custom(failingLater), 'customAsync()'],
   'a lazy that depends on its input': [v.lazy((_input) => v.object({ code: checked })), 'objectAsync()'],
   'narrow in ArkType': [type({ code: 'string' }).narrow(failing), 'before the write'],

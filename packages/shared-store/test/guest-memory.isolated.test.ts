@@ -55,6 +55,7 @@ test.runIf(has('linux')).for([CACHE_BYTES_MIN, 400_000])('a cache of %i bytes', 
   const file = changes.add(engine, Infinity);
   for (let replies = 0; replies < 20; replies += 1) changes.beforeReply(engine, keys);
 
+  const longKey = new Uint8Array(4000);
   const buffers = trackBuffers();
   const cache = new GuestCache(dataDir, { bytesMax, waiting: new WaitingKeys() }, () =>
     Promise.resolve(file),
@@ -64,6 +65,8 @@ test.runIf(has('linux')).for([CACHE_BYTES_MIN, 400_000])('a cache of %i bytes', 
   await Promise.resolve();
   for (let calls = 0; calls < 10; calls += 1) cache.catchUp();
   expect(keys.map((key) => (cache.readEntry(key) as Entry).value.length)).toEqual(lengths);
+  // The buffer for a key grows with the first long one.
+  cache.readEntry(longKey);
   vi.unstubAllGlobals();
   let used = Infinity;
   // The compiler's thread may hold a table that was replaced.

@@ -98,11 +98,12 @@ test('a store whose index does not fit says so at opening, and is unchanged', as
   const engine = container.open(config);
   for (let index = 0; index < 60_000; index += 1) engine.putSync(`${index}`, 'a');
   await engine.close();
-  container.roomBytes = 7 * MEBIBYTE;
+  // Enough for the table, but not for the rest of opening.
+  container.roomBytes = 12 * MEBIBYTE;
   expect(() => container.open(config)).toThrow(
     expect.objectContaining({ code: 'STORAGE_NO_MEMORY', message: expect.stringContaining('too large for') }),
   );
-  container.roomBytes = 12 * MEBIBYTE;
+  container.roomBytes = 20 * MEBIBYTE;
   expect(container.open(config).stats().size).toBe(60_000);
 });
 
@@ -124,6 +125,43 @@ test('near the limit, the ordered index stops growing and goes on from a file', 
   for (let index = 0; index < 30_000; index += 1) engine.putSync(`${index} `.padEnd(500, `${index}`), 'a');
   expect(engine.count({ lt: '2' })).toBe(11_112);
   expect(engine.stats().orderedBytes).toBeLessThanOrEqual(9 * MEBIBYTE);
+});
+
+test('many stores are refused before their first pages together exceed the limit, and deletes go on', () => {
+  const container = new Container(LIMIT);
+  const engines = Array.from({ length: 32 }, () => container.open({ workerThreads: 0 }));
+  const value = new Uint8Array(2000);
+  const writtenUntilRefusal = (keyOf: (count: number) => string): number => {
+    let count = 0;
+    for (const engine of engines)
+      for (
+        let own = 0;
+        own < 300 && resultOfSync(() => void engine.putSync(keyOf(own), value)) === undefined;
+        own += 1
+      )
+        count += 1;
+    return count * value.length;
+  };
+  for (const engine of engines) engine.putSync('first', value);
+  container.roomBytes = 12 * MEBIBYTE;
+  expect(writtenUntilRefusal(String)).toBeLessThan(4.5 * MEBIBYTE);
+  expect(writtenUntilRefusal(() => 'first')).toBe(32 * 300 * value.length);
+  container.roomBytes = 6 * MEBIBYTE;
+  expect(writtenUntilRefusal(() => 'first')).toBe(0);
+  expect(() => engines[0]!.putSync('first', '')).toThrow('has used up its memory limit of 256 MiB');
+  for (const engine of engines) engine.deleteSync('first');
+  expect(engines.some((engine) => engine.has('first'))).toBe(false);
+});
+
+test('keys leave room for an ordered index that has not followed them yet', () => {
+  const container = new Container(LIMIT);
+  const engine = container.open(CONFIG);
+  for (let index = 0; index < KEYS_MAX + 100; index += 1) engine.putSync(`${index}`, 'a');
+  container.roomBytes = 25 * MEBIBYTE;
+  expect(engine.parts.store.isMemoryShort).toBe(true);
+  expect(engine.count({ gt: '' })).toBe(KEYS_MAX + 100);
+  container.roomBytes = 27 * MEBIBYTE;
+  expect(engine.parts.store.isMemoryShort).toBe(false);
 });
 
 test('a few stores open whatever the room, and further ones only with some', () => {

@@ -118,10 +118,13 @@ export class IndexBuilder {
     this.#oldestTombstones = undefined;
   }
 
-  /** Makes space for up to `count` more keys. They may be overwrites, so under a memory limit the table grows only when it is full. */
-  expectMore(count: number): void {
-    if (this.#isLimited) return;
-    this.#loader.expect(this.#loader.used + count);
+  /**
+   * Makes space for `records`, with up to `keys` more keys. They may be overwrites, so under a memory limit the table grows only
+   * when it is full.
+   */
+  expectMore(keys: number, records: number): void {
+    if (this.#isLimited) this.#loader.expectNotes(records);
+    else this.#loader.expect(this.#loader.used + keys);
   }
 
   /** Sets the counts of a checkpoint for all keys up to its end; called before its cells are added. */

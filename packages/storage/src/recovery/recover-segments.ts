@@ -128,7 +128,10 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
     }
     if (from > SEGMENT_HEADER_BYTES) segment.extend(checkpoint!.begin);
     sum.tornBytes += scanned.tornBytes;
-    options.index.expectMore(groups.reduce((count, group) => count + group.newKeyCount, 0));
+    options.index.expectMore(
+      groups.reduce((count, group) => count + group.newKeyCount, 0),
+      groups.reduce((count, group) => count + group.records.length, 0),
+    );
     const isMerged = merged.includes(entry.segmentId);
     // In a rebuilt manifest, earlier segments can be open-ended too, and a later one may replace their values.
     const isRebuilt = entry.recordCount === UNCOUNTED;
@@ -373,6 +376,9 @@ function readPart(
   }
 }
 
+/** The lists of groups and records take about so much of a segment's size in the heap. */
+const SCAN_SHARE = 1 / 4;
+
 /**
  * Reuses one buffer for segments that are read one after the other. With a new buffer for each, several would
  * stay in memory until V8 collects them, which is too much for a small container.
@@ -390,11 +396,10 @@ class SegmentBuffer {
    * take as long as reading; the caller only uses what it has read, from byte `from` on.
    */
   take(size: number, from: number): Uint8Array {
-    if (this.#bytes.length < size) {
-      this.keep();
-      this.#requireMemory(Math.max(0, size - from));
-      this.#bytes = new Uint8Array(Buffer.allocUnsafeSlow(size).buffer);
-    }
+    const isNew = this.#bytes.length < size;
+    if (isNew) this.keep();
+    this.#requireMemory(Math.max(0, size - from) * ((isNew ? 1 : 0) + SCAN_SHARE));
+    if (isNew) this.#bytes = new Uint8Array(Buffer.allocUnsafeSlow(size).buffer);
     return this.#bytes.subarray(0, size);
   }
 

@@ -1,6 +1,6 @@
 /**
- * Refuses new keys before their indexes make the process exceed its memory limit. The account is asked for each mebibyte by
- * which the indexes grow, and for the next hash table shortly before it is due. See `docs/internals/memory.md`.
+ * Refuses new keys before their indexes make the process exceed its memory limit. The account is asked as the log and the
+ * indexes grow, and for the next hash table shortly before it is due. See `docs/internals/memory.md`.
  */
 import { CodedError } from '@htkv/base';
 
@@ -16,6 +16,9 @@ import { Field } from '../threads/store-fields.ts';
 const STEP_BYTES = 1024 * 1024;
 /** For each key, besides the two indexes: its expiry time, and its share of a checkpoint's buffers. */
 const KEY_BYTES = 16;
+/** The ordered index follows the log late, and takes so much before it asks. */
+const ORDERED_KEY_BYTES = 32;
+const ORDERED_BYTES_UNASKED = 10 * 1024 * 1024;
 /** More keys than the fast path appends between two checks. */
 const UNCHECKED_KEYS = 8192;
 /** The last cells of a table are kept for writes that also change existing keys, such as an update that moves an index entry. */
@@ -28,6 +31,8 @@ export class KeyAdmission {
   readonly #warn: MemoryTerms['warn'];
   /** The size up to which the indexes may grow without asking. */
   #grantedBytes: number;
+  /** The end of the active segment when that was granted. */
+  #grantedAtTail: number;
   #refusedKeys = 1;
 
   constructor(context: IndexContext) {
@@ -37,6 +42,12 @@ export class KeyAdmission {
     this.#use = context.memoryUse;
     this.#warn = warn;
     this.#grantedBytes = this.#noteBytes() + STEP_BYTES;
+    this.#grantedAtTail = context.control.peek(Field.tail);
+  }
+
+  /** How far the log may grow before {@link admits} is called again. */
+  get uncheckedBytes(): number {
+    return this.#account.uncheckedBytes;
   }
 
   /** Whether writes that add `count` keys, and change no others, are accepted. Any thread may call it at any time. */
@@ -45,11 +56,27 @@ export class KeyAdmission {
     const bytes = this.#noteBytes();
     if (this.#account.limitBytes === Infinity) return true;
     const tableBytes = this.#context.index.table.bytesDue(count + this.#keptCells);
-    if (bytes <= this.#grantedBytes && tableBytes === 0) return true;
+    const tail = this.#context.control.peek(Field.tail);
+    const isRecent = Math.abs(tail - this.#grantedAtTail) < Math.min(STEP_BYTES, this.uncheckedBytes) / 2;
+    if (isRecent && bytes <= this.#grantedBytes && tableBytes === 0) return true;
     this.#account.warnIfShort(this.#warn, this.#use.nextTableBytes);
     if (!this.#account.hasRoomFor('keys', STEP_BYTES + tableBytes)) return false;
     this.#grantedBytes = bytes + STEP_BYTES;
+    this.#grantedAtTail = tail;
     return true;
+  }
+
+  /** Throws `STORAGE_FULL` if even a write that changes keys could get the process killed: pages take memory at their first use. */
+  requireForChanges(addsKeys: boolean): void {
+    const { frames, pageBytes, pagesLoaded, touchedBytes } = this.#context.ring;
+    const isRingResident = touchedBytes >= frames * pageBytes && pagesLoaded >>> 0 > frames;
+    if ((isRingResident && !addsKeys) || this.#account.hasRoomFor('writes', 0)) return;
+    const limit = this.#account.limitBytes;
+    throw new CodedError(
+      'STORAGE_FULL',
+      `not committed: the process has used up its memory limit of ${inMebibytes(limit)}; raise the limit, or close other stores`,
+      { details: { keys: this.#context.index.keys, limit } },
+    );
   }
 
   /** Whether `count` keys fit the reserve for writes that also change existing ones. */
@@ -92,7 +119,12 @@ export class KeyAdmission {
   /** Updates the store's entry in the account. Returns the memory that grows with each key. */
   #noteBytes(): number {
     const { control, index } = this.#context;
-    const keyBytes = index.cold === undefined ? KEY_BYTES * control.peek(Field.keys) : 0;
+    const keys = control.peek(Field.keys);
+    const keyBytes = index.cold === undefined ? KEY_BYTES * keys : 0;
+    this.#use.owedBytes = Math.max(
+      0,
+      Math.min(ORDERED_BYTES_UNASKED, ORDERED_KEY_BYTES * keys) - index.orderedBytes,
+    );
     this.#use.indexBytes = index.table.bytes + index.orderedBytes;
     this.#use.nextTableBytes = index.table.bytesDue(index.table.cellCount / 2);
     return keyBytes + index.orderedBytes;

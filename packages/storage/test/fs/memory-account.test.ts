@@ -93,8 +93,8 @@ test('caches stop first, then work that can wait, then keys, and opening last', 
     for (state.room = 0; !account.hasRoomFor(purpose, MEBIBYTE); state.room += 1) state.now += 1000;
     return state.room;
   };
-  expect((['cache', 'budget', 'deferrable', 'keys', 'opening'] as const).map(roomNeeded)).toEqual([
-    65, 33, 25, 17, 1,
+  expect((['cache', 'budget', 'deferrable', 'keys', 'writes', 'opening'] as const).map(roomNeeded)).toEqual([
+    65, 33, 25, 17, 9, 9,
   ]);
 });
 
@@ -107,6 +107,24 @@ test('caches leave room for the next table of an index, unless there is none for
     return account.hasRoomFor('cache', MEBIBYTE);
   });
   expect(granted).toEqual([true, false, true]);
+});
+
+test('threads that start together are not each granted the same room', () => {
+  const { account, state } = limited();
+  state.room = 50;
+  const start = (): boolean => {
+    const isGranted = account.hasRoomFor('thread', 15 * MEBIBYTE);
+    if (isGranted) account.take(15 * MEBIBYTE);
+    return isGranted;
+  };
+  expect([start(), start(), start(), account.hasRoomFor('keys', MEBIBYTE)]).toEqual([
+    true,
+    true,
+    false,
+    true,
+  ]);
+  state.now += 2000;
+  expect(start()).toBe(true);
 });
 
 test('keys are not refused for small indexes or for garbage, and refusals do not each collect it', () => {

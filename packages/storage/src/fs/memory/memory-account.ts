@@ -25,11 +25,13 @@ const SPARED: Readonly<Record<MemoryPurpose, readonly [share: number, bytesMax: 
   keys: [1 / 16, 64 * MEBIBYTE],
   /** A commit thread, without which a store is slow. */
   thread: [1 / 16, 16 * MEBIBYTE],
-  /** The indexes of existing keys, without which a store cannot be opened. */
-  opening: [0, 0],
+  /** Other writes than deletes, if they take memory. */
+  writes: [1 / 32, 32 * MEBIBYTE],
+  /** The indexes of existing keys, without which a store cannot be opened. The rest of opening takes what is spared. */
+  opening: [1 / 8, 8 * MEBIBYTE],
 };
 
-export type MemoryPurpose = 'cache' | 'budget' | 'deferrable' | 'keys' | 'thread' | 'opening';
+export type MemoryPurpose = 'cache' | 'budget' | 'deferrable' | 'keys' | 'thread' | 'writes' | 'opening';
 
 /** What stores in memory leave free of the limit, and of the address space: Node cannot recover from a lack of either. */
 const FILES_SPARED_SHARE = 1 / 16;
@@ -42,6 +44,10 @@ const STORE_BYTES = MEBIBYTE;
 const SEGMENT_SHARE = 1 / 16;
 /** Stores that have less than this together are not why the process lacks memory, so their keys are not refused. */
 const BLAMELESS_BYTES = 9 * MEBIBYTE;
+/** What all stores together may write between their checks. */
+const UNCHECKED_SHARE = 1 / 64;
+/** Pages that were granted, and a thread that starts, take a while to show in a measurement. */
+const TAKEN_MS = 2000;
 /** While so much memory is free, a measurement is used again for a while. */
 const AMPLE_BYTES = 128 * MEBIBYTE;
 const MEASUREMENT_MS = 100;
@@ -76,6 +82,8 @@ export interface MemoryUse {
   indexBytes: number;
   /** The next table of its hash index. */
   nextTableBytes: number;
+  /** What its ordered index will take at the next range, whatever the room. */
+  owedBytes: number;
 }
 
 export class MemoryAccount {
@@ -91,6 +99,7 @@ export class MemoryAccount {
   /** The room after the last garbage collection, and when the next may begin. */
   #collected = { roomBytes: 0, restsUntil: -Infinity };
   #warnedAtRoom = -Infinity;
+  #taken: { readonly bytes: number; readonly until: number }[] = [];
 
   constructor(meter: MemoryMeter) {
     this.meter = meter;
@@ -98,7 +107,7 @@ export class MemoryAccount {
 
   /** Adds the entry of `store`, which counts until {@link leave}, or until the store is garbage. */
   join(store: object): MemoryUse {
-    const use = { pooledBytes: 0, indexBytes: 0, nextTableBytes: 0 };
+    const use = { pooledBytes: 0, indexBytes: 0, nextTableBytes: 0, owedBytes: 0 };
     this.#uses.add(use);
     this.#abandoned.register(store, use);
     this.#limitReadAt = this.#measuredAt = -Infinity;
@@ -132,6 +141,11 @@ export class MemoryAccount {
     );
   }
 
+  /** How much a store may write without asking; infinite without a limit. */
+  get uncheckedBytes(): number {
+    return (this.limitBytes * UNCHECKED_SHARE) / Math.max(1, this.#uses.size);
+  }
+
   /** The length at which a segment should end, so that the store can be recovered under the same limit. */
   get segmentBytesMax(): number {
     return 2 ** Math.floor(Math.log2(this.limitBytes * SEGMENT_SHARE));
@@ -158,10 +172,13 @@ export class MemoryAccount {
     const { limitBytes } = this;
     if (limitBytes === Infinity) return true;
     const [share, most] = SPARED[purpose];
-    const needed = bytes + Math.min(most, limitBytes * share);
+    const owed = purpose === 'writes' || purpose === 'opening' ? 0 : this.#sum('owedBytes');
+    const needed = bytes + owed + Math.min(most, limitBytes * share);
     const room = this.#room(needed);
-    if (purpose === 'cache' || purpose === 'budget') return room - this.#nextTableBytes(room) >= needed;
-    if (room >= needed || purpose === 'thread') return room >= needed;
+    if (purpose === 'thread') return room - this.#takenBytes >= needed;
+    if (purpose === 'cache' || purpose === 'budget')
+      return room - this.#takenBytes - this.#nextTableBytes(room) >= needed;
+    if (room >= needed) return true;
     if (this.#uses.size * STORE_BYTES + this.#sum('indexBytes') + bytes < BLAMELESS_BYTES) return true;
     if (purpose === 'opening' || this.meter.now() >= this.#collected.restsUntil) this.#collect();
     // What the process has taken since a recent collection is most likely garbage again.
@@ -181,7 +198,7 @@ export class MemoryAccount {
 
   /** Throws `STORAGE_NO_MEMORY` if `bytes` for opening a store would get the process killed. */
   requireForOpening(directory: string, bytes: number): void {
-    if (this.hasRoomFor('opening', bytes)) return this.take(bytes);
+    if (this.hasRoomFor('opening', bytes)) return void (this.#roomBytes -= bytes);
     const remedy = `opening needs another ${inMebibytes(bytes)}; raise the limit, after a crash at least for one start`;
     throw this.#noMemory(directory, bytes, 'is too large for', remedy);
   }
@@ -192,9 +209,11 @@ export class MemoryAccount {
     return new CodedError('STORAGE_NO_MEMORY', message, { details: { path, bytes, limit } });
   }
 
-  /** Records memory that is about to be used, until the next measurement sees it. */
+  /** Records memory that is about to be used, so that many stores are not each granted the same room. */
   take(bytes: number): void {
-    this.#roomBytes -= bytes;
+    if (this.limitBytes === Infinity) return;
+    const now = this.meter.now();
+    this.#taken = [...this.#taken.filter(({ until }) => until > now), { bytes, until: now + TAKEN_MS }];
   }
 
   /** Calls `warn` once each time that the memory has become short, or will with `bytes` more. */
@@ -218,6 +237,11 @@ export class MemoryAccount {
       this.#measuredAt = now;
     }
     return this.#roomBytes;
+  }
+
+  get #takenBytes(): number {
+    const now = this.meter.now();
+    return this.#taken.reduce((sum, { bytes, until }) => (until > now ? sum + bytes : sum), 0);
   }
 
   /** While there is ample room, any figure will do. */

@@ -143,10 +143,10 @@ test('many stores are refused before their first pages together exceed the limit
     return count * value.length;
   };
   for (const engine of engines) engine.putSync('first', value);
-  container.roomBytes = 12 * MEBIBYTE;
+  container.roomBytes = 20 * MEBIBYTE;
   expect(writtenUntilRefusal(String)).toBeLessThan(4.5 * MEBIBYTE);
   expect(writtenUntilRefusal(() => 'first')).toBe(32 * 300 * value.length);
-  container.roomBytes = 6 * MEBIBYTE;
+  container.roomBytes = 12 * MEBIBYTE;
   expect(writtenUntilRefusal(() => 'first')).toBe(0);
   expect(() => engines[0]!.putSync('first', '')).toThrow('has used up its memory limit of 256 MiB');
   for (const engine of engines) engine.deleteSync('first');

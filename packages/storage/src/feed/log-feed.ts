@@ -1,7 +1,9 @@
 /** The log as a feed of changes: readers, and a signal for those that have reached its end. */
+import { Buffer } from 'node:buffer';
+
 import { assert } from '@htkv/base';
 
-import { newImage } from '../format/page-walk.ts';
+import { imageOf } from '../format/page-walk.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import { appliedSequenceIn } from '../log/store-progress.ts';
 import type { LogSignal } from '../threads/log-signal.ts';
@@ -61,6 +63,9 @@ export class LogFeed {
 
   /** All readers of the thread share one buffer, since none of them uses it beyond a call. */
   #shared(): FeedContext {
-    return (this.#readerContext ??= { ...this.#context, image: newImage(this.#context.ring.pageBytes) });
+    if (this.#readerContext !== undefined) return this.#readerContext;
+    // Zeroing would make all of it resident, although the watch of a quiet store uses little.
+    const { buffer } = Buffer.allocUnsafeSlow(this.#context.ring.pageBytes);
+    return (this.#readerContext = { ...this.#context, image: imageOf(new Uint8Array(buffer)) });
   }
 }

@@ -57,7 +57,9 @@ export class KeyAdmission {
     if (this.#account.limitBytes === Infinity) return true;
     const tableBytes = this.#context.index.table.bytesDue(count + this.#keptCells);
     const tail = this.#context.control.peek(Field.tail);
-    const isRecent = Math.abs(tail - this.#grantedAtTail) < Math.min(STEP_BYTES, this.uncheckedBytes) / 2;
+    // Beside many stores, a small write of each may be too much.
+    const isRecent =
+      this.uncheckedBytes >= STEP_BYTES && Math.abs(tail - this.#grantedAtTail) < STEP_BYTES / 2;
     if (isRecent && bytes <= this.#grantedBytes && tableBytes === 0) return true;
     this.#account.warnIfShort(this.#warn, this.#use.nextTableBytes);
     if (!this.#account.hasRoomFor('keys', STEP_BYTES + tableBytes)) return false;

@@ -21,6 +21,12 @@ test.for<[string, Record<string, string>, number, [limit: number, room: number] 
   ['a limit without a visible group', {}, LIMIT, [256, 156]],
   ['figures that lag', { ...V2, '/sys/fs/cgroup/pod/one/memory.stat': 'anon 0\n' }, LIMIT, [256, 156]],
   [
+    'page tables',
+    { ...V2, '/proc/self/status': 'RssAnon:\t 102400 kB\nVmPTE:\t 5120 kB\n' },
+    LIMIT,
+    [256, 146],
+  ],
+  [
     'other processes and files in memory, but not cached files',
     { ...V2, '/sys/fs/cgroup/pod/one/memory.stat': `anon ${LIMIT / 2}\nfile ${LIMIT}\nshmem ${LIMIT / 4}\n` },
     LIMIT,
@@ -117,14 +123,16 @@ test('threads that start together are not each granted the same room', () => {
     if (isGranted) account.take(15 * MEBIBYTE);
     return isGranted;
   };
-  expect([start(), start(), start(), account.hasRoomFor('keys', MEBIBYTE)]).toEqual([
-    true,
-    true,
-    false,
-    true,
-  ]);
+  expect([start(), start(), start()]).toEqual([true, true, false]);
   state.now += 2000;
   expect(start()).toBe(true);
+});
+
+test('opening is refused for a small request that follows large ones', () => {
+  const { account, state } = limited();
+  const use = account.join(state);
+  account.requireForOpening(use, 'store', 5 * MEBIBYTE);
+  expect(() => account.requireForOpening(use, 'store', 5 * MEBIBYTE)).toThrow('too large for');
 });
 
 test('keys are not refused for small indexes or for garbage, and refusals do not each collect it', () => {

@@ -40,6 +40,8 @@ const SPARED_ADDRESS_BYTES = 128 * MEBIBYTE;
 const PAGES_SHARE = 1 / 8;
 /** What an empty store takes. */
 const STORE_BYTES = MEBIBYTE;
+/** What a store takes after its keys were refused: for deletes, background work, and the garbage of its calls. */
+const FURTHER_STORE_BYTES = 256 * 1024;
 /** Recovery reads a segment at once, so new ones take at most this share of the limit. */
 const SEGMENT_SHARE = 1 / 16;
 /** Stores that have less than this together are not why the process lacks memory, so their keys are not refused. */
@@ -172,17 +174,18 @@ export class MemoryAccount {
     const { limitBytes } = this;
     if (limitBytes === Infinity) return true;
     const [share, most] = SPARED[purpose];
-    const owed = purpose === 'writes' || purpose === 'opening' ? 0 : this.#sum('owedBytes');
-    const needed = bytes + owed + Math.min(most, limitBytes * share);
+    const owed = purpose === 'writes' || purpose === 'opening' ? 0 : this.#owedBytes;
+    const spared = Math.min(most, limitBytes * share);
+    const others = Math.max(0, this.#uses.size - 1) * FURTHER_STORE_BYTES;
+    const needed = bytes + owed + others + spared;
     const room = this.#room(needed);
-    if (purpose === 'thread') return room - this.#takenBytes >= needed;
-    if (purpose === 'cache' || purpose === 'budget')
-      return room - this.#takenBytes - this.#nextTableBytes(room) >= needed;
-    if (room >= needed) return true;
+    if (purpose === 'cache' || purpose === 'budget') return room - this.#nextTableBytes(room) >= needed;
+    if (room >= needed || purpose === 'thread') return room >= needed;
     if (this.#uses.size * STORE_BYTES + this.#sum('indexBytes') + bytes < BLAMELESS_BYTES) return true;
-    if (purpose === 'opening' || this.meter.now() >= this.#collected.restsUntil) this.#collect();
-    // What the process has taken since a recent collection is most likely garbage again.
-    return this.#collected.roomBytes >= needed && this.#roomBytes >= bytes;
+    // What the process has taken since a recent collection is most likely garbage again, but that is only trusted so far.
+    const isInDoubt = this.#collected.roomBytes >= needed && room < needed - spared / 4;
+    if (purpose === 'opening' || isInDoubt || this.meter.now() >= this.#collected.restsUntil) this.#collect();
+    return this.#collected.roomBytes >= needed;
   }
 
   /** Throws `STORAGE_NO_MEMORY` unless there is room for one more store. */
@@ -197,8 +200,13 @@ export class MemoryAccount {
   }
 
   /** Throws `STORAGE_NO_MEMORY` if `bytes` for opening a store would get the process killed. */
-  requireForOpening(directory: string, bytes: number): void {
-    if (this.hasRoomFor('opening', bytes)) return void (this.#roomBytes -= bytes);
+  requireForOpening(use: MemoryUse, directory: string, bytes: number): void {
+    if (this.hasRoomFor('opening', bytes)) {
+      this.#roomBytes -= bytes;
+      // Small requests of a large store must not pass as those of a small one.
+      use.indexBytes += bytes;
+      return;
+    }
     const remedy = `opening needs another ${inMebibytes(bytes)}; raise the limit, after a crash at least for one start`;
     throw this.#noMemory(directory, bytes, 'is too large for', remedy);
   }
@@ -239,9 +247,11 @@ export class MemoryAccount {
     return this.#roomBytes;
   }
 
-  get #takenBytes(): number {
+  /** What the open stores will take even if nothing more is granted. */
+  get #owedBytes(): number {
     const now = this.meter.now();
-    return this.#taken.reduce((sum, { bytes, until }) => (until > now ? sum + bytes : sum), 0);
+    const taken = this.#taken.reduce((sum, { bytes, until }) => (until > now ? sum + bytes : sum), 0);
+    return taken + this.#sum('owedBytes');
   }
 
   /** While there is ample room, any figure will do. */

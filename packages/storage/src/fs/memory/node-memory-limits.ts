@@ -15,6 +15,9 @@ export interface FatalLimit {
 /** Returns the text of a file of the system, or an empty string. */
 type ReadText = (path: string) => string;
 
+/** A group pays for the page tables of a process, and with many stores about as much again for its mappings, files and sockets. */
+const KERNEL_FACTOR = 2;
+
 /** The files of a control group. At its soft limit, memory is only reclaimed. */
 const GROUP_VERSIONS = [
   {
@@ -50,10 +53,11 @@ export function fatalLimit(
   read: ReadText = textOf,
 ): FatalLimit | undefined {
   if (reported >= totalmem()) return undefined;
-  const own = (): { bytes: number; swappedBytes: number } => {
+  const own = (): { bytes: number; swappedBytes: number; kernelBytes: number } => {
     const status = read('/proc/self/status');
     const bytes = kibibytesIn(status, /^RssAnon:\s+(\d+)/m) ?? process.memoryUsage.rss();
-    return { bytes, swappedBytes: kibibytesIn(status, /^VmSwap:\s+(\d+)/m) ?? 0 };
+    const kernelBytes = KERNEL_FACTOR * (kibibytesIn(status, /^VmPTE:\s+(\d+)/m) ?? 0);
+    return { bytes, kernelBytes, swappedBytes: kibibytesIn(status, /^VmSwap:\s+(\d+)/m) ?? 0 };
   };
   const groups = read('/proc/self/cgroup');
   for (const { line, root, hard, soft, swap, swapIncludesMemory, used } of GROUP_VERSIONS) {
@@ -72,8 +76,8 @@ export function fatalLimit(
         // The group includes the other processes of the container, and files in memory. Its figures may lag.
         const figures = read(`${folder}/memory.stat`);
         const groupBytes = used.reduce((sum, pattern) => sum + (numberIn(figures, pattern) ?? 0), 0);
-        const { bytes: ownBytes, swappedBytes } = own();
-        return bytes - Math.max(groupBytes, ownBytes) + Math.max(0, swapBytes - swappedBytes);
+        const { bytes: ownBytes, swappedBytes, kernelBytes } = own();
+        return bytes - Math.max(groupBytes, ownBytes) - kernelBytes + Math.max(0, swapBytes - swappedBytes);
       };
       return { bytes, roomBytes };
     }

@@ -5,7 +5,7 @@ import {
   isInside,
   isPromise,
   isUnreadableKey,
-  realTime,
+  Slices,
   type PrefixedTransaction,
 } from '@htkv/store/internal';
 
@@ -61,6 +61,7 @@ export class KeyScan<Item> {
   #last: Uint8Array | undefined;
   #isOutdated = false;
   #loop: OpenLoop | undefined;
+  #slices: Slices | undefined;
   /** When the first key of a loop's read arrived. */
   #listedAt: number | undefined;
   /** How many more entries a loop over keys reads for their expiry times. */
@@ -188,7 +189,8 @@ export class KeyScan<Item> {
     const isLocal = isSynchronous || root.freeLocalStore !== undefined;
     const localMax = this.#last === undefined ? REREAD_AT_ONCE : LOCAL_KEYS_MAX;
     // A store that responds at once would keep the event loop from running.
-    if (isLocal && Math.min(most, localMax) === LOCAL_KEYS_MAX) await realTime.nextTurn();
+    if (isLocal && Math.min(most, localMax) === LOCAL_KEYS_MAX)
+      await (this.#slices ??= Slices.ofLongWork()).afterStep();
     this.#listedAt = undefined;
     return this.#list(Math.min(most, isLocal ? localMax : BATCH_MAX)).toArray() as Awaitable<Uint8Array[]>;
   }

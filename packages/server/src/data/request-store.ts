@@ -1,8 +1,7 @@
 /** The keys of one request as a `KvStore`, so that the code of collections and queues runs within the request's permissions. */
-import { Readable } from 'node:stream';
-
 import {
   BaseStore,
+  checkRange,
   commitCommand,
   keyBytes,
   type BytesLike,
@@ -14,7 +13,7 @@ import {
   type StoreRange,
   type StoreSupport,
 } from '@htkv/store';
-import { unsupported } from '@htkv/store/internal';
+import { PagedRange, unsupported } from '@htkv/store/internal';
 
 import type { Access, UserData } from './user-data.ts';
 
@@ -46,10 +45,10 @@ export class RequestStore extends BaseStore {
   }
 
   fullEntries(range: RangeOptions = {}): StoreRange<[key: Uint8Array, entry: Entry]> {
-    return {
-      [Symbol.asyncIterator]: () => this.#entries(range),
-      toArray: () => Readable.from(this.#entries(range)).toArray(),
-    };
+    return new PagedRange(checkRange(range), PAGE.limit, async ({ limit, ...rest }) => {
+      const { items, next } = await this.#data.page(rest, { ...PAGE, limit });
+      return { items: items.map(([key, entry]) => [key, entry]), last: next };
+    });
   }
 
   async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
@@ -62,16 +61,4 @@ export class RequestStore extends BaseStore {
   }
 
   async close(): Promise<void> {}
-
-  async *#entries({
-    limit = Infinity,
-    ...range
-  }: RangeOptions): AsyncGenerator<[Uint8Array, Entry], void, undefined> {
-    for (let [rest, left] = [range, limit]; left > 0;) {
-      const { items, next } = await this.#data.page(rest, { ...PAGE, limit: Math.min(left, PAGE.limit) });
-      for (const [key, entry] of items) yield [key, entry];
-      left = next === undefined ? 0 : left - items.length;
-      rest = { ...range, [range.reverse === true ? 'lt' : 'gt']: next };
-    }
-  }
 }

@@ -1,7 +1,7 @@
 /** Reads a range of several shards as one, in key order. */
-import type { Awaitable, KvStore, RangeOptions, StoreRange } from '@htkv/engine';
+import type { Awaitable, KvStore, RangeOptions } from '@htkv/engine';
 import { compareBytes, equalBytes } from '@htkv/state';
-import { JSON_WARNING, wait, type Steps } from '@htkv/store/internal';
+import { wait, type RangePage, type Steps } from '@htkv/store/internal';
 
 import type { Shard } from '../shard/shard.ts';
 
@@ -16,25 +16,21 @@ export const versionPairs: ReadPairs<number> = (store, range) => store.versions(
 /** Keys that are read of each shard at a time. */
 const KEYS_PER_PART = 256;
 
-export interface MergedPart<Content> {
-  readonly pairs: [key: Uint8Array, content: Content][];
-  /** The rest of the range; undefined at its end. */
-  readonly rest: RangeOptions | undefined;
-}
+export type MergedPart<Content> = RangePage<[key: Uint8Array, content: Content]>;
 
-/** The whole range. O(range). */
+/** All keys between the bounds, in ascending order. O(range). */
 export function* readMerged<Content>(
   shards: readonly Shard[],
   read: ReadPairs<Content>,
-  range: RangeOptions,
+  range: Pick<RangeOptions, 'gt' | 'gte' | 'lt' | 'lte' | 'prefix'>,
 ): Steps<[key: Uint8Array, content: Content][]> {
   const pairs: [key: Uint8Array, content: Content][] = [];
-  for (let rest: RangeOptions | undefined = range; rest !== undefined;) {
-    const part: MergedPart<Content> = yield* readPart(shards, read, rest);
-    pairs.push(...part.pairs);
-    rest = part.rest;
+  for (let rest: RangeOptions = range; ;) {
+    const { items, last }: MergedPart<Content> = yield* readPart(shards, read, rest);
+    pairs.push(...items);
+    if (last === undefined) return pairs;
+    rest = { ...range, gt: last };
   }
-  return pairs;
 }
 
 /**
@@ -61,56 +57,10 @@ export function* readPart<Content>(
   found.sort(([left], [right]) => compareBytes(left, right) * sign);
   const pairs: [key: Uint8Array, content: Content][] = [];
   for (const pair of found) {
-    if (pairs.length >= limit || (last !== undefined && compareBytes(pair[0], last) * sign > 0)) break;
+    if (last !== undefined && compareBytes(pair[0], last) * sign > 0) break;
     const before = pairs.at(-1);
     if (before === undefined || !equalBytes(before[0], pair[0])) pairs.push(pair);
+    if (pairs.length === limit) return { items: pairs, last: pair[0] };
   }
-  const left = limit - pairs.length;
-  if (last === undefined || left <= 0) return { pairs, rest: undefined };
-  return { pairs, rest: { ...range, limit: left, [reverse ? 'lt' : 'gt']: last } };
-}
-
-/** A range of several shards, lazily; see `StoreRange`. */
-export class MergedRange<Content, Item> implements StoreRange<Item> {
-  readonly #read: (range: RangeOptions) => Awaitable<MergedPart<Content>>;
-  readonly #range: RangeOptions;
-  readonly #toItem: (key: Uint8Array, content: Content) => Item;
-
-  /** `read` gives the first keys of a range. */
-  constructor(
-    read: (range: RangeOptions) => Awaitable<MergedPart<Content>>,
-    range: RangeOptions,
-    toItem: (key: Uint8Array, content: Content) => Item,
-  ) {
-    this.#read = read;
-    this.#range = range;
-    this.#toItem = toItem;
-  }
-
-  async *[Symbol.asyncIterator](): AsyncGenerator<Item, void, undefined> {
-    const { signal } = this.#range;
-    for (let rest: RangeOptions | undefined = this.#range; rest !== undefined;) {
-      signal?.throwIfAborted();
-      const part: MergedPart<Content> = await this.#read(rest);
-      for (const [key, content] of part.pairs) {
-        signal?.throwIfAborted();
-        yield this.#toItem(key, content);
-      }
-      rest = part.rest;
-    }
-  }
-
-  async toArray(): Promise<Item[]> {
-    const items: Item[] = [];
-    for (let rest: RangeOptions | undefined = this.#range; rest !== undefined;) {
-      const part: MergedPart<Content> = await this.#read(rest);
-      for (const [key, content] of part.pairs) items.push(this.#toItem(key, content));
-      rest = part.rest;
-    }
-    return items;
-  }
-
-  toJSON(): object {
-    return JSON_WARNING.toJSON();
-  }
+  return { items: pairs, last };
 }

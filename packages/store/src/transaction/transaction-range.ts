@@ -2,6 +2,7 @@
  * The entries of a range in a transaction, lazily: those of its snapshot merged with its own writes. The part
  * that an iteration has passed counts as read.
  */
+import { Slices } from '../base/slices.ts';
 import { JSON_WARNING } from '../input/likely-mistakes.ts';
 import { boundsOf, type CheckedRange } from '../input/range.ts';
 import type { KvSnapshot } from '../read/kv-reader.ts';
@@ -38,7 +39,11 @@ export class TransactionRange implements Iterable<Item>, AsyncIterable<Item> {
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<Item, void, undefined> {
-    for (const item of this) yield item;
+    const slices = new Slices();
+    for (const item of this) {
+      yield item;
+      if (slices.isOverAfterItem()) await slices.pause();
+    }
   }
 
   toArray(): Item[] {

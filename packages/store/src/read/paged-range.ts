@@ -1,0 +1,65 @@
+/** A range of a store that is read a page at a time. It owns the bounds, the limit, the signal and the pauses. */
+import type { Awaitable } from '../base/awaitable.ts';
+import { Slices } from '../base/slices.ts';
+import { JSON_WARNING } from '../input/likely-mistakes.ts';
+import { boundsOf, rangeAfter, type CheckedRange, type RangeOptions } from '../input/range.ts';
+import type { StoreRange } from './ranges.ts';
+
+export interface RangePage<Item> {
+  readonly items: readonly Item[];
+  /** The key after which the range continues; undefined at its end. The pager copies it. */
+  readonly last: Uint8Array | undefined;
+}
+
+/** Reads the first items of `range`, at most its limit. */
+export type ReadPage<Item> = (range: RangeOptions & { readonly limit: number }) => Awaitable<RangePage<Item>>;
+
+export class PagedRange<Item> implements StoreRange<Item> {
+  readonly #range: CheckedRange;
+  readonly #pageItems: number;
+  readonly #read: ReadPage<Item>;
+
+  constructor(range: CheckedRange, pageItems: number, read: ReadPage<Item>) {
+    this.#range = range;
+    this.#pageItems = pageItems;
+    this.#read = read;
+  }
+
+  async *[Symbol.asyncIterator](): AsyncGenerator<Item, void, undefined> {
+    const { signal } = this.#range;
+    const slices = new Slices();
+    for await (const items of this.#pages(slices)) {
+      for (const item of items) {
+        signal?.throwIfAborted();
+        yield item;
+        if (slices.isOverAfterItem()) await slices.pause();
+      }
+    }
+  }
+
+  async toArray(): Promise<Item[]> {
+    const all: Item[] = [];
+    for await (const items of this.#pages(new Slices())) for (const item of items) all.push(item);
+    return all;
+  }
+
+  toJSON(): object {
+    return JSON_WARNING.toJSON();
+  }
+
+  async *#pages(slices: Slices): AsyncGenerator<readonly Item[], void, undefined> {
+    const range = this.#range;
+    const { reverse, signal } = range;
+    let { keys } = range;
+    for (let left = range.isEmpty ? 0 : range.limit; left > 0;) {
+      signal?.throwIfAborted();
+      const limit = Math.min(left, this.#pageItems);
+      const { items, last } = await this.#read({ ...boundsOf(keys), reverse, limit, signal });
+      // The caller may change the keys that it gets.
+      if (last !== undefined) keys = rangeAfter(range, Uint8Array.from(last));
+      left = last === undefined ? 0 : left - items.length;
+      yield items;
+      if (left > 0 && slices.isOver) await slices.pause();
+    }
+  }
+}

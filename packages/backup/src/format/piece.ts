@@ -10,11 +10,10 @@
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import { ArgumentTypeError, CodedError } from '@htkv/state';
-import { realTime } from '@htkv/store/internal';
+import { Slices } from '@htkv/store/internal';
 
 import { backupFailure, objectDamaged } from '../base/failure.ts';
 import { freeBuffer } from '../base/free-buffer.ts';
-import { TimeSlices } from '../base/time-slices.ts';
 import { compress, decompress } from './brotli.ts';
 
 /** A 32-byte key or, during a key rotation, the new key and the old keys that earlier objects need. */
@@ -92,7 +91,6 @@ export class PieceWriter {
   readonly #key: Uint8Array | undefined;
   #blocks: Promise<Block>[] = [];
   #untried = 0;
-  readonly #slices = realSlices();
   /** The size of the last large block after compression, as a share of its size before. */
   #ratio = 1;
   readonly #spares: Uint8Array<ArrayBuffer>[] = [];
@@ -132,7 +130,7 @@ export class PieceWriter {
     const pending = this.#blocks;
     this.clear();
     const blocks = await Promise.all(pending);
-    this.#slices.begin();
+    const slices = new Slices();
     const salt = randomBytes(16).toString('hex');
     const secret = this.#key && deriveKey(this.#key, salt);
     const stored = { ...header, blocks: blocks.length, ...(secret && { salt, check: secret.check }) };
@@ -148,7 +146,7 @@ export class PieceWriter {
       at = piece.writeUInt8(Number(isCompressed), piece.writeUInt32LE(payload.length + tagBytes, at));
       const cipher =
         secret && createCipheriv('aes-256-gcm', secret.key, nonceOf(index, isCompressed)).setAAD(json);
-      for await (const part of partsOf(payload, this.#slices)) {
+      for await (const part of partsOf(payload, slices)) {
         const encrypted = cipher?.update(part);
         piece.set(encrypted ?? part, at);
         at += part.length;
@@ -158,7 +156,7 @@ export class PieceWriter {
       else this.#release(payload);
       cipher?.final();
       at += cipher?.getAuthTag().copy(piece, at) ?? 0;
-      at = piece.writeUInt32LE(await checksumOf(piece.subarray(start, at), this.#slices), at);
+      at = piece.writeUInt32LE(await checksumOf(piece.subarray(start, at), slices), at);
     }
     // The next piece is likely to be as large. Allocating its buffers again would cause a full garbage collection.
     for (const spare of this.#spares.splice(blocks.length)) freeBuffer(spare);
@@ -191,7 +189,7 @@ export class PieceWriter {
 /** The pieces of an object, at least one. Throws `BACKUP_DAMAGED` at the first that is not whole. */
 export async function* piecesOf(object: string, bytes: Uint8Array): AsyncGenerator<Piece, void, undefined> {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-  const slices = realSlices();
+  const slices = new Slices();
   let at = 0;
   /** The payload of the next frame, whose length stands at `lengthAt` of the `headBytes` before it. */
   const take = async (headBytes: number, lengthAt: number): Promise<Buffer> => {
@@ -257,7 +255,7 @@ export async function* blocksOf(
   keys: readonly Uint8Array[],
 ): AsyncGenerator<Uint8Array, void, undefined> {
   const key = keyOf(piece, keys);
-  const slices = realSlices();
+  const slices = new Slices();
   for (const [index, { payload, isCompressed }] of piece.blocks.entries()) {
     let raw = payload;
     try {
@@ -293,20 +291,16 @@ function nonceOf(block: number, isCompressed: boolean): Uint8Array {
   return nonce;
 }
 
-async function checksumOf(bytes: Uint8Array, slices: TimeSlices): Promise<number> {
+async function checksumOf(bytes: Uint8Array, slices: Slices): Promise<number> {
   let checksum = 0;
   for await (const part of partsOf(bytes, slices)) checksum = crc32(part, checksum);
   return checksum;
 }
 
 /** Less than a millisecond of work at a time. */
-async function* partsOf(bytes: Uint8Array, slices: TimeSlices): AsyncGenerator<Uint8Array, void, undefined> {
+async function* partsOf(bytes: Uint8Array, slices: Slices): AsyncGenerator<Uint8Array, void, undefined> {
   for (let start = 0; start < bytes.length; start += BLOCK_BYTES) {
-    if (bytes.length >= TELLING_BYTES && slices.isOver) await slices.next();
+    if (bytes.length >= TELLING_BYTES && slices.isOver) await slices.pause();
     yield bytes.subarray(start, start + BLOCK_BYTES);
   }
-}
-
-function realSlices(): TimeSlices {
-  return new TimeSlices(realTime.now, realTime.soon);
 }

@@ -16,10 +16,9 @@
 import type { PortableSnapshot } from '@htkv/engine';
 import type { BorrowedWrite, ShippedFeed } from '@htkv/engine/internal';
 import { errorCode } from '@htkv/state';
-import { BACKUP_KEYS } from '@htkv/store/internal';
+import { BACKUP_KEYS, Slices } from '@htkv/store/internal';
 
 import { backupFailure, isLoss, objectMissing } from '../base/failure.ts';
-import { TimeSlices } from '../base/time-slices.ts';
 import type { Branch, Catalog } from '../bucket/catalog.ts';
 import { CommitWriter } from '../format/commits.ts';
 import {
@@ -83,7 +82,6 @@ export class Shipper {
   readonly #times = new CommitTimes();
   readonly #tier = new TierWatch();
   readonly #packing: PackerContext;
-  readonly #slices: TimeSlices;
   /** How long a listing is trusted, and so how long a state stays as it is after it was the tip. */
   readonly #settleMs: number;
   readonly #schedule: SnapshotSchedule;
@@ -107,7 +105,6 @@ export class Shipper {
     this.#schedule = new SnapshotSchedule(
       Math.max(this.#settleMs, Math.min(keepMs / 4, SNAPSHOT_AGE_MAX_MS)),
     );
-    this.#slices = new TimeSlices(port.environment.monotonicTime, port.environment.soon);
     const pieces = new PieceWriter(bucket.keys[0]);
     this.#packing = {
       times: this.#times,
@@ -310,8 +307,8 @@ export class Shipper {
     this.#times.rewind(position);
     try {
       const feed = (state.feed ??= port.feed(position));
-      this.#slices.begin();
-      while (feed.read(packer)) if (this.#slices.isOver) await this.#slices.next();
+      const slices = new Slices(port.environment);
+      while (feed.read(packer)) if (slices.isOver) await slices.pause();
       return feed.position;
     } catch (error) {
       if (!LOST_HISTORY.has(errorCode(error) ?? '')) throw error;

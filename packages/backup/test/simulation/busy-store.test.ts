@@ -4,7 +4,6 @@ import { until } from '@htkv/development/real-time';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { TimeSlices } from '../../src/base/time-slices.ts';
 import { SimulatedMachine } from './simulated-machine.ts';
 
 test('the round after a large one does not wait for the interval', async () => {
@@ -22,22 +21,4 @@ test('the round after a large one does not wait for the interval', async () => {
   machine.runTimers();
   await until(() => backup.stats().objects === 2);
   expect(backup.stats().bytes).toBeGreaterThan(5 * 2 ** 20);
-});
-
-test.for([
-  { turnMs: 0, sliceMs: 2 },
-  { turnMs: 10, sliceMs: 5 },
-  { turnMs: 1000, sliceMs: 12 },
-])('beside turns of $turnMs ms, a slice has $sliceMs ms', async ({ turnMs, sliceMs }) => {
-  let now = 0;
-  const slices = new TimeSlices(
-    () => now,
-    (task) => {
-      now += turnMs;
-      task();
-    },
-  );
-  await slices.next();
-  while (!slices.isOver) now += 1;
-  expect(now - turnMs).toBe(sliceMs);
 });

@@ -4,7 +4,7 @@
  */
 import { errorCode } from '@htkv/state';
 import type { StoreTransaction } from '@htkv/store';
-import { emitWarning, realTime, type LocalStore } from '@htkv/store/internal';
+import { emitWarning, Slices, type LocalStore } from '@htkv/store/internal';
 
 import { catalogText } from './catalog.ts';
 import { IndexGaps } from './gaps.ts';
@@ -134,6 +134,7 @@ export class IndexBuilds {
     if (isStrict && index?.isRepair === true && this.isDue(index))
       await deleteStaleEntries(this.#layout, name);
     const found = new IndexGaps();
+    const slices = Slices.ofLongWork();
     let hasInherited = false;
     for (let failure: FailedBuild | undefined; ;) {
       const earlier = failure;
@@ -166,8 +167,7 @@ export class IndexBuilds {
         }
       }
       failure = state;
-      // A store that responds at once would keep the event loop from running.
-      await realTime.nextTurn();
+      await slices.afterStep();
     }
   }
 

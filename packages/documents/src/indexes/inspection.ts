@@ -4,7 +4,7 @@
  */
 import { compareBytes, equalBytes, errorCode, joinBytes, keyText } from '@htkv/state';
 import { prefixed, type DurabilityOption, type StoreTransaction, type TransactionEntry } from '@htkv/store';
-import { mayBeTooLarge, nextAttempt, realTime } from '@htkv/store/internal';
+import { mayBeTooLarge, nextAttempt, realTime, Slices } from '@htkv/store/internal';
 
 import { ConfirmedEntries } from './confirmed-entries.ts';
 import { claimOf, SAFE_KEY_BYTES } from './entry-changes.ts';
@@ -140,13 +140,13 @@ async function pass(
     const index = layout.index(layout.read(await transaction.get(layout.catalogKey)), name);
     return inspectNext(layout, transaction, index, after, mode, confirmed);
   };
+  const slices = Slices.ofLongWork();
   for (;;) {
     const step = await runStep(layout, next);
     for (const fault of step.faults) faults.push(fault);
     after = step.last;
     if (after === undefined) return faults;
-    // A store that responds at once would keep the event loop from running.
-    await realTime.nextTurn();
+    await slices.afterStep();
   }
 }
 

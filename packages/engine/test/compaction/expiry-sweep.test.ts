@@ -111,6 +111,16 @@ test('segments that are removed between two slices are not read, nor are those t
   expect(engine.keys({ prefix: 'kept' }).count()).toBe(800);
 });
 
+test('a sweep keeps its rate beside long turns of the program', () => {
+  const machine = new SimulatedMachine();
+  const engine = machine.open({ ...CONFIG, maxSegmentSize: 2 ** 20 });
+  fill(engine, 3000);
+  machine.advance(MINUTE);
+  for (let turns = 0; turns < 10; turns += 1) machine.advance(20);
+  // 10,000 a second, and the first step.
+  expect(engine.stats().sweep.keysSwept).toBe(2048);
+});
+
 test('keys that have left the index are swept, too', () => {
   const machine = new SimulatedMachine();
   const config = { ...CONFIG, maxSegmentSize: 2 ** 20, indexMemoryBudget: 2 ** 20 };

@@ -25,7 +25,7 @@ const SPARED: Readonly<Record<MemoryPurpose, readonly [share: number, bytesMax: 
   keys: [1 / 16, 64 * MEBIBYTE],
   /** A commit thread, without which a store is slow. */
   thread: [1 / 16, 16 * MEBIBYTE],
-  /** Other writes than deletes, if they take memory. */
+  /** Overwrites and other changes, if they take memory. Deletes are never refused. */
   writes: [1 / 32, 32 * MEBIBYTE],
   /** The indexes of existing keys, without which a store cannot be opened. The rest of opening takes what is spared. */
   opening: [1 / 8, 8 * MEBIBYTE],
@@ -176,7 +176,11 @@ export class MemoryAccount {
     const [share, most] = SPARED[purpose];
     const owed = purpose === 'writes' || purpose === 'opening' ? 0 : this.#owedBytes;
     const spared = Math.min(most, limitBytes * share);
-    const others = Math.max(0, this.#uses.size - 1) * FURTHER_STORE_BYTES;
+    // Bounded, since stores that were dropped without closing count until they are collected.
+    const others = Math.min(
+      Math.max(0, this.#uses.size - 1) * FURTHER_STORE_BYTES,
+      limitBytes * PROGRAM_SHARE,
+    );
     const needed = bytes + owed + others + spared;
     const room = this.#room(needed);
     if (purpose === 'cache' || purpose === 'budget') return room - this.#nextTableBytes(room) >= needed;

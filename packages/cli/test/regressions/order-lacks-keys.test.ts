@@ -3,13 +3,19 @@ import { copyFileSync, cpSync, globSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
-import { restoreSnapshot, SingleNodeEngine, type KvStore } from '@htkv/engine';
+import {
+  nodeEnvironment,
+  restoreSnapshot,
+  SingleNodeEngine,
+  type Environment,
+  type KvStore,
+} from '@htkv/engine';
 import { describe, expect, test } from 'vitest';
 
 import { runCommand } from '../captured-io.ts';
 
-const open = (dataDir: string): Promise<SingleNodeEngine> =>
-  SingleNodeEngine.open({ dataDir, memoryBudget: 2 ** 22, ballastBytes: 0 });
+const open = (dataDir: string, environment?: Environment): Promise<SingleNodeEngine> =>
+  SingleNodeEngine.open({ dataDir, memoryBudget: 2 ** 22, ballastBytes: 0 }, environment);
 
 describe.for(['user', 'system'])('among %s keys', (space) => {
   const keysOf = (engine: SingleNodeEngine): KvStore => (space === 'user' ? engine : engine.system('own'));
@@ -51,7 +57,10 @@ describe.for(['user', 'system'])('among %s keys', (space) => {
   });
 
   test('while new keys keep the indexes from being compared, a snapshot fails by its count, and the next is whole', async () => {
-    await using engine = await open(await storeWithWrongOrder(2100));
+    // With a clock that stands still, the writer gets a turn after each step of the comparison.
+    const soon = (task: () => void): void => void setImmediate(task);
+    const environment = { ...nodeEnvironment(), monotonicTime: () => 0, soon };
+    await using engine = await open(await storeWithWrongOrder(2100), environment);
     using snapshot = await engine.takeSnapshot();
     let records = 0;
     const put = (): void => void (records += 1);

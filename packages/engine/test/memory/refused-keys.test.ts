@@ -84,12 +84,17 @@ test('between two tables, keys are refused only when the process has no room at 
   expect([count <= MEBIBYTE / 16 + 8192, error]).toMatchObject([true, { code: 'STORAGE_FULL' }]);
 });
 
-test('a small store is not refused because the program has taken the memory', () => {
+test('if the program has taken the memory, a small store is refused only just before the limit', () => {
   const container = new Container(LIMIT);
-  container.roomBytes = MEBIBYTE;
+  container.roomBytes = 12 * MEBIBYTE;
   const engine = container.open();
-  for (let index = 0; index < 100_000; index += 1) engine.putSync(`${index}`, 'a');
+  const write = (prefix: string): void => {
+    for (let index = 0; index < 50_000; index += 1) engine.putSync(`${prefix}${index}`, 'a');
+  };
+  write('a');
   expect(engine.stats().readOnlyReason).toBeUndefined();
+  container.roomBytes = 4 * MEBIBYTE;
+  expect(() => write('b')).toThrow(expect.objectContaining({ code: 'STORAGE_FULL' }));
 });
 
 test('a store whose index does not fit says so at opening, and is unchanged', async () => {
@@ -164,9 +169,9 @@ test('keys leave room for an ordered index that has not followed them yet', () =
   expect(engine.parts.store.isMemoryShort).toBe(false);
 });
 
-test('a few stores open whatever the room, and further ones only with some', () => {
+test('a few stores open with little room, and further ones only with more', () => {
   const container = new Container(LIMIT);
-  container.roomBytes = 10 * MEBIBYTE;
+  container.roomBytes = 12 * MEBIBYTE;
   const results = Array.from({ length: 9 }, () => resultOfSync(() => void container.open()));
   expect(results.indexOf('STORAGE_NO_MEMORY')).toBe(8);
   container.roomBytes = 20 * MEBIBYTE;

@@ -86,7 +86,7 @@ export function recoverIndex(source: RecoverySource): RecoveredIndex {
   const newLoader = (): IndexLoader => {
     const created = new IndexLoader(table.largestLog2, identity.indexLoadFactor);
     created.requireMemory = (bytes) =>
-      context.memoryTerms.account.requireForOpening(context.memoryUse, context.directory, bytes);
+      context.memoryTerms.account.requireForOpening(context.directory, bytes);
     return created;
   };
   const loader = newLoader();

@@ -110,10 +110,8 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
   let highestVersion = Math.max(manifest.highestVersion, checkpoint?.highestVersion ?? 0);
   let lastSequence = Math.max(manifest.lastSequence, checkpoint?.lastSequence ?? 0);
   let predecessor: ManifestEntry | undefined;
-  const { memoryTerms, memoryUse, directory } = options.context;
-  const buffer = new SegmentBuffer((bytes) =>
-    memoryTerms.account.requireForOpening(memoryUse, directory, bytes),
-  );
+  const { memoryTerms, directory } = options.context;
+  const buffer = new SegmentBuffer((bytes) => memoryTerms.account.requireForOpening(directory, bytes));
   for (const entry of manifest.segments) {
     const from = startOf(entry, checkpoint);
     const scanned = scanOrTolerate(options, entry, predecessor, from, buffer);

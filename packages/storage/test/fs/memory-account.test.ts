@@ -128,16 +128,17 @@ test('threads that start together are not each granted the same room', () => {
   expect(start()).toBe(true);
 });
 
-test('opening is refused for a small request that follows large ones', () => {
+test('opening leaves 8 MiB free, also that of a small store', () => {
   const { account, state } = limited();
-  const use = account.join(state);
-  account.requireForOpening(use, 'store', 5 * MEBIBYTE);
-  expect(() => account.requireForOpening(use, 'store', 5 * MEBIBYTE)).toThrow('too large for');
+  state.room = 13;
+  account.requireForOpening('store', 5 * MEBIBYTE);
+  expect(() => account.requireForOpening('store', 6 * MEBIBYTE)).toThrow('too large for');
 });
 
 test('keys are not refused for small indexes or for garbage, and refusals do not each collect it', () => {
   const { account, state } = limited();
   const use = account.join(state);
+  state.room = 10;
   expect([account.hasRoomFor('keys', MEBIBYTE), state.collections]).toEqual([true, 0]);
   use.indexBytes = 8 * MEBIBYTE;
   const refusals = Array.from({ length: 5 }, () => account.hasRoomFor('keys', MEBIBYTE));

@@ -44,8 +44,9 @@ const STORE_BYTES = MEBIBYTE;
 const FURTHER_STORE_BYTES = 256 * 1024;
 /** Recovery reads a segment at once, so new ones take at most this share of the limit. */
 const SEGMENT_SHARE = 1 / 16;
-/** Stores that have less than this together are not why the process lacks memory, so their keys are not refused. */
+/** Stores that have less than this together are not why the process lacks memory, so their work may take all but the last of it. */
 const BLAMELESS_BYTES = 9 * MEBIBYTE;
+const SPARED_BYTES_MIN = 8 * MEBIBYTE;
 /** What all stores together may write between their checks. */
 const UNCHECKED_SHARE = 1 / 64;
 /** Pages that were granted, and a thread that starts, take a while to show in a measurement. */
@@ -174,8 +175,11 @@ export class MemoryAccount {
     const { limitBytes } = this;
     if (limitBytes === Infinity) return true;
     const [share, most] = SPARED[purpose];
-    const owed = purpose === 'writes' || purpose === 'opening' ? 0 : this.#owedBytes;
-    const spared = Math.min(most, limitBytes * share);
+    const isOptional = purpose === 'cache' || purpose === 'budget' || purpose === 'thread';
+    const storeBytes = this.#uses.size * STORE_BYTES + this.#sum('indexBytes') + bytes;
+    const isBlameless = !isOptional && storeBytes < BLAMELESS_BYTES;
+    const owed = isBlameless || purpose === 'writes' || purpose === 'opening' ? 0 : this.#owedBytes;
+    const spared = Math.min(most, limitBytes * share, isBlameless ? SPARED_BYTES_MIN : Infinity);
     // Bounded, since stores that were dropped without closing count until they are collected.
     const others = Math.min(
       Math.max(0, this.#uses.size - 1) * FURTHER_STORE_BYTES,
@@ -185,7 +189,6 @@ export class MemoryAccount {
     const room = this.#room(needed);
     if (purpose === 'cache' || purpose === 'budget') return room - this.#nextTableBytes(room) >= needed;
     if (room >= needed || purpose === 'thread') return room >= needed;
-    if (this.#uses.size * STORE_BYTES + this.#sum('indexBytes') + bytes < BLAMELESS_BYTES) return true;
     // What the process has taken since a recent collection is most likely garbage again, but that is only trusted so far.
     const isInDoubt = this.#collected.roomBytes >= needed && room < needed - spared / 4;
     if (purpose === 'opening' || isInDoubt || this.meter.now() >= this.#collected.restsUntil) this.#collect();
@@ -204,11 +207,9 @@ export class MemoryAccount {
   }
 
   /** Throws `STORAGE_NO_MEMORY` if `bytes` for opening a store would get the process killed. */
-  requireForOpening(use: MemoryUse, directory: string, bytes: number): void {
+  requireForOpening(directory: string, bytes: number): void {
     if (this.hasRoomFor('opening', bytes)) {
       this.#roomBytes -= bytes;
-      // Small requests of a large store must not pass as those of a small one.
-      use.indexBytes += bytes;
       return;
     }
     const remedy = `opening needs another ${inMebibytes(bytes)}; raise the limit, after a crash at least for one start`;

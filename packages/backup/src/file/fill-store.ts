@@ -1,6 +1,6 @@
 /** Fills a new store, and reads it back. */
 import { checkFiles, CodedError, SingleNodeEngine } from '@htkv/engine';
-import { realTime } from '@htkv/store/internal';
+import { Slices } from '@htkv/store/internal';
 
 export interface NewStore {
   readonly dataDir: string;
@@ -25,10 +25,11 @@ export async function fillStore<Result>(
 }
 
 async function requireUndamaged(directory: string, signal: AbortSignal | undefined): Promise<void> {
+  const slices = Slices.ofLongWork();
   let damages = 0;
   for (const { findings } of checkFiles(directory)) {
     // Lets the event loop run, so that an interruption is noticed.
-    await realTime.nextTurn();
+    await slices.afterStep();
     signal?.throwIfAborted();
     damages += findings.filter(({ severity }) => severity === 'damage').length;
   }

@@ -2,7 +2,7 @@
 import type { SingleNodeEngine } from '@htkv/engine';
 import { applyShipped } from '@htkv/engine/internal';
 import type { Mutation } from '@htkv/state';
-import { realTime } from '@htkv/store/internal';
+import { Slices } from '@htkv/store/internal';
 
 import { backupFailure, isLoss, objectDamaged, objectMissing, shownTime } from '../base/failure.ts';
 import { freeBuffer } from '../base/free-buffer.ts';
@@ -33,6 +33,7 @@ export class Replay {
   readonly #bucket: Bucket;
   readonly #decode: Decode;
   readonly #signal: AbortSignal | undefined;
+  readonly #slices = Slices.ofLongWork();
   #at = Infinity;
   #isDone = false;
 
@@ -149,7 +150,7 @@ export class Replay {
         if (bytes < BYTES_PER_STEP) continue;
         applyShipped(engine, writes);
         [writes, bytes] = [[], 0];
-        await realTime.nextTurn();
+        await this.#slices.afterStep();
         this.#signal?.throwIfAborted();
       }
     }

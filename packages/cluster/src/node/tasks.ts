@@ -1,6 +1,7 @@
 /** The lifetime of a node: its timers and background tasks, which all end with it. */
 import type { Environment } from '@htkv/engine';
 import { InvariantError } from '@htkv/state';
+import { Slices } from '@htkv/store/internal';
 
 import { messageOf } from '../base/failure.ts';
 
@@ -14,11 +15,13 @@ export class Tasks {
   readonly stopped: Promise<Error>;
   readonly warn: (message: string) => void;
   readonly #timers: Timers;
+  readonly #slices: Slices;
   readonly #onStop = new Set<(reason: Error) => void>();
   #reason: Error | undefined;
 
   constructor(timers: Timers, warn: (message: string) => void) {
     this.#timers = timers;
+    this.#slices = Slices.ofLongWork(timers);
     this.warn = warn;
     this.stopped = new Promise((resolve) => this.#onStop.add(resolve));
   }
@@ -52,6 +55,11 @@ export class Tasks {
   /** Lets the event loop run. */
   nextTurn(): Promise<void> {
     return new Promise((resolve) => this.#timers.soon(resolve));
+  }
+
+  /** Lets the event loop run if the slice of the node's long work is over. */
+  async afterStep(): Promise<void> {
+    await this.#slices.afterStep();
   }
 
   /** Resolves after `delayMs`, or as soon as `event` does. Rejects with the reason if the node stops. */

@@ -68,7 +68,7 @@ export class Dropper {
 
   async #dropAll(layout: ShardLayout): Promise<boolean> {
     const { replica, tasks } = this.#node;
-    for await (const page of headerPages(replica.engine, () => tasks.nextTurn())) {
+    for await (const page of headerPages(replica.engine, () => tasks.afterStep())) {
       const local = page.filter(
         ([key, header]) => header.outside !== true && this.#isForeign(key, header.valueBytes),
       );
@@ -96,7 +96,7 @@ export class Dropper {
       }
       if (moves.length > 0) await replica.move('outside', moves);
       this.valuesDropped += moves.length;
-      await tasks.nextTurn();
+      await tasks.afterStep();
     }
   }
 

@@ -211,7 +211,7 @@ export class Mender {
       await this.mend(keys, system);
       if (keys.length < KEYS_PER_CHECK) return;
       gt = keys.at(-1);
-      await tasks.unlessStopped(tasks.nextTurn());
+      await tasks.unlessStopped(tasks.afterStep());
     }
   }
 

@@ -139,7 +139,7 @@ async function install(
   if (old === undefined) return;
   await copyValues(replica, [old], () => {
     requireSpace(0);
-    return tasks.unlessStopped(tasks.nextTurn());
+    return tasks.unlessStopped(tasks.afterStep());
   });
 }
 

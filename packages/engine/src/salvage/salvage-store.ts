@@ -5,6 +5,7 @@
 import type { VersionCounter } from '@htkv/state';
 import type { LogStore, RecordWrite, SalvagedWrite } from '@htkv/storage';
 import { LogSalvage } from '@htkv/storage/internal';
+import { Slices } from '@htkv/store/internal';
 
 import type { Environment } from '../base/environment.ts';
 import { nameLosses, type NamedLosses } from './name-losses.ts';
@@ -47,6 +48,7 @@ export async function salvageStore(
 ): Promise<SalvageReport> {
   const salvage = new LogSalvage({ fileSystem: environment.fileSystem, directory });
   const { filling } = target;
+  const slices = Slices.ofLongWork(environment);
   let [writes, sliceBytes] = [0, 0];
   filling.begin();
   for (const step of salvage.steps()) {
@@ -57,7 +59,7 @@ export async function salvageStore(
       if (writes % SLICE_WRITES !== 0 && sliceBytes < SLICE_BYTES) continue;
       sliceBytes = 0;
       filling.write();
-      await new Promise<void>((resolve) => environment.soon(resolve));
+      await slices.afterStep();
       await onProgress?.(step.doneBytes, step.totalBytes, writes);
     }
   }

@@ -60,6 +60,7 @@ export class ChangeFeeds implements CommitLog {
     const { keys } = checked;
     const changes = new LogSource<Change>(this.#sources, this.#feed.open(checked), keys);
     const source = new ExpiringSource(changes, expiring(keys === undefined ? {} : boundsOf(keys)));
+    changes.holdIfCurrent();
     return new SourceStream(source, checked, this.#environment);
   }
 

@@ -60,6 +60,12 @@ export class LogSource<Item extends Change> implements ChangeSource<Item>, OpenS
     return items;
   }
 
+  /** For a stream that must do something else before its first read: compaction waits for it as if it had caught up. */
+  holdIfCurrent(): void {
+    const { feed, open } = this.#context;
+    if (this.#reader.position >= feed.durable) this.#leave ??= open.add(this);
+  }
+
   readAhead(sequence: number): ReturnType<OpenSource['readAhead']> {
     const after = this.readerPosition;
     if (after >= sequence || this.#failure !== undefined) return 'done';

@@ -58,6 +58,16 @@ test('what has expired is swept a slice at a time, and only a deletion is left o
   expect(engine.stats().sweep).toEqual({ sweeps: 1, keysSwept: 100 });
 });
 
+test('more expired keys than one sweep takes do not wait for another interval', () => {
+  const machine = new SimulatedMachine();
+  const engine = machine.open({ compactionIntervalMs: 0, tombstoneGraceMs: GRACE, memoryBudget: 2 ** 24 });
+  const count = 66_000;
+  for (let index = 0; index < count; index += 1) engine.putSync(`brief ${index}`, '', { ttl: 500 });
+  machine.advance(MINUTE);
+  for (let passed = 0; passed < MINUTE / 2; passed += 5) machine.advance(5);
+  expect(engine.stats().sweep).toEqual({ sweeps: 2, keysSwept: count });
+});
+
 test('what was swept is gone with the next passes, entry and deletion', async () => {
   const machine = new SimulatedMachine();
   const engine = machine.open(CONFIG);

@@ -48,6 +48,11 @@ export class ExpirySweep {
     return this.#next >= this.#addresses.length;
   }
 
+  /** @internal Whether it had no room for all entries that had expired. */
+  get isPartial(): boolean {
+    return this.#addresses.length === KEYS_PER_SWEEP;
+  }
+
   /** The number of entries replaced by tombstones. */
   get keysSwept(): number {
     return this.#keysSwept;

@@ -1,6 +1,6 @@
 /**
  * Shares the event loop between long work and the program. All long work of a thread has one allowance: a slice in each turn of
- * the loop, which grows with the program's own turns. See `docs/internals/long-work.md`.
+ * the loop, which grows with the program's own turns and with urgency. See `docs/internals/long-work.md`.
  */
 import { realTime } from './real-time.ts';
 
@@ -12,6 +12,7 @@ export interface SliceClock {
 
 interface Waiter {
   readonly since: number;
+  readonly urgency: number;
   readonly resume: () => void;
 }
 
@@ -19,6 +20,8 @@ const SLICE_MS_MIN = 2;
 const SLICE_MS_MAX = 32;
 /** Of the program's turn, so that the work gets a third of the thread. */
 const TURN_SHARE = 1 / 2;
+/** The most urgent work gets slices so many times as long. */
+const URGENT_FACTOR = 4;
 /** Work that was waiting for I/O sees only a part of a turn, so a long turn is forgotten gradually. */
 const TURN_DECAY = 3 / 4;
 /** A loop reads the clock once for so many items. */
@@ -69,8 +72,8 @@ export class Slices {
     return (this.#items += 1) % ITEMS_PER_CHECK === 0 && this.isOver;
   }
 
-  /** Lets the event loop run, and resolves in the job's next slice. */
-  pause(): Promise<void> {
+  /** Lets the event loop run, and resolves in the job's next slice. `urgency` is from 0 to 1. */
+  pause(urgency = 0): Promise<void> {
     const allowance = this.#allowance;
     return new Promise((resolve) => {
       const resume = (): void => {
@@ -78,7 +81,7 @@ export class Slices {
         this.#checkedAt = allowance.now();
         resolve();
       };
-      allowance.add({ since: this.#checkedAt, resume });
+      allowance.add({ since: this.#checkedAt, urgency, resume });
     });
   }
 
@@ -86,6 +89,23 @@ export class Slices {
   afterStep(): Promise<void> | undefined {
     return this.isOver ? this.pause() : undefined;
   }
+}
+
+/** Calls `visit` with each item. No promise if the first slice suffices. */
+export function visitInSlices<Item>(
+  items: readonly Item[],
+  visit: (item: Item) => void,
+): Promise<void> | undefined {
+  let slices: Slices | undefined;
+  const visitFrom = (start: number): Promise<void> | undefined => {
+    for (let at = start; at < items.length; at += 1) {
+      if (at % ITEMS_PER_CHECK === 0 && at > start && (slices ??= new Slices()).isOver)
+        return slices.pause().then(() => visitFrom(at));
+      visit(items[at]!);
+    }
+    return undefined;
+  };
+  return visitFrom(0);
 }
 
 class Allowance {
@@ -125,12 +145,16 @@ class Allowance {
 
   #beginSlice(): void {
     const now = this.now();
-    let since = now;
-    for (const waiter of this.#waiters) since = Math.min(since, waiter.since);
+    let [since, urgency] = [now, 0];
+    for (const waiter of this.#waiters) {
+      since = Math.min(since, waiter.since);
+      urgency = Math.max(urgency, Math.min(1, waiter.urgency));
+    }
     // The loop does not sleep while a task is queued, so the program has used that time.
     const turnMs = Math.min(now - Math.max(since, this.endsAt), SLICE_MS_MAX / TURN_SHARE);
     this.#turnMs = Math.max(turnMs, this.#turnMs * TURN_DECAY);
-    this.endsAt = now + Math.max(SLICE_MS_MIN, this.#turnMs * TURN_SHARE);
+    const usualMs = Math.max(SLICE_MS_MIN, this.#turnMs * TURN_SHARE);
+    this.endsAt = now + Math.min(SLICE_MS_MAX, usualMs * (1 + (URGENT_FACTOR - 1) * urgency));
     this.slice += 1;
   }
 }

@@ -16,12 +16,12 @@ class EventLoop implements SliceClock {
   readonly soon = (task: () => void): void => void this.#tasks.push(task);
 
   /** Starts a job that never ends. */
-  start(stepMs = STEP_MS): { steps: number } {
+  start(urgency = 0, stepMs = STEP_MS): { steps: number } {
     const job = { steps: 0 };
     const slices = Slices.ofLongWork(this);
     const run = async (): Promise<never> => {
       for (;;) {
-        if (slices.isOver) await slices.pause();
+        if (slices.isOver) await slices.pause(urgency);
         this.now += stepMs;
         job.steps += 1;
       }
@@ -43,15 +43,22 @@ class EventLoop implements SliceClock {
 }
 
 test.for([
-  { programMs: 0, sliceMs: 2 },
-  { programMs: 20, sliceMs: 10 },
-  { programMs: 1000, sliceMs: 32 },
-])('beside turns of $programMs ms, a job has slices of $sliceMs ms', async ({ programMs, sliceMs }) => {
-  const loop = new EventLoop();
-  loop.start();
-  await loop.run(3, programMs);
-  expect(loop.slicesMs).toEqual([sliceMs, sliceMs, sliceMs]);
-});
+  { programMs: 0, urgency: 0, sliceMs: 2 },
+  { programMs: 20, urgency: 0, sliceMs: 10 },
+  { programMs: 1000, urgency: 0, sliceMs: 32 },
+  { programMs: 0, urgency: 1, sliceMs: 8 },
+  { programMs: 10, urgency: 0.5, sliceMs: 12.5 },
+  { programMs: 10, urgency: 7, sliceMs: 20 },
+  { programMs: 1000, urgency: 1, sliceMs: 32 },
+])(
+  'beside turns of $programMs ms, a job of urgency $urgency has slices of $sliceMs ms',
+  async ({ programMs, urgency, sliceMs }) => {
+    const loop = new EventLoop();
+    loop.start(urgency);
+    await loop.run(3, programMs);
+    expect(loop.slicesMs).toEqual([sliceMs, sliceMs, sliceMs]);
+  },
+);
 
 test('many jobs share one slice, and take turns', async () => {
   const loop = new EventLoop();
@@ -63,8 +70,8 @@ test('many jobs share one slice, and take turns', async () => {
 
 test('slices shrink again when the program is quiet, also beside steps that exceed them', async () => {
   const loop = new EventLoop();
-  loop.start(0.5);
-  loop.start(3);
+  loop.start(0, 0.5);
+  loop.start(0, 3);
   await loop.run(2, 5000);
   await loop.run(20, 0);
   expect(Math.max(...loop.slicesMs.slice(-4))).toBe(3);
@@ -80,7 +87,7 @@ test('time in which no job waits is not taken for a turn of the program', async 
 
 test('with a clock that stands still, each job takes one step in each turn', async () => {
   const loop = new EventLoop();
-  const jobs = [loop.start(0), loop.start(0)];
+  const jobs = [loop.start(0, 0), loop.start(1, 0)];
   await loop.run(5, 0);
   expect(jobs).toEqual([{ steps: 5 }, { steps: 5 }]);
 });

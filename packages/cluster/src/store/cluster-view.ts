@@ -28,8 +28,10 @@ import { allKeyBytes, checkKnownOptions, checkRange, commandFrom } from '@htkv/e
 import { commitCommand, keyBytes, PartOfStore } from '@htkv/engine/store';
 import { ArgumentTypeError, withOwnBytes, type BatchCommand } from '@htkv/state';
 import {
+  countInSlices,
   followLinks,
   JSON_WARNING,
+  optionsOf,
   wholeOf,
   type Clocked,
   type Link,
@@ -140,7 +142,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
   override async count(range?: RangeOptions): Promise<number> {
     checkRange(range);
     const own = withOwnBytes(range);
-    return this.#read(() => this.#keys.count(own), []);
+    return this.#read(() => countInSlices(this.#keys, own), []);
   }
 
   fullEntries(range?: RangeOptions): StoreRange<[key: Uint8Array, entry: Entry]> {
@@ -307,8 +309,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     range: RangeOptions | undefined,
     open: (range: RangeOptions | undefined) => AsyncIterable<Item>,
   ): StoreRange<Item> {
-    checkRange(range);
-    const own = withOwnBytes(range);
+    const checked = checkRange(range);
     const { node } = this.#context.running;
     const beforeRead = (): Promise<void> | void => this.#beforeRead();
     const mend = (damage: Error, rest: RangeOptions | undefined): Promise<void> =>
@@ -317,7 +318,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
       await beforeRead();
       let [count, mendedAt] = [0, -1];
       let last: Uint8Array | undefined;
-      for (let rest = own; ;) {
+      for (let rest = optionsOf(checked); ;) {
         try {
           for await (const item of open(rest)) {
             node.requireRunning();
@@ -330,7 +331,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
         } catch (error) {
           node.requireRunning();
           if (!isDamage(error)) throw error;
-          rest = restOf(own ?? {}, last, count);
+          rest = optionsOf(checked, checked.limit - count, last);
           await mend(error, count === mendedAt ? undefined : rest);
           mendedAt = count;
         }
@@ -346,13 +347,6 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
       },
     };
   }
-}
-
-/** What is left of a range after `count` items, of which `last` is the key of the last. */
-function restOf(range: RangeOptions, last: Uint8Array | undefined, count: number): RangeOptions {
-  if (last === undefined) return range;
-  const bound = range.reverse === true ? { lt: last, lte: undefined } : { gt: last, gte: undefined };
-  return { ...range, ...bound, limit: range.limit === undefined ? undefined : range.limit - count };
 }
 
 function onSystemKeys(batch: BatchCommand): BatchCommand {

@@ -5,12 +5,15 @@ import {
   isInside,
   isPromise,
   isUnreadableKey,
+  optionsOf,
   Slices,
+  visitInSlices,
+  type LentRanges,
   type PrefixedTransaction,
 } from '@htkv/store/internal';
 
 import { keptFrom, markCopies, releaseCopies, startOf, type Copied } from '../indexes/copies.ts';
-import { limitWith, optionsOf, restOf, withPrefix } from '../indexes/cursor.ts';
+import { limitWith, restAfterOffset, restOf, withPrefix } from '../indexes/cursor.ts';
 import type { DirectReads } from '../indexes/direct-reads.ts';
 import { Decoded, SKIPPED, type Fetched, type Results } from '../indexes/fetched.ts';
 import type { IndexLayout } from '../indexes/layout.ts';
@@ -39,7 +42,9 @@ type Listed = Uint8Array | [key: Uint8Array, value: Uint8Array];
 const SKIPPED_AT_ONCE = 65_536;
 /** The size of the read that replaces an outdated one. It is small, because the loop may outdate it too. */
 const REREAD_AT_ONCE = 16;
-/** The size of a read of lent memory, and of a loop's read of keys. */
+/** The size of a read of lent memory. */
+const LENT_MAX = 256;
+/** The size of a loop's read of keys. */
 const BATCH_MAX = 1_000;
 /** A loop looks a local key up again once the clock has advanced, so it reads fewer. */
 const LOCAL_KEYS_MAX = 256;
@@ -51,7 +56,7 @@ const UNUSED_VALUE_BYTES_MAX = 16 * 1024;
 /** One pass over a range. It takes further reads for an offset, to make up for the documents that it leaves out, and after writes. */
 export class KeyScan<Item> {
   readonly #source: KeySource;
-  readonly #range: CheckedRange;
+  #range: CheckedRange;
   readonly #results: Results;
   #toSkip: number;
   #left: number;
@@ -78,17 +83,7 @@ export class KeyScan<Item> {
 
   /** No promise if the store returns none. */
   all(): Awaitable<Results> {
-    while (this.#left > 0 && this.#expected === 0) {
-      if (this.#takeLent()) continue;
-      const listed = this.#list(Infinity).toArray();
-      if (isPromise(listed))
-        return listed.then((all) => {
-          this.#takeAll(all);
-          return this.all();
-        });
-      this.#takeAll(listed);
-    }
-    return this.#results;
+    return this.#mayJump ? this.#jump().then(() => this.#collect()) : this.#collect();
   }
 
   iterate(): AsyncGenerator<Item, void, undefined> {
@@ -106,11 +101,51 @@ export class KeyScan<Item> {
     }
   }
 
+  /** Passes the offset without listing its keys, if the store can. */
+  async #jump(): Promise<void> {
+    const { layout } = this.#source;
+    const rest = await restAfterOffset(layout.root, layout.keys.bytes, this.#range, this.#toSkip);
+    if (rest === undefined) return;
+    this.#range = rest;
+    this.#toSkip = 0;
+  }
+
+  get #mayJump(): boolean {
+    const { layout, direct } = this.#source;
+    return this.#toSkip > 0 && direct !== undefined && layout.root.skipKeys !== undefined;
+  }
+
+  #collect(): Awaitable<Results> {
+    const { layout, direct } = this.#source;
+    if (direct === undefined || this.#toSkip > 0 || this.#left <= LENT_MAX) return this.#collectRest();
+    const selection = { range: this.#range, offset: 0 };
+    const long = direct.readInSlices(withPrefix(layout.keys.bytes, this.#range, this.#left), (ranges) => {
+      const scan = new KeyScan(this.#source, selection, this.#results.fresh());
+      return () => (scan.#takeLent(ranges) && scan.#hasMore ? undefined : scan.#results);
+    });
+    return long ?? this.#collectRest();
+  }
+
+  #collectRest(): Awaitable<Results> {
+    while (this.#hasMore) {
+      if (this.#takeLent()) continue;
+      const listed = this.#list(Infinity).toArray();
+      if (isPromise(listed)) return listed.then((all) => this.#takeAll(all)).then(() => this.#collectRest());
+      for (const each of listed) this.#takeListed(each);
+    }
+    return this.#results;
+  }
+
+  get #hasMore(): boolean {
+    return this.#left > 0 && this.#expected === 0;
+  }
+
   async *#iterateStore(): AsyncGenerator<Item, void, undefined> {
+    if (this.#mayJump) await this.#jump();
     const { documents } = this.#source.layout;
     const { form, items } = this.#results;
     for (const most of this.#reads()) {
-      if (this.#toSkip > 0) this.#takeAll(await this.#list(most).toArray());
+      if (this.#toSkip > 0) await this.#takeAll(await this.#list(most).toArray());
       else if (form === 'keys' && (this.#entriesLeft <= 0 || this.#hasLargeValues)) {
         for (const key of await this.#listKeys(most)) {
           if (this.#mustReread(key) || (this.#isOutdated = this.#mayHaveExpired(key))) break;
@@ -225,15 +260,19 @@ export class KeyScan<Item> {
   }
 
   /** Makes the next read, if the store lends its memory. */
-  #takeLent(): boolean {
+  #takeLent(ranges?: LentRanges): boolean {
     const { layout, direct } = this.#source;
     if (direct === undefined || this.#toSkip > 0) return false;
     const prefix = layout.keys.bytes;
-    const range = withPrefix(prefix, this.#begin(BATCH_MAX), this.#expected);
+    const range = withPrefix(prefix, this.#begin(LENT_MAX), this.#expected);
     const mark = markCopies();
     try {
       // The entry after a page is read with its value, as from any store.
-      const lent = direct.keyRange(range, this.#results.form === 'keys' ? undefined : this.#results.wanted);
+      const lent = direct.keyRange(
+        range,
+        this.#results.form === 'keys' ? undefined : this.#results.wanted,
+        ranges,
+      );
       if (lent === undefined) return false;
       const { keys, values } = lent;
       for (let at = 0; at < keys.length; at += 1) this.#take(keys[at]!, prefix.length, values[at]);
@@ -245,8 +284,8 @@ export class KeyScan<Item> {
     }
   }
 
-  #takeAll(all: readonly Listed[]): void {
-    for (const listed of all) this.#takeListed(listed);
+  #takeAll(all: readonly Listed[]): Promise<void> | undefined {
+    return visitInSlices(all, (listed) => void this.#takeListed(listed));
   }
 
   #takeListed(listed: Listed): boolean {

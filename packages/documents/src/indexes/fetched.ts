@@ -61,6 +61,11 @@ export class Results {
     this.wanted = form === 'keys' ? 0 : size;
   }
 
+  /** For a query that starts over. */
+  fresh(): Results {
+    return new Results(this.#layout, this.form, this.#size);
+  }
+
   get page(): DocumentPage<unknown, unknown> {
     const { items } = this;
     return this.count > this.#size

@@ -10,6 +10,7 @@ import type { Awaitable, KvStore } from '@htkv/store';
 import { commitChecks } from './commit-checks.ts';
 import { modelChecks } from './model-checks.ts';
 import { rangeChecks } from './range-checks.ts';
+import { rangeOptionChecks } from './range-option-checks.ts';
 import { readChecks } from './read-checks.ts';
 import type { StoreCheck } from './store-check.ts';
 import { systemChecks } from './system-checks.ts';
@@ -52,6 +53,7 @@ export function storeSuite(open: () => Awaitable<KvStore>, test: RegisterTest): 
   register(writeChecks);
   register(transactionChecks);
   register(rangeChecks, 'ranges');
+  register(rangeOptionChecks, 'ranges');
   register(modelChecks, 'ranges');
   register(watchChecks, 'watch');
   register(systemChecks, 'systemKeys');

@@ -20,7 +20,7 @@ import type {
 } from '@htkv/engine';
 import { errorCode } from '@htkv/engine';
 import { isDamage } from '@htkv/engine/internal';
-import { definedBounds, nextAttempt, whenReady, type Link } from '@htkv/store/internal';
+import { countInSlices, definedBounds, nextAttempt, whenReady, type Link } from '@htkv/store/internal';
 import type { ColdHead } from '@htkv/tiering';
 import { entriesPastLoss, type LostValues } from '@htkv/transfer/internal';
 
@@ -220,7 +220,7 @@ export class UserData {
     this.requireRange('read', range);
     return this.#reads.read(async () => {
       let count = 0;
-      for (const part of this.#hidden.partsOf(range)) count += await this.#store.count(part);
+      for (const part of this.#hidden.partsOf(range)) count += await countInSlices(this.#store, part);
       return count;
     });
   }

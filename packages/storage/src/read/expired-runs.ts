@@ -11,7 +11,7 @@ import type { LogImage } from '../format/page-walk.ts';
 import { decodeRecordHeader, recordKey, RecordType } from '../format/record.ts';
 import {
   copyOfRange,
-  isEmptyRange,
+  isInRange,
   rangeAfter,
   rangeUpTo,
   type KeyRange,
@@ -132,8 +132,7 @@ function writesInto({ keys, expiredAt }: Run, { bytes, view }: LogImage, from: n
   if (header === undefined) return true;
   if (header.type === RecordType.delete || header.system !== keys.system) return false;
   if (header.expiresAt !== undefined && header.expiresAt <= expiredAt) return false;
-  const key = recordKey(bytes, from, header);
-  return !isEmptyRange(rangeUpTo(keys, key, false)) && !isEmptyRange(rangeUpTo(keys, key, true));
+  return isInRange(recordKey(bytes, from, header), keys);
 }
 
 /**

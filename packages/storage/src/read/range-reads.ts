@@ -7,6 +7,7 @@ import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import type { StoreSession } from '../threads/store-session.ts';
 import type { CollectedEntries } from './collected-entries.ts';
 import { EntryCollector, RECORDS_PER_STEP, type EntryQuery } from './entry-collector.ts';
+import { skipKeys, WrittenKeys, type SkippedKeys, type SkipQuery } from './key-skipping.ts';
 
 export class RangeReads {
   readonly #context: IndexContext;
@@ -38,6 +39,19 @@ export class RangeReads {
    */
   entries(range: KeyRange, reverse: boolean, limit: number, query: EntryQuery): CollectedEntries {
     return this.#read(() => this.#entries.collect(range, reverse, limit, query));
+  }
+
+  /** @internal See {@link skipKeys}. Throws what {@link entries} throws. */
+  skip(range: KeyRange, query: SkipQuery): SkippedKeys | undefined {
+    const { ordered } = this.#context.index;
+    const step = () =>
+      ordered.advance(RECORDS_PER_STEP) ? [skipKeys(this.#context, range, query)] : undefined;
+    return this.#read(step)[0];
+  }
+
+  /** @internal For the counts of a snapshot that is taken next. */
+  trackWrites(): WrittenKeys {
+    return this.#session.run(() => new WrittenKeys(this.#context));
   }
 
   /**

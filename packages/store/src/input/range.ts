@@ -134,6 +134,17 @@ export function rangeAfter(range: CheckedRange, key: Uint8Array): KeyRange {
   return { ...range.keys, lower: key, lowerInclusive: false };
 }
 
+/** The options of a checked range, for the store below. With `last`, those of its part after that key. */
+export function optionsOf(
+  range: CheckedRange,
+  limit: number = range.limit,
+  last?: Uint8Array,
+): RangeOptions & { readonly limit: number } {
+  const { reverse, signal, isEmpty } = range;
+  const keys = last === undefined ? range.keys : rangeAfter(range, last);
+  return { ...boundsOf(keys), reverse, signal, limit: isEmpty ? 0 : limit };
+}
+
 /** Whether a key is in a range. */
 export function isInside(key: Uint8Array, range: KeyRange): boolean {
   const { lower, lowerInclusive, upper, upperInclusive } = range;

@@ -2,7 +2,7 @@
 import type { Awaitable } from '../base/awaitable.ts';
 import { Slices } from '../base/slices.ts';
 import { JSON_WARNING } from '../input/likely-mistakes.ts';
-import { boundsOf, rangeAfter, type CheckedRange, type RangeOptions } from '../input/range.ts';
+import { optionsOf, type CheckedRange, type RangeOptions } from '../input/range.ts';
 import type { StoreRange } from './ranges.ts';
 
 export interface RangePage<Item> {
@@ -49,14 +49,12 @@ export class PagedRange<Item> implements StoreRange<Item> {
 
   async *#pages(slices: Slices): AsyncGenerator<readonly Item[], void, undefined> {
     const range = this.#range;
-    const { reverse, signal } = range;
-    let { keys } = range;
+    let after: Uint8Array | undefined;
     for (let left = range.isEmpty ? 0 : range.limit; left > 0;) {
-      signal?.throwIfAborted();
-      const limit = Math.min(left, this.#pageItems);
-      const { items, last } = await this.#read({ ...boundsOf(keys), reverse, limit, signal });
+      range.signal?.throwIfAborted();
+      const { items, last } = await this.#read(optionsOf(range, Math.min(left, this.#pageItems), after));
       // The caller may change the keys that it gets.
-      if (last !== undefined) keys = rangeAfter(range, Uint8Array.from(last));
+      after = last && Uint8Array.from(last);
       left = last === undefined ? 0 : left - items.length;
       yield items;
       if (left > 0 && slices.isOver) await slices.pause();

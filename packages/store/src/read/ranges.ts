@@ -1,5 +1,6 @@
 /** The ranges that reads return, and ranges whose items are converted as they are read. */
-import { whenReady, type Awaitable } from '../base/awaitable.ts';
+import { isPromise, type Awaitable } from '../base/awaitable.ts';
+import { visitInSlices } from '../base/slices.ts';
 import { JSON_WARNING } from '../input/likely-mistakes.ts';
 
 /**
@@ -57,7 +58,12 @@ export class MappedRange<Source, Item> implements StoreRange<Item> {
   }
 
   toArray(): Awaitable<Item[]> {
-    return whenReady(this.#source.toArray(), (items) => items.map(this.#convert));
+    const listed = this.#source.toArray();
+    if (!isPromise(listed)) return listed.map(this.#convert);
+    return listed.then((all) => {
+      const items: Item[] = [];
+      return visitInSlices(all, (item) => void items.push(this.#convert(item)))?.then(() => items) ?? items;
+    });
   }
 
   toJSON(): object {

@@ -5,6 +5,7 @@
 import type { Durability } from '@htkv/replication';
 import type { Entry, KeyCondition, SingleCommand } from '@htkv/state';
 
+import type { Awaitable } from '../base/awaitable.ts';
 import type { Commit } from '../base/commit.ts';
 import type { CommitBatch } from '../input/commit-input.ts';
 import type { CheckedRange } from '../input/range.ts';
@@ -27,7 +28,17 @@ export interface LocalReader<Unknown = 'unknown'> {
   takeValue<Item>(key: Uint8Array, take: Take<Item>): Item | Uint8Array | undefined | Unknown;
 }
 
-export interface LocalStore extends LocalReader<never> {
+export interface LentRanges {
+  /** Without `takeValue`, there are only keys. */
+  takeRange<Key, Item>(
+    range: CheckedRange,
+    takeKey: Take<Key>,
+    takeValue?: Take<Item>,
+  ): TakenRange<Key, Item>;
+}
+
+/** That of an earlier release, in another bundle, lacks the optional methods. */
+export interface LocalStore extends LocalReader<never>, LentRanges {
   /** Grows with every write and every rollback. */
   readonly stamp: number;
   /** The table that its writes wait for. The handle or the owner that keeps one sets it. */
@@ -45,12 +56,16 @@ export interface LocalStore extends LocalReader<never> {
     keyAt: (index: number) => Uint8Array,
     take: Take<Item>,
   ): (Item | Uint8Array | undefined)[];
-  /** Without `takeValue`, there are only keys. */
-  takeRange<Key, Item>(
-    range: CheckedRange,
-    takeKey: Take<Key>,
-    takeValue?: Take<Item>,
-  ): TakenRange<Key, Item>;
+  /** Lets the ordered index follow the log by a step. Until it returns true, a range may block for long. */
+  advanceOrder?(): boolean;
+  /**
+   * Takes steps until one has a result, and lets the event loop run between slices of them. They all see the state of this call.
+   * `begin` is called again if they have to start over. No promise if the first slice suffices.
+   */
+  readInSlices?<Result>(
+    begin: (ranges: LentRanges) => () => Result | undefined,
+    signal?: AbortSignal,
+  ): Awaitable<Result>;
   /** Of the present state. */
   snapshot(): HeldSnapshot;
   /**

@@ -4,7 +4,7 @@
  */
 import { Slices } from '../base/slices.ts';
 import { JSON_WARNING } from '../input/likely-mistakes.ts';
-import { boundsOf, type CheckedRange } from '../input/range.ts';
+import { optionsOf, type CheckedRange } from '../input/range.ts';
 import type { KvSnapshot } from '../read/kv-reader.ts';
 import { MergedWrites, type Item, type OwnWrites } from './own-writes.ts';
 import type { RangeRead, ReadSet } from './read-set.ts';
@@ -56,11 +56,11 @@ export class TransactionRange implements Iterable<Item>, AsyncIterable<Item> {
 
   *#merged(): Generator<Item, void, undefined> {
     const { view, writes, reads } = this.#context;
-    const { keys, reverse, signal } = this.#range;
+    const { keys, reverse } = this.#range;
     const own = new MergedWrites(writes, this.#range, view.timestamp);
     const read: RangeRead = { keys, reverse, reached: undefined, isWhole: false };
     reads.addRange(read);
-    for (const item of view.entries({ ...boundsOf(keys), reverse, signal })) {
+    for (const item of view.entries(optionsOf(this.#range, Number.POSITIVE_INFINITY))) {
       this.#context.requireOpen();
       read.reached = item[0].slice();
       if (own.isOver) yield item;

@@ -24,6 +24,13 @@ export class ExpiryTimes implements Iterable<readonly [address: number, expiry: 
     return expiryTimes;
   }
 
+  /** @internal O(mebibytes of the log). */
+  get size(): number {
+    let size = 0;
+    for (const { count } of this.#parts.values()) size += count;
+    return size;
+  }
+
   set(address: number, expiry: number): void {
     const name = address >>> PART_LOG2;
     let part = this.#parts.get(name);

@@ -178,6 +178,11 @@ export class KeyCounts {
     return false;
   }
 
+  /** @internal Whether it knows the time of every key that has one. It scans at most one page for that. */
+  hasAllExpiryTimes(): boolean {
+    return !this.learnExpiryTimes() && this.#expiryTimes.size === this.#control.get(Field.keysWithDeadline);
+  }
+
   /** Called whenever the writer lock was taken: applies changes before the shared list overwrites them. */
   follow(): void {
     const changes = this.#control.get(Field.expiryChanges);

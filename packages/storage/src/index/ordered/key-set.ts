@@ -82,9 +82,10 @@ export class KeySet {
   pack(keys: PackedKeys, range: KeyRange, reverse: boolean, limit: number): void {
     const first = keys.count;
     // Pending changes have to be merged key by key.
-    if (!this.#added.isEmpty || !this.#removed.isEmpty) keys.skippable = 0;
+    keys.maySkip &&= this.isSettled;
     if (this.#removed.isEmpty) this.#lister.pack(keys, this.#tree, range, reverse, limit);
     else for (const key of this.#listRest(range, reverse, limit)) keys.add(key);
+    if (this.#added.isEmpty) return;
     const middle = keys.count;
     this.#lister.pack(keys, this.#added, range, reverse, limit);
     keys.merge(first, middle, reverse, limit);
@@ -106,6 +107,11 @@ export class KeySet {
     }
     for (const key of this.#lister.list([this.#removed], EVERY_KEY, false, KEYS_PER_STEP))
       this.#applyRemoval(key);
+    return this.isSettled;
+  }
+
+  /** @internal Whether no change is pending. */
+  get isSettled(): boolean {
     return this.#added.isEmpty && this.#removed.isEmpty;
   }
 

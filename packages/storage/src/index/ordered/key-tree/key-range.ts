@@ -1,6 +1,8 @@
 /** A range of keys; an `undefined` bound is open. */
 import { compareBytes, copyBytes } from '@htkv/base';
 
+import { compareKeys } from './compare-keys.ts';
+
 export interface KeyRange {
   readonly lower: Uint8Array | undefined;
   readonly lowerInclusive: boolean;
@@ -43,6 +45,24 @@ export function copyOfRange(range: KeyRange): KeyRange {
     upperInclusive,
     system,
   };
+}
+
+/** Whether the key in the `length` bytes from `at` on is between the bounds. */
+export function isInRange(
+  bytes: Uint8Array,
+  range: KeyRange,
+  at = 0,
+  length: number = bytes.length,
+): boolean {
+  const { lower, lowerInclusive, upper, upperInclusive } = range;
+  if (
+    lower !== undefined &&
+    compareKeys(bytes, at, length, lower, 0, lower.length) < (lowerInclusive ? 0 : 1)
+  )
+    return false;
+  return (
+    upper === undefined || compareKeys(bytes, at, length, upper, 0, upper.length) < (upperInclusive ? 1 : 0)
+  );
 }
 
 /** Whether no key can be between the bounds. */

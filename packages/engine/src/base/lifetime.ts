@@ -1,8 +1,8 @@
 /** Whether an engine is open, and the asynchronous calls for which its `close` waits. */
 import type { LogStore } from '@htkv/storage';
 
-import type { Environment } from '../base/environment.ts';
-import { engineClosed } from '../base/failure.ts';
+import type { Environment } from './environment.ts';
+import { engineClosed } from './failure.ts';
 
 /** How long `close` waits, so that a function that hangs does not keep a service from ending. */
 const CLOSE_TIMEOUT_MS = 5_000;
@@ -10,6 +10,8 @@ const CLOSE_TIMEOUT_MS = 5_000;
 export class Lifetime {
   /** Whether this thread has closed the engine. */
   isClosed = false;
+  /** @internal Each completes a read that is between two slices, and removes itself. */
+  readonly longReads: Set<() => void> = new Set();
   readonly #store: LogStore;
   readonly #calls = new Set<Promise<unknown>>();
 

@@ -1,0 +1,80 @@
+/** Proves that arrays, counts and offsets are right in every local location, and that long ones let the event loop run. */
+import { freshDirectory } from '@htkv/development/fresh-directory';
+import { open, type Database } from '@htkv/open';
+import { openShared } from '@htkv/shared-store';
+import { realTime } from '@htkv/store/internal';
+import { describe, expect, onTestFinished, test } from 'vitest';
+
+const COUNT = 3000;
+/** Longer than any slice. */
+const BUSY_MS = 40;
+
+interface Row {
+  readonly id: number;
+}
+
+const key = (row: Row): number => row.id;
+const IDS = Array.from({ length: COUNT }, (_, id) => id);
+
+async function openAt(location: string): Promise<Database> {
+  const path = location === 'memory' ? ':memory:' : freshDirectory();
+  const owner = location === 'a guest' ? await openShared({ dataDir: path }) : undefined;
+  const database = await open(path);
+  onTestFinished(async () => {
+    await database.close();
+    await owner?.close();
+  });
+  return database;
+}
+
+describe.for(['memory', 'the owner', 'a guest'])('in %s', (location) => {
+  test('offsets and counts leave out expired documents', async () => {
+    const rows = await (
+      await openAt(location)
+    ).collection('rows', {
+      key,
+      indexes: { down: (row: Row) => -row.id },
+    });
+    await rows.putMany(IDS.map((id) => ({ id })));
+    await rows.putMany(
+      IDS.filter((id) => id % 7 === 0).map((id) => ({ id })),
+      { expiresAt: 1 },
+    );
+    const live = IDS.filter((id) => id % 7 !== 0);
+    expect([await rows.count(), await rows.by.down.count()]).toEqual([live.length, live.length]);
+    for (const offset of [1, 200, 2000, live.length - 1, live.length, COUNT]) {
+      for (const reverse of [false, true]) {
+        const expected = (reverse ? live.toReversed() : live).slice(offset, offset + 3);
+        expect((await rows.page({ offset, reverse, limit: 3 })).keys).toEqual(expected);
+        expect((await rows.by.down.page({ offset, reverse: !reverse, limit: 3 })).keys).toEqual(expected);
+        const looped: number[] = [];
+        for await (const id of rows.keys({ offset, reverse, limit: 3 })) looped.push(id);
+        for await (const id of rows.by.down.keys({ offset, reverse: !reverse, limit: 3 })) looped.push(id);
+        expect(looped).toEqual([...expected, ...expected]);
+      }
+    }
+  });
+
+  test('toArray pauses, does not show later writes, and outlasts close', async () => {
+    const database = await openAt(location);
+    await (await database.collection('rows', { key })).putMany(IDS.map((id) => ({ id })));
+    let [count, countAtTurn] = [0, Infinity];
+    let ending: Promise<unknown> | undefined;
+    const migrate = (row: unknown): Row => {
+      if ((count += 1) !== COUNT / 3) return row as Row;
+      realTime.soon(() => {
+        countAtTurn = count;
+        ending = database.store
+          .clear({ prefix: 'collections/rows/', reverse: true, limit: 10 })
+          .then(() => database.close());
+      });
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, BUSY_MS);
+      return row as Row;
+    };
+    const rows = await database.collection('rows', { key, version: 2, migrate });
+    count = 0;
+    expect((await rows.values().toArray()).map(key)).toEqual(IDS);
+    expect(countAtTurn).toBeLessThan(COUNT / 2);
+    await ending;
+  });
+});

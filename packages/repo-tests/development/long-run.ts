@@ -18,6 +18,10 @@ export class TimeOfTest {
     this.#endsAt = this.#beganAt + durationMs;
   }
 
+  get leftMs(): number {
+    return this.#endsAt - Date.now();
+  }
+
   /** How much more work fits, if the time so far went into an amount of `done`. */
   roomFor(done: number): number {
     const now = Date.now();

@@ -23,6 +23,7 @@ const HANGS_AFTER_MS = 4 * MINUTE_MS;
 
 /** Shares of the time, each for all files that match. Every other file has a share of 1. */
 const SHARES: readonly (readonly [RegExp, number])[] = [
+  [/\/service\.long\./, 40],
   [/^packages\/engine\/test\/simulation\//, 20],
   [/^packages\/cluster\/test\/processes\//, 10],
   [/\/crash\/crash-simulation\./, 6],

@@ -26,6 +26,7 @@ export const TABLES: readonly string[] = [
   'path',
   'processes',
   'contention',
+  'beside',
   'limited',
   'idle',
   'further',

@@ -14,9 +14,10 @@ import {
 export function tableOf(table: Omit<Table, 'rounds'>): string {
   const names = Object.keys(table.rows[0]!.figures);
   if (table.isUnranked === true) {
+    const columns = [...new Set(table.rows.flatMap(({ figures }) => Object.keys(figures)))];
     const cells = ({ figures, unit }: Row): string[] =>
-      names.map((name) => (name in figures ? amount(figures[name]!, unit) : ''));
-    return aligned([['', ...names], ...table.rows.map((row) => [row.title, ...cells(row)])]);
+      columns.map((name) => (name in figures ? amount(figures[name]!, unit) : ''));
+    return aligned([['', ...columns], ...table.rows.map((row) => [row.title, ...cells(row)])]);
   }
   const rivals = table.comparesEach === true ? names.slice(1) : [];
   const variants = oursOf(table.rows[0]!).slice(1);

@@ -174,6 +174,6 @@ test('a few stores open with little room, and further ones only with more', () =
   container.roomBytes = 12 * MEBIBYTE;
   const results = Array.from({ length: 9 }, () => resultOfSync(() => void container.open()));
   expect(results.indexOf('STORAGE_NO_MEMORY')).toBe(8);
-  container.roomBytes = 20 * MEBIBYTE;
+  container.roomBytes = 22 * MEBIBYTE;
   expect(container.open().size).toBe(0);
 });

@@ -41,7 +41,7 @@ const PAGES_SHARE = 1 / 8;
 /** What an empty store takes. */
 const STORE_BYTES = MEBIBYTE;
 /** What a store takes after its keys were refused: for deletes, background work, and the garbage of its calls. */
-const FURTHER_STORE_BYTES = 256 * 1024;
+const FURTHER_STORE_BYTES = 512 * 1024;
 /** Recovery reads a segment at once, so new ones take at most this share of the limit. */
 const SEGMENT_SHARE = 1 / 16;
 /** Stores that have less than this together are not why the process lacks memory, so their work may take all but the last of it. */
@@ -178,14 +178,15 @@ export class MemoryAccount {
     const isOptional = purpose === 'cache' || purpose === 'budget' || purpose === 'thread';
     const storeBytes = this.#uses.size * STORE_BYTES + this.#sum('indexBytes') + bytes;
     const isBlameless = !isOptional && storeBytes < BLAMELESS_BYTES;
-    const owed = isBlameless || purpose === 'writes' || purpose === 'opening' ? 0 : this.#owedBytes;
+    const isLast = isBlameless || purpose === 'writes' || purpose === 'opening';
+    const owed = (isLast ? 0 : this.#sum('owedBytes')) + (isOptional ? this.#takenBytes : 0);
     const spared = Math.min(most, limitBytes * share, isBlameless ? SPARED_BYTES_MIN : Infinity);
     // Bounded, since stores that were dropped without closing count until they are collected.
     const others = Math.min(
       Math.max(0, this.#uses.size - 1) * FURTHER_STORE_BYTES,
       limitBytes * PROGRAM_SHARE,
     );
-    const needed = bytes + owed + others + spared;
+    const needed = bytes + owed + (isLast ? others / 2 : others) + spared;
     const room = this.#room(needed);
     if (purpose === 'cache' || purpose === 'budget') return room - this.#nextTableBytes(room) >= needed;
     if (room >= needed || purpose === 'thread') return room >= needed;
@@ -252,11 +253,10 @@ export class MemoryAccount {
     return this.#roomBytes;
   }
 
-  /** What the open stores will take even if nothing more is granted. */
-  get #owedBytes(): number {
+  /** Most of it shows in a measurement already, so it must not get work refused. */
+  get #takenBytes(): number {
     const now = this.meter.now();
-    const taken = this.#taken.reduce((sum, { bytes, until }) => (until > now ? sum + bytes : sum), 0);
-    return taken + this.#sum('owedBytes');
+    return this.#taken.reduce((sum, { bytes, until }) => (until > now ? sum + bytes : sum), 0);
   }
 
   /** While there is ample room, any figure will do. */

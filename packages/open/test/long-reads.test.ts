@@ -55,6 +55,15 @@ describe.for(['memory', 'the owner', 'a guest'])('in %s', (location) => {
     }
   });
 
+  test('close waits for an index query and for an offset', async () => {
+    const database = await openAt(location);
+    const rows = await database.collection('rows', { key, indexes: { id: key } });
+    await rows.putMany(IDS.map((id) => ({ id })));
+    const reads = Promise.all([rows.by.id.keys().toArray(), rows.keys({ offset: 1 }).toArray()]);
+    await database.close();
+    expect(await reads).toEqual([IDS, IDS.slice(1)]);
+  });
+
   test('toArray pauses, does not show later writes, and outlasts close', async () => {
     const database = await openAt(location);
     await (await database.collection('rows', { key })).putMany(IDS.map((id) => ({ id })));

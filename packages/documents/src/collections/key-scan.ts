@@ -18,6 +18,7 @@ import type { DirectReads } from '../indexes/direct-reads.ts';
 import { Decoded, SKIPPED, type Fetched, type Results } from '../indexes/fetched.ts';
 import type { IndexLayout } from '../indexes/layout.ts';
 import { OpenLoop } from '../indexes/open-loops.ts';
+import { readBeforeClose } from '../indexes/reads.ts';
 
 export interface KeyReader extends Pick<KvStore, 'entries' | 'keys' | 'count'> {
   /** Set if these are the ranges of a transaction. */
@@ -83,7 +84,8 @@ export class KeyScan<Item> {
 
   /** No promise if the store returns none. */
   all(): Awaitable<Results> {
-    return this.#mayJump ? this.#jump().then(() => this.#collect()) : this.#collect();
+    const all = this.#mayJump ? this.#jump().then(() => this.#collect()) : this.#collect();
+    return readBeforeClose(this.#source.layout.root, all);
   }
 
   iterate(): AsyncGenerator<Item, void, undefined> {

@@ -62,6 +62,15 @@ test('writes take a quarter of the default budget, reads what they need, and the
   read(reopened, 0, 40, 'b');
 });
 
+test('overwrites grow the pages by their garbage, within the default budget', async () => {
+  const engine = containerOf(1024).open();
+  await write(engine, 8);
+  const loaded = mebibytesOf(engine);
+  for (const fill of ['b', 'c', 'd']) await write(engine, 8, fill);
+  expect(mebibytesOf(engine)).toBeGreaterThan(2 * loaded);
+  expect(mebibytesOf(engine)).toBeLessThanOrEqual(16);
+});
+
 test('a budget that is set is used by writes, and not exceeded by reads', async () => {
   const engine = containerOf(512).open({ memoryBudget: 16 * MEBIBYTE });
   expect([mebibytesOf(engine), engine.stats().readCache.budget]).toEqual([2, 15 * MEBIBYTE]);

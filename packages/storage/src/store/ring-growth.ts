@@ -44,18 +44,19 @@ export class RingGrowth implements FrameSource {
     ring.framesBudgeted = (this.#budget - memory.fullBytes!.cacheCells) / ring.pageBytes;
     const pages =
       manifest?.segments.reduce((sum, { bytes }) => sum + Math.ceil(bytes / ring.pageBytes), 0) ?? 0;
-    const wanted = Math.min(Math.ceil((8 / 7) * pages), this.#framesForWrites(Infinity));
+    const wanted = Math.min(Math.ceil((8 / 7) * pages), this.#framesForWrites(Infinity, 0));
     ring.lend((ring.framesMax - FRAMES_FIRST) * ring.pageBytes);
     this.#grow(wanted - FRAMES_FIRST);
   }
 
   growToWrite(): boolean {
     const { segments, shared } = this.#context;
-    const liveBytes = segments.inOrder.reduce(
-      (sum, { bytes, slot }) => sum + bytes - shared.garbage[slot]! * UNIT_BYTES,
-      0,
-    );
-    return this.#growToward(this.#framesForWrites(liveBytes));
+    let [logBytes, garbageBytes] = [0, 0];
+    for (const { bytes, slot } of segments.inOrder) {
+      logBytes += bytes;
+      garbageBytes += shared.garbage[slot]! * UNIT_BYTES;
+    }
+    return this.#growToward(this.#framesForWrites(logBytes - garbageBytes, garbageBytes));
   }
 
   growForBatch(): boolean {
@@ -88,11 +89,15 @@ export class RingGrowth implements FrameSource {
     ring.source = undefined;
   }
 
-  #framesForWrites(liveBytes: number): number {
+  /** Garbage does not count against the share: it would push out the records that the next overwrites have to look at. */
+  #framesForWrites(liveBytes: number, garbageBytes: number): number {
     const { framesBudgeted, pageBytes } = this.#ring;
     if (this.#terms.isBudgetSet) return framesBudgeted;
-    const bytes = Math.min(this.#budget * WRITTEN_SHARE, WRITTEN_BYTES_MIN + LIVE_FACTOR * liveBytes);
-    return Math.floor(bytes / pageBytes);
+    const bytes = Math.min(
+      this.#budget * WRITTEN_SHARE + garbageBytes,
+      WRITTEN_BYTES_MIN + LIVE_FACTOR * liveBytes,
+    );
+    return Math.min(framesBudgeted, Math.floor(bytes / pageBytes));
   }
 
   #growToward(most: number): boolean {

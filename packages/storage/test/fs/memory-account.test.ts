@@ -135,6 +135,13 @@ test('opening leaves 8 MiB free, also that of a small store', () => {
   expect(() => account.requireForOpening('store', 6 * MEBIBYTE)).toThrow('too large for');
 });
 
+test('a store opens as soon as the limit is lifted', () => {
+  const { account } = limited();
+  expect(() => account.requireStore('store')).toThrow('so near');
+  Object.assign(account.meter, { fatalLimit: () => undefined });
+  expect(() => account.requireStore('store')).not.toThrow();
+});
+
 test('keys are not refused for small indexes or for garbage, and refusals do not each collect it', () => {
   const { account, state } = limited();
   const use = account.join(state);

@@ -198,6 +198,9 @@ export class MemoryAccount {
 
   /** Throws `STORAGE_NO_MEMORY` unless there is room for one more store. */
   requireStore(directory: string): void {
+    if (this.hasRoomFor('keys', STORE_BYTES)) return;
+    // The limit may just have been raised.
+    this.#limitReadAt = -Infinity;
     if (!this.hasRoomFor('keys', STORE_BYTES))
       throw this.#noMemory(
         directory,

@@ -124,7 +124,7 @@ test('every call of a closed engine says ENGINE_CLOSED', async () => {
     getString: () => engine.getString('k'),
     getMany: () => engine.getMany(['k']),
     readEntry: () => engine.readEntry(new Uint8Array(1)),
-    readInSlices: () => engine.readInSlices(() => () => true),
+    readWhenOrdered: () => engine.readWhenOrdered(() => true),
     untrackedSnapshot: () => engine.untrackedSnapshot(),
     hasMany: () => engine.hasMany(['k']),
     versions: () => engine.versions(),

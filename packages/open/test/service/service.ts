@@ -7,8 +7,8 @@ import { once } from 'node:events';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
-import { setTimeout as sleep } from 'node:timers/promises';
 
+import { jitter, systemTime } from '@htkv/development/real-time';
 import { open } from '@htkv/open';
 
 export interface Sample {
@@ -40,7 +40,7 @@ const MEBIBYTE = 2 ** 20;
 
 const [directory = '', seconds = '', role] = process.argv.slice(2);
 const [dataDir, backup] = [join(directory, 'data'), join(directory, 'backup')];
-const beganAt = Date.now();
+const beganAt = systemTime();
 const endsAt = beganAt + 1000 * Number(seconds);
 const db = await open(dataDir, { backup });
 const users = await db.collection('users', {
@@ -58,7 +58,7 @@ async function runOwner(): Promise<void> {
     const ids = Array.from({ length: 1000 }, (_, index) => first + index);
     await users.putMany(ids.map((id) => ({ id, email: `user${id}@example.com`, seenAt: 0, about: TEXT })));
   }
-  const guest = fork(import.meta.filename, [directory, String((endsAt - Date.now()) / 1000), 'guest']);
+  const guest = fork(import.meta.filename, [directory, String((endsAt - systemTime()) / 1000), 'guest']);
   const exit = once(guest, 'exit');
   let guestMiB = 0;
   guest.on('message', (mebibytes: number) => void (guestMiB = mebibytes));
@@ -73,14 +73,13 @@ async function runOwner(): Promise<void> {
 }
 
 async function runGuest(): Promise<void> {
-  const reports = setInterval(() => process.send!(residentMebibytes()), SAMPLE_MS / 2);
   mails.work(({ to }) => users.get(to), { concurrency: 8 });
   await Promise.all([
     repeat(100, touchUser),
     repeat(100, () => users.by.email.get(`user${nextUser()}@example.com`)),
     repeat(10, () => users.by.seenAt.page({ reverse: true, limit: 20 })),
+    repeat(10, () => Promise.resolve(process.send!(residentMebibytes()))),
   ]);
-  clearInterval(reports);
 }
 
 function nextUser(): number {
@@ -88,25 +87,25 @@ function nextUser(): number {
 }
 
 function touchUser(): Promise<unknown> {
-  return users.update(nextUser(), (user) => ({ ...user, seenAt: Date.now() }));
+  return users.update(nextUser(), (user) => ({ ...user, seenAt: systemTime() }));
 }
 
 async function repeat(perSecond: number, call: () => Promise<unknown>): Promise<void> {
   const length = (perSecond * TICK_MS) / 1000;
-  while (Date.now() < endsAt) await Promise.all([sleep(TICK_MS), ...Array.from({ length }, call)]);
+  while (systemTime() < endsAt) await Promise.all([jitter(TICK_MS), ...Array.from({ length }, call)]);
 }
 
 async function printSamples(guestMiB: () => number): Promise<void> {
   const delays = monitorEventLoopDelay();
   delays.enable();
-  while (Date.now() + SAMPLE_MS < endsAt) {
+  while (systemTime() + SAMPLE_MS < endsAt) {
     delays.reset();
-    await sleep(SAMPLE_MS);
+    await jitter(SAMPLE_MS);
     const stallMs = Math.round(delays.max / 1e6);
     const { cachedBytes, backup: state } = await db.stats();
     if (state?.failure !== undefined) throw new Error(state.failure);
     const sample: Sample = {
-      seconds: Math.round((Date.now() - beganAt) / 1000),
+      seconds: Math.round((systemTime() - beganAt) / 1000),
       ownerMiB: residentMebibytes(),
       guestMiB: guestMiB(),
       cacheMiB: Math.round(cachedBytes / MEBIBYTE),

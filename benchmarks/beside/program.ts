@@ -27,9 +27,13 @@ const figures: Figures = {};
 await measureCalls();
 await measureSqlite();
 await measureEngineJobs();
-await job('first backup', async (run) => {
-  const db = await open(dataDir, { backup: join(directory, `backup-${run}`) });
-  return { work: () => until(async () => (await db.stats()).backup?.lastSuccessAt !== undefined), store: db };
+await job('opening with a first backup', (run) => {
+  let db: Database;
+  const work = async (): Promise<void> => {
+    db = await open(dataDir, { backup: join(directory, `backup-${run}`) });
+    await until(async () => (await db.stats()).backup?.lastSuccessAt !== undefined);
+  };
+  return Promise.resolve({ work, store: { close: () => db.close() } });
 });
 await job('index build', async (run) => {
   const db = await open(dataDir);

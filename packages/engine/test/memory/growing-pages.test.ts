@@ -94,7 +94,7 @@ test('a few old records that a load keeps reading add no pages', async () => {
       Array.from({ length: 12 }, (_, index) => [`${round} ${index}`, new Uint8Array(200_000)]),
     );
     await engine.putMany(
-      Array.from({ length: 12 }, (_, index) => [`${index} ${round}`, new Uint8Array(200_000)]),
+      Array.from({ length: 12 }, (_, index) => [`${index}-${round}`, new Uint8Array(200_000)]),
     );
     for (let read = 0; read < 12; read += 1) engine.get(`${round + 100 * (read % 3)}`);
   }

@@ -66,9 +66,10 @@ export function readGeneral(bytes: Uint8Array, start: number): unknown {
   }
 }
 
-/** V8's error has no code. */
+/** V8's error has no code. A regular expression would throw a `SyntaxError` if it is compiled on a full stack. */
 export function isOutOfMemory(error: unknown): boolean {
-  return error instanceof RangeError && /allocation failed|out of memory/i.test(error.message);
+  const message = error instanceof RangeError ? error.message.toLowerCase() : '';
+  return message.includes('allocation failed') || message.includes('out of memory');
 }
 
 function decoded(source: Uint8Array): unknown {

@@ -84,7 +84,12 @@ test('the counters of several shards stay exact through a rollback, a batch and 
 
   const file = nodeEnvironment().fileSystem.create(join(freshDirectory(), 'file'));
   file.close();
-  vi.spyOn(Object.getPrototypeOf(file) as typeof file, 'write').mockImplementationOnce(() => {
+  const prototype = Object.getPrototypeOf(file) as typeof file;
+  const write = Reflect.get(prototype, 'write');
+  // Background work writes files too.
+  const spy = vi.spyOn(prototype, 'write').mockImplementation(function (this: typeof file, bytes, offset) {
+    if (!Buffer.from(bytes).includes('v'.repeat(30))) return write.call(this, bytes, offset);
+    spy.mockRestore();
     throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
   });
   await setAll(30);

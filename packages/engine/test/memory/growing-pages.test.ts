@@ -66,6 +66,9 @@ test('overwrites grow the pages by their garbage, within the default budget', as
   const engine = containerOf(1024).open();
   await write(engine, 8);
   const loaded = mebibytesOf(engine);
+  // Single frames could not be touched ahead of the writer.
+  await write(engine, 4, 'e');
+  expect(mebibytesOf(engine)).toBe(loaded);
   for (const fill of ['b', 'c', 'd']) await write(engine, 8, fill);
   expect(mebibytesOf(engine)).toBeGreaterThan(2 * loaded);
   expect(mebibytesOf(engine)).toBeLessThanOrEqual(16);

@@ -89,12 +89,15 @@ export class RingGrowth implements FrameSource {
     ring.source = undefined;
   }
 
-  /** Garbage does not count against the share: it would push out the records that the next overwrites have to look at. */
+  /**
+   * Garbage does not count against the share: it would push out the records that the next overwrites have to look at. It adds whole
+   * steps, because the commit thread can touch only free frames ahead, and the writer would pay the page faults of a single one.
+   */
   #framesForWrites(liveBytes: number, garbageBytes: number): number {
     const { framesBudgeted, pageBytes } = this.#ring;
     if (this.#terms.isBudgetSet) return framesBudgeted;
     const bytes = Math.min(
-      this.#budget * WRITTEN_SHARE + garbageBytes,
+      this.#budget * WRITTEN_SHARE + garbageBytes - (garbageBytes % STEP_BYTES_MAX),
       WRITTEN_BYTES_MIN + LIVE_FACTOR * liveBytes,
     );
     return Math.min(framesBudgeted, Math.floor(bytes / pageBytes));

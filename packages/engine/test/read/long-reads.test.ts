@@ -118,3 +118,17 @@ test('a signal ends a read between two slices, and releases its snapshot', async
   await expect(reading).rejects.toThrow('enough');
   expect(engine.stats().openSnapshots).toBe(0);
 });
+
+test('a short range that is read repeatedly does not wait for the ordered index', async () => {
+  await using engine = openSlow(new SimulatedMachine());
+  fill(engine);
+  const first = () => collectInSlices(engine.keys({ limit: 1 }));
+  for (let count = 0; count < 2; count += 1) engine.keys({ limit: 1 }).toArray();
+  for (let round = 0; round < 4; round += 1) {
+    engine.putManySync(Array.from({ length: 500 }, (_, number) => [`later/${round}/${number}`, '']));
+    expect(first()).toEqual([new TextEncoder().encode(keyOf(0))]);
+  }
+  const other = collectInSlices(engine.keys({ limit: 1, reverse: true }));
+  expect(other).toBeInstanceOf(Promise);
+  await other;
+});

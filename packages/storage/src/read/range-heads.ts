@@ -17,7 +17,7 @@ import { PackedKeys } from '../index/ordered/key-tree/packed-keys.ts';
 import { Field } from '../threads/store-fields.ts';
 
 /** Only reads of at most this many keys get a head. */
-const LIMIT_MAX = 16;
+export const HEAD_LIMIT_MAX = 16;
 /** Beyond this number of heads, the oldest is evicted. */
 const HEADS_MAX = 8;
 /** Approximate limits for the keys of a head, and for their bytes. */
@@ -43,7 +43,7 @@ export class RangeHeads {
    * Up to `limit` live keys of the range, in order, from its head; undefined if that takes the ordered index.
    */
   known(range: KeyRange, reverse: boolean, limit: number): PackedKeys | undefined {
-    const head = limit <= LIMIT_MAX ? this.#find(range, reverse) : undefined;
+    const head = limit <= HEAD_LIMIT_MAX ? this.#find(range, reverse) : undefined;
     return head?.has(limit) === true ? head.first(limit, this.#keys) : undefined;
   }
 
@@ -52,7 +52,7 @@ export class RangeHeads {
    * head.
    */
   list(range: KeyRange, reverse: boolean, limit: number): PackedKeys {
-    const isShort = limit > 0 && limit <= LIMIT_MAX;
+    const isShort = limit > 0 && limit <= HEAD_LIMIT_MAX;
     const head = isShort ? this.#find(range, reverse) : undefined;
     if (head !== undefined) {
       head.fill(limit);

@@ -8,6 +8,7 @@ import type { StoreSession } from '../threads/store-session.ts';
 import type { CollectedEntries } from './collected-entries.ts';
 import { EntryCollector, RECORDS_PER_STEP, type EntryQuery } from './entry-collector.ts';
 import { skipKeys, WrittenKeys, type SkippedKeys, type SkipQuery } from './key-skipping.ts';
+import { HEAD_LIMIT_MAX } from './range-heads.ts';
 
 export class RangeReads {
   readonly #context: IndexContext;
@@ -47,6 +48,12 @@ export class RangeReads {
     const step = () =>
       ordered.advance(RECORDS_PER_STEP) ? [skipKeys(this.#context, range, query)] : undefined;
     return this.#read(step)[0];
+  }
+
+  /** @internal Whether {@link entries} of the present state would not need the ordered index; see `range-heads.ts`. */
+  hasHead(range: KeyRange, reverse: boolean, limit: number): boolean {
+    if (limit > HEAD_LIMIT_MAX) return false;
+    return this.#session.run(() => this.#entries.heads.known(range, reverse, limit) !== undefined);
   }
 
   /** @internal For the counts of a snapshot that is taken next. */

@@ -56,8 +56,8 @@ export interface LocalStore extends LocalReader<never>, LentRanges {
     keyAt: (index: number) => Uint8Array,
     take: Take<Item>,
   ): (Item | Uint8Array | undefined)[];
-  /** Lets the ordered index follow the log by a step. Until it returns true, a range may block for long. */
-  advanceOrder?(): boolean;
+  /** Lets the ordered index follow the log by a step, unless `range` can do without. Until it returns true, a range may block for long. */
+  advanceOrder?(range?: CheckedRange): boolean;
   /**
    * Takes steps until one has a result, and lets the event loop run between slices of them. They all see the state of this call.
    * `begin` is called again if they have to start over. No promise if the first slice suffices.

@@ -1,6 +1,6 @@
 /**
  * A checkpoint file while it is written: blocks of index cells first, then the segments, and the header last.
- * Each block is synced on its own, since syncing a large file at the end would take long.
+ * It is synced every few blocks, since syncing a large file at the end would take long.
  */
 import {
   CHECKPOINT_BLOCK_CELLS,
@@ -15,6 +15,9 @@ import {
 import { createFile, writeFile } from '../fs/checked-io.ts';
 import type { File, FileSystem } from '../fs/file-system.ts';
 import type { StepSyncs } from '../fs/stepped-task.ts';
+
+/** A sync in the background ends the slice, and takes up to two turns of a busy program. */
+const BLOCKS_PER_SYNC = 4;
 
 const NO_WORDS: Int32Array<ArrayBuffer> = new Int32Array();
 
@@ -80,8 +83,8 @@ export class CheckpointFile {
     const bytes = new Uint8Array(this.#block.buffer, 0, cellBytes + CHECKPOINT_BLOCK_END_BYTES);
     sealCheckpointBlock(bytes, this.#seed, this.#blocks);
     writeFile(this.#file, bytes, CHECKPOINT_HEADER_BYTES + checkpointCellsBytes(this.#cellCount));
-    this.#syncs.file(this.#file);
     this.#cellCount += cells;
     this.#blocks += 1;
+    if (this.#blocks % BLOCKS_PER_SYNC === 0) this.#syncs.file(this.#file);
   }
 }

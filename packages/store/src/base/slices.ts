@@ -18,12 +18,14 @@ interface Waiter {
 
 const SLICE_MS_MIN = 2;
 const SLICE_MS_MAX = 32;
-/** Of the program's turn, so that the work gets a third of the thread. */
-const TURN_SHARE = 1 / 2;
+/** Of the program's turn, so that the work gets about a third of the thread, although it also waits for I/O. */
+const TURN_SHARE = 3 / 5;
 /** The most urgent work gets slices so many times as long. */
 const URGENT_FACTOR = 4;
 /** Work that was waiting for I/O sees only a part of a turn, so a long turn is forgotten gradually. */
 const TURN_DECAY = 3 / 4;
+/** One long turn may be a garbage collection, so the estimate at most doubles, and grows by this much more. */
+const TURN_GROWTH_MS = 8;
 /** A loop reads the clock once for so many items. */
 const ITEMS_PER_CHECK = 64;
 
@@ -35,8 +37,7 @@ export class Slices {
   readonly #allowance: Allowance;
   #freeUntil: number;
   #checkedAt: number;
-  /** The serial number of the last slice that it was given. */
-  #slice = -1;
+  #mustWait = false;
   #items = 0;
 
   /** For a call that is usually short, and then never waits: its first slice begins at once, and is its own. */
@@ -55,6 +56,7 @@ export class Slices {
   static ofLongWork(clock?: SliceClock): Slices {
     const slices = new Slices(clock);
     slices.#freeUntil = -Infinity;
+    slices.#mustWait = true;
     return slices;
   }
 
@@ -64,7 +66,8 @@ export class Slices {
     const before = this.#checkedAt;
     const now = (this.#checkedAt = allowance.now());
     if (now < this.#freeUntil) return false;
-    return this.#slice !== allowance.slice || now >= allowance.endsAt || now === before;
+    // The slice may have been given to another layer of the same job.
+    return this.#mustWait || now >= allowance.endsAt || now === before;
   }
 
   /** {@link isOver} after an item of a loop. */
@@ -77,7 +80,7 @@ export class Slices {
     const allowance = this.#allowance;
     return new Promise((resolve) => {
       const resume = (): void => {
-        this.#slice = allowance.slice;
+        this.#mustWait = false;
         this.#checkedAt = allowance.now();
         resolve();
       };
@@ -110,9 +113,9 @@ export function visitInSlices<Item>(
 
 class Allowance {
   readonly now: () => number;
-  /** The serial number of the current slice. */
-  slice = 0;
   endsAt = -Infinity;
+  /** The serial number of the current slice. */
+  #slice = 0;
   readonly #soon: SliceClock['soon'];
   /** In the order of their arrival, so a job that has used up a slice comes last in the next. */
   readonly #waiters = new Set<Waiter>();
@@ -133,9 +136,9 @@ class Allowance {
    * only one that finds the slice in which it was queued.
    */
   #resumeOneSoon(): void {
-    const queuedIn = this.slice;
+    const queuedIn = this.#slice;
     this.#soon(() => {
-      if (queuedIn === this.slice) this.#beginSlice();
+      if (queuedIn === this.#slice) this.#beginSlice();
       else if (this.now() >= this.endsAt) return this.#resumeOneSoon();
       const [first] = this.#waiters;
       this.#waiters.delete(first!);
@@ -151,10 +154,11 @@ class Allowance {
       urgency = Math.max(urgency, Math.min(1, waiter.urgency));
     }
     // The loop does not sleep while a task is queued, so the program has used that time.
-    const turnMs = Math.min(now - Math.max(since, this.endsAt), SLICE_MS_MAX / TURN_SHARE);
+    const turnMsMax = Math.min(2 * this.#turnMs + TURN_GROWTH_MS, SLICE_MS_MAX / TURN_SHARE);
+    const turnMs = Math.min(now - Math.max(since, this.endsAt), turnMsMax);
     this.#turnMs = Math.max(turnMs, this.#turnMs * TURN_DECAY);
     const usualMs = Math.max(SLICE_MS_MIN, this.#turnMs * TURN_SHARE);
     this.endsAt = now + Math.min(SLICE_MS_MAX, usualMs * (1 + (URGENT_FACTOR - 1) * urgency));
-    this.slice += 1;
+    this.#slice += 1;
   }
 }

@@ -44,35 +44,59 @@ class EventLoop implements SliceClock {
 
 test.for([
   { programMs: 0, urgency: 0, sliceMs: 2 },
-  { programMs: 20, urgency: 0, sliceMs: 10 },
+  { programMs: 20, urgency: 0, sliceMs: 12 },
   { programMs: 1000, urgency: 0, sliceMs: 32 },
   { programMs: 0, urgency: 1, sliceMs: 8 },
-  { programMs: 10, urgency: 0.5, sliceMs: 12.5 },
-  { programMs: 10, urgency: 7, sliceMs: 20 },
+  { programMs: 10, urgency: 0.5, sliceMs: 15 },
+  { programMs: 10, urgency: 7, sliceMs: 24 },
   { programMs: 1000, urgency: 1, sliceMs: 32 },
 ])(
   'beside turns of $programMs ms, a job of urgency $urgency has slices of $sliceMs ms',
   async ({ programMs, urgency, sliceMs }) => {
     const loop = new EventLoop();
     loop.start(urgency);
-    await loop.run(3, programMs);
-    expect(loop.slicesMs).toEqual([sliceMs, sliceMs, sliceMs]);
+    await loop.run(6, programMs);
+    expect(loop.slicesMs.slice(3)).toEqual([sliceMs, sliceMs, sliceMs]);
   },
 );
+
+test('one long turn, as of a garbage collection, makes no long slice', async () => {
+  const loop = new EventLoop();
+  loop.start();
+  await loop.run(2, 0);
+  await loop.run(1, 500);
+  await loop.run(2, 0);
+  expect(loop.slicesMs).toEqual([2, 2, 5, 3.75, 2.75]);
+});
 
 test('many jobs share one slice, and take turns', async () => {
   const loop = new EventLoop();
   const jobs = Array.from({ length: 7 }, () => loop.start());
-  await loop.run(21, 20);
-  expect(new Set(loop.slicesMs)).toEqual(new Set([10]));
-  expect(jobs.map(({ steps }) => steps)).toEqual(jobs.map(() => (3 * 10) / STEP_MS));
+  await loop.run(21, 5);
+  expect(new Set(loop.slicesMs)).toEqual(new Set([3]));
+  expect(jobs.map(({ steps }) => steps)).toEqual(jobs.map(() => (3 * 3) / STEP_MS));
+});
+
+test('a job whose layers each have their slices uses the whole slice', async () => {
+  const loop = new EventLoop();
+  const layers = [new Slices(loop), Slices.ofLongWork(loop)];
+  const run = async (): Promise<never> => {
+    for (let step = 0; ; step += 1) {
+      loop.now += STEP_MS;
+      await layers[step % 2]!.afterStep();
+    }
+  };
+  void run();
+  await setImmediate();
+  await loop.run(6, 20);
+  expect(loop.slicesMs.slice(3)).toEqual([12, 12, 12]);
 });
 
 test('slices shrink again when the program is quiet, also beside steps that exceed them', async () => {
   const loop = new EventLoop();
   loop.start(0, 0.5);
   loop.start(0, 3);
-  await loop.run(2, 5000);
+  await loop.run(5, 5000);
   await loop.run(20, 0);
   expect(Math.max(...loop.slicesMs.slice(-4))).toBe(3);
 });

@@ -1,0 +1,50 @@
+/** Proves that a snapshot compares a long basis in slices, and keeps no view when it is released meanwhile. */
+import { setImmediate } from 'node:timers/promises';
+
+import { HeldSnapshot, type SnapshotEngine } from '@htkv/store/internal';
+import { expect, test } from 'vitest';
+
+const KEYS = 1000;
+const KEY = Uint8Array.of(1);
+/** Longer than the first slice. */
+const BUSY_MS = 5;
+const REQUEST = { keys: [KEY], outline: { conditions: [], ranges: [{}] } };
+
+/** Its views take long for their first key. */
+function slowEngine(): { engine: SnapshotEngine; counts: { listed: number; open: number } } {
+  const counts = { listed: 0, open: 0 };
+  const reader = {
+    readEntry: () => undefined,
+    *versions(): Generator<[Uint8Array, number]> {
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, BUSY_MS);
+      for (let version = 1; version <= KEYS; version += 1) {
+        counts.listed += 1;
+        yield [KEY, version];
+      }
+    },
+  };
+  const untrackedSnapshot: SnapshotEngine['untrackedSnapshot'] = () => {
+    counts.open += 1;
+    const dispose = (): void => void (counts.open -= 1);
+    return { ...reader, versionOf: () => undefined, fullEntries: () => [], [Symbol.dispose]: dispose };
+  };
+  return { engine: { ...reader, latestSequence: () => 1, untrackedSnapshot }, counts };
+}
+
+test('the event loop runs during the comparison', async () => {
+  const { engine, counts } = slowEngine();
+  const held = new HeldSnapshot(engine).begin();
+  const reply = held.read(REQUEST);
+  expect(counts.listed).toBeLessThan(KEYS);
+  await setImmediate();
+  expect([await reply, counts]).toEqual([[undefined], { listed: 2 * KEYS, open: 1 }]);
+  held.release();
+});
+
+test('a release during the comparison ends it', async () => {
+  const { engine, counts } = slowEngine();
+  const held = new HeldSnapshot(engine).begin();
+  const reply = held.read(REQUEST);
+  held.release();
+  expect([await reply, counts.open]).toEqual(['outdated', 0]);
+});

@@ -20,7 +20,15 @@ import type {
 } from '@htkv/engine';
 import { errorCode } from '@htkv/engine';
 import { isDamage } from '@htkv/engine/internal';
-import { countInSlices, definedBounds, nextAttempt, whenReady, type Link } from '@htkv/store/internal';
+import { checkRange } from '@htkv/store';
+import {
+  countInSlices,
+  definedBounds,
+  nextAttempt,
+  PagedRange,
+  whenReady,
+  type Link,
+} from '@htkv/store/internal';
 import type { ColdHead } from '@htkv/tiering';
 import { entriesPastLoss, type LostValues } from '@htkv/transfer/internal';
 
@@ -198,7 +206,12 @@ export class UserData {
     lost: LostValues,
   ): AsyncGenerator<readonly [Uint8Array, TypedEntry], void, undefined> {
     const source = {
-      fullEntries: (rest: RangeOptions) => itemsOfPages(rest, this.page.bind(this), beforePage),
+      fullEntries: (whole: RangeOptions) =>
+        new PagedRange(checkRange(whole), PAGE.limit, async ({ limit, ...rest }) => {
+          await beforePage();
+          const { items, next } = await this.page(rest, { ...PAGE, limit });
+          return { items, last: next };
+        }),
       getEntry: (key: Uint8Array) => this.getEntry(key),
       keys: (rest: RangeOptions) => this.#keys(rest, beforePage),
     };
@@ -398,20 +411,6 @@ export class UserData {
       ...part,
       versions: versions.filter(([key]) => partOf(bytesOf(key)) === index),
     }));
-  }
-}
-
-async function* itemsOfPages<Item>(
-  range: RangeOptions,
-  read: (range: RangeOptions, options: PageOptions) => Promise<Page<Item>>,
-  beforePage: () => Promise<void>,
-): AsyncGenerator<Item, void, undefined> {
-  for (let rest = range; ;) {
-    await beforePage();
-    const { items, next } = await read(rest, PAGE);
-    for (const item of items) yield item;
-    if (next === undefined) return;
-    rest = { ...range, gt: next };
   }
 }
 

@@ -28,6 +28,7 @@ import {
 } from '@htkv/engine';
 import { allKeyBytes, keyBytes } from '@htkv/engine/store';
 import { withOwnBytes } from '@htkv/state';
+import { countInSlices } from '@htkv/store/internal';
 
 import { decodePlace, isPointer } from '../format/pointer.ts';
 import { buildOrderedIndex } from '../jobs/scans.ts';
@@ -157,7 +158,7 @@ export class TieredView extends BaseStore {
 
   override async count(range?: RangeOptions): Promise<number> {
     this.#requireOpen();
-    return this.#store.count(range);
+    return countInSlices(this.#store, range);
   }
 
   async commit(commands: readonly SingleInput[], options?: CommitOptions): Promise<Commit> {

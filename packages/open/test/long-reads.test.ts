@@ -55,6 +55,18 @@ describe.for(['memory', 'the owner', 'a guest'])('in %s', (location) => {
     }
   });
 
+  test('a clear is one commit for a short range, and deletes all of a long one', async () => {
+    const database = await openAt(location);
+    const rows = await database.collection('rows', { key, indexes: { id: key } });
+    await rows.putMany(IDS.map((id) => ({ id })));
+    const short = { isDone: false };
+    const clearing = rows.clear({ lt: 1000 }).finally(() => (short.isDone = true));
+    const counts = new Set([COUNT, COUNT - 1000]);
+    for (; !short.isDone; await realTime.nextTurn()) counts.add(await rows.count());
+    expect([await clearing, counts.size]).toEqual([1000, 2]);
+    expect([await rows.clear(), await rows.by.id.count()]).toEqual([COUNT - 1000, 0]);
+  });
+
   test('close waits for an index query and for an offset', async () => {
     const database = await openAt(location);
     const rows = await database.collection('rows', { key, indexes: { id: key } });

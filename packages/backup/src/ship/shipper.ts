@@ -326,6 +326,7 @@ export class Shipper {
     this.#first = undefined;
     if (first !== undefined) return first;
     await this.#shareFamily();
+    await port.prepareSnapshot();
     this.#requireRunning();
     if (this.#state.kind === 'needsSnapshot') port.hold(engine.latestSequence());
     return (seat ?? engine).takeSnapshot();

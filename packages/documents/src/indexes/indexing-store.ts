@@ -7,6 +7,7 @@ import {
   type BytesLike,
   type Commit,
   type CommitOptions,
+  type DurabilityOption,
   type Entry,
   type RangeOptions,
   type SingleInput,
@@ -14,7 +15,7 @@ import {
   type StoreSupport,
   type StoreWatch,
 } from '@htkv/store';
-import { finishBeforeClose, pooledCopy, sliceOf } from '@htkv/store/internal';
+import { clearStore, finishBeforeClose, pooledCopy, sliceOf } from '@htkv/store/internal';
 
 import { DocumentWrite, type DocumentWrites } from './document-writes.ts';
 import type { IndexLayout } from './layout.ts';
@@ -64,6 +65,12 @@ export class IndexingStore extends BaseStore {
       return sliceOf(await this.#writes.commit(writes, options), 0, writes.length);
     };
     return finishBeforeClose(this.#layout.root, commit());
+  }
+
+  /** Only a request makes a larger commit worthwhile. */
+  override clear(range?: RangeOptions, options: DurabilityOption = {}): Promise<number> {
+    const { root, hasCatalog } = this.#layout;
+    return clearStore(this, range, options, root, hasCatalog && root.freeLocalStore !== undefined);
   }
 
   protected override now(): number {

@@ -77,9 +77,13 @@ export class BackgroundTasks {
     return { failures: this.#failures, lastFailure: this.#lastFailure };
   }
 
+  get isRunning(): boolean {
+    return !this.#isStopped && !this.#store.hasEnded;
+  }
+
   /** Whether tasks may write: false once the store is closed or a failure has ended writing. */
   get canWrite(): boolean {
-    return this.#isRunning && this.#store.poison === undefined;
+    return this.isRunning && this.#store.poison === undefined;
   }
 
   /** Registers a task; it first runs when it is started. */
@@ -87,7 +91,7 @@ export class BackgroundTasks {
     let isUnderWay = false;
     let retryMs = RETRY_MS;
     const start = (delayMs: number): void => {
-      if (isUnderWay || !this.#isRunning) return;
+      if (isUnderWay || !this.isRunning) return;
       isUnderWay = true;
       this.#after(delayMs, () => void run());
     };
@@ -116,13 +120,9 @@ export class BackgroundTasks {
     this.#cancels.clear();
   }
 
-  get #isRunning(): boolean {
-    return !this.#isStopped && !this.#store.hasEnded;
-  }
-
   #after(delayMs: number, run: () => void): void {
     const runUnlessStopped = (): void => {
-      if (this.#isRunning) run();
+      if (this.isRunning) run();
     };
     if (delayMs === 0) return this.#environment.soon(runUnlessStopped);
     const cancel = this.#environment.whenever(delayMs, () => {

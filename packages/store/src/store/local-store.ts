@@ -66,6 +66,8 @@ export interface LocalStore extends LocalReader<never>, LentRanges {
     begin: (ranges: LentRanges) => () => Result | undefined,
     signal?: AbortSignal,
   ): Awaitable<Result>;
+  /** For long work, before each of its writes: lets compaction free space in slices, so that the write need not. Never rejects. */
+  waitForRoom?(): Promise<void> | undefined;
   /** Of the present state. */
   snapshot(): HeldSnapshot;
   /**

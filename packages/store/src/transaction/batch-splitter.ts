@@ -22,8 +22,15 @@ export function mayBeTooLarge(error: unknown): boolean {
 const COMMITS_BEFORE_GROWTH = 16;
 
 export class BatchSplitter {
-  #commandsMax = Number.POSITIVE_INFINITY;
+  readonly #most: number;
+  #commandsMax: number;
   #commitsInRow = 0;
+
+  /** Its first commits have up to `first` commands, and later ones up to `most`. */
+  constructor(first: number = Infinity, most: number = Infinity) {
+    this.#commandsMax = first;
+    this.#most = most;
+  }
 
   /** Submits independent commands in as many commits as the store requires. */
   *submit<Command>(
@@ -36,7 +43,8 @@ export class BatchSplitter {
       try {
         outcomes.push(...(yield* wait(commit(part))));
         start += part.length;
-        if ((this.#commitsInRow += 1) % COMMITS_BEFORE_GROWTH === 0) this.#commandsMax *= 2;
+        if ((this.#commitsInRow += 1) % COMMITS_BEFORE_GROWTH === 0)
+          this.#commandsMax = Math.min(2 * this.#commandsMax, this.#most);
       } catch (error) {
         if (part.length === 1 || !mayBeTooLarge(error)) throw error;
         this.#commandsMax = Math.ceil(part.length / 2);

@@ -20,6 +20,9 @@ const KEYS_AT_ONCE_MIN = 16_384;
  */
 const KEYS_PER_BATCH = 1024;
 const BYTES_PER_BATCH = 256 * 1024;
+/** Documents that take several milliseconds to delete with their index entries, before and after that code is compiled. */
+const COSTLY_KEYS_FIRST = 32;
+const COSTLY_KEYS_MAX = 256;
 
 /** Applies deletes as one atomic unit. */
 export type SubmitDeletes = (deletes: readonly DeleteCommand[]) => Awaitable<readonly ApplyOutcome[]>;
@@ -55,14 +58,16 @@ export function* clearAtOnce(
 
 /**
  * Deletes `keys` in batches, and returns the number of removed ones. Keys may be added in the meantime, and a key that is absent
- * by then is skipped. A batch ends when its keys have `bytesMax` together.
+ * by then is skipped. A batch ends when its keys have `bytesMax` together. If deletes `areCostly`, only a range of one batch is
+ * deleted in commits of that size.
  */
 export function* clearInBatches(
   keys: Iterator<Uint8Array> | AsyncIterator<Uint8Array>,
   submit: SubmitDeletes,
   bytesMax: number = BYTES_PER_BATCH,
+  areCostly = false,
 ): Steps<number> {
-  const splitter = new BatchSplitter();
+  let splitter: BatchSplitter | undefined;
   let count = 0;
   let isDone = false;
   try {
@@ -76,6 +81,8 @@ export function* clearInBatches(
         deletes.push({ type: 'delete', key: next.value, ifPresent: true });
         bytes += next.value.length;
       }
+      splitter ??=
+        areCostly && !isDone ? new BatchSplitter(COSTLY_KEYS_FIRST, COSTLY_KEYS_MAX) : new BatchSplitter();
       count += countRemoved(yield* splitter.submit(deletes, (part) => submitPastDamage(part, submit)));
     }
   } finally {

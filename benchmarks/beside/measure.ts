@@ -14,7 +14,7 @@ export async function measureBeside(directory: string, keys = 1_000_000, rounds 
   const results: Figures[] = [];
   while (results.length < rounds) {
     mkdirSync(directory, { recursive: true });
-    const command = [...process.execArgv, PROGRAM, directory, String(keys)];
+    const command = [...process.execArgv, '--expose-gc', PROGRAM, directory, String(keys)];
     const { stdout } = await promisify(execFile)(process.execPath, command);
     rmSync(directory, { recursive: true });
     results.push(JSON.parse(stdout) as Figures);

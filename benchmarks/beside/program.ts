@@ -1,9 +1,13 @@
 /** The process of the table `beside`: `program.ts DIRECTORY DOCUMENTS`. It prints its {@link Figures} as JSON. */
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { continuousBackup, type ContinuousBackup } from '@htkv/backup';
 import { SingleNodeEngine } from '@htkv/engine';
+import { openLocation } from '@htkv/object-store/internal';
 import { open, type Database } from '@htkv/open';
+import { TieredStore } from '@htkv/tiering';
 import Sqlite from 'better-sqlite3';
 
 import { userOf, type User } from '../open/documents.ts';
@@ -17,6 +21,12 @@ export type Figures = Record<string, Record<string, number>>;
 const REPETITIONS = 21;
 const POLL_MS = 20;
 const HOUR_MS = 3_600_000;
+/** A directory has no timeouts. */
+const LOCATION = {
+  s3: undefined,
+  dataDir: undefined,
+  timeouts: { readTimeoutMs: HOUR_MS, writeTimeoutMs: HOUR_MS },
+};
 
 const [directory = '', given] = process.argv.slice(2);
 const records = Number(given);
@@ -27,13 +37,26 @@ const figures: Figures = {};
 await measureCalls();
 await measureSqlite();
 await measureEngineJobs();
-await job('opening with a first backup', (run) => {
-  let db: Database;
-  const work = async (): Promise<void> => {
-    db = await open(dataDir, { backup: join(directory, `backup-${run}`) });
-    await until(async () => (await db.stats()).backup?.lastSuccessAt !== undefined);
-  };
-  return Promise.resolve({ work, store: { close: () => db.close() } });
+await job('first backup', async (run) => {
+  const engine = await SingleNodeEngine.open({ dataDir });
+  const started = backupOf(engine, `backup-${run}`);
+  return { work: started.flush, store: started };
+});
+await job('shipping of half as many values', async (run) => {
+  const engine = await SingleNodeEngine.open({ dataDir: join(directory, `shipped-${run}`) });
+  const started = backupOf(engine, `shipped-backup-${run}`);
+  await started.flush();
+  fill(engine, records / 2);
+  return { work: started.flush, store: started };
+});
+await job('offloading of half as many values', async (run) => {
+  const engine = await SingleNodeEngine.open({ dataDir: join(directory, `tiered-${run}`) });
+  fill(engine, records / 2);
+  const bucket = join(directory, `bucket-${run}`);
+  mkdirSync(bucket);
+  const tiered = await TieredStore.open(engine, { objects: await openLocation(bucket, LOCATION) });
+  const close = (): Promise<void> => tiered.close().then(() => engine.close());
+  return { work: () => tiered.tier.migrate(0), store: { close } };
 });
 await job('index build', async (run) => {
   const db = await open(dataDir);
@@ -66,6 +89,22 @@ function usersOf(database: Database, further = 0) {
   const added = rangeOf(0, further).map((each) => [`joined${each}`, (user: User) => user.joined]);
   const indexes = { team: (user: User) => user.team, ...(Object.fromEntries(added) as object) };
   return database.collection('users', { key: (user: User) => user.id, indexes });
+}
+
+/** The backup begins with the first `flush`. `close` closes the engine too. */
+function backupOf(engine: SingleNodeEngine, name: string) {
+  let backup: ContinuousBackup | undefined;
+  return {
+    flush: async () => (backup ??= await continuousBackup(engine, { to: join(directory, name) })).flush(),
+    close: () => backup!.close().then(() => engine.close()),
+  };
+}
+
+/** The event loop does not run meanwhile. Each value has two documents. */
+function fill(engine: SingleNodeEngine, count: number): void {
+  const valueOf = (id: number): string => JSON.stringify([userOf(id, records), userOf(id + 1, records)]);
+  for (const ids of batchesOf(rangeOf(0, Math.ceil(count))))
+    engine.putManySync(ids.map((id) => [String(id), valueOf(id)]));
 }
 
 async function measureCalls(): Promise<void> {

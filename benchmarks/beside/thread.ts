@@ -11,8 +11,16 @@ export interface IdleRun {
 }
 
 const TURN_MS = 20;
+const SETTLE_MS = 200;
+
+/** Frees the garbage of earlier rows, such as closed stores. Returning that memory to the system would hold up the thread. */
+async function settle(): Promise<void> {
+  globalThis.gc!();
+  await sleep(SETTLE_MS);
+}
 
 export async function runIdle(work: () => unknown): Promise<IdleRun> {
+  await settle();
   const collections: PerformanceEntry[] = [];
   const observer = new PerformanceObserver((list) => collections.push(...list.getEntries()));
   observer.observe({ entryTypes: ['gc'] });
@@ -36,6 +44,7 @@ export async function runIdle(work: () => unknown): Promise<IdleRun> {
 
 /** The duration of `work` while the program takes {@link TURN_MS} in each turn of the event loop. */
 export async function runBeside(work: () => unknown): Promise<number> {
+  await settle();
   const program = { isRunning: true };
   const turns = (async (): Promise<void> => {
     while (program.isRunning) {

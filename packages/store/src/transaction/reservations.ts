@@ -1,7 +1,7 @@
 /**
  * The reservations of one store. A write waits for those that were granted before it and have read one of its keys. A reservation
- * is granted once no earlier one conflicts with it. Everything waits only for what is older, so nothing deadlocks or starves.
- * Versions keep the writes correct with or without reservations.
+ * is granted once no earlier one, and no earlier write that is waiting, conflicts with it. Everything waits only for what is older, so
+ * nothing deadlocks or starves. Versions keep the writes correct with or without reservations.
  *
  * Whatever waits is listed with the latest thing in its way, and is looked at again only when that ends.
  */
@@ -70,6 +70,7 @@ interface HeldWrite {
   /** The earlier writes of its party that it follows. */
   readonly ahead: HeldWrite[];
   readonly heldWrites: HeldWrite[];
+  readonly heldRequests: Reservation[];
   /** Undefined once it has started. */
   start: (() => void) | undefined;
 }
@@ -83,6 +84,8 @@ export class Reservations implements Reserver {
   readonly #writes = new SpanTree<Reservation>();
   /** What the granted ones read, by their ranks. */
   readonly #granted = new SpanTree<Reservation>();
+  /** The keys of the writes that wait, by their ages. */
+  readonly #held = new SpanTree<HeldWrite>();
   /** Those whose waiters have to be looked at again. Undefined unless that is being done. */
   #ended: Reservation[] | undefined;
   #heldCount = 0;
@@ -205,7 +208,8 @@ export class Reservations implements Reserver {
   #grantOrQueue(reservation: Reservation): void {
     const { reads, writes, age } = reservation;
     const [reader, writer] = [this.#reads.latest(writes, age), this.#writes.latest(reads, age)];
-    const rival = (reader?.age ?? 0) > (writer?.age ?? 0) ? reader : writer;
+    const rival =
+      ((reader?.age ?? 0) > (writer?.age ?? 0) ? reader : writer) ?? this.#held.latest(reads, age);
     if (rival === undefined) this.#grant(reservation, (this.#lastRank += 1));
     else rival.heldRequests.push(reservation);
   }
@@ -242,15 +246,16 @@ export class Reservations implements Reserver {
     }
     if (!isOutermost) return;
     // Writes come first, so that they do not spoil the attempts that are granted next.
-    for (const { heldWrites } of ended) this.#startWrites(heldWrites.splice(0));
+    const started: HeldWrite[] = [];
+    for (const { heldWrites } of ended) this.#startWrites(heldWrites.splice(0), started);
     this.#ended = undefined;
-    for (const { heldRequests } of ended)
+    for (const { heldRequests } of [...ended, ...started])
       for (const request of heldRequests.splice(0))
         if (request.party.reservations.has(request)) this.#grantOrQueue(request);
   }
 
-  /** Adds their followers to `writes`. */
-  #startWrites(writes: HeldWrite[]): void {
+  /** Adds their followers to `writes`, and those that no longer wait to `started`. */
+  #startWrites(writes: HeldWrite[], started: HeldWrite[]): void {
     for (const write of writes) {
       const obstacle = this.#obstacleOf(write);
       if (obstacle !== undefined) {
@@ -263,6 +268,7 @@ export class Reservations implements Reserver {
       for (const { from } of write.spans)
         if (party.lastWrites.get(from) === write) party.lastWrites.delete(from);
       start!();
+      started.push(write);
       for (const follower of write.heldWrites.splice(0)) writes.push(follower);
     }
   }
@@ -276,13 +282,24 @@ export class Reservations implements Reserver {
     const mayFollow = inherited === undefined && party.lastWrites.size > 0;
     const ahead = mayFollow ? spans.flatMap(({ from }) => party.lastWrites.get(from) ?? []) : [];
     const rank = inherited ?? this.#lastRank + 1;
-    const write: HeldWrite = { party, spans, rank, ahead, heldWrites: [], start: undefined };
+    const write: HeldWrite = {
+      party,
+      spans,
+      rank,
+      ahead,
+      heldWrites: [],
+      heldRequests: [],
+      start: undefined,
+    };
     return this.#obstacleOf(write) && write;
   }
 
   #hold<Result>(held: HeldWrite, precedence: Precedence, write: () => Result): Promise<Awaited<Result>> {
     const { promise, resolve, reject } = Promise.withResolvers<Awaited<Result>>();
+    const age = (this.#lastRank += 1);
+    const nodes = held.spans.map((span) => this.#held.add(span, age, held));
     held.start = () => {
+      for (const node of nodes) this.#held.remove(node);
       try {
         resolve(write() as Awaited<Result>);
       } catch (error) {

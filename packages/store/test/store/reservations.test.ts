@@ -11,6 +11,8 @@ interface Request {
   /** With the keys of its ranges. */
   readonly reads: readonly number[];
   readonly writes: readonly number[];
+  /** The earlier writes of what it reads. */
+  readonly follows: readonly Write[];
   /** Its place among the grants. */
   rank?: number;
 }
@@ -54,7 +56,8 @@ test('a grant and a write wait for exactly what is older and conflicts with them
       if (choice < 4) {
         const [keys, ranges] = [someKeys(), random.below(3) === 0 ? [someRange(random)] : []];
         const reads = [...keys, ...ranges.flatMap((range) => range.keys)];
-        const request: Request = { id: String(step), reads, writes: someKeys() };
+        const follows = writes.filter(({ key }) => reads.includes(key));
+        const request: Request = { id: String(step), reads, writes: someKeys(), follows };
         // System keys are apart from those of users.
         const conditions = [
           ...keysOf(keys),
@@ -89,7 +92,9 @@ test('a grant and a write wait for exactly what is older and conflicts with them
       await setImmediate();
       expect(requests.map(({ rank }) => rank !== undefined)).toEqual(
         requests.map(
-          (each, at) => !requests.slice(0, at).some((older) => spoils(older, each) || spoils(each, older)),
+          (each, at) =>
+            each.follows.every(({ hasStarted }) => hasStarted) &&
+            !requests.slice(0, at).some((older) => spoils(older, each) || spoils(each, older)),
         ),
       );
       expect(writes.map(({ hasStarted }) => hasStarted)).toEqual(

@@ -67,6 +67,16 @@ describe.for(['memory', 'the owner', 'a guest'])('in %s', (location) => {
     expect([await rows.clear(), await rows.by.id.count()]).toEqual([COUNT - 1000, 0]);
   });
 
+  test.for([1, -1])('a clear in direction %i leaves what is appended while it runs', async (sign) => {
+    const rows = await (await openAt(location)).collection('rows', { key, indexes: { id: key } });
+    const from = (first: number): Row[] => IDS.map((id) => ({ id: sign * (first + id + 1) }));
+    await rows.putMany(from(0));
+    const clearing = rows.clear({ reverse: sign < 0 });
+    while (await rows.has(sign)) await realTime.nextTurn();
+    await rows.putMany(from(COUNT));
+    expect([await clearing, await rows.count()]).toEqual([COUNT, COUNT]);
+  });
+
   test('close waits for an index query and for an offset', async () => {
     const database = await openAt(location);
     const rows = await database.collection('rows', { key, indexes: { id: key } });

@@ -1,10 +1,12 @@
 /** The `clear` of a store whose calls are asynchronous. It is long work, so it waits for compaction instead of doing it. */
+import { compareBytes, withOwnBytes } from '@htkv/state';
+
 import { run } from '../base/awaitable.ts';
 import { Slices } from '../base/slices.ts';
 import { warnOfUndefinedBounds } from '../input/likely-mistakes.ts';
 import type { RangeOptions } from '../input/range.ts';
 import { checkSubmitOptions, durabilityOf, type DurabilityOption } from '../input/write-options.ts';
-import { clearInBatches, type SubmitDeletes } from '../transaction/clear.ts';
+import { clearInBatches, KEYS_PER_BATCH, type SubmitDeletes } from '../transaction/clear.ts';
 import { trackCommit } from '../transaction/outside-writes.ts';
 import type { KvStore } from './kv-store.ts';
 import { finishBeforeClose, type StoreHooks } from './store-hooks.ts';
@@ -27,7 +29,26 @@ export async function clearStore(
     if (waiting !== undefined) await waiting;
     return (await trackCommit(store, deletes, store.commit(deletes, durability))).outcomes;
   };
-  const keys = store.keys(range)[Symbol.asyncIterator]();
+  const keys = keysToClear(store, range);
   const steps = clearInBatches(keys, submit, Number.POSITIVE_INFINITY, areCostly);
   return finishBeforeClose(store, Promise.resolve(run(steps)));
+}
+
+/** A long range ends at the key that is its last after the first batch, or the deletes could follow a writer for ever. */
+async function* keysToClear(store: KvStore, range: RangeOptions | undefined): AsyncGenerator<Uint8Array> {
+  const own = withOwnBytes(range);
+  const reverse = own?.reverse === true;
+  const isBeyond = (key: Uint8Array, other: Uint8Array): boolean =>
+    compareBytes(key, other) * (reverse ? -1 : 1) > 0;
+  let count = 0;
+  let last: Uint8Array | undefined;
+  for await (const key of store.keys(range)) {
+    if (last !== undefined && isBeyond(key, last)) return;
+    if ((count += 1) === KEYS_PER_BATCH) {
+      const [end] = await store.keys({ ...own, reverse: !reverse, limit: 1 }).toArray();
+      // A program's own store may ignore `reverse`.
+      last = end === undefined || isBeyond(key, end) ? undefined : end;
+    }
+    yield key;
+  }
 }

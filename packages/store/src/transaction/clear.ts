@@ -18,7 +18,7 @@ const KEYS_AT_ONCE_MIN = 16_384;
  * Size limits of one of several batches: small enough for the least memory, large enough to make a commit
  * worthwhile.
  */
-const KEYS_PER_BATCH = 1024;
+export const KEYS_PER_BATCH = 1024;
 const BYTES_PER_BATCH = 256 * 1024;
 /** Documents that take several milliseconds to delete with their index entries, before and after that code is compiled. */
 const COSTLY_KEYS_FIRST = 32;

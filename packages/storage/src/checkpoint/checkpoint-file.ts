@@ -64,6 +64,7 @@ export class CheckpointFile {
   /** Writes the last block. */
   endCells(): void {
     if (this.#inBlock > 0) this.#writeBlock(this.#inBlock);
+    if (this.#blocks % BLOCKS_PER_SYNC > 0) this.#syncs.file(this.#file);
     this.#block = NO_WORDS;
   }
 

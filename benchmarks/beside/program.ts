@@ -18,7 +18,8 @@ import { runBeside, runIdle } from './thread.ts';
 /** By row and column, in milliseconds. */
 export type Figures = Record<string, Record<string, number>>;
 
-const REPETITIONS = 21;
+/** Enough for the code of most calls to be compiled. */
+const REPETITIONS = 101;
 const POLL_MS = 20;
 const HOUR_MS = 3_600_000;
 /** A directory has no timeouts. */

@@ -1,8 +1,9 @@
 /**
  * Returns the memory of closed stores to the system. V8 frees shared memory when it collects garbage, but does not take its size
- * into account, and an idle program collects none. So a garbage collection is requested shortly after stores have left much,
- * or before the next one is opened if they have left very much.
+ * into account, and an idle program collects none. So a garbage collection is requested after stores have left much, or before
+ * the next one is opened if they have left very much. It stops the program, so a busy one gets time to collect by itself.
  */
+import type { EventLoopUtilization } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers';
 
 import { addressSpaceLeft, memoryLimit } from './node-memory-limits.ts';
@@ -15,6 +16,9 @@ const LEFT_SHARE = 1 / 8;
 const GAIN_BYTES_MIN = 32 * MEBIBYTE;
 /** Stores that are closed together share a collection, and their commit threads have ended by then. */
 const DELAY_MS = 250;
+/** A program is busy if it has used this share of the event loop since it closed a store. It delays a collection so many times. */
+const BUSY_SHARE = 1 / 10;
+const DELAYS_MAX = 240;
 /** What address space counts for beside memory, unless it is limited. */
 const RESERVED_WEIGHT = 1 / 256;
 
@@ -27,11 +31,15 @@ export class LeftMemory {
   /** The memory in use that the next collection returns. */
   #gain = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The use of the event loop until the last store was closed. Some runtimes do not measure it. */
+  #loopAtClose: EventLoopUtilization | undefined;
   readonly #collect: () => void;
-  readonly #registry = new FinalizationRegistry<{ bytes: number; collections: number }>(
-    ({ bytes, collections }) => {
+  readonly #registry = new FinalizationRegistry<{ bytes: number; gain: number; collections: number }>(
+    ({ bytes, gain, collections }) => {
       // Memory from before the last requested collection is no longer counted.
-      if (collections === this.#collections) this.#bytes -= bytes;
+      if (collections !== this.#collections) return;
+      this.#bytes -= bytes;
+      this.#gain -= gain;
     },
   );
 
@@ -39,27 +47,19 @@ export class LeftMemory {
     this.#collect = collect;
   }
 
-  /** Counts `buffer`, which a closed store no longer needs. */
-  add(buffer: ArrayBuffer | SharedArrayBuffer): void {
+  /** Counts `buffer`, which a closed store no longer needs. `gain` is the memory in use that is returned together with it. */
+  add(buffer: ArrayBuffer | SharedArrayBuffer, gain = 0): void {
     // V8 takes the size of other buffers into account.
     if (!(buffer instanceof SharedArrayBuffer)) return;
     const { byteLength, maxByteLength } = buffer;
     const weight = maxByteLength > byteLength && addressSpaceLeft() === Infinity ? RESERVED_WEIGHT : 1;
     const bytes = byteLength + (maxByteLength - byteLength) * weight;
     this.#bytes += bytes;
-    this.#registry.register(buffer, { bytes, collections: this.#collections });
-  }
-
-  /** Requests a garbage collection soon, if closed stores have used much memory since the last; this one has used `bytes`. */
-  collectSoon(bytes: number): void {
-    this.#gain += bytes;
-    if (this.#gain < GAIN_BYTES_MIN || this.#timer !== undefined) return;
-    this.#timer = setTimeout(() => {
-      this.#timer = undefined;
-      if (this.#held > 0) this.collectSoon(0);
-      else if (this.#gain >= Math.max(GAIN_BYTES_MIN, process.memoryUsage().heapUsed)) this.collect();
-    }, DELAY_MS);
-    this.#timer.unref();
+    this.#gain += gain;
+    this.#registry.register(buffer, { bytes, gain, collections: this.#collections });
+    if (gain === 0 || this.#gain < GAIN_BYTES_MIN) return;
+    this.#loopAtClose = performance.eventLoopUtilization?.();
+    if (this.#timer === undefined) this.#collectLater(0);
   }
 
   /** Records that a thread keeps `bytes` of a closed store alive until it has `ended`. */
@@ -85,6 +85,17 @@ export class LeftMemory {
     this.#gain = Math.min(this.#gain, this.#held);
     this.#survived = this.#held;
     this.#collections += 1;
+  }
+
+  #collectLater(delays: number): void {
+    this.#timer = setTimeout(() => {
+      this.#timer = undefined;
+      if (this.#gain < GAIN_BYTES_MIN) return;
+      const isBusy = performance.eventLoopUtilization?.(this.#loopAtClose).utilization > BUSY_SHARE;
+      if (this.#held > 0 || (isBusy && delays < DELAYS_MAX)) this.#collectLater(delays + 1);
+      else if (this.#gain >= process.memoryUsage().heapUsed) this.collect();
+    }, DELAY_MS);
+    this.#timer.unref();
   }
 }
 

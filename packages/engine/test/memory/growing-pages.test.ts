@@ -74,6 +74,16 @@ test('overwrites grow the pages by their garbage, within the default budget', as
   expect(mebibytesOf(engine)).toBeLessThanOrEqual(16);
 });
 
+test('new keys do not evict the pages of a store that is also read', async () => {
+  const engine = containerOf(1024).open(WITHOUT_THREAD);
+  await write(engine, 7);
+  read(engine, 0, 7);
+  for (let key = 0; key < 60; key += 1) await engine.put(`new ${key}`, new Uint8Array(100_000));
+  const before = engine.coldReads;
+  read(engine, 0, 7);
+  expect(engine.coldReads).toBe(before);
+});
+
 test('a budget that is set is used by writes, and not exceeded by reads', async () => {
   const engine = containerOf(512).open({ memoryBudget: 16 * MEBIBYTE });
   expect([mebibytesOf(engine), engine.stats().readCache.budget]).toEqual([2, 15 * MEBIBYTE]);

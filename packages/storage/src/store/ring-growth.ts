@@ -14,7 +14,7 @@ import type { StoreContext } from './store-context.ts';
 const MEBIBYTE = 1024 * 1024;
 /** A record may begin one page, and its trailer another. */
 const FRAMES_FOR_RECORD = 3;
-/** Writes grow the default budget to this share, and to no more than a few times the live data. */
+/** Writes grow the default budget to this share unless the store is also read, and to no more than a few times the live data. */
 const WRITTEN_SHARE = 1 / 4;
 const WRITTEN_BYTES_MIN = 8 * MEBIBYTE;
 const LIVE_FACTOR = 3;
@@ -56,7 +56,9 @@ export class RingGrowth implements FrameSource {
       logBytes += bytes;
       garbageBytes += shared.garbage[slot]! * UNIT_BYTES;
     }
-    return this.#growToward(this.#framesForWrites(logBytes - garbageBytes, garbageBytes));
+    return this.#growToward(
+      this.#framesForWrites(logBytes - garbageBytes, garbageBytes, this.#ring.isMostlyLookedUp),
+    );
   }
 
   growForBatch(): boolean {
@@ -93,11 +95,11 @@ export class RingGrowth implements FrameSource {
    * Garbage does not count against the share: it would push out the records that the next overwrites have to look at. It adds whole
    * steps, because the commit thread can touch only free frames ahead, and the writer would pay the page faults of a single one.
    */
-  #framesForWrites(liveBytes: number, garbageBytes: number): number {
+  #framesForWrites(liveBytes: number, garbageBytes: number, isRead = false): number {
     const { framesBudgeted, pageBytes } = this.#ring;
     if (this.#terms.isBudgetSet) return framesBudgeted;
     const bytes = Math.min(
-      this.#budget * WRITTEN_SHARE + garbageBytes - (garbageBytes % STEP_BYTES_MAX),
+      isRead ? this.#budget : this.#budget * WRITTEN_SHARE + garbageBytes - (garbageBytes % STEP_BYTES_MAX),
       WRITTEN_BYTES_MIN + LIVE_FACTOR * liveBytes,
     );
     return Math.min(framesBudgeted, Math.floor(bytes / pageBytes));

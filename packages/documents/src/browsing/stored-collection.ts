@@ -6,7 +6,8 @@ import { encodeTuple } from '@htkv/store/internal';
 
 import { checkDeclaration } from '../collections/declaration.ts';
 import { CollectionCodec, partsOf } from '../collections/keys.ts';
-import { asCatalog } from '../indexes/catalog.ts';
+import { asCatalog, isKept } from '../indexes/catalog.ts';
+import { indexTasks, type IndexTask } from '../indexes/index-tasks.ts';
 import { CATALOG, indexPrefixOf } from '../indexes/layout.ts';
 import { jsonFormOf, parseKey, type Json } from './json-form.ts';
 import { documentAsJson, UNREADABLE } from './stored-values.ts';
@@ -68,12 +69,18 @@ export class StoredCollection {
     const documents = await store.count({ prefix: this.prefix, limit: options.countMax });
     const catalog = options.withIndexes === false ? undefined : asCatalog(await store.get(this.catalogKey));
     if (documents === 0 && catalog === undefined) return undefined;
-    const indexes = catalog?.indexes.map(({ name, unique, isComplete }) => ({
-      name,
-      unique,
-      ready: isComplete,
+    const indexes = catalog?.indexes.map((index) => ({
+      name: index.name,
+      unique: index.unique,
+      ready: index.isComplete || isKept(index),
     }));
     return { name: this.name, documents, indexes: indexes ?? [] };
+  }
+
+  /** Its unfinished builds and checks, also if no process runs them. */
+  async tasks(store: KvStore): Promise<IndexTask[]> {
+    const catalog = asCatalog(await store.get(this.catalogKey));
+    return catalog === undefined ? [] : indexTasks(store, this.prefix, catalog);
   }
 
   /** Undefined if the collection has no such index. */

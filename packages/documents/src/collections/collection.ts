@@ -17,6 +17,7 @@ import type { DocumentPage, CursorOptions } from '../indexes/cursor.ts';
 import { DocumentCore, type IndexCare } from '../indexes/document-core.ts';
 import type { PagedIndex, QueryResults } from '../indexes/document-index.ts';
 import { IndexLayout } from '../indexes/layout.ts';
+import type { ProgressOptions } from '../indexes/long-call.ts';
 import type { Expiry } from '../indexes/transaction-scope.ts';
 import { checkDeclaration, type CollectionOptions, type TermsOf } from './declaration.ts';
 import {
@@ -127,15 +128,17 @@ export interface Collection<Document, Key = string, IndexTerms = object, Input =
   /** Joins a transaction that was started on the same store or on another of its collections. */
   in(transaction: AnyTransaction): CollectionTransaction<Document, Key, IndexTerms, Input>;
   /**
-   * Rewrites every document with the current version, compression and master key, and resolves with the
-   * number rewritten. With `applySchema`, the schema is also applied to documents that already have the
+   * Rewrites every document that lacks the current version, compression or master key, and resolves with the
+   * number rewritten. After an interruption, call it again. With `applySchema`, the schema is also applied to documents that already have the
    * current version. If some documents are invalid, it rewrites the rest and then rejects. With `applyKey`, it moves
    * each document to the key that the `key` function returns, even if that may not come from the document alone.
    */
-  reencode(options?: {
-    readonly applySchema?: boolean | undefined;
-    readonly applyKey?: boolean | undefined;
-  }): Promise<number>;
+  reencode(
+    options?: ProgressOptions & {
+      readonly applySchema?: boolean | undefined;
+      readonly applyKey?: boolean | undefined;
+    },
+  ): Promise<number>;
 }
 
 /**

@@ -1,5 +1,5 @@
 /** What a program says about a collection, and what `indexed` is given for that. */
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
 import { checkKnownOptions, type KeyPart } from '@htkv/store';
 import { checkFunction, checkInteger, isPromise, kindOf, shown } from '@htkv/store/internal';
 
@@ -54,6 +54,14 @@ type TermOf<Index> = Index extends
     ? StoredTerm<Given>
     : never;
 
+export interface UnchangedIndexes {
+  /** Must be the collection's `version`, so that the statement does not carry over to the next. */
+  readonly version: number;
+  /** The oldest version in which the terms were the same. Default: the one before. */
+  readonly since?: number | undefined;
+  readonly names: readonly string[];
+}
+
 export interface CollectionOptions<Document, Key extends CollectionKey, Indexes, Input> {
   /** Validates each document before it is written. The schema's output is stored. */
   readonly schema?: Schema<Input, Document> | undefined;
@@ -63,8 +71,8 @@ export interface CollectionOptions<Document, Key extends CollectionKey, Indexes,
   /** The default time to live in milliseconds. `put` and `add` can override it. */
   readonly ttl?: number | undefined;
   /**
-   * The version of the document format. Raise it when the format changes, which also rebuilds the indexes.
-   * Requires `migrate`. Default: 0.
+   * The version of the document format. Raise it when the format changes, which rebuilds the indexes except for
+   * `unchangedIndexes`. Requires `migrate`. Default: 0.
    */
   readonly version?: number | undefined;
   /**
@@ -72,6 +80,8 @@ export interface CollectionOptions<Document, Key extends CollectionKey, Indexes,
    * must depend only on its arguments. Annotate `document` with its old type.
    */
   migrate?(this: void, document: unknown, version: number): NoInfer<Input>;
+  /** The indexes that are kept instead of rebuilt, because `migrate` changes none of their terms. That is checked in the background. */
+  readonly unchangedIndexes?: UnchangedIndexes | undefined;
   readonly compression?: boolean | undefined;
   /**
    * Encrypts documents. With `required`, reading an unencrypted document fails, so set that only on a new
@@ -92,7 +102,17 @@ export interface Declaration {
   readonly ttl: number | undefined;
 }
 
-const NAMES = ['schema', 'key', 'indexes', 'ttl', 'version', 'migrate', 'compression', 'encryption'];
+const NAMES = [
+  'schema',
+  'key',
+  'indexes',
+  'ttl',
+  'version',
+  'migrate',
+  'unchangedIndexes',
+  'compression',
+  'encryption',
+];
 const VERSION_MAX = 2 ** 32 - 1;
 /** The catalog has one number for the versions of the documents and of an index. */
 const INDEX_VERSIONS = 1_000_000;
@@ -139,11 +159,46 @@ export function checkDeclaration(
       encryption: encryption && { masterKey: encryption.masterKey, context: prefix },
       requiresEncryption: required,
     }),
-    definitions: checkDefinitions(Object.fromEntries(definitions)),
+    definitions: withUnchanged(
+      checkDefinitions(Object.fromEntries(definitions)),
+      options.unchangedIndexes,
+      version,
+    ),
     validate,
     keyOf: key,
     ttl,
   };
+}
+
+function withUnchanged(
+  definitions: Declaration['definitions'],
+  unchanged: UnchangedIndexes | undefined,
+  version: number,
+): Declaration['definitions'] {
+  if (unchanged === undefined) return definitions;
+  checkKnownOptions(unchanged, ['version', 'since', 'names'], 'unchangedIndexes');
+  checkInteger('unchangedIndexes.version', unchanged.version, 1, VERSION_MAX);
+  if (unchanged.version !== version)
+    throw new ArgumentRangeError(
+      `unchangedIndexes is about version ${unchanged.version}, but the collection has version ${version}; ` +
+        'list the indexes that this version leaves unchanged, or remove the option',
+    );
+  const { since = version - 1, names } = unchanged;
+  checkInteger('unchangedIndexes.since', since, 0, version - 1);
+  if (!Array.isArray(names))
+    throw new ArgumentTypeError(`unchangedIndexes.names must be an array, received ${kindOf(names)}`);
+  for (const name of names as readonly string[]) {
+    const definition = definitions.get(name);
+    if (definition === undefined)
+      throw new ArgumentTypeError(
+        `unchangedIndexes.names must list indexes of the collection, received ${shown(name)}`,
+      );
+    // An index whose own version was raised has a new function.
+    const keeps = (stored: number): boolean =>
+      stored >= since * INDEX_VERSIONS && (definition.version - stored) % INDEX_VERSIONS === 0;
+    definitions.set(name, { ...definition, keeps });
+  }
+  return definitions;
 }
 
 /** Without `/`, so that no name continues another, and without half of a surrogate pair, which UTF-8 lacks. */

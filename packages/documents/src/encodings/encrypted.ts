@@ -28,6 +28,21 @@ export function encrypted<const Inner extends EncodingOption>(
   options: EncryptionOptions,
 ): Encoding<InputOf<Inner>, OutputOf<Inner>> {
   const inner = wrapped(encoding);
+  const cipher = cipherOf(options);
+  return {
+    encode: (value) => cipher.encrypt(inner.encode(value)),
+    decode: (bytes) => inner.decode(cipher.decrypt(bytes)) as OutputOf<Inner>,
+  };
+}
+
+export interface Cipher {
+  encrypt(plain: Uint8Array): Uint8Array;
+  decrypt(envelope: Uint8Array): Uint8Array;
+  hasOldKey(envelope: Uint8Array): boolean;
+}
+
+/** Throws as {@link encrypted} does. */
+export function cipherOf(options: EncryptionOptions): Cipher {
   checkKnownOptions(options, ['masterKey', 'context'], 'options');
   const { masterKey, context: record = '' } = options;
   if (typeof masterKey !== 'object' || masterKey === null)
@@ -38,8 +53,9 @@ export function encrypted<const Inner extends EncodingOption>(
   const encryptor = new AesGcmEncryptor(masterKey);
   const context = { record, field: 'document' };
   return {
-    encode: (value) => encryptor.encrypt(inner.encode(value), context),
-    decode: (bytes) => inner.decode(encryptor.decrypt(bytes, context)) as OutputOf<Inner>,
+    encrypt: (plain) => encryptor.encrypt(plain, context),
+    decrypt: (envelope) => encryptor.decrypt(envelope, context),
+    hasOldKey: (envelope) => encryptor.needsRewrap(envelope),
   };
 }
 

@@ -10,7 +10,7 @@ export interface StoredIndex {
   readonly isComplete: boolean;
   /** Set while it is built in place of one that was lost or replaced. Writers have relied on that, so they wait if it is unique. */
   readonly isRepair?: true | undefined;
-  /** While a unique index of a collection is built: the id of its previous version. */
+  /** While a unique index of a collection is built: the id of its previous version. See also {@link isKept}. */
   readonly replaces?: number | undefined;
 }
 
@@ -105,10 +105,30 @@ export function isRetired(catalog: IndexCatalog, index: DroppedIndex): boolean {
   return drop?.isRetired === true && drop.isExpected !== true;
 }
 
+/**
+ * Whether a new version of a collection has kept the entries of the index, which are yet to be checked. It is stored as a repair that
+ * replaces itself, so version 0.7.0 trusts none of them, and builds the index over them.
+ */
+export function isKept({ id, isComplete, replaces }: StoredIndex): boolean {
+  return !isComplete && replaces === id;
+}
+
+export function withComplete(catalog: IndexCatalog, id: number): IndexCatalog {
+  const indexes = catalog.indexes.map((each) =>
+    each.id === id ? { ...each, isComplete: true, isRepair: undefined, replaces: undefined } : each,
+  );
+  return { ...catalog, indexes };
+}
+
 /** The caller deletes the progress of earlier builds. */
 export function inRepair(catalog: IndexCatalog): IndexCatalog {
   return {
     ...catalog,
-    indexes: catalog.indexes.map((each) => ({ ...each, isComplete: false, isRepair: true })),
+    indexes: catalog.indexes.map((each) => ({
+      ...each,
+      isComplete: false,
+      isRepair: true,
+      replaces: isKept(each) ? undefined : each.replaces,
+    })),
   };
 }

@@ -4,9 +4,9 @@
  */
 import { errorCode } from '@htkv/state';
 import type { StoreTransaction } from '@htkv/store';
-import { emitWarning, Slices, type LocalStore } from '@htkv/store/internal';
+import { emitWarning, realTime, Slices, type LocalStore } from '@htkv/store/internal';
 
-import { catalogText } from './catalog.ts';
+import { catalogText, withComplete } from './catalog.ts';
 import { IndexGaps } from './gaps.ts';
 import {
   deleteStaleEntries,
@@ -32,7 +32,13 @@ interface FailedBuild {
 type StepResult = FailedBuild | 'scanned' | 'complete' | 'short' | undefined;
 
 /** A crash loses only the last steps, which are made again. */
-const STEP = { durability: 'memory' } as const;
+export const STEP = { durability: 'memory' } as const;
+/** A call that waits so long for a build causes a warning. */
+const LONG_WAIT_MS = 2000;
+const HELD_UP = {
+  queries: 'query a new index only after ready() has resolved',
+  writes: 'add a unique index at a quiet time',
+};
 
 export class IndexBuilds {
   readonly #layout: IndexLayout;
@@ -43,6 +49,8 @@ export class IndexBuilds {
   readonly #running = new Map<string, RunningBuild>();
   /** Ids of the indexes whose build has failed. */
   readonly #reported = new Set<number>();
+  /** The indexes for which a long wait has been reported. */
+  readonly #awaited = new Set<string>();
 
   /** `clearObsolete` deletes the entries that no index needs any more. */
   constructor(layout: IndexLayout, clearObsolete: () => Promise<void>) {
@@ -79,6 +87,23 @@ export class IndexBuilds {
       this.#report(index, error);
       return this.#layout.gaps.has(index.id) ? undefined : (error as Error);
     }
+  }
+
+  /** Waits for `build` on behalf of a call of the program. If that takes long, it warns once for each index. */
+  async holdUp<Result>(calls: keyof typeof HELD_UP, name: string, build: Promise<Result>): Promise<Result> {
+    const cancel = realTime.whenever(LONG_WAIT_MS, () => {
+      if (this.#awaited.has(name)) return;
+      this.#awaited.add(name);
+      const { isStrict, name: documents } = this.#layout;
+      const keeping = isStrict
+        ? '. If a new version leaves its terms unchanged, list it in unchangedIndexes'
+        : '';
+      emitWarning(
+        'HTKV_INDEX_WAIT',
+        `${calls} are waiting for the build of the index ${JSON.stringify(name)} of ${documents}; ${HELD_UP[calls]}${keeping}`,
+      );
+    });
+    return build.finally(cancel);
   }
 
   /** Whether it is incomplete, and this program has found no document that stops its build. */
@@ -228,10 +253,7 @@ export class IndexBuilds {
       return undefined;
     }
     if (index.replaces !== undefined && !hasInherited) return 'scanned';
-    const indexes = known.catalog.indexes.map((each) =>
-      each.id === id ? { ...each, isComplete: true, isRepair: undefined, replaces: undefined } : each,
-    );
-    transaction.put(layout.catalogKey, catalogText({ ...known.catalog, indexes }));
+    transaction.put(layout.catalogKey, catalogText(withComplete(known.catalog, id)));
     transaction.delete(progressKey);
     return 'complete';
   }

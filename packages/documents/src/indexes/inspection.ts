@@ -1,6 +1,6 @@
 /**
- * Compares an index with its documents, a few at a time and each time in a transaction, so writers can continue. A build, `verify`
- * and `repair` are made of these steps.
+ * Compares an index with its documents, a few at a time and each time in a transaction, so writers can continue. A build, a check,
+ * `verify` and `repair` are made of these steps.
  */
 import { compareBytes, equalBytes, errorCode, joinBytes, keyText } from '@htkv/state';
 import { prefixed, type DurabilityOption, type StoreTransaction, type TransactionEntry } from '@htkv/store';
@@ -9,6 +9,7 @@ import { mayBeTooLarge, nextAttempt, realTime, Slices } from '@htkv/store/intern
 import { ConfirmedEntries } from './confirmed-entries.ts';
 import { claimOf, SAFE_KEY_BYTES } from './entry-changes.ts';
 import type { Index, IndexLayout } from './layout.ts';
+import type { LongCall } from './long-call.ts';
 import { readPastDamage } from './reads.ts';
 
 /** A difference between an index and the documents. */
@@ -35,11 +36,15 @@ export interface RawIndexFault extends IndexFault<Uint8Array> {
 export interface InspectionStep {
   /** Undefined after the last step. */
   readonly last: Uint8Array | undefined;
+  readonly count: number;
   readonly faults: RawIndexFault[];
 }
 
-/** A build does not ask whether an entry is there, unless it has to know its owner. A retry takes the documents that a build has skipped. */
-type Mode = 'verify' | 'repair' | 'build' | 'retry';
+/**
+ * A build does not ask whether an entry is there, unless it has to know its owner. A retry takes the documents that a build has skipped.
+ * A check gives a kept index the entries that a build would.
+ */
+type Mode = 'verify' | 'repair' | 'build' | 'retry' | 'check';
 
 /** With a number of attempts, a transaction waits for no lock, so a write can wait for it inside another. */
 const ATTEMPTS = 100;
@@ -67,11 +72,12 @@ export async function inspect(
   layout: IndexLayout,
   name: string,
   mode: 'verify' | 'repair',
+  call: LongCall,
 ): Promise<RawIndexFault[]> {
   if (layout.pauses.has(name)) throw layout.buildPaused(name);
   return [
-    ...(await pass(layout, name, mode, inspectDocuments)),
-    ...(await pass(layout, name, mode, inspectEntries)),
+    ...(await pass(layout, name, mode, inspectDocuments, call)),
+    ...(await pass(layout, name, mode, inspectEntries, call)),
   ];
 }
 
@@ -100,7 +106,7 @@ async function inheritNext(
   after: Uint8Array | undefined,
 ): Promise<InspectionStep> {
   if (index.replaces === undefined || !(await hasSkipped(layout, index.id)))
-    return { last: undefined, faults: [] };
+    return { last: undefined, count: 0, faults: [] };
   const limit = limitOf(layout, transaction);
   const previous = prefixed(layout.root, layout.entryPrefix(index.replaces));
   const terms = await previous.keys({ gt: after, limit }).toArray();
@@ -113,14 +119,11 @@ async function inheritNext(
     const entryKey = joinBytes(index.prefix, terms[at]!);
     const [stored] = await readDocuments(layout, transaction, [owner.value]);
     if (stored === undefined || stored instanceof DamagedDocument) continue;
-    try {
-      layout.decodeShared(stored.value, owner.value);
-    } catch {
-      if (entryKey.length <= SAFE_KEY_BYTES && !(await transaction.has(entryKey)))
-        transaction.put(entryKey, owner.value, { expiresAt: stored.expiresAt });
-    }
+    if (isDecodable(layout, owner.value, stored) || entryKey.length > SAFE_KEY_BYTES) continue;
+    if (!(await transaction.has(entryKey)))
+      transaction.put(entryKey, owner.value, { expiresAt: stored.expiresAt });
   }
-  return { last: terms.length === limit ? terms.at(-1) : undefined, faults: [] };
+  return { last: terms.length === limit ? terms.at(-1) : undefined, count: terms.length, faults: [] };
 }
 
 async function hasSkipped(layout: IndexLayout, id: number): Promise<boolean> {
@@ -132,6 +135,7 @@ async function pass(
   name: string,
   mode: Mode,
   inspectNext: typeof inspectEntries,
+  call?: LongCall,
 ): Promise<RawIndexFault[]> {
   const faults: RawIndexFault[] = [];
   const confirmed = new ConfirmedEntries();
@@ -144,6 +148,7 @@ async function pass(
   for (;;) {
     const step = await runStep(layout, next);
     for (const fault of step.faults) faults.push(fault);
+    call?.advance(step.count);
     after = step.last;
     if (after === undefined) return faults;
     await slices.afterStep();
@@ -236,6 +241,7 @@ export async function inspectDocuments(
     for (const key of keys) if (!skipped.has(key)) transaction.delete(joinBytes(skippedPrefix, key));
   return {
     last: keys.length === limit ? keys.at(-1) : undefined,
+    count: keys.length,
     faults: mode === 'repair' ? faults : faults.filter(({ key }) => !skipped.has(key!)),
   };
 }
@@ -254,7 +260,7 @@ function reservedKeys(layout: IndexLayout, index: Index, drafts: unknown[], key:
 }
 
 /** Finds those of the next entries that match no document, and unless it only verifies, deletes them. */
-async function inspectEntries(
+export async function inspectEntries(
   layout: IndexLayout,
   transaction: StoreTransaction,
   index: Index,
@@ -277,12 +283,37 @@ async function inspectEntries(
       if (stored instanceof DamagedDocument || confirmed.take(entryKey, key)) continue;
       const claim = claimOf(layout, index, entryKey, key, stored);
       confirmed.add(claim?.keys?.filter((each) => compareBytes(each, entryKey) > 0) ?? [], key);
+      if (
+        mode === 'check' &&
+        claim !== undefined &&
+        claim.keys === undefined &&
+        isOmitted(layout, index, key, stored!)
+      ) {
+        transaction.put(joinBytes(layout.skippedPrefix(index.id), key), '', { expiresAt: stored!.expiresAt });
+        transaction.delete(entryKey);
+      }
       if (claim !== undefined) continue;
     }
     faults.push({ kind: 'stale', index: index.name, key });
     if (mode !== 'verify') transaction.delete(entryKey);
   }
-  return { last: listed.length === limit ? listed.at(-1) : undefined, faults };
+  return { last: listed.length === limit ? listed.at(-1) : undefined, count: listed.length, faults };
+}
+
+/** For a document whose terms are unknown: whether a build would skip it, and would not let it inherit its unique terms. */
+function isOmitted(layout: IndexLayout, index: Index, key: Uint8Array, stored: TransactionEntry): boolean {
+  return (
+    layout.codec.draftsOf?.(stored.value) !== undefined && (!index.unique || isDecodable(layout, key, stored))
+  );
+}
+
+function isDecodable(layout: IndexLayout, key: Uint8Array, { value }: TransactionEntry): boolean {
+  try {
+    layout.decodeShared(value, key);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 class DamagedDocument {

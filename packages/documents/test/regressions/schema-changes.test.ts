@@ -88,7 +88,7 @@ test('reencode moves the documents whose keys the migration changes, and overwri
   expect([await users.keys().toArray(), await users.get(11)]).toEqual([[1, 11, 12, 13], user(11)]);
   await users.delete(11);
   expect([await users.reencode(), await users.by.email.keys().toArray(), await users.verify()]).toEqual([
-    3,
+    1,
     [11, 12, 13],
     [],
   ]);
@@ -197,7 +197,7 @@ test('reencode leaves generated keys alone', async () => {
   let serial = 0;
   const notes = await collection(trialEngine(), 'notes', { key: () => (serial += 1) });
   await notes.put({});
-  expect([await notes.reencode(), await notes.keys().toArray(), await notes.verify()]).toEqual([1, [1], []]);
+  expect([await notes.reencode(), await notes.keys().toArray(), await notes.verify()]).toEqual([0, [1], []]);
 });
 
 test('applySchema fills in defaults and removes properties without a new version', async () => {

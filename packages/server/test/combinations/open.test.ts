@@ -158,7 +158,13 @@ describe.for(Object.keys(LOCATIONS))('%s', (name) => {
       async () => db.store.increment('raw'),
       () => db.clear(),
       () => users.clear(),
-      () => users.reencode(),
+      async () =>
+        (
+          await db.collection('users', {
+            encryption: { masterKey: new Uint8Array(32).fill(1) },
+            indexes: { name: (user: string) => user },
+          })
+        ).reencode(),
     ];
     for (const write of writes) expect(await rejectionOf(write()), String(write)).toBe('STORAGE_READ_ONLY');
     const found = await db.transaction(async (tx) => [

@@ -93,8 +93,9 @@ async function live(stores: KvStore[], seed: string): Promise<void> {
 
   async function reencode(): Promise<void> {
     const failing = [...model.keys()].filter(isFailing);
+    const outdated = [...model.values()].filter(({ version }) => version !== release.version);
     expect(await items.reencode().catch((error) => [items.keyOf(error)])).toEqual(
-      failing.length === 0 ? model.size : [Math.min(...failing)],
+      failing.length === 0 ? outdated.length : [Math.min(...failing)],
     );
     for (const item of readable('id')) store(item);
   }

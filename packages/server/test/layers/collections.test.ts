@@ -30,6 +30,8 @@ test.runIf(IS_FULL_SCALE)(
     await (await collection(server.engine, 'posts')).putMany(Array.from({ length: 64 }, () => tags));
     const posts = await collection(new HttpStore(server.url), 'posts', {
       indexes: { tag: { each: (post: number[]) => post } },
+      version: 1,
+      migrate: (post: number[]) => post,
     });
     expect([
       await posts.by.tag.count({ eq: 1 }),

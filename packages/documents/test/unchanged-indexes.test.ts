@@ -1,0 +1,210 @@
+/** Proves that a new version keeps the indexes that it lists as unchanged, and that a false statement is found and put right. */
+import { collection, type CollectionOptions } from '@htkv/documents';
+import type { SingleNodeEngine } from '@htkv/engine';
+import { expect, onTestFinished, test, vi } from 'vitest';
+
+import { markIndexes, StoredCollection } from '../src/internal/index.ts';
+import { codeOf, trialEngine } from './trial-engine.ts';
+
+interface User {
+  readonly id: number;
+  readonly email: string;
+  readonly team: number;
+}
+
+type Options = CollectionOptions<User, number, object, User>;
+
+const USERS = 300;
+const INDEXES = { email: { of: (user: User) => user.email, unique: true }, team: (user: User) => user.team };
+const BOTH = { version: 1, names: ['email', 'team'] };
+
+function openUsers(engine: SingleNodeEngine, options: Options = {}) {
+  return collection(engine, 'users', {
+    key: (user: User) => user.id,
+    indexes: INDEXES,
+    ...(options as object),
+  });
+}
+
+function openNext(engine: SingleNodeEngine, migrate = (user: User): User => user, options: Options = {}) {
+  return openUsers(engine, { version: 1, migrate, unchangedIndexes: BOTH, ...options });
+}
+
+async function filledEngine(): Promise<SingleNodeEngine> {
+  const engine = trialEngine();
+  const users = await openUsers(engine);
+  await users.putMany(Array.from({ length: USERS }, (_, id) => ({ id, email: `${id}@`, team: id % 10 })));
+  return engine;
+}
+
+function warningsWithKeys(): unknown[] {
+  const seen: unknown[] = [];
+  const spy = vi.spyOn(process, 'emitWarning').mockImplementation((warning) => {
+    const { code, index, key } = warning as { code?: string; index?: string; key?: number };
+    seen.push([code, index, key]);
+  });
+  onTestFinished(() => spy.mockRestore());
+  return seen;
+}
+
+async function tasksOf(engine: SingleNodeEngine): Promise<string[]> {
+  return (await new StoredCollection('users').tasks(engine))
+    .map(({ kind, index }) => `${kind} ${index}`)
+    .sort();
+}
+
+test('the indexes answer and stay unique before any document is migrated, and get no further entries', async () => {
+  const engine = await filledEngine();
+  const [keys, warnings] = [engine.count(), warningsWithKeys()];
+  let migrations = 0;
+  const users = await openNext(engine, (user) => ((migrations += 1), user));
+  expect((await users.by.email.get('299@'))?.id).toBe(299);
+  expect(await users.by.team.count({ eq: 3 })).toBe(USERS / 10);
+  expect(await codeOf(users.add({ id: 1000, email: '299@', team: 0 }))).toBe('DOCUMENTS_NOT_UNIQUE');
+  expect(migrations).toBeLessThan(10);
+  expect(await tasksOf(engine)).toEqual(['check email', 'check team']);
+  await users.ready();
+  expect([engine.count(), await tasksOf(engine), warnings]).toEqual([keys, [], []]);
+});
+
+test('changed terms are corrected, with one warning for each index and document', async () => {
+  const engine = await filledEngine();
+  const warnings = warningsWithKeys();
+  const changes: Record<number, Partial<User>> = {
+    5: { email: '250@' },
+    250: { email: '5@' },
+    140: { team: 77 },
+    299: { team: undefined as never },
+  };
+  const users = await openNext(engine, (user) => ({ ...user, ...changes[user.id] }));
+  await users.ready();
+  expect(warnings.map(String).sort()).toEqual(
+    ['email,250', 'email,5', 'team,140', 'team,299'].map((rest) => `HTKV_INDEX_CHANGED,${rest}`),
+  );
+  expect([
+    (await users.by.email.get('5@'))?.id,
+    await users.by.team.keys({ eq: 77 }).toArray(),
+    await users.by.team.count(),
+    await users.verify(),
+  ]).toEqual([250, [140], USERS - 1, []]);
+});
+
+test.for<[string, (user: User) => User]>([
+  ['becomes a duplicate', (user) => ({ ...user, email: '8@' })],
+  ['fails to migrate', () => expect.unreachable()],
+  ['has terms that cannot be indexed', (user) => ({ ...user, email: {} as never, team: {} as never })],
+])('a document that %s is treated as in a build', async ([, change]) => {
+  warningsWithKeys();
+  const migrate = (user: User): User => (user.id === 200 ? change(user) : user);
+  const outcome = async (options: Options): Promise<unknown[]> => {
+    const engine = await filledEngine();
+    const users = await openNext(engine, migrate, options);
+    await users.ready();
+    const seen: unknown[] = [
+      await users.by.team.count(),
+      await users.by.email.count(),
+      await users.by.team.keys({ eq: 0 }).toArray(),
+    ];
+    seen.push(await codeOf(users.add({ id: 1000, email: '200@', team: 1 })), await users.delete(8));
+    seen.push(await codeOf(users.add({ id: 1001, email: '8@', team: 1 })));
+    const corrected = await openNext(
+      engine,
+      (user) => (user.id === 200 ? { ...user, email: 'new@', team: 55 } : user),
+      options,
+    );
+    return [...seen, await corrected.by.team.count(), await corrected.by.team.keys({ eq: 55 }).toArray()];
+  };
+  expect(await outcome({})).toEqual(await outcome({ unchangedIndexes: undefined }));
+});
+
+test.for<[string, Options, string[]]>([
+  ['is not listed', { unchangedIndexes: { version: 1, names: ['email'] } }, ['build team', 'check email']],
+  [
+    'has a new function',
+    { indexes: { ...INDEXES, team: { of: INDEXES.team, version: 1 } } },
+    ['build team', 'check email'],
+  ],
+  [
+    'is no longer unique',
+    { indexes: { ...INDEXES, email: INDEXES.email.of } },
+    ['build email', 'check team'],
+  ],
+  [
+    'is older than the statement',
+    { version: 2, unchangedIndexes: { version: 2, names: ['team'] } },
+    ['build team'],
+  ],
+  [
+    'is as old as `since`',
+    { version: 9, unchangedIndexes: { ...BOTH, version: 9, since: 0 } },
+    ['check email', 'check team'],
+  ],
+])('an index that %s', async ([, options, tasks]) => {
+  const engine = await filledEngine();
+  const users = await openNext(engine, undefined, options);
+  // A unique index is built before the collection opens, and the other one beside it.
+  expect(tasks).toEqual(expect.arrayContaining(await tasksOf(engine)));
+  await users.ready();
+  const ids = await Promise.all(
+    ['email', 'team'].map((name) => new StoredCollection('users').index(engine, name)),
+  );
+  const isKept = ids.map((index) => Number(new TextDecoder().decode(index!.prefix).split('/').at(-2)) <= 2);
+  expect(isKept).toEqual([tasks.includes('check email'), tasks.includes('check team')]);
+});
+
+/** Its checks stop before the last document. */
+async function engineInCheck(): Promise<SingleNodeEngine> {
+  const engine = await filledEngine();
+  warningsWithKeys();
+  const [last] = await engine.keys({ prefix: 'collections/users/d/', reverse: true, limit: 1 }).toArray();
+  await engine.put(last!, 'no document');
+  await (await openNext(engine)).verify();
+  expect(await tasksOf(engine)).toEqual(['check email', 'check team']);
+  await engine.delete(last!);
+  return engine;
+}
+
+test('after a loss of keys, an unchecked index has to be built', async () => {
+  const engine = await engineInCheck();
+  await markIndexes(engine, () => true);
+  expect(await tasksOf(engine)).toEqual(['build email', 'build team']);
+});
+
+test('the next version checks all documents again', async () => {
+  const migrate = (user: User): User => (user.id === 5 ? { ...user, team: 77 } : user);
+  const users = await openNext(await engineInCheck(), migrate, {
+    version: 2,
+    unchangedIndexes: { ...BOTH, version: 2 },
+  });
+  await users.ready();
+  expect([await users.by.team.keys({ eq: 77 }).toArray(), await users.verify()]).toEqual([[5], []]);
+});
+
+test('a document that cannot be read keeps the check open, but not from correcting later ones', async () => {
+  const engine = await filledEngine();
+  warningsWithKeys();
+  const [first] = await engine.keys({ prefix: 'collections/users/d/', limit: 1 }).toArray();
+  await engine.put(first!, 'no document');
+  const users = await openNext(engine, (user) => (user.id === 290 ? { ...user, team: 77 } : user));
+  expect((await users.verify()).map(({ kind, key }) => [kind, key])).toEqual([
+    ['unreadable', 0],
+    ['unreadable', 0],
+  ]);
+  expect([await codeOf(users.ready()), await users.by.team.keys({ eq: 77 }).toArray()]).toEqual([
+    'DOCUMENTS_BUILD_FAILED',
+    [290],
+  ]);
+  await users.delete(0);
+  await users.ready().catch(() => users.ready());
+  expect([await tasksOf(engine), await users.verify()]).toEqual([[], []]);
+});
+
+test.for<[Options['unchangedIndexes'], string]>([
+  [{ version: 2, names: [] }, 'is about version 2, but the collection has version 1'],
+  [{ version: 1, names: ['emial'] }, 'must list indexes of the collection'],
+  [{ version: 1, names: 'email' as never }, 'must be an array'],
+  [{ version: 1, since: 1, names: [] }, 'unchangedIndexes.since'],
+  [['email'] as never, 'unchangedIndexes'],
+])('the statement %j is refused', async ([unchangedIndexes, message]) => {
+  await expect(openNext(trialEngine(), undefined, { unchangedIndexes })).rejects.toThrow(message);
+});

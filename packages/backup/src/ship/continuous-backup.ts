@@ -55,6 +55,8 @@ export interface BackupStats {
   readonly snapshots: number;
   /** The number of snapshots taken because unshipped changes were no longer in the log. */
   readonly gaps: number;
+  /** The keys uploaded so far of a snapshot without which new writes cannot be restored, such as the first. Otherwise absent. */
+  readonly progress?: { readonly done: number; readonly total: number } | undefined;
 }
 
 export interface ContinuousBackup extends AsyncDisposable {
@@ -188,7 +190,7 @@ class RunningBackup implements ContinuousBackup {
   }
 
   stats(): BackupStats {
-    const { line, counts, isUnsafe, sampledAt } = this.#shipper;
+    const { line, counts, isUnsafe, sampledAt, progress } = this.#shipper;
     const lagMs = this.#isCaughtUp ? 0 : Math.round(this.#monotonic - this.#waitingSince);
     const failure =
       this.#failing.get('changes') ??
@@ -202,6 +204,7 @@ class RunningBackup implements ContinuousBackup {
       failures: this.#failures,
       failure,
       ...counts,
+      ...(progress !== undefined && { progress }),
     };
   }
 

@@ -122,10 +122,12 @@ class RelayedBackup implements ContinuousBackup {
   }
 
   stats(): BackupStats {
-    const stats = this.#own?.stats() ?? this.#known;
+    const { progress, ...stats } = this.#own?.stats() ?? this.#known;
     const missedMs = this.#own === undefined ? this.#monotonic - (this.#missedAt ?? Infinity) : 0;
     return {
       ...stats,
+      // An upload ends with its process.
+      ...(progress !== undefined && this.#missedAt === undefined && { progress }),
       isShipping: this.#own !== undefined,
       lagMs: stats.lagMs + Math.round(Math.max(0, missedMs)),
       failures: stats.failures + this.#failures,

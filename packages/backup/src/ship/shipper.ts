@@ -46,7 +46,7 @@ import type { ShipperContext } from './shipper-context.ts';
 import { AT_ONCE, SnapshotSchedule } from './snapshot-schedule.ts';
 import { TierWatch } from './tier-watch.ts';
 import { Upkeep } from './upkeep.ts';
-import { uploadSnapshot } from './upload-snapshot.ts';
+import { SnapshotUploads } from './upload-snapshot.ts';
 
 interface Unlisted {
   readonly kind: 'unlisted';
@@ -81,6 +81,7 @@ export class Shipper {
   readonly #context: ShipperContext;
   readonly #times = new CommitTimes();
   readonly #tier = new TierWatch();
+  readonly #snapshots = new SnapshotUploads();
   readonly #packing: PackerContext;
   /** How long a listing is trusted, and so how long a state stays as it is after it was the tip. */
   readonly #settleMs: number;
@@ -137,6 +138,11 @@ export class Shipper {
   /** Whether the last state cannot be restored until a snapshot, or the first object of the timeline, is uploaded. */
   get isUnsafe(): boolean {
     return !this.#hasStreamed || this.#record.progress.state === undefined || this.#schedule.isUrgent;
+  }
+
+  /** Of the snapshot that new writes wait for. */
+  get progress(): PortableSnapshot['progress'] {
+    return this.isUnsafe && !this.#isStopped ? this.#snapshots.progress : undefined;
   }
 
   /** Rejects with `BACKUP_UNSUPPORTED`, `BACKUP_UNRELATED`, `BACKUP_WRONG_KEY`, and with the errors of requests. */
@@ -356,7 +362,11 @@ export class Shipper {
       const { lastSequence: sequence, takenAt } = snapshot.position;
       const to = nextState(from, takenAt);
       await this.#prepareUpload(sequence, { state: to.id, sequence, isSnapshot: true });
-      this.#listings.lastUpload = await uploadSnapshot(this.#context.bucket, snapshot, { line, from, to });
+      this.#listings.lastUpload = await this.#snapshots.upload(this.#context.bucket, snapshot, {
+        line,
+        from,
+        to,
+      });
       this.#record.advance(to, sequence);
       this.#afterSnapshot(to);
     } finally {
@@ -396,7 +406,7 @@ export class Shipper {
   async #uploadInBackground(snapshot: PortableSnapshot, { line, head }: Streaming): Promise<void> {
     try {
       await this.#abandon();
-      await uploadSnapshot(this.#context.bucket, snapshot, { line, from: head, to: head });
+      await this.#snapshots.upload(this.#context.bucket, snapshot, { line, from: head, to: head });
       if (line === this.line) this.#afterSnapshot(head);
     } finally {
       snapshot[Symbol.dispose]();

@@ -9,22 +9,50 @@ import { BLOCK_BYTES, OBJECT_BYTES, PieceWriter } from '../format/piece.ts';
 /** One failed request among thousands must not end a large snapshot. */
 const ATTEMPTS_MAX = 3;
 
-/** The caller disposes of `snapshot`. One part is uploaded while the next is read. Resolves with the name of the last object. */
+/** Knows how far the running upload is. */
+export class SnapshotUploads {
+  /** An upload for an abandoned timeline may outlast the start of the next. */
+  #latest: { progress?: PortableSnapshot['progress'] } | undefined;
+
+  get progress(): PortableSnapshot['progress'] {
+    return this.#latest?.progress;
+  }
+
+  /** See {@link uploadSnapshot}. */
+  async upload(bucket: Bucket, snapshot: PortableSnapshot, span: Span): Promise<string> {
+    const own: { progress?: PortableSnapshot['progress'] } = (this.#latest = {});
+    try {
+      return await uploadSnapshot(bucket, snapshot, span, (progress) => (own.progress = progress));
+    } finally {
+      if (this.#latest === own) this.#latest = undefined;
+    }
+  }
+}
+
+/**
+ * The caller disposes of `snapshot`. One part is uploaded while the next is read. Resolves with the name of the last object.
+ * `onProgress` gets the keys that are in the bucket: at the start, and after each part.
+ */
 export async function uploadSnapshot(
   bucket: Bucket,
   snapshot: PortableSnapshot,
   span: Span,
+  onProgress: (progress: PortableSnapshot['progress']) => void = () => undefined,
 ): Promise<string> {
   const { lastSequence: sequence, latestVersion: version, maxLogSize } = snapshot.position;
   const pieces = new PieceWriter(bucket.keys[0]);
+  const progressNow = (): PortableSnapshot['progress'] => snapshot.progress && { ...snapshot.progress };
+  onProgress(progressNow());
   let parts = 0;
   const upload = async (kind: 'part' | 'snapshot'): Promise<void> => {
     const name = snapshotName(span, parts, kind);
     parts += 1;
+    const progress = progressNow();
     const bytes = await pieces.finish({ name, sequence, version, maxLogSize });
     for (let attempt = 1; ; attempt += 1) {
       try {
-        return await bucket.put(name, bytes);
+        await bucket.put(name, bytes);
+        return onProgress(progress);
       } catch (error) {
         if (attempt === ATTEMPTS_MAX || errorCode(error) !== 'TIERING_UNAVAILABLE') throw error;
       }

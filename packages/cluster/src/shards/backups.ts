@@ -116,6 +116,7 @@ export class Backups {
       });
       return {
         position: snapshot.position,
+        progress: snapshot.progress,
         record: (name, key) => snapshot.record(name, key),
         [Symbol.asyncIterator]: () => snapshot[Symbol.asyncIterator](),
         [Symbol.dispose]: () => {

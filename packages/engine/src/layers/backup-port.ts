@@ -46,3 +46,13 @@ export function backupPortOf(store: KvStore): BackupPort | undefined {
     ? store[BACKUP_PORT]
     : undefined;
 }
+
+/**
+ * The `BackupStats` of a shared store or a node; undefined without a backup. This process knows if its backup does not run
+ * anywhere. Without a backup of its own, it asks the owner.
+ */
+export async function askBackupStats(store: KvStore): Promise<unknown> {
+  const port = backupPortOf(store);
+  const response = await (port?.responder?.('stats') ?? port?.ask('stats', new AbortController().signal));
+  return (response as { readonly stats: unknown } | undefined)?.stats;
+}

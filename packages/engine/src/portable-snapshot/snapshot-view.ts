@@ -11,6 +11,8 @@ import { storedRecords } from './stored-records.ts';
 
 export interface SnapshotView extends RecordSource {
   readonly position: SnapshotPosition;
+  /** Of the latest call of `records`, in keys. */
+  readonly progress: { readonly done: number; readonly total: number };
   /** Damaged and missing keys go to `skips`; without it, they throw. */
   records(skips?: SkipList): Iterable<SnapshotRecord>;
   systemRecords(skips?: SkipList): Iterable<SnapshotRecord>;
@@ -48,6 +50,7 @@ export function viewNow(store: LogStore, now: number, requireOpen: () => void): 
   };
   const systemEntry = (key: Uint8Array): StoredEntry | undefined =>
     checked(store.system.view.entry(key, snapshot.sequence));
+  const progress = { done: 0, total: userCount.stored };
   function* recordsOf(
     system: true | undefined,
     skips: SkipList | undefined,
@@ -60,6 +63,7 @@ export function viewNow(store: LogStore, now: number, requireOpen: () => void): 
     }
     const keys: KeyReads = system === true ? store.system : store;
     const expected = system === true ? systemCount : userCount;
+    if (system !== true) progress.done = 0;
     const missing = yield* storedRecords(
       {
         allKeys: () => checked(keys.allKeys()),
@@ -72,6 +76,7 @@ export function viewNow(store: LogStore, now: number, requireOpen: () => void): 
         isDeleted: (key) => census.isDeleted(key, system),
         expected,
         takenAt: now,
+        progress: system === true ? undefined : progress,
       },
       skips && ((key) => skips.add(key, system)),
     );
@@ -84,6 +89,7 @@ export function viewNow(store: LogStore, now: number, requireOpen: () => void): 
   }
   return {
     position,
+    progress,
     latestVersion: () => position.latestVersion,
     records: (skips) => recordsOf(undefined, skips),
     // The store's snapshot also keeps the records of system keys.

@@ -19,6 +19,8 @@ export interface StoredKeys extends Pick<LogStore, 'allKeys' | 'collectKeys'> {
   /** What the hash index had at `takenAt`. */
   readonly expected: KeyCount;
   readonly takenAt: number;
+  /** Counts the entries that have been read. */
+  readonly progress?: { done: number } | undefined;
 }
 
 /** Keys that are collected under one hold of the writer lock. */
@@ -32,6 +34,7 @@ export function* storedRecords(
   store: StoredKeys,
   skip: ((key: Uint8Array) => void) | undefined,
 ): Generator<SnapshotRecord, number, undefined> {
+  const { progress } = store;
   let { stored, live } = store.expected;
   for (const key of keysInOrder(store)) {
     let entry: StoredEntry | undefined;
@@ -50,6 +53,7 @@ export function* storedRecords(
     if (entry === undefined) continue;
     const { deleted, version, timestamp } = entry;
     if (!deleted) stored -= 1;
+    if (!deleted && progress !== undefined) progress.done += 1;
     if (!deleted && !isExpired(entry, store.takenAt)) live -= 1;
     yield [key, deleted ? { deleted, version, timestamp } : localEntryOf(entry, entry.value)];
   }

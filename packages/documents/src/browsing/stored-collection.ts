@@ -2,7 +2,7 @@
 import { Buffer } from 'node:buffer';
 import { joinBytes, KEY_BYTES_MAX, utf8 } from '@htkv/state';
 import { encodings, type KvStore } from '@htkv/store';
-import { encodeTuple } from '@htkv/store/internal';
+import { countInSlices, encodeTuple } from '@htkv/store/internal';
 
 import { checkDeclaration } from '../collections/declaration.ts';
 import { CollectionCodec, partsOf } from '../collections/keys.ts';
@@ -79,8 +79,19 @@ export class StoredCollection {
 
   /** Its unfinished builds and checks, also if no process runs them. */
   async tasks(store: KvStore): Promise<IndexTask[]> {
-    const catalog = asCatalog(await store.get(this.catalogKey));
-    return catalog === undefined ? [] : indexTasks(store, this.prefix, catalog);
+    return this.tasksIn(store, await store.get(this.catalogKey));
+  }
+
+  /** The same, with the value of {@link catalogKey}. */
+  async tasksIn(store: KvStore, value: Uint8Array | undefined): Promise<IndexTask[]> {
+    const catalog = value && asCatalog(value);
+    if (catalog === undefined) return [];
+    // An engine's own `count` would block the event loop.
+    const reader: Pick<KvStore, 'get' | 'count'> = {
+      get: (key) => store.get(key),
+      count: (range) => countInSlices(store, range),
+    };
+    return indexTasks(reader as KvStore, this.prefix, catalog);
   }
 
   /** Undefined if the collection has no such index. */

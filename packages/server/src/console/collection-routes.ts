@@ -28,7 +28,7 @@ const PageQuery = Type.Object(
 );
 const KeyQuery = Type.Object({ name: Type.String(), key: Type.String() }, { additionalProperties: false });
 
-export function addCollectionRoutes(server: HttpServer, { dataFor }: ServerContext): void {
+export function addCollectionRoutes(server: HttpServer, { dataFor, tasks }: ServerContext): void {
   server.addHook('onRequest', async (_request, reply) => void reply.header('cache-control', 'no-store'));
 
   server.route({
@@ -55,6 +55,15 @@ export function addCollectionRoutes(server: HttpServer, { dataFor }: ServerConte
       }
       return { items, cursor };
     },
+  });
+
+  server.route({
+    method: 'GET',
+    url: '/console/tasks',
+    schema: { hide: true },
+    handler: async (request) => ({
+      items: await tasks.readableBy(request.exchange.caller, namespaceOf(request)),
+    }),
   });
 
   server.route({

@@ -13,6 +13,7 @@ import type { StoreEngines } from '../base/store-engines.ts';
 import type { ThreadPart } from '../counts/thread-part.ts';
 import type { TierCount } from '../counts/tier-count.ts';
 import type { UserData } from '../data/user-data.ts';
+import type { ServedTasks } from '../observation/served-tasks.ts';
 import type { Clock } from '../wire/expiry.ts';
 
 export interface ServerContext {
@@ -22,6 +23,7 @@ export interface ServerContext {
   readonly cluster: ClusterStore | undefined;
   readonly namespaces: StorageManager | undefined;
   readonly backup: ServerOptions['backup'];
+  readonly tasks: ServedTasks;
   readonly origins: ServerOptions['origins'];
   /** Set if writes of unknown keys are lost: entries up to this version may be outdated. */
   readonly uncertainUpToVersion: number | undefined;

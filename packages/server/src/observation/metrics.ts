@@ -11,6 +11,7 @@ import { RequestDurations } from '../counts/request-durations.ts';
 import type { SharedCounts } from '../counts/shared-counts.ts';
 import type { ThreadPart } from '../counts/thread-part.ts';
 import { collectProcessMetrics } from './process-metrics.ts';
+import type { ServedTask } from './served-tasks.ts';
 import { findingsOf, uncertainUpTo } from './store-damage.ts';
 
 type Figure<Source> = readonly [name: string, help: string, value: (source: Source) => number];
@@ -207,6 +208,20 @@ const OF_SERVER: readonly Figure<SharedCounts>[] = [
   ],
 ];
 
+/** Prometheus reserves the suffix `_total` for counters. */
+const OF_TASK: readonly Figure<ServedTask>[] = [
+  [
+    'htkv_task_done',
+    'Keys that an unfinished build, check or first backup has processed',
+    ({ done }) => done,
+  ],
+  [
+    'htkv_task_size',
+    'Keys that an unfinished build, check or first backup processes in all',
+    ({ total }) => total,
+  ],
+];
+
 export class Metrics {
   readonly #registry = new Registry();
   readonly #stopSamplers = collectProcessMetrics(this.#registry);
@@ -237,7 +252,8 @@ export class Metrics {
     return this.#registry.contentType;
   }
 
-  async text(): Promise<string> {
+  /** `tasks` depend on the caller, so they stay out of the registry that concurrent requests share. */
+  async text(tasks: readonly ServedTask[]): Promise<string> {
     const { counts, durations, otherDurations } = this.#thread;
     this.#update(OF_SERVER, counts);
     const engines = await this.#engines.stats();
@@ -251,7 +267,7 @@ export class Metrics {
     if (this.#backup !== undefined) this.#update(OF_BACKUP, this.#backup.stats());
     if (this.#cluster !== undefined) this.#update(OF_NODE, this.#cluster.stats());
     const all = [await durations.figures(), ...(await otherDurations())];
-    return `${await this.#registry.metrics()}\n${await RequestDurations.textOf(all)}`;
+    return `${await this.#registry.metrics()}\n${textOfTasks(tasks)}${await RequestDurations.textOf(all)}`;
   }
 
   close(): void {
@@ -266,6 +282,25 @@ export class Metrics {
       else new Gauge({ name, help, registers }).set(value(source));
     }
   }
+}
+
+/** Tasks with the same labels are added up. */
+function textOfTasks(tasks: readonly ServedTask[]): string {
+  if (tasks.length === 0) return '';
+  return OF_TASK.map(([name, help, value]) => {
+    const sums = new Map<string, number>();
+    for (const task of tasks) sums.set(labelsOf(task), (sums.get(labelsOf(task)) ?? 0) + value(task));
+    const series = Array.from(sums, ([labels, sum]) => `${name}{${labels}} ${sum}\n`);
+    return `# HELP ${name} ${help}\n# TYPE ${name} gauge\n${series.join('')}\n`;
+  }).join('');
+}
+
+function labelsOf({ kind, namespace, collection, index }: ServedTask): string {
+  const escaped = (text: string): string =>
+    text.toWellFormed().replaceAll(/["\\]/g, '\\$&').replaceAll('\n', '\\n');
+  return Object.entries({ kind, namespace, collection, index })
+    .flatMap(([label, text]) => (text === undefined ? [] : `${label}="${escaped(text)}"`))
+    .join(',');
 }
 
 function garbageOf({ segments }: EngineStats): number {

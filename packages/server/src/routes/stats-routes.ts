@@ -4,8 +4,10 @@ import { basename, dirname } from 'node:path';
 import type { BackupStats } from '@htkv/backup';
 import type { DamageFinding, EngineStats } from '@htkv/engine';
 import type { TierStats } from '@htkv/tiering';
+import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 
+import { namespaceOf } from '../access/exchange.ts';
 import { notSupported } from '../base/http-failure.ts';
 import type { ServerContext } from '../context/server-context.ts';
 import type { HttpServer } from '../http/schema-types.ts';
@@ -61,6 +63,16 @@ const Finding = Type.Object(
   },
   { title: 'DamageFinding' },
 );
+const Task = Type.Object(
+  {
+    kind: Type.String({ description: '`build` or `check` of an index, or `backup` for a first backup.' }),
+    collection: Type.Optional(Type.String()),
+    index: Type.Optional(Type.String()),
+    done: Type.Integer({ description: 'Keys processed so far.' }),
+    total: Type.Integer(),
+  },
+  { title: 'Task' },
+);
 const StatsResponse = Type.Object(
   {
     memory_entries: Type.Integer({
@@ -77,6 +89,7 @@ const StatsResponse = Type.Object(
     ),
     tier: Type.Optional(TierFigures),
     backup: Type.Optional(BackupFigures),
+    tasks: Type.Optional(Type.Array(Task, { description: 'Absent unless there are unfinished tasks.' })),
     damage: Type.Optional(
       Type.Array(Finding, { description: 'Absent unless files are known to be damaged.' }),
     ),
@@ -99,43 +112,57 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
   const metrics = new Metrics(context);
   server.addHook('onClose', async () => metrics.close());
 
+  const handler = async (request: FastifyRequest): Promise<Type.Static<typeof StatsResponse>> => {
+    const { caller } = request.exchange;
+    caller.requireRole('read');
+    const engines = await context.engines.stats();
+    if (engines.length === 0 || context.engines.extent === 'other') throw notSupported('statistics');
+    const tasks = await context.tasks.readableBy(caller, namespaceOf(request));
+    const sum = (figure: (stats: EngineStats) => number): number =>
+      engines.reduce((total, stats) => total + figure(stats), 0);
+    const size = sum((stats) => stats.size);
+    const logBytes = sum((stats) => stats.logBytes);
+    const diskBytes = logBytes + sum((stats) => stats.valueBytes);
+    const residentBytes = sum((stats) => stats.residentBytes + stats.readCache.bytes);
+    const findings = findingsOf(engines, context.namespaces);
+    const residentShare = logBytes === 0 ? 0 : Math.min(1, residentBytes / logBytes);
+    return {
+      memory_entries: Math.round(size * residentShare),
+      memory_size_bytes: residentBytes,
+      memory_hit_rate: tiers.hitRate,
+      disk_entries: size,
+      disk_size_bytes: diskBytes,
+      disk_usage_percent: (diskBytes / diskBytesMax) * 100,
+      migrations_completed: store.tier?.moved.values ?? 0,
+      ...(engines.some(({ readOnlyReason }) => readOnlyReason !== undefined) && { writable: false }),
+      ...(store.tier !== undefined && { tier: figuresOf(store.tier.stats()) }),
+      ...(backup !== undefined && { backup: backupFiguresOf(backup.stats()) }),
+      ...(tasks.length > 0 && { tasks }),
+      ...(findings.length > 0 && { damage: findings.map(shownFinding) }),
+      ...(uncertainUpToVersion !== undefined && { uncertain_up_to_version: uncertainUpToVersion }),
+    };
+  };
+  const schema = {
+    operationId: 'getStats',
+    tags,
+    summary: 'Get statistics',
+    response: { 200: StatsResponse, '5xx': FailureSchema },
+  };
+
   server.route({
     method: 'GET',
     url: '/stats',
-    schema: {
-      operationId: 'getStats',
-      tags,
-      summary: 'Get statistics',
-      response: { 200: StatsResponse, '5xx': FailureSchema },
-    },
-    handler: async ({ exchange }) => {
-      exchange.caller.requireRole('read');
-      const engines = await context.engines.stats();
-      if (engines.length === 0 || context.engines.extent === 'other') throw notSupported('statistics');
-      const sum = (figure: (stats: EngineStats) => number): number =>
-        engines.reduce((total, stats) => total + figure(stats), 0);
-      const size = sum((stats) => stats.size);
-      const logBytes = sum((stats) => stats.logBytes);
-      const diskBytes = logBytes + sum((stats) => stats.valueBytes);
-      const residentBytes = sum((stats) => stats.residentBytes + stats.readCache.bytes);
-      const findings = findingsOf(engines, context.namespaces);
-      const residentShare = logBytes === 0 ? 0 : Math.min(1, residentBytes / logBytes);
-      return {
-        memory_entries: Math.round(size * residentShare),
-        memory_size_bytes: residentBytes,
-        memory_hit_rate: tiers.hitRate,
-        disk_entries: size,
-        disk_size_bytes: diskBytes,
-        disk_usage_percent: (diskBytes / diskBytesMax) * 100,
-        migrations_completed: store.tier?.moved.values ?? 0,
-        ...(engines.some(({ readOnlyReason }) => readOnlyReason !== undefined) && { writable: false }),
-        ...(store.tier !== undefined && { tier: figuresOf(store.tier.stats()) }),
-        ...(backup !== undefined && { backup: backupFiguresOf(backup.stats()) }),
-        ...(findings.length > 0 && { damage: findings.map(shownFinding) }),
-        ...(uncertainUpToVersion !== undefined && { uncertain_up_to_version: uncertainUpToVersion }),
-      };
-    },
+    schema,
+    handler,
   });
+
+  if (context.namespaces !== undefined)
+    server.route({
+      method: 'GET',
+      url: '/ns/:namespace/stats',
+      schema: { ...schema, description: 'As `/stats`, but with the tasks of this namespace.' },
+      handler,
+    });
 
   server.route({
     method: 'GET',
@@ -149,7 +176,7 @@ export function addStatsRoutes(server: HttpServer, context: ServerContext): void
     },
     handler: async ({ exchange: { caller } }, reply) => {
       if (!caller.scopes.includes('metrics')) caller.requireRole('read');
-      return reply.type(metrics.contentType).send(await metrics.text());
+      return reply.type(metrics.contentType).send(await metrics.text(await context.tasks.all(caller)));
     },
   });
 }

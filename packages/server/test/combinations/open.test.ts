@@ -132,6 +132,7 @@ describe.for(Object.keys(LOCATIONS))('%s', (name) => {
         isWritable: true,
         damagedRegions: 0,
         backup: undefined,
+        tasks: [],
       });
   });
 

@@ -3,10 +3,12 @@ import type { Command } from 'commander';
 import {
   COLLECTIONS,
   ENCRYPTED,
+  foldersBelow,
   PLAIN_VALUES,
   StoredCollection,
   UNREADABLE,
   type CollectionSummary,
+  type IndexTask,
 } from '@htkv/documents/internal';
 import { CodedError, type KvStore } from '@htkv/engine';
 
@@ -19,15 +21,17 @@ import {
   type CommandDefinition,
   type JsonOption,
 } from '../context/command-context.ts';
+import { barOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { holdStoreAt } from '../context/store-location.ts';
+import { grouped } from '../print/plain-table.ts';
 import { printRows, type RowColumn } from '../print/print-rows.ts';
-import { foldersBelow } from '../store/folders.ts';
+import { backupProgressAt } from '../store/backup-progress.ts';
 import { unlessForbidden } from '../store/raw-writes.ts';
 import { readValues } from '../store/read-values.ts';
 import { counted } from '../terminal/counted.ts';
 import { keyNotFound, notInStore } from '../terminal/failure.ts';
-import { jsonText } from '../terminal/printable.ts';
+import { jsonText, withoutControls } from '../terminal/printable.ts';
 
 const LIST = 'htkvctl collection list --data-dir ./data';
 const GET = `htkvctl collection get --data-dir ./data users 1
@@ -35,7 +39,16 @@ htkvctl collection get --data-dir ./data orders '["ada", 7]'`;
 const EXPORT = 'htkvctl collection export --data-dir ./data users | jq .value.email';
 const NAME = `collection name; use ${PLAIN_VALUES} for values written with db.put()`;
 
-const COLUMNS: readonly RowColumn<CollectionSummary>[] = [
+const BAR_CELLS = 20;
+
+interface Row extends CollectionSummary {
+  /** Absent if there are none. */
+  readonly tasks?: readonly IndexTask[];
+}
+
+type Progress = Pick<IndexTask, 'done' | 'total'>;
+
+const COLUMNS: readonly RowColumn<Row>[] = [
   { title: 'name', align: 'left', of: ({ name }) => name },
   { title: 'documents', align: 'right', of: ({ documents }) => documents },
   {
@@ -48,6 +61,14 @@ const COLUMNS: readonly RowColumn<CollectionSummary>[] = [
   },
 ];
 
+/** Last, and only while there are tasks, so that scripts find the other columns where they were. */
+const TASKS: RowColumn<Row> = {
+  title: 'tasks',
+  align: 'left',
+  of: ({ tasks = [] }) =>
+    tasks.map((task) => `${task.kind} ${task.index} ${percentOf(task)}`).join(', ') || '-',
+};
+
 export const addCollection: CommandDefinition = (program, context) => {
   const { io, stdout } = context;
   const group = addCommand(program, 'collection', `${LIST}\n${GET}\n${EXPORT}`)
@@ -57,18 +78,22 @@ export const addCollection: CommandDefinition = (program, context) => {
   addAnyStoreCommand(group, 'list', LIST)
     .summary('list the collections')
     .description(
-      `List the collections with their document counts and indexes. Values written with db.put() are listed as ${PLAIN_VALUES}.`,
+      `List the collections with their document counts and indexes, and the progress of builds, checks and a first backup. Values written with db.put() are listed as ${PLAIN_VALUES}.`,
     )
     .addOption(jsonOption('one line of JSON for each collection'))
     .action(async (options: JsonOption, command: Command) => {
-      const rows = await readValues(io, storeLocationOf(command, context), async (store) => {
-        const found: (CollectionSummary | undefined)[] = [];
-        for await (const folder of foldersBelow(store, COLLECTIONS))
-          found.push(await StoredCollection.inFolder(folder)?.summary(store));
-        return found.filter((summary) => summary !== undefined);
-      });
-      await printRows(context, options, COLUMNS, rows);
+      const location = storeLocationOf(command, context);
+      const rows = await readValues(io, location, readRows);
+      const hasBars = stdout.isTerminal && options.json !== true;
+      const hasColumn = !hasBars && rows.some(({ tasks }) => tasks !== undefined);
+      await printRows(context, options, hasColumn ? [...COLUMNS, TASKS] : COLUMNS, rows);
       if (rows.length === 0) await say(context, 'the store has no collections');
+      await stdout.flush();
+      const backup = await backupProgressAt(location);
+      if (hasBars) await stdout.write(barsOf(rows, backup));
+      // Each line of the output is a collection.
+      else if (backup !== undefined)
+        await say(context, `first backup ${percentOf(backup)} (${backup.done} of ${backup.total} keys)`);
     });
 
   addAnyStoreCommand(group, 'get', GET)
@@ -102,6 +127,36 @@ export const addCollection: CommandDefinition = (program, context) => {
       await readValues(io, storeLocationOf(command, context), print, holdStoreAt);
     });
 };
+
+async function readRows(store: KvStore): Promise<Row[]> {
+  const rows: Row[] = [];
+  for await (const folder of foldersBelow(store, COLLECTIONS)) {
+    const collection = StoredCollection.inFolder(folder);
+    const summary = await collection?.summary(store);
+    if (summary === undefined) continue;
+    const tasks = summary.indexes.length === 0 ? [] : await collection!.tasks(store);
+    rows.push(tasks.length === 0 ? summary : { ...summary, tasks });
+  }
+  return rows;
+}
+
+function barsOf(rows: readonly Row[], backup: Progress | undefined): string {
+  const lineOf = (progress: Progress, title: string): string =>
+    `${barOf(shareOf(progress), BAR_CELLS)} ${percentOf(progress).padStart(4)} ${withoutControls(title)} ` +
+    `(${grouped(progress.done)} of ${grouped(progress.total)})\n`;
+  const lines = rows.flatMap(({ name, tasks = [] }) =>
+    tasks.map((task) => lineOf(task, `${task.kind} ${task.index} of ${name}`)),
+  );
+  return lines.join('') + (backup === undefined ? '' : lineOf(backup, 'first backup'));
+}
+
+function shareOf({ done, total }: Progress): number {
+  return total === 0 ? 0 : Math.min(1, done / total);
+}
+
+function percentOf(progress: Progress): string {
+  return `${Math.floor(shareOf(progress) * 100)}%`;
+}
 
 async function printAll(
   context: CommandContext,

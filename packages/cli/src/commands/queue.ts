@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import type { QueueCounts } from '@htkv/coordination';
 import { QueueBrowser, QUEUES } from '@htkv/coordination/internal';
-import { valueAsJson } from '@htkv/documents/internal';
+import { foldersBelow, valueAsJson } from '@htkv/documents/internal';
 import type { KvStore } from '@htkv/engine';
 
 import { wholeNumber } from '../arguments/range-options.ts';
@@ -20,7 +20,6 @@ import { say } from '../context/say.ts';
 import { changeStoreAt, holdStoreAt } from '../context/store-location.ts';
 import { readableTime } from '../print/plain-table.ts';
 import { printRows, type RowColumn } from '../print/print-rows.ts';
-import { foldersBelow } from '../store/folders.ts';
 import { readValues } from '../store/read-values.ts';
 import { counted } from '../terminal/counted.ts';
 import { notInStore, usage } from '../terminal/failure.ts';

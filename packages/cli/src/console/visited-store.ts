@@ -2,6 +2,7 @@
 import { Readable } from 'node:stream';
 
 import { CodedError, SingleNodeEngine, type EngineStats } from '@htkv/engine';
+import { backupPortOf } from '@htkv/engine/internal';
 import {
   BaseStore,
   type BytesLike,
@@ -20,6 +21,7 @@ import {
   type StoreWatch,
   type WatchOptions,
 } from '@htkv/store';
+import { BACKUP_PORT } from '@htkv/store/internal';
 
 import type { DirectoryAccess } from './directory-access.ts';
 
@@ -39,6 +41,8 @@ export class VisitedStore extends BaseStore {
     super();
     this.#access = access;
     this.#keysOf = keysOf;
+    // Lets the console ask the application about its backup.
+    Object.defineProperty(this, BACKUP_PORT, { get: () => access.latest && backupPortOf(access.latest) });
   }
 
   getEntry(key: BytesLike): Promise<Entry | undefined> {

@@ -27,3 +27,20 @@ test('the statistics have the lag, the last success and the failure', async () =
   await state.getByText('The continuous backup is failing with TIERING_UNAVAILABLE').waitFor();
   objects.fault = undefined;
 });
+
+test('a first backup has a bar until it is uploaded', async () => {
+  await using browser = await launchBrowser();
+  await using store = await SingleNodeEngine.open({ dataDir: freshDirectory(), memoryBudget: 2 ** 20 });
+  await store.put('key', 'value');
+  const objects = new MemoryObjects();
+  const [put, upload] = [objects.put.bind(objects), Promise.withResolvers<void>()];
+  objects.put = (...given) => upload.promise.then(() => put(...given));
+  await using backup = await continuousBackup(store, { to: objects, onFailure: () => undefined });
+  await using server = await serveStore({ port: 0, logLevel: 'silent', store, backup });
+  const page = await openConsole(browser, server.url);
+  await page.getByRole('link', { name: 'Statistics' }).click();
+  const bar = page.getByRole('progressbar', { name: 'Uploading the first backup' });
+  await bar.waitFor();
+  upload.resolve();
+  await bar.waitFor({ state: 'detached' });
+});

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { served } from '../served.ts';
 import { servedWithKeys } from '../with-keys.ts';
-import { addDeadJobs, addDocuments } from './application-data.ts';
+import { addDeadJobs, addDocuments, leaveUnfinished } from './application-data.ts';
 import { launchBrowser, openConsole } from './browser.ts';
 
 const HTML = '<img src=x onerror=alert(1)>/#%';
@@ -57,6 +57,23 @@ test('documents are paged, looked up and shown as JSON', async () => {
   await page.getByRole('button', { name: 'secrets' }).click();
   await page.reload();
   await page.getByText('Encrypted').waitFor();
+});
+
+test('the bar of a build moves and disappears, and a search stays', async () => {
+  await using server = await served();
+  await addDocuments(server.engine, HTML, 10);
+  await leaveUnfinished(server.engine, HTML, 'build', 2);
+  const page = await openConsole(browser, server.url);
+  await openTab(page, 'Collections');
+  const bar = page.getByRole('progressbar', { name: `Building the index id of ${HTML}` });
+  expect(await bar.getAttribute('value')).toBe('0.2');
+  await page.getByRole('searchbox').fill('7');
+  await leaveUnfinished(server.engine, HTML, 'build', 9);
+  await page.getByText('9 of 10').waitFor();
+  await addDocuments(server.engine, HTML, 10);
+  await bar.waitFor({ state: 'detached' });
+  expect(await page.getByText('Indexes:').innerText()).toMatch(/Indexes: id$/);
+  expect(await page.getByRole('searchbox').inputValue()).toBe('7');
 });
 
 test('documents are found by index and by the first parts of a key, newest first', async () => {

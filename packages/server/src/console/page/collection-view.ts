@@ -1,8 +1,10 @@
 /** The Collections page: a list of collections, a table of documents, and one document as JSON. It is read-only. */
 import { button, choice, element, report, shownCount, shownTime, table } from './elements.ts';
 import { jsonView, previewOf, propertiesOf, tagOf } from './json-view.ts';
+import { keepUpdated } from './keep-updated.ts';
 import type { KeySpace } from './key-space.ts';
 import { Pager } from './pager.ts';
+import { showTasks, taskBars, type Task } from './task-bars.ts';
 
 interface Collection {
   readonly name: string;
@@ -10,7 +12,8 @@ interface Collection {
   readonly documents: number;
   /** Whether counting stopped at `documents`. */
   readonly hasMore: boolean;
-  readonly indexes: readonly { readonly name: string; readonly unique: boolean; readonly ready: boolean }[];
+  /** `ready` is set when the build is seen to end. */
+  readonly indexes: readonly { readonly name: string; readonly unique: boolean; ready: boolean }[];
 }
 
 interface StoredDocument {
@@ -29,14 +32,23 @@ interface Search {
 
 const PLAIN_VALUES = 'htkv.values';
 const COLUMNS_MAX = 12;
+const UPDATE_MS = 1000;
 
 /** `linked` is the name in the URL. */
-export async function collectionView(space: KeySpace, linked: string): Promise<HTMLElement> {
+export async function collectionView(
+  space: KeySpace,
+  linked: string,
+  signal: AbortSignal,
+): Promise<HTMLElement> {
   const list = element('div', { className: 'names' });
   const panel = element('div');
+  let shown: readonly Collection[] = [];
+  let showIndexes: (() => void) | undefined;
   const choose = (collection: Collection, index: number): void => {
     for (const [at, each] of [...list.children].entries()) each.ariaCurrent = String(at === index);
-    panel.replaceChildren(documentsView(space, collection));
+    const view = documentsView(space, collection);
+    showIndexes = view.showIndexes;
+    panel.replaceChildren(view.root);
   };
   const item = (collection: Collection, index: number): HTMLElement => {
     const made = button('', () => {
@@ -56,6 +68,7 @@ export async function collectionView(space: KeySpace, linked: string): Promise<H
         0,
         sorted.findIndex(({ name }) => name === linked),
       );
+      shown = sorted;
       list.replaceChildren(...sorted.map(item));
       if (sorted.length > 0) choose(sorted[index]!, index);
       else
@@ -63,10 +76,35 @@ export async function collectionView(space: KeySpace, linked: string): Promise<H
     },
   );
   await pager.refresh();
-  return element('div', { className: 'collections' }, element('section', {}, list, pager.root), panel);
+  const bars = taskBars();
+  let before: readonly Task[] = [];
+  const update = async (): Promise<void> => {
+    const { items } = await space.readForConsole<{ items: readonly Task[] }>('tasks', {});
+    showTasks(bars, items);
+    // Drawing the collection again would end a search.
+    for (const { collection, index } of before) {
+      if (items.some((task) => task.collection === collection && task.index === index)) continue;
+      const built = shown.find(({ name }) => name === collection)?.indexes.find(({ name }) => name === index);
+      if (built !== undefined) built.ready = true;
+      showIndexes?.();
+    }
+    before = items;
+  };
+  const state = element('p', { className: 'quiet', role: 'status' });
+  await keepUpdated(update, state, UPDATE_MS, signal);
+  const columns = element(
+    'div',
+    { className: 'collections' },
+    element('section', {}, list, pager.root),
+    panel,
+  );
+  return element('div', {}, bars, columns, state);
 }
 
-function documentsView(space: KeySpace, collection: Collection): HTMLElement {
+function documentsView(
+  space: KeySpace,
+  collection: Collection,
+): { readonly root: HTMLElement; readonly showIndexes: () => void } {
   const { name, indexes } = collection;
   const rows = element('div');
   const detail = element('section', { className: 'value', ariaLabel: 'Document', hidden: true });
@@ -101,10 +139,7 @@ function documentsView(space: KeySpace, collection: Collection): HTMLElement {
     },
   );
 
-  const by = choice('Find by', [
-    ['', 'Key'],
-    ...indexes.map((index) => [index.name, `Index ${labelOf(index)}`] as const),
-  ]);
+  const by = choice('Find by', [['', 'Key'], ...indexes.map((index) => [index.name, ''] as const)]);
   const text = element('input', {
     type: 'search',
     ariaLabel: 'Value to find',
@@ -146,23 +181,24 @@ function documentsView(space: KeySpace, collection: Collection): HTMLElement {
   text.addEventListener('input', () => text.value === '' && list());
   list();
   const heading = element('h2', {}, titleOf(collection));
-  const documents = element('section', {}, heading, summaryOf(space, collection), form, rows);
-  return element('div', { className: 'documents' }, documents, detail);
+  const names = element('span');
+  const showIndexes = (): void => {
+    names.textContent = indexes.length === 0 ? '' : ` · Indexes: ${indexes.map(labelOf).join(', ')}`;
+    for (const [at, index] of indexes.entries()) by.options[at + 1]!.textContent = `Index ${labelOf(index)}`;
+  };
+  showIndexes();
+  const summary = element('p', { className: 'quiet' }, countView(space, collection), names);
+  const documents = element('section', {}, heading, summary, form, rows);
+  return { root: element('div', { className: 'documents' }, documents, detail), showIndexes };
 }
 
-function summaryOf(space: KeySpace, collection: Collection): HTMLElement {
-  const { documents, hasMore, prefix, indexes } = collection;
+function countView(space: KeySpace, collection: Collection): HTMLElement {
+  const { documents, hasMore, prefix } = collection;
   const count = element('span', {}, `${countOf(collection)} ${documents === 1 ? 'document' : 'documents'} `);
   const countAll = async (): Promise<void> =>
     count.replaceChildren(shownCount(await space.count(prefix), 'document'));
   if (hasMore) count.append(button('Count all', countAll, { className: 'link' }));
-  const names = indexes.map(labelOf);
-  return element(
-    'p',
-    { className: 'quiet' },
-    count,
-    names.length === 0 ? '' : ` · Indexes: ${names.join(', ')}`,
-  );
+  return count;
 }
 
 /** Has a column for each property. A document that has none of them fills its row. */

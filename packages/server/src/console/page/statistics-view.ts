@@ -10,6 +10,7 @@ import {
   type RequestTotals,
 } from './request-figures.ts';
 import { ask, askJson } from './server.ts';
+import { showTasks, taskBars, type Task } from './task-bars.ts';
 
 /** uPlot is loaded as a separate script. */
 declare const uPlot: typeof Plot;
@@ -21,6 +22,7 @@ interface StoreFigures {
   readonly memory_hit_rate: number;
   readonly tier?: TierFigures;
   readonly backup?: BackupFigures;
+  readonly tasks?: readonly Task[];
   readonly damage?: readonly Finding[];
   readonly uncertain_up_to_version?: number;
 }
@@ -37,7 +39,7 @@ interface Finding {
 interface JobFigures {
   readonly last_success_at?: number;
   readonly failures: number;
-  readonly failure?: string;
+  readonly failure?: string | undefined;
 }
 
 interface TierFigures extends JobFigures {
@@ -114,6 +116,7 @@ export function statisticsView(signal: AbortSignal): HTMLElement {
   const grid = element('div', { className: 'panels' }, ...panels.map(({ root }) => root));
   const tierState = element('p', { role: 'status', ariaLabel: 'Cold tier', hidden: true });
   const backupState = element('p', { role: 'status', ariaLabel: 'Continuous backup', hidden: true });
+  const bars = taskBars();
   const added = new Set<Plotted>();
   const addPanel = (plotted: Plotted): void => {
     if (added.has(plotted)) return;
@@ -136,13 +139,18 @@ export function statisticsView(signal: AbortSignal): HTMLElement {
     }
     if (store.backup !== undefined) {
       addPanel(BACKUP_LAG);
-      showJobs(backupState, 'attempt', store.backup);
+      // A first backup reports this code until it is uploaded, and its bar says that better.
+      const isUploading =
+        store.backup.failure === 'BACKUP_INCOMPLETE' &&
+        store.tasks?.some(({ kind }) => kind === 'backup') === true;
+      showJobs(backupState, 'attempt', isUploading ? { ...store.backup, failure: undefined } : store.backup);
     }
+    showTasks(bars, store.tasks ?? []);
     for (const panel of panels) panel.add(time, { ...store, ...requests });
   };
   const state = element('p', { className: 'quiet', role: 'status' });
   void keepUpdated(update, state, INTERVAL_MS, signal);
-  return element('section', {}, state, damage, tierState, backupState, grid);
+  return element('section', {}, state, damage, tierState, backupState, bars, grid);
 }
 
 function showDamage(region: HTMLElement, findings: readonly Finding[], hasLostWrites: boolean): void {

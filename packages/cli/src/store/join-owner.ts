@@ -1,0 +1,25 @@
+/** Reaches the application that has a directory open. */
+import { CodedError } from '@htkv/engine';
+import type { LinkedStore } from '@htkv/shared-store/internal';
+import { BACKUP_PORT } from '@htkv/store/internal';
+
+/** Joins as a member that never takes over. Undefined if no owner listens. */
+export async function joinOwner(dataDir: string, callTimeoutMs: number): Promise<LinkedStore | undefined> {
+  const shared = await import('@htkv/shared-store/internal');
+  if (!shared.isShared(dataDir)) return undefined;
+  const membership = new shared.Membership({
+    dataDir,
+    open: () => Promise.reject(new CodedError('STORAGE_LOCKED', 'the application has closed the store')),
+    timeoutMs: 0,
+    callTimeoutMs,
+    askBackup: async () => undefined,
+  });
+  try {
+    await membership.link();
+    const store = new shared.LinkedStore(membership, { isOrdered: true, durability: 'disk' });
+    return Object.defineProperty(store, BACKUP_PORT, { value: new shared.SharedBackupPort(membership) });
+  } catch {
+    await membership.close();
+    return undefined;
+  }
+}

@@ -26,7 +26,8 @@ export function checkIdentity(
 /** Makes a handshake of its own, which sends no credentials. Resolves with the reason why it fails, if that shows. */
 export async function probe(server: Dialled, tls: NatsTlsOptions | undefined): Promise<Error | undefined> {
   const signal = AbortSignal.timeout(PROBE_MS);
-  let socket: Socket = connectTcp(server.port, server.hostname).unref();
+  // The timer does not keep the process alive, so the socket must: opening a cluster may be waiting for this.
+  let socket: Socket = connectTcp(server.port, server.hostname);
   // An error between two steps shows in the next one.
   socket.on('error', () => {});
   try {

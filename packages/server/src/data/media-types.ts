@@ -67,10 +67,15 @@ export class MediaTypes {
 
   /** Removes the types of the keys that a commit has deleted. */
   async remove(commands: readonly KeyCommand[], { outcomes, versions }: Commit): Promise<void> {
+    // Concurrently, because each read may be a request to another process.
+    const records = await Promise.all(
+      commands.map(async ({ key }, index) =>
+        outcomes[index] === 'removed' && canHaveType(key) ? this.#records.getEntry(key) : undefined,
+      ),
+    );
     const deletes: SingleInput[] = [];
     for (const [index, { key }] of commands.entries()) {
-      const record =
-        outcomes[index] === 'removed' && canHaveType(key) ? await this.#records.getEntry(key) : undefined;
+      const record = records[index];
       // A later record is that of a new value.
       if (record === undefined || record.version > (versions[index] ?? 0)) continue;
       deletes.push({ type: 'delete', key, ifVersion: record.version });

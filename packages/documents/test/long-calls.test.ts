@@ -51,6 +51,8 @@ test.for(['ready', 'reencode', 'verify', 'repair'] as const)(
       await expect(notes[name](options)).rejects.toBe(reason);
       expect(await notes.by.length.count()).toBe(NOTES);
     }
+    const onProgress = (() => Promise.reject(reason)) as () => void;
+    await expect((await open())[name]({ onProgress })).rejects.toBe(reason);
     const notes = await open();
     await expect(notes[name]({ onProgress: 1 as never })).rejects.toThrow(TypeError);
     await expect(notes[name]({ signal: 1 as never })).rejects.toThrow(TypeError);

@@ -1,10 +1,11 @@
 /** Proves that a new version keeps the indexes that it lists as unchanged, and that a false statement is found and put right. */
+import { until } from '@htkv/development/real-time';
 import { collection, type CollectionOptions } from '@htkv/documents';
-import type { SingleNodeEngine } from '@htkv/engine';
+import { CodedError, type SingleNodeEngine } from '@htkv/engine';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { markIndexes, StoredCollection } from '../src/internal/index.ts';
-import { codeOf, trialEngine } from './trial-engine.ts';
+import { codeOf, trialEngine, warningsOfTest } from './trial-engine.ts';
 
 interface User {
   readonly id: number;
@@ -168,6 +169,42 @@ test('after a loss of keys, an unchecked index has to be built', async () => {
   const engine = await engineInCheck();
   await markIndexes(engine, () => true);
   expect(await tasksOf(engine)).toEqual(['build email', 'build team']);
+});
+
+test('a process that is already running takes over a check that another has left', async () => {
+  const engine = await filledEngine();
+  warningsWithKeys();
+  const users = await openNext(engine, (user) => (user.id === 5 ? { ...user, team: 77 } : user));
+  const { catalogKey } = new StoredCollection('users');
+  const unchecked = engine.get(catalogKey)!;
+  await users.ready();
+  await engine.clear({ prefix: (await new StoredCollection('users').index(engine, 'team'))!.prefix });
+  await engine.put(catalogKey, unchecked);
+  await users.by.team.count();
+  await until(async () => (await tasksOf(engine)).length === 0);
+  expect(await users.by.team.count()).toBe(USERS);
+});
+
+test('a check continues by itself after the store has failed', async () => {
+  const engine = await filledEngine();
+  const warnings = warningsOfTest();
+  await openNext(engine);
+  vi.spyOn(engine, 'transaction').mockRejectedValueOnce(new CodedError('CLIENT_UNREACHABLE', 'no response'));
+  await until(async () => (await tasksOf(engine)).length === 0);
+  expect(warnings).toEqual(['CLIENT_UNREACHABLE']);
+});
+
+test('the previous release is told why it is refused, and indexes that it builds again are not kept', async () => {
+  const engine = await filledEngine();
+  warningsWithKeys();
+  const [previous, users] = [await openUsers(engine), await openNext(engine)];
+  await users.reencode();
+  await expect(previous.delete(1)).rejects.toThrow(
+    'version 1 of the collection, but this program has version 0',
+  );
+  for (const name of BOTH.names) await previous.dropIndex(name);
+  await (await openUsers(engine)).ready();
+  expect(await users.by.team.count()).toBe(USERS);
 });
 
 test('the next version checks all documents again', async () => {

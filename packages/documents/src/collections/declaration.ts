@@ -6,6 +6,7 @@ import { checkFunction, checkInteger, isPromise, kindOf, shown } from '@htkv/sto
 import type { EncryptionOptions } from '../encodings/encrypted.ts';
 import { presentItems } from '../encodings/extent.ts';
 import { isPlainObject } from '../encodings/structured.ts';
+import { INDEX_VERSIONS } from '../indexes/catalog.ts';
 import {
   checkDefinitions,
   type CheckedDefinition,
@@ -114,8 +115,6 @@ const NAMES = [
   'encryption',
 ];
 const VERSION_MAX = 2 ** 32 - 1;
-/** The catalog has one number for the versions of the documents and of an index. */
-const INDEX_VERSIONS = 1_000_000;
 
 /** Throws a `TypeError` or `RangeError`, and `CRYPTO_KEY_INVALID`. */
 export function checkDeclaration(

@@ -34,6 +34,9 @@ export interface IndexCatalog {
   readonly dropped?: readonly DroppedIndex[] | undefined;
 }
 
+/** A collection's index has one number for the versions of the documents and of its function. */
+export const INDEX_VERSIONS = 1_000_000;
+
 export const NO_CATALOG: IndexCatalog = { lastId: 0, indexes: [], obsolete: [] };
 
 const decoder = new TextDecoder();

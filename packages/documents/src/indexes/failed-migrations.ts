@@ -1,5 +1,5 @@
 /** A document that fails to migrate must not affect the others: queries and index builds skip it, with a warning. */
-import { CodedError, keyText } from '@htkv/state';
+import { CodedError, errorCode, keyText } from '@htkv/state';
 
 /** Each collection warns of this many documents per interval. */
 const WARNINGS_MAX = 10;
@@ -30,8 +30,11 @@ export class SkipWarnings {
     if (this.#reported.size === 0) this.#since = performance.now();
     this.#reported.add(keyText(key));
     const reason = (cause as Partial<Error> | undefined)?.message ?? 'unknown reason';
+    const documents = new TextDecoder().decode(this.#prefix);
     const message =
-      `queries skip a document in ${new TextDecoder().decode(this.#prefix)} that failed to migrate ` +
+      (errorCode(cause) === 'DOCUMENTS_NOT_UNIQUE'
+        ? `an index omits a document in ${documents} that is a duplicate after its migration `
+        : `queries skip a document in ${documents} that failed to migrate `) +
       `(${reason}). Call verify() to find its key, then correct or delete it`;
     const warning = new CodedError('HTKV_DOCUMENT_SKIPPED', message, { cause });
     warning.name = 'Warning';

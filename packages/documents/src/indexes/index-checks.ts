@@ -4,7 +4,7 @@
  */
 import { CodedError, errorCode, joinBytes, keyText } from '@htkv/state';
 import type { StoreTransaction } from '@htkv/store';
-import { Slices } from '@htkv/store/internal';
+import { backOff, realTime, Slices } from '@htkv/store/internal';
 
 import { catalogText, withComplete } from './catalog.ts';
 import { ConfirmedEntries } from './confirmed-entries.ts';
@@ -23,39 +23,58 @@ interface CheckStep {
 
 /** Each check warns of so many documents. */
 const WARNINGS_MAX = 10;
+const RETRY_MS = 250;
+const RETRY_MS_MAX = 30_000;
 
 export class IndexChecks {
   readonly #layout: IndexLayout;
   readonly #builds: IndexBuilds;
   readonly #running = new Map<string, Promise<void>>();
-  /** The indexes whose check has begun without a caller. */
-  readonly #started = new Set<string>();
+  /** The indexes whose check goes on without a caller. */
+  readonly #watched = new Set<string>();
 
+  /** A check begins whenever a catalog shows that one is due, because the process that has kept the index may be gone. */
   constructor(layout: IndexLayout, builds: IndexBuilds) {
     this.#layout = layout;
     this.#builds = builds;
-  }
-
-  /** Starts the check if one is due. A failure is a process warning. */
-  start({ name, isKept }: Index): void {
-    if (isKept !== true || this.#started.has(name)) return;
-    this.#started.add(name);
-    this.complete(name).catch((error: unknown) => {
-      if (errorCode(error)?.endsWith('_CLOSED') !== true)
-        warn(`the unchanged index ${JSON.stringify(name)} is not checked until ready() succeeds`, error);
-    });
+    layout.onKept = (name) => void this.#watch(name);
   }
 
   /** Resolves when no check of the index is due, in the catalog that was read last. After a failure, the next call continues it. */
   complete(name: string): Promise<void> {
-    const { latest, root } = this.#layout;
     let running = this.#running.get(name);
     if (running !== undefined) return running;
-    const index = latest.indexes.find((each) => each.name === name);
-    if (index?.isKept !== true || !root.supports.writes) return Promise.resolve();
+    const index = this.#dueIndex(name);
+    if (index === undefined) return Promise.resolve();
     running = this.#check(index).finally(() => this.#running.delete(name));
     this.#running.set(name, running);
     return running;
+  }
+
+  #dueIndex(name: string): Index | undefined {
+    const { latest, root } = this.#layout;
+    return latest.indexes.find((each) => each.name === name && each.isKept && root.supports.writes);
+  }
+
+  /** No query waits for a check, so it tries again by itself, unless a document is the reason. Never rejects. */
+  async #watch(name: string): Promise<void> {
+    if (this.#watched.has(name)) return;
+    this.#watched.add(name);
+    for (let failures = 0; this.#dueIndex(name) !== undefined;) {
+      try {
+        await this.complete(name);
+      } catch (error) {
+        const code = errorCode(error) ?? '';
+        if (code.endsWith('_CLOSED')) break;
+        if (failures === 0)
+          warn(`the check of the unchanged index ${JSON.stringify(name)} is not complete`, error);
+        if (code.startsWith('DOCUMENTS_')) break;
+        const delayMs = backOff(RETRY_MS, RETRY_MS_MAX, failures);
+        await new Promise<void>((resolve) => void realTime.whenever(delayMs, resolve));
+        failures += 1;
+      }
+    }
+    this.#watched.delete(name);
   }
 
   async #check(index: Index): Promise<void> {
@@ -75,7 +94,8 @@ export class IndexChecks {
       }
     } while (step?.position !== undefined);
     // This finds the duplicates that have been skipped, also by another process.
-    if (layout.latest.indexes.some(({ id }) => id === index.id)) await this.#builds.retrySkipped(index);
+    const { indexes } = layout.read(await layout.root.get(layout.catalogKey));
+    if (indexes.some(({ id }) => id === index.id)) await this.#builds.retrySkipped(index);
     if (step?.error !== undefined) throw step.error;
   }
 

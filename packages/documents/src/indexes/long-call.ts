@@ -1,6 +1,6 @@
 /** The `signal` and `onProgress` of a call that passes over all documents, or waits for work that does. */
 import { checkRange, checkReleasedOptions } from '@htkv/store';
-import { checkFunction, realTime, untilAborted } from '@htkv/store/internal';
+import { checkFunction, isPromise, realTime, untilAborted } from '@htkv/store/internal';
 
 /** Counts documents and index entries. `total` is their number when the work began. */
 export interface Progress {
@@ -24,6 +24,8 @@ export class LongCall {
   readonly #onProgress: ProgressOptions['onProgress'];
   #done = 0;
   #total = 0;
+  /** The first rejection of an asynchronous `onProgress`, which is not awaited. */
+  #failure: { readonly error: unknown } | undefined;
 
   /** Throws a `TypeError`, or the signal's reason. `others` are the names of the call's own options. */
   constructor(options: ProgressOptions | undefined, name: string, others: readonly string[] = []) {
@@ -43,8 +45,7 @@ export class LongCall {
   /** Throws if the call has to stop. */
   advance(count: number): void {
     this.#signal?.throwIfAborted();
-    this.#done = Math.min(this.#total, this.#done + count);
-    this.#onProgress?.({ done: this.#done, total: this.#total });
+    this.#report(count);
   }
 
   /** Waits for `work`, which continues if the call stops. Any process may do it, so `read` gets its progress from the store. */
@@ -67,7 +68,14 @@ export class LongCall {
   }
 
   end(): void {
-    this.#onProgress?.({ done: this.#total, total: this.#total });
+    this.#report(this.#total);
+  }
+
+  #report(count: number): void {
+    if (this.#failure !== undefined) throw this.#failure.error;
+    this.#done = Math.min(this.#total, this.#done + count);
+    const result: unknown = this.#onProgress?.({ done: this.#done, total: this.#total });
+    if (isPromise(result)) result.then(undefined, (error: unknown) => (this.#failure ??= { error }));
   }
 }
 

@@ -1,4 +1,5 @@
 /** `cluster`: shows and removes the nodes of a running cluster, and makes a plain store of a node's directory. */
+import { realTime } from '@htkv/store/internal';
 import type { Command } from 'commander';
 
 import {
@@ -44,6 +45,7 @@ const COLUMNS: readonly TableColumn[] = [
   { title: 'values elsewhere', align: 'right' },
 ];
 const URL_OF_NODE = '--url http://127.0.0.1:8081';
+const POLL_MS = 500;
 
 export const addCluster: CommandDefinition = (program, context) => {
   const cluster = addCommand(program, 'cluster', `htkvctl cluster status ${URL_OF_NODE}`)
@@ -62,7 +64,7 @@ export const addCluster: CommandDefinition = (program, context) => {
       ),
     )
     .action(async (options: JsonOption, command: Command) => {
-      const status = (await (await askCluster(nodeOf(command, context), 'GET', '')).json()) as ClusterStatus;
+      const status = await statusOf(nodeOf(command, context));
       if (options.json === true) await context.stdout.writeJson(status);
       else await context.stdout.write(await tableOfNodes(status, context));
     });
@@ -77,6 +79,26 @@ export const addCluster: CommandDefinition = (program, context) => {
       if (!/^[\w-]+$/.test(node)) throw usage('a node name may contain only letters, digits, _ and -');
       await askCluster(nodeOf(command, context), 'DELETE', `/nodes/${node}`);
       await say(context, `${node} is no longer a member`);
+    });
+
+  addServerOptions(addCommand(cluster, 'wait', `htkvctl cluster wait ${URL_OF_NODE}`))
+    .summary('wait until a node can be stopped')
+    .description(
+      'Wait until all members respond and have the values of their shards. Then the removed nodes, or one member, can be stopped.',
+    )
+    .action(async (_words: object, command: Command) => {
+      const location = nodeOf(command, context);
+      for (let said = ''; ; await realTime.sleep(POLL_MS)) {
+        const { nodes, absent } = await statusOf(location);
+        const fetching = nodes.filter(({ state }) => state === 'fetching');
+        const awaited = [
+          ...fetching.map(({ node }) => `${node} (fetching)`),
+          ...absent.map((node) => `${node} (absent)`),
+        ];
+        if (awaited.length === 0) return say(context, 'all members run and have their values');
+        const text = `waiting for ${withoutControls(awaited.join(', '))}`;
+        if (text !== said) await say(context, (said = text));
+      }
     });
 
   addCommand(cluster, 'leave', 'htkvctl cluster leave ./node-1')
@@ -121,6 +143,10 @@ export const addCluster: CommandDefinition = (program, context) => {
       },
     );
 };
+
+async function statusOf(location: ServerLocation): Promise<ClusterStatus> {
+  return (await (await askCluster(location, 'GET', '')).json()) as ClusterStatus;
+}
 
 function nodeOf(command: Command, context: CommandContext): ServerLocation {
   if (serverOption(command, 'url') === undefined)

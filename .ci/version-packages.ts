@@ -40,9 +40,10 @@ await runScript(() => {
   runCommand('changeset', ['version'], { show: true });
   if (all.length > 0) versionWholePackage({ releases: all, changesets });
   const { version: ofLibrary } = readManifest(join(root, 'packages/server'));
-  const { version: ofProgram } = readManifest(join(root, 'apps/htkv-server'));
+  // The image is built from the whole package, and reports its version.
+  const { version: ofImage } = readManifest(root);
   replaceIn('packages/server/src/serve/package-version.ts', /(?<=PACKAGE_VERSION = ')[^']+/, ofLibrary);
-  replaceIn('k8s/kustomization.yaml', /(?<=name: htkv-server\n +newTag: ).+/, ofProgram);
+  replaceIn('k8s/kustomization.yaml', /(?<=name: htkv-server\n +newTag: ).+/, ofImage);
 });
 
 function readPlan(): Plan {

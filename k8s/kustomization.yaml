@@ -1,10 +1,15 @@
-# Needs Kubernetes 1.30, the Secret htkv, and an image built from the Dockerfile: see docs/operate/cluster.md.
+# Needs Kubernetes 1.30, the Secret htkv, and an image built from the Dockerfile: see docs/operate/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
+  - guard.yaml
   - log.yaml
   - nodes.yaml
   - restore.yaml
+# Change it in an apply of its own. Before you lower it, remove the nodes from the cluster.
+replicas:
+  - name: htkv
+    count: 3
 configMapGenerator:
   - name: htkv-log
     files: [nats.conf, start-log.sh]
@@ -16,6 +21,6 @@ configMapGenerator:
       - CLUSTER_CREATE=from-data
 images:
   - name: htkv-server
-    newTag: 0.6.1
+    newTag: 0.7.0
   - name: nats
     newTag: 2.15.3-alpine

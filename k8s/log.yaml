@@ -32,6 +32,7 @@ spec:
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
+        runAsGroup: 1000
         fsGroup: 1000
         seccompProfile: { type: RuntimeDefault }
       topologySpreadConstraints:
@@ -58,11 +59,14 @@ spec:
             - { name: ROUTE_1, value: '"nats://route:$(ROUTE)@htkv-log-1.htkv-log:6222"' }
             - { name: ROUTE_2, value: '"nats://route:$(ROUTE)@htkv-log-2.htkv-log:6222"' }
             - { name: GOMEMLIMIT, value: 800MiB }
-          # Ready means that its copy of the log is current, so a rolling update takes one voter at a time.
+          # Ready means that its copy of the log is current. A rolling update waits for the pods that it has replaced, but not for others.
           readinessProbe:
             httpGet: { path: /healthz, port: 8222 }
+            periodSeconds: 5
+            timeoutSeconds: 5
           livenessProbe:
             httpGet: { path: '/healthz?js-enabled-only=true', port: 8222 }
+            timeoutSeconds: 5
             failureThreshold: 6
           lifecycle:
             # Lame duck mode transfers leadership, which spares the nodes an election.

@@ -1,4 +1,4 @@
-# The nodes, which hold the data and serve HTTP. `kubectl scale statefulset htkv` changes their number.
+# The nodes, which hold the data and serve HTTP. Their number is in kustomization.yaml.
 apiVersion: v1
 kind: Service
 metadata:
@@ -24,7 +24,6 @@ metadata:
   name: htkv
 spec:
   serviceName: htkv-nodes
-  replicas: 3
   # With OrderedReady, an empty first pod would wait for ever to copy the replica of a later one.
   podManagementPolicy: Parallel
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
@@ -40,6 +39,7 @@ spec:
         runAsNonRoot: true
         # The image says `USER node`, and the kubelet checks only numbers.
         runAsUser: 1000
+        runAsGroup: 1000
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: { type: RuntimeDefault }
@@ -68,6 +68,7 @@ spec:
           readinessProbe:
             httpGet: { path: /health/ready, port: http }
             periodSeconds: 2
+            timeoutSeconds: 5
           # Answers from the first second on, however long the node takes to copy a replica.
           livenessProbe:
             httpGet: { path: /health/live, port: http }
@@ -101,5 +102,7 @@ metadata:
   name: htkv
 spec:
   maxUnavailable: 1
+  # Otherwise a guard that is not ready would hold up the drain that has made it so.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
-    matchLabels: { app: htkv }
+    matchExpressions: [{ key: app, operator: In, values: [htkv, htkv-guard] }]

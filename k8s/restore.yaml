@@ -1,5 +1,5 @@
 # An idle pod with the volume of htkv-0, in which to run htkvctl while the nodes are stopped.
-# See "Restoring in Kubernetes" in docs/operate/cluster-operations.md.
+# See "Restore" in docs/operate/kubernetes.md.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -18,6 +18,7 @@ spec:
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
+        runAsGroup: 1000
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: { type: RuntimeDefault }

@@ -12,7 +12,8 @@ WORKDIR /app
 COPY --from=build /s3/node_modules ./node_modules
 COPY --from=build /build/package.json /build/apps/htkv-server/deploy/health-check.ts ./
 COPY --from=build /build/dist ./dist
-RUN mkdir /data && chown node /data
+RUN mkdir /data && chown node /data && \
+  for name in htkvctl htkv-server; do chmod +x dist/$name.js && ln -s /app/dist/$name.js /usr/local/bin/$name; done
 USER node
 VOLUME /data
 ENV DATA_DIR=/data HTTP_HOST=*

@@ -40,7 +40,7 @@ const SCENARIOS: Record<string, () => Promise<void>> = {
     await deploy(current);
     await underWrites(async () => {
       Object.assign(secret, { 'log-password': 'a"b\\c $d\n', 'route-password': 'q3/8K+w@ %"#?\\ä=' });
-      await follow('Changing the passwords of the log');
+      await follow('Change the passwords of the log');
     });
   },
 
@@ -57,7 +57,7 @@ const SCENARIOS: Record<string, () => Promise<void>> = {
         assert.equal(await pods.get(empty)!.passes('readinessProbe'), false);
       }
     };
-    await follow('Restoring in Kubernetes');
+    await follow('Restore');
     await checkContents();
     await pods
       .get('htkv-1')!
@@ -104,8 +104,8 @@ async function scale(count: number): Promise<void> {
 
 /** Runs the commands of a section of the manual, and applies its diff to `nodes.yaml`. */
 async function follow(heading: string): Promise<void> {
-  const page = readFileSync(join(current, 'docs/operate/cluster-operations.md'), 'utf8');
-  const section = page.split(/^## /m).find((text) => text.startsWith(heading))!;
+  const page = readFileSync(join(current, 'docs/operate/kubernetes.md'), 'utf8');
+  const section = page.split(/^## /m).find((text) => text.startsWith(`${heading}\n`))!;
   for (const [, language, block = ''] of section.matchAll(/```(sh syntax|diff)\n([^]*?)```/g)) {
     const lines = block.trim().split(/\n */);
     if (language === 'diff') {
@@ -115,7 +115,8 @@ async function follow(heading: string): Promise<void> {
         'k8s/nodes.yaml',
         readFileSync('k8s/nodes.yaml', 'utf8').replace(marked('-'), marked('+')),
       );
-    } else for (const line of lines) await kubernetes.run(line);
+    } else
+      for (const line of lines) await kubernetes.run(line.replace('-- htkvctl', '-- node dist/htkvctl.js'));
   }
 }
 

@@ -54,12 +54,17 @@ export interface StatefulSet {
 
 interface Kustomization {
   readonly resources: readonly string[];
+  readonly replicas?: readonly { name: string; count: number }[];
   readonly configMapGenerator: readonly { name: string; files?: string[]; literals?: string[] }[];
 }
 
 export function readStatefulSets(folder: string): StatefulSet[] {
   const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
-  const { resources, configMapGenerator } = parse(read('kustomization.yaml')) as Kustomization;
+  const {
+    resources,
+    replicas: counts,
+    configMapGenerator,
+  } = parse(read('kustomization.yaml')) as Kustomization;
   const generate = ({ name }: Reference): [string, Variables] => {
     const { files = [], literals = [] } = configMapGenerator.find((each) => each.name === name)!;
     const entries = [
@@ -78,7 +83,8 @@ export function readStatefulSets(folder: string): StatefulSet[] {
         ...volumes.flatMap(({ configMap }) => configMap ?? []),
         ...(containers[0].envFrom ?? []).flatMap(({ configMapRef }) => configMapRef ?? []),
       ];
-      return { ...spec, name, configMaps: Object.fromEntries(used.map(generate)) };
+      const replicas = counts?.find((each) => each.name === name)?.count ?? spec.replicas;
+      return { ...spec, name, replicas, configMaps: Object.fromEntries(used.map(generate)) };
     });
 }
 

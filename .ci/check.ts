@@ -71,6 +71,7 @@ const gates: readonly Gate[] = [
     command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'benchmarks'],
   },
   { name: 'memory', of: 'build', isForRelease: true, command: ['node', '.ci/check-memory.ts'] },
+  { name: 'kubernetes', of: 'sources', isForRelease: true, command: ['node', '.ci/check-kubernetes.ts'] },
   { name: 's3', of: 'sources', isForRelease: true, command: ['node', '.ci/test-s3.ts'] },
   {
     name: 'runtimes',

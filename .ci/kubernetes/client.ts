@@ -31,7 +31,9 @@ const found = new Map<string, string>();
 for await (const [key, value] of store.entries({ prefix: 'key:' })) found.set(textOf(key), textOf(value));
 counts.wrong.push(...acknowledged.filter((key) => found.get(key) !== valueOf(key)));
 await store.close();
-process.stdout.write(`${JSON.stringify({ ...counts, acknowledged: acknowledged.length })}\n`);
+process.stdout.write(
+  `${JSON.stringify({ ...counts, failed: counts.failed.length, first: counts.failed.slice(0, 5), acknowledged: acknowledged.length })}\n`,
+);
 if (counts.failed.length > 0) process.exitCode = 3;
 if (counts.wrong.length > 0) process.exitCode = 1;
 
@@ -78,7 +80,7 @@ function getOnce(): Promise<void> {
 
 async function increment(): Promise<void> {
   unknownIncrements += 1;
-  const sum = Number(await store.increment(`counter:${name}`));
+  const sum = await store.increment(`counter:${name}`);
   unknownIncrements -= 1;
   increments += 1;
   if (sum < increments || sum > increments + unknownIncrements) counts.wrong.push(`counter ${sum}`);

@@ -157,7 +157,7 @@ test.for<[string, Options, string[]]>([
 async function engineInCheck(): Promise<SingleNodeEngine> {
   const engine = await filledEngine();
   warningsWithKeys();
-  const [last] = await engine.keys({ prefix: 'collections/users/d/', reverse: true, limit: 1 }).toArray();
+  const [last] = engine.keys({ prefix: 'collections/users/d/', reverse: true, limit: 1 }).toArray();
   await engine.put(last!, 'no document');
   await (await openNext(engine)).verify();
   expect(await tasksOf(engine)).toEqual(['check email', 'check team']);
@@ -220,7 +220,7 @@ test('the next version checks all documents again', async () => {
 test('a document that cannot be read keeps the check open, but not from correcting later ones', async () => {
   const engine = await filledEngine();
   warningsWithKeys();
-  const [first] = await engine.keys({ prefix: 'collections/users/d/', limit: 1 }).toArray();
+  const [first] = engine.keys({ prefix: 'collections/users/d/', limit: 1 }).toArray();
   await engine.put(first!, 'no document');
   const users = await openNext(engine, (user) => (user.id === 290 ? { ...user, team: 77 } : user));
   expect((await users.verify()).map(({ kind, key }) => [kind, key])).toEqual([

@@ -61,11 +61,15 @@ async function compare(items: Items, model: ReadonlyMap<number, Item>): Promise<
     price: (item: Item) => [item.price],
     tag: (item: Item) => item.tags,
   };
-  for (const name of ['code', 'price', 'tag'] as const) {
+  const { code, price, tag } = items.by;
+  for (const [name, index] of [
+    ['code', code],
+    ['price', price],
+    ['tag', tag],
+  ] as const) {
     const expected = [...model.values()]
       .flatMap((item) => termsOf[name](item).map((term) => ({ term, item })))
       .sort((one, other) => one.term - other.term || one.item.id - other.item.id);
-    const index = items.by[name];
     expect(await index.values({ distinct: false }).toArray(), name).toEqual(expected.map(({ item }) => item));
     expect(await index.count({ distinct: false }), name).toBe(expected.length);
   }

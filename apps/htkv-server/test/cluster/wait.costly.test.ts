@@ -21,7 +21,8 @@ test('it names each member that it waits for, once, and does not wait for remove
   const server = createServer((_request, response) => response.end(JSON.stringify(responses.shift())));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const { address, port } = server.address() as AddressInfo;
+  const url = `http://${address}:${port}`;
   expect([await htkvctl(['cluster', 'wait', '--url', url]), responses]).toMatchObject([
     {
       code: 0,

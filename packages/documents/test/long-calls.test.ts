@@ -74,11 +74,11 @@ test.for<[string, object, object, number]>([
   const engine = await filled(before);
   const notes = await collection(engine, 'notes', { key, ...after });
   const controller = new AbortController();
-  const onProgress = ({ done }: Progress): void => void (done > NOTES / 2 && controller.abort());
+  const onProgress = ({ done }: Progress): void => void (done > 0.8 * NOTES && controller.abort());
   const first = engine.latestSequence();
   await expect(notes.reencode({ signal: controller.signal, onProgress })).rejects.toThrow('aborted');
   const written = engine.latestSequence() - first;
-  expect(written).toBeGreaterThan(outdated / 2);
+  expect(written).toBeGreaterThan(outdated / 3);
   expect([await notes.reencode(), await notes.reencode()]).toEqual([outdated - written, 0]);
 });
 

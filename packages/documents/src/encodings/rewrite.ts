@@ -9,7 +9,7 @@ interface ValueFaults {
   readonly report: (error: Error, key: Uint8Array) => void;
 }
 
-const ENTRIES_PER_COMMIT = 64;
+const ENTRIES_PER_COMMIT = 256;
 const BYTES_PER_COMMIT = 2 ** 20;
 
 /** Replaces each value by the result of `convert`, unless that is undefined. Resolves with the number of replaced values. */

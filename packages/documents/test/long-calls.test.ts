@@ -78,7 +78,7 @@ test.for<[string, object, object, number]>([
   const first = engine.latestSequence();
   await expect(notes.reencode({ signal: controller.signal, onProgress })).rejects.toThrow('aborted');
   const written = engine.latestSequence() - first;
-  expect(written).toBeGreaterThan(outdated / 3);
+  expect(written).toBeGreaterThan(outdated / 2);
   expect([await notes.reencode(), await notes.reencode()]).toEqual([outdated - written, 0]);
 });
 

@@ -42,10 +42,17 @@ export class LongCall {
     if (this.#onProgress !== undefined) this.#total += await count();
   }
 
+  throwIfStopped(): void {
+    this.#signal?.throwIfAborted();
+    if (this.#failure !== undefined) throw this.#failure.error;
+  }
+
   /** Throws if the call has to stop. */
   advance(count: number): void {
-    this.#signal?.throwIfAborted();
-    this.#report(count);
+    this.throwIfStopped();
+    this.#done = Math.min(this.#total, this.#done + count);
+    const result: unknown = this.#onProgress?.({ done: this.#done, total: this.#total });
+    if (isPromise(result)) result.then(undefined, (error: unknown) => (this.#failure ??= { error }));
   }
 
   /** Waits for `work`, which continues if the call stops. Any process may do it, so `read` gets its progress from the store. */
@@ -68,14 +75,7 @@ export class LongCall {
   }
 
   end(): void {
-    this.#report(this.#total);
-  }
-
-  #report(count: number): void {
-    if (this.#failure !== undefined) throw this.#failure.error;
-    this.#done = Math.min(this.#total, this.#done + count);
-    const result: unknown = this.#onProgress?.({ done: this.#done, total: this.#total });
-    if (isPromise(result)) result.then(undefined, (error: unknown) => (this.#failure ??= { error }));
+    this.advance(this.#total);
   }
 }
 

@@ -13,7 +13,7 @@ import type { StoreEngines } from '../base/store-engines.ts';
 import type { ThreadPart } from '../counts/thread-part.ts';
 import type { TierCount } from '../counts/tier-count.ts';
 import type { UserData } from '../data/user-data.ts';
-import type { ServedTasks } from '../data/served-tasks.ts';
+import type { ServedTasks } from './served-tasks.ts';
 import type { Clock } from '../wire/expiry.ts';
 
 export interface ServerContext {

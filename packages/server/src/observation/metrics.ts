@@ -11,7 +11,7 @@ import { RequestDurations } from '../counts/request-durations.ts';
 import type { SharedCounts } from '../counts/shared-counts.ts';
 import type { ThreadPart } from '../counts/thread-part.ts';
 import { collectProcessMetrics } from './process-metrics.ts';
-import type { ServedTask } from '../data/served-tasks.ts';
+import type { ServedTask } from '../context/served-tasks.ts';
 import { findingsOf, uncertainUpTo } from './store-damage.ts';
 
 type Figure<Source> = readonly [name: string, help: string, value: (source: Source) => number];

@@ -18,10 +18,14 @@ test.each([
   [0.01, 2 ** 32, 250],
   [0.5, 2 ** 32, 60_250],
   [0.01, 2 ** 20, undefined],
+  // Fake timers replace `performance` with functions that return nothing.
+  [undefined, 2 ** 32, 250],
 ])(
   'with %f of the event loop in use, %i bytes are collected after %s ms',
   (utilization, gain, expectedMs) => {
-    vi.spyOn(performance, 'eventLoopUtilization').mockReturnValue({ idle: 0, active: 0, utilization });
+    vi.spyOn(performance, 'eventLoopUtilization').mockReturnValue(
+      (utilization && { idle: 0, active: 0, utilization }) as never,
+    );
     let nowMs = 0;
     let collectedAt: number | undefined;
     const buffer = new SharedArrayBuffer(1000);

@@ -31,7 +31,7 @@ export class LeftMemory {
   /** The memory in use that the next collection returns. */
   #gain = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** The use of the event loop until the last store was closed. Some runtimes do not measure it. */
+  /** The use of the event loop until the last store was closed. */
   #loopAtClose: EventLoopUtilization | undefined;
   readonly #collect: () => void;
   readonly #registry = new FinalizationRegistry<{ bytes: number; gain: number; collections: number }>(
@@ -58,7 +58,7 @@ export class LeftMemory {
     this.#gain += gain;
     this.#registry.register(buffer, { bytes, gain, collections: this.#collections });
     if (gain === 0 || this.#gain < GAIN_BYTES_MIN) return;
-    this.#loopAtClose = performance.eventLoopUtilization?.();
+    this.#loopAtClose = loopUseSince(undefined);
     if (this.#timer === undefined) this.#collectLater(0);
   }
 
@@ -91,12 +91,17 @@ export class LeftMemory {
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
       if (this.#gain < GAIN_BYTES_MIN) return;
-      const isBusy = performance.eventLoopUtilization?.(this.#loopAtClose).utilization > BUSY_SHARE;
+      const isBusy = (loopUseSince(this.#loopAtClose)?.utilization ?? 0) > BUSY_SHARE;
       if (this.#held > 0 || (isBusy && delays < DELAYS_MAX)) this.#collectLater(delays + 1);
       else if (this.#gain >= process.memoryUsage().heapUsed) this.collect();
     }, DELAY_MS);
     this.#timer.unref();
   }
+}
+
+/** Undefined in some runtimes, and with fake timers. */
+function loopUseSince(earlier: EventLoopUtilization | undefined): EventLoopUtilization | undefined {
+  return performance.eventLoopUtilization?.(earlier);
 }
 
 let collectGarbage: ((options?: { type: 'minor' }) => void) | undefined;

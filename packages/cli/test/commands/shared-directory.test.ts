@@ -67,17 +67,23 @@ test('the owner takes a checkpoint; one of an earlier version only compacts', as
   expect(checkpoint).not.toHaveBeenCalled();
 });
 
-test('damage that the owner finds is reported with its code and place', async () => {
+test('damage that the owner finds is reported with its code and place, each time', async () => {
   const dataDir = freshDirectory();
-  await (await application(dataDir)).close();
+  // Without garbage, compaction makes no second copy of the value, so the damaged one is the live one.
+  const store = await openShared({ dataDir, ...SMALL });
+  await store.put('kept', 'the kept value');
+  for (let key = 0; key < 24; key += 1) await store.put(String(key), ''.padEnd(30_000));
+  await store.close();
   await runCommand(['checkpoint', dataDir]);
   const path = damage(dataDir, 'the kept value');
   await using _ = await openShared({ dataDir, ...SMALL, tolerateDamage: true });
-  const { code, stdout } = await runCommand(['compact', '--whole', '--json', dataDir]);
-  expect([code, JSON.parse(stdout).damages]).toMatchObject([
-    5,
-    [{ code: 'STORAGE_CORRUPT', path, offset: expect.any(Number) }],
-  ]);
+  for (const attempt of ['first', 'second']) {
+    const { code, stdout } = await runCommand(['compact', '--whole', '--json', dataDir]);
+    expect([code, JSON.parse(stdout).damages], attempt).toMatchObject([
+      5,
+      [{ code: 'STORAGE_CORRUPT', path, offset: expect.any(Number) }],
+    ]);
+  }
 });
 
 test('Ctrl-C ends the wait for the owner', async () => {

@@ -153,6 +153,30 @@ test('a node refuses a log that has restarted from empty, although a server stil
     await expect(cluster.open('a', { log: { connect } })).rejects.toThrow('its first record is later');
   }));
 
+test('a node that is far behind says that it catches up, not that the log is unavailable', () =>
+  simulate(async (cluster) => {
+    const [a, b] = await cluster.openAll(['a', 'b']);
+    await b.close();
+    for (let index = 0; index < 20; index += 1) await a.put('k', `${index}`);
+    const { log } = cluster.host('b');
+    let isSlow = true;
+    const connect: typeof log.connect = async (...names) => {
+      const real = await log.connect(...names);
+      const read: typeof real.read = async (...range) => {
+        if (isSlow) await cluster.time.sleep(500);
+        return (await real.read(...range)).slice(0, isSlow ? 1 : undefined);
+      };
+      return { ...real, read };
+    };
+    const reasons: string[] = [];
+    const onWait = (reason: string): void => {
+      reasons.push(reason);
+      isSlow = false;
+    };
+    await expectSame(a, await cluster.open('b', { log: { connect }, onWait }));
+    expect(reasons).toEqual(['catching up with the log']);
+  }));
+
 test('a running node warns that its log is missing', () =>
   simulate(async (cluster) => {
     await cluster.open('a');

@@ -128,7 +128,13 @@ export class RunningNode {
     // A full log takes no barrier until it is trimmed, which may need the report of this node.
     if (member) this.#servePeers();
     node.tasks.every(TRIM_MS, 'trimming the log', () => this.trimmer.run());
-    await startup.retry(() => node.start(FIRST_BARRIER_MS));
+    await startup.retry(() => {
+      const { index } = node.replica;
+      return node.start(FIRST_BARRIER_MS).catch((error: unknown) => {
+        const isBehind = errorCode(error) === 'CLUSTER_UNAVAILABLE' && node.replica.index > index;
+        throw isBehind ? new Error('catching up with the log') : error;
+      });
+    });
     await startup.retry(async () => {
       // The creator of a log writes its first entry. Without one, the log servers may have lost their disks.
       const mayBeCreator = create !== undefined && (!create.fromData || state.founder !== '');

@@ -12,6 +12,7 @@ import { root } from '../packages/repo-tests/runner/run-command.ts';
 import { copySources } from './copy-sources.ts';
 
 const PAGE = 'docs/operate/kubernetes.md';
+const CONTINUED = /([\\&|{]| do| then)$/;
 const PROGRAMS = ['apt-get', 'go', 'micromamba', 'npm', 'ip', 'perl', 'openssl'];
 
 const { values } = parseArgs({
@@ -72,10 +73,8 @@ function writeSections(folder: string): void {
           .map((line) => line.slice(indent.length));
         const marked = (sign: string): string =>
           lines.flatMap((line) => (line.startsWith(sign) ? line.slice(1) : [])).join('\n');
-        // `set -e` ignores a failure before the last command of a list.
-        const checked = lines.map((line) =>
-          / && .*(rolled_out|bucket\.env)$/.test(line) ? `${line} || false` : line,
-        );
+        // `set -e` ignores a failure before the last command of a list, so the status of each whole line is checked.
+        const checked = lines.map((line) => (CONTINUED.test(line) ? line : `${line}\n(exit $?)`));
         return language === 'diff' ? `edit '${marked('-')}' '${marked('+')}'` : checked.join('\n');
       },
     );

@@ -82,6 +82,31 @@ test.for<[string, object, object, number]>([
   expect([await notes.reencode(), await notes.reencode()]).toEqual([outdated - written, 0]);
 });
 
+test('reencode does not replace a document with the null of a migration, and rewrites the others', async () => {
+  const engine = await filled();
+  const dropping = (note: Note): Note => (note.id === 6 ? (null as never) : note);
+  const notes = await collection(engine, 'notes', { key, version: 1, migrate: dropping });
+  const error: unknown = await notes.reencode().catch((thrown: unknown) => thrown);
+  expect([error, notes.keyOf(error)]).toMatchObject([{ code: 'DOCUMENTS_INVALID' }, 6]);
+  const corrected = await collection(engine, 'notes', { key, version: 1, migrate });
+  expect([await corrected.reencode(), (await corrected.get(6))?.id]).toEqual([1, 6]);
+});
+
+test('a build that has failed keeps the time of its last step', async () => {
+  const clock = { now: 1000 };
+  const engine = trialEngine(clock);
+  warningsOfTest();
+  await (
+    await collection(engine, 'notes', { key })
+  ).putMany(Array.from({ length: NOTES }, (_, id) => ({ id, text: '' })));
+  clock.now = 2000;
+  const failing = { id: (note: Note): number => (note.id === 300 ? expect.unreachable() : note.id) };
+  const notes = await collection(engine, 'notes', { key, indexes: failing });
+  await expect(notes.ready()).rejects.toThrow('cannot be built');
+  clock.now = 9000;
+  expect(await new StoredCollection('notes').tasks(engine)).toMatchObject([{ done: 256, advancedAt: 2000 }]);
+});
+
 test('with applySchema, reencode writes only what the schema changes, even in place', async () => {
   const validate = (note: unknown) => ({
     value: Object.assign(note as Note, (note as Note).id < 7 && { text: 'new' }),

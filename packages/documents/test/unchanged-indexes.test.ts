@@ -68,6 +68,35 @@ test('the indexes answer and stay unique before any document is migrated, and ge
   expect([engine.count(), await tasksOf(engine), warnings]).toEqual([keys, [], []]);
 });
 
+test('ready() does not report a document that was repaired while the check ran', async () => {
+  const engine = await filledEngine();
+  warningsWithKeys();
+  const [entry] = engine.entries({ prefix: new StoredCollection('users').prefix, limit: 1 });
+  const [key, value] = entry!;
+  await engine.put(key, 'not a document');
+  const users = await openNext(engine, (user) => {
+    if (user.id === USERS - 1 && engine.getString(key) === 'not a document') void engine.put(key, value);
+    return user;
+  });
+  await users.ready();
+  expect([await tasksOf(engine), await users.verify()]).toEqual([[], []]);
+});
+
+test('on a read-only store, ready() warns that the check is unfinished', async () => {
+  const engine = await filledEngine();
+  const warnings = warningsOfTest();
+  vi.spyOn(engine, 'supports', 'get').mockReturnValue({ ...engine.supports, writes: false });
+  await (await openNext(engine)).ready();
+  expect(warnings).toEqual(['HTKV_INDEX_UNCHECKED', 'HTKV_INDEX_UNCHECKED']);
+});
+
+test('the previous release is told the version and the migration of a rollback', async () => {
+  const engine = await filledEngine();
+  const previous = await openUsers(engine);
+  await (await openNext(engine)).ready();
+  await expect(previous.by.team.count()).rejects.toThrow(/as version 2, .* converts version 1 back/);
+});
+
 test('changed terms are corrected, with one warning for each index and document', async () => {
   const engine = await filledEngine();
   const warnings = warningsWithKeys();

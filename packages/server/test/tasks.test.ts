@@ -13,8 +13,9 @@ import { served } from './served.ts';
 import { servedWithKeys } from './with-keys.ts';
 
 const SMALL = { memoryBudget: 2 ** 22, ballastBytes: 0 };
-const BUILD = { kind: 'build', collection: 'a', index: 'id', done: 3, total: 10 };
-const CHECK = { kind: 'check', collection: 'b/c', index: 'id', done: 4, total: 20 };
+const advancedAt: unknown = expect.any(Number);
+const BUILD = { kind: 'build', collection: 'a', index: 'id', done: 3, total: 10, advancedAt };
+const CHECK = { kind: 'check', collection: 'b/c', index: 'id', done: 4, total: 20, advancedAt };
 
 async function addTasks(store: Database['store']): Promise<void> {
   for (const name of ['a', 'b/c', 'ready']) await addDocuments(store, name, 10);
@@ -110,7 +111,7 @@ test('names go only to callers who may read them, by namespace', async () => {
   await addTasks(engine);
   await addDocuments(shop, 'own', 5);
   await leaveUnfinished(shop, 'own', 'build', 1);
-  const own = { kind: 'build', collection: 'own', index: 'id', done: 1, total: 5 };
+  const own = { kind: 'build', collection: 'own', index: 'id', done: 1, total: 5, advancedAt };
   const requests = vi.fn(fetch);
   await using db = await open(`${url}/ns/shop`, { token, fetch: requests });
   await expectTasks(db, [own]);

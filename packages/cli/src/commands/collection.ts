@@ -24,7 +24,7 @@ import {
 import { barOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { holdStoreAt } from '../context/store-location.ts';
-import { grouped } from '../print/plain-table.ts';
+import { grouped, readableTime } from '../print/plain-table.ts';
 import { printRows, type RowColumn } from '../print/print-rows.ts';
 import { backupProgressAt } from '../store/backup-progress.ts';
 import { unlessForbidden } from '../store/raw-writes.ts';
@@ -141,11 +141,13 @@ async function readRows(store: KvStore): Promise<Row[]> {
 }
 
 function barsOf(rows: readonly Row[], backup: Progress | undefined): string {
-  const lineOf = (progress: Progress, title: string): string =>
+  const lineOf = (progress: Progress, title: string, more = ''): string =>
     `${barOf(shareOf(progress), BAR_CELLS)} ${percentOf(progress).padStart(4)} ${withoutControls(title)} ` +
-    `(${grouped(progress.done)} of ${grouped(progress.total)})\n`;
+    `(${grouped(progress.done)} of ${grouped(progress.total)}${more})\n`;
   const lines = rows.flatMap(({ name, tasks = [] }) =>
-    tasks.map((task) => lineOf(task, `${task.kind} ${task.index} of ${name}`)),
+    tasks.map((task) =>
+      lineOf(task, `${task.kind} ${task.index} of ${name}`, `, last step ${readableTime(task.advancedAt)}`),
+    ),
   );
   return lines.join('') + (backup === undefined ? '' : lineOf(backup, 'first backup'));
 }

@@ -5,6 +5,7 @@ import { serveStore } from '@htkv/server';
 import { MemoryObjects } from '@htkv/tiering/testing';
 import { expect, test } from 'vitest';
 
+import { readableTime } from '../../src/print/plain-table.ts';
 import { runCommand } from '../captured-io.ts';
 
 test('a terminal gets bars, a pipe percentages, and JSON numbers', async () => {
@@ -36,11 +37,12 @@ test('a terminal gets bars, a pipe percentages, and JSON numbers', async () => {
           stdout: 'name\tdocuments\tindexes\ttasks\nusers\t4\temail (not ready)\tbuild email 25%\n',
           stderr: 'first backup 0% (0 of 6 keys)\n',
         });
-      expect(JSON.parse((await runCommand([...list, '--json'])).stdout)).toMatchObject({
-        tasks: [{ kind: 'build', index: 'email', done: 1, total: 4 }],
-      });
+      const { tasks } = JSON.parse((await runCommand([...list, '--json'])).stdout);
+      expect(tasks).toEqual([
+        { kind: 'build', index: 'email', done: 1, total: 4, advancedAt: expect.any(Number) },
+      ]);
       expect((await runCommand(list, { isTerminal: true })).stdout).toContain(
-        '█████░░░░░░░░░░░░░░░  25% build email of users (1 of 4)\n░░░░░░░░░░░░░░░░░░░░   0% first backup (0 of 6)\n',
+        `█████░░░░░░░░░░░░░░░  25% build email of users (1 of 4, last step ${readableTime(tasks[0].advancedAt)})\n░░░░░░░░░░░░░░░░░░░░   0% first backup (0 of 6)\n`,
       );
     }
   } finally {

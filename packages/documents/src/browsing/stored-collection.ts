@@ -87,8 +87,8 @@ export class StoredCollection {
     const catalog = value && asCatalog(value);
     if (catalog === undefined) return [];
     // An engine's own `count` would block the event loop.
-    const reader: Pick<KvStore, 'get' | 'count'> = {
-      get: (key) => store.get(key),
+    const reader: Pick<KvStore, 'getEntry' | 'count'> = {
+      getEntry: (key) => store.getEntry(key),
       count: (range) => countInSlices(store, range),
     };
     return indexTasks(reader as KvStore, this.prefix, catalog);

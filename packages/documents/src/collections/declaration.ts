@@ -131,7 +131,7 @@ export function checkDeclaration(
   if (version > 0 && migrate === undefined)
     throw new ArgumentTypeError(
       'a collection with a version above 0 requires a migrate function; ' +
-        'pass migrate: (old) => old to keep older documents unchanged',
+        'pass migrate: (old) => old only if all older versions have the format of this one',
     );
   if (ttl !== undefined) checkInteger('ttl', ttl, 1, Number.MAX_SAFE_INTEGER);
   if (typeof compression !== 'boolean')

@@ -7,7 +7,7 @@ import type { KvStore } from '@htkv/store';
 import { catchDamage } from '@htkv/store/internal';
 
 import { asCatalog, catalogText, inRepair, type IndexCatalog } from './catalog.ts';
-import { CATALOG, documentPrefixOf, indexPrefixOf, PROGRESS, type IndexLayout } from './layout.ts';
+import { CATALOG, documentPrefixOf, indexPrefixOf, progressKeyOf, type IndexLayout } from './layout.ts';
 
 export interface AffectedDocuments {
   readonly prefix: Uint8Array;
@@ -37,8 +37,7 @@ export async function markIndexes(
       affected.push({ prefix, isMarked: false });
     }
     if (catalog === undefined || catalog.indexes.length === 0) continue;
-    for (const { id } of catalog.indexes)
-      await store.delete(joinBytes(indexPrefixOf(prefix), utf8(`${PROGRESS}${id}`)));
+    for (const { id } of catalog.indexes) await store.delete(progressKeyOf(indexPrefixOf(prefix), id));
     await store.put(key, catalogText(inRepair(catalog)));
     affected.push({ prefix, isMarked: true });
   }

@@ -96,7 +96,7 @@ export class IndexBuilds {
       this.#awaited.add(name);
       const { isStrict, name: documents } = this.#layout;
       const keeping = isStrict
-        ? '. If a new version leaves its terms unchanged, list it in unchangedIndexes'
+        ? '. If a future version leaves its terms unchanged, list it in unchangedIndexes before you deploy that'
         : '';
       emitWarning(
         'HTKV_INDEX_WAIT',

@@ -4,7 +4,7 @@
  */
 import { CodedError, errorCode, joinBytes, keyText } from '@htkv/state';
 import type { StoreTransaction } from '@htkv/store';
-import { backOff, realTime, Slices } from '@htkv/store/internal';
+import { backOff, realTime, Slices, warnOnce } from '@htkv/store/internal';
 
 import { catalogText, withComplete } from './catalog.ts';
 import { ConfirmedEntries } from './confirmed-entries.ts';
@@ -41,7 +41,20 @@ export class IndexChecks {
   }
 
   /** Resolves when no check of the index is due, in the catalog that was read last. After a failure, the next call continues it. */
-  complete(name: string): Promise<void> {
+  async complete(name: string): Promise<void> {
+    // A check that is running may report a document that has been repaired since.
+    await this.#running.get(name)?.catch(() => undefined);
+    const { latest, root, name: documents } = this.#layout;
+    if (!root.supports.writes && latest.indexes.some((each) => each.name === name && each.isKept))
+      warnOnce(
+        'HTKV_INDEX_UNCHECKED',
+        `the unchanged index ${JSON.stringify(name)} of ${documents} has not been checked yet, and may miss documents; ` +
+          'call ready() in a program that can write',
+      );
+    return this.#run(name);
+  }
+
+  #run(name: string): Promise<void> {
     let running = this.#running.get(name);
     if (running !== undefined) return running;
     const index = this.#dueIndex(name);
@@ -62,7 +75,7 @@ export class IndexChecks {
     this.#watched.add(name);
     for (let failures = 0; this.#dueIndex(name) !== undefined;) {
       try {
-        await this.complete(name);
+        await this.#run(name);
       } catch (error) {
         const code = errorCode(error) ?? '';
         if (code.endsWith('_CLOSED')) break;

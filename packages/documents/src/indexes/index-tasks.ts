@@ -3,12 +3,14 @@ import { joinBytes, utf8 } from '@htkv/state';
 import type { KvStore } from '@htkv/store';
 
 import { isKept, type IndexCatalog } from './catalog.ts';
-import { indexPrefixOf, PROGRESS } from './layout.ts';
+import { CATALOG, entryPrefixOf, indexPrefixOf, progressKeyOf } from './layout.ts';
 import type { Progress } from './long-call.ts';
 
 export interface IndexTask extends Progress {
   readonly kind: 'build' | 'check';
   readonly index: string;
+  /** The time of its last stored step. An old one shows that it has failed or paused, or that no process runs it. */
+  readonly advancedAt: number;
 }
 
 /**
@@ -25,16 +27,20 @@ export async function indexTasks(
 ): Promise<IndexTask[]> {
   const unfinished = catalog.indexes.filter(({ isComplete }) => !isComplete);
   if (unfinished.length === 0) return [];
-  const own = (name: string): Uint8Array => joinBytes(indexPrefixOf(prefix), utf8(name));
+  const indexPrefix = indexPrefixOf(prefix);
   const countUpTo = async (start: Uint8Array, last: Uint8Array | undefined): Promise<number> =>
     last === undefined ? 0 : store.count({ prefix: start, lte: joinBytes(start, last) });
   const documents = await store.count({ prefix });
   const tasks: IndexTask[] = [];
   for (const index of unfinished) {
-    const position = await store.get(own(`${PROGRESS}${index.id}`));
+    const progress = await store.getEntry(progressKeyOf(indexPrefix, index.id));
+    const position = progress?.value;
+    const step = progress ?? (await store.getEntry(joinBytes(indexPrefix, utf8(CATALOG))));
+    // The collection was cleared meanwhile.
+    if (step === undefined) continue;
     let [done, total] = [await countUpTo(prefix, position), documents];
     if (isKept(index)) {
-      const entryPrefix = own(`${index.id}/`);
+      const entryPrefix = entryPrefixOf(indexPrefix, index.id);
       if (position?.[0] === AMONG_ENTRIES) done += await countUpTo(entryPrefix, position.subarray(1));
       total += await store.count({ prefix: entryPrefix });
     }
@@ -43,6 +49,7 @@ export async function indexTasks(
       index: index.name,
       done: Math.min(done, total),
       total,
+      advancedAt: step.timestamp,
     });
   }
   return tasks;

@@ -7,6 +7,7 @@ import { prefixed, type DurabilityOption, type StoreTransaction, type Transactio
 import { mayBeTooLarge, nextAttempt, realTime, Slices } from '@htkv/store/internal';
 
 import { ConfirmedEntries } from './confirmed-entries.ts';
+import { blame } from './culprits.ts';
 import { claimOf, SAFE_KEY_BYTES } from './entry-changes.ts';
 import type { Index, IndexLayout } from './layout.ts';
 import type { LongCall } from './long-call.ts';
@@ -190,7 +191,7 @@ export async function inspectDocuments(
   const wanted: { entryKey: Uint8Array; key: Uint8Array; stored: TransactionEntry }[] = [];
   for (const [at, key] of keys.entries()) {
     const stored = documents[at];
-    if (stored instanceof DamagedDocument) report('unreadable', key, stored.error);
+    if (stored instanceof DamagedDocument) report('unreadable', key, blame(stored.error, key) as Error);
     if (stored === undefined || stored instanceof DamagedDocument) continue;
     let isDecoded = false;
     try {

@@ -9,7 +9,9 @@ import type { Caller } from '../access/caller.ts';
 import type { ServerOptions } from '../base/server-options.ts';
 
 export interface ServedTask
-  extends Pick<CollectionTask, 'done' | 'total'>, Partial<Pick<CollectionTask, 'collection' | 'index'>> {
+  extends
+    Pick<CollectionTask, 'done' | 'total'>,
+    Partial<Pick<CollectionTask, 'collection' | 'index' | 'advancedAt'>> {
   readonly kind: CollectionTask['kind'] | 'backup';
   readonly namespace?: string;
 }

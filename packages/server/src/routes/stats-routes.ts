@@ -70,6 +70,9 @@ const Task = Type.Object(
     index: Type.Optional(Type.String()),
     done: Type.Integer({ description: 'Keys processed so far.' }),
     total: Type.Integer(),
+    advancedAt: Type.Optional(
+      Type.Integer({ description: 'The time of the last step of a build or check.' }),
+    ),
   },
   { title: 'Task' },
 );

@@ -65,7 +65,8 @@ test('the bar of a build moves and disappears, and a search stays', async () => 
   await leaveUnfinished(server.engine, HTML, 'build', 2);
   const page = await openConsole(browser, server.url);
   await openTab(page, 'Collections');
-  const bar = page.getByRole('progressbar', { name: `Building the index id of ${HTML}` });
+  const bar = page.getByRole('progressbar', { name: `Building the index “id” of “${HTML}”` });
+  await page.getByText(/last step: .*\d/).waitFor();
   expect(await bar.getAttribute('value')).toBe('0.2');
   await page.getByRole('searchbox').fill('7');
   await leaveUnfinished(server.engine, HTML, 'build', 9);

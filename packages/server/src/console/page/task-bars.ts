@@ -1,5 +1,5 @@
 /** A progress bar for each running build, check and first backup. */
-import { element } from './elements.ts';
+import { element, shownTime } from './elements.ts';
 
 export interface Task {
   readonly kind: 'build' | 'check' | 'backup';
@@ -7,6 +7,7 @@ export interface Task {
   readonly index?: string;
   readonly done: number;
   readonly total: number;
+  readonly advancedAt?: number;
 }
 
 export function taskBars(): HTMLElement {
@@ -17,10 +18,11 @@ export function showTasks(bars: HTMLElement, tasks: readonly Task[]): void {
   bars.hidden = tasks.length === 0;
   bars.replaceChildren(
     ...tasks.flatMap((task) => {
-      const { done, total } = task;
+      const { done, total, advancedAt } = task;
       const share = total === 0 ? 0 : done / total;
+      const lastStep = advancedAt === undefined ? '' : ` (last step: ${shownTime(advancedAt)})`;
       return [
-        element('span', {}, titleOf(task)),
+        element('span', {}, titleOf(task), element('small', {}, lastStep)),
         element('progress', { value: share, ariaLabel: titleOf(task) }),
         element('strong', {}, `${Math.floor(share * 100)} %`),
         element('small', {}, `${done.toLocaleString()} of ${total.toLocaleString()}`),
@@ -31,5 +33,5 @@ export function showTasks(bars: HTMLElement, tasks: readonly Task[]): void {
 
 function titleOf({ kind, collection, index }: Task): string {
   if (kind === 'backup') return 'Uploading the first backup';
-  return `${kind === 'build' ? 'Building' : 'Checking'} the index ${index} of ${collection}`;
+  return `${kind === 'build' ? 'Building' : 'Checking'} the index “${index}” of “${collection}”`;
 }

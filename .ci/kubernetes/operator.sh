@@ -94,7 +94,7 @@ build >>/state/logs/operator.log
 echo "$SECONDS s, the image is built"
 follow Deploy >>/state/logs/operator.log
 export HTKV_TOKEN
-beside_client planned follow Scale
+beside_client planned follow 'Scale up'
 beside_client planned refuse_drain
 beside_client planned follow 'Scale down'
 beside_client planned upgrade

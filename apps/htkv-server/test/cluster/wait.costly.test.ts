@@ -1,11 +1,31 @@
-/** Proves that `htkvctl cluster wait` returns only when no member is absent or fetching. */
+/** Proves that `htkvctl cluster wait` returns only when no member is absent or fetching, and that a removal can be repeated. */
 import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
 import { expect, onTestFinished, test } from 'vitest';
 
 import { htkvctl } from '../htkvctl.ts';
+
+async function urlOf(listener: RequestListener): Promise<string> {
+  const server = createServer(listener);
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close());
+  const { address, port } = server.address() as AddressInfo;
+  return `http://${address}:${port}`;
+}
+
+test('a removed node that still runs can be removed again, but an unknown one cannot', async () => {
+  const url = await urlOf(({ method }, response) => {
+    response.writeHead(method === 'GET' ? 200 : 404, { 'content-type': 'application/json' });
+    const status = { nodes: [{ node: 'c', state: 'removed' }], absent: [] };
+    response.end(
+      JSON.stringify(method === 'GET' ? status : { code: 'SERVER_NOT_FOUND', error: 'no such member' }),
+    );
+  });
+  const codeOf = async (node: string) => (await htkvctl(['cluster', 'remove', node, '--url', url])).code;
+  expect([await codeOf('c'), await codeOf('d')]).toEqual([0, 1]);
+});
 
 test('it names each member that it waits for, once, and does not wait for removed nodes', async () => {
   const nodesWith = (state: string): object[] => [
@@ -18,11 +38,7 @@ test('it names each member that it waits for, once, and does not wait for remove
     { nodes: nodesWith('running'), absent: ['b'] },
     { nodes: nodesWith('running'), absent: [] },
   ];
-  const server = createServer((_request, response) => response.end(JSON.stringify(responses.shift())));
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  onTestFinished(() => void server.close());
-  const { address, port } = server.address() as AddressInfo;
-  const url = `http://${address}:${port}`;
+  const url = await urlOf((_request, response) => response.end(JSON.stringify(responses.shift())));
   expect([await htkvctl(['cluster', 'wait', '--url', url]), responses]).toMatchObject([
     {
       code: 0,

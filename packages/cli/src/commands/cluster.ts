@@ -1,4 +1,5 @@
 /** `cluster`: shows and removes the nodes of a running cluster, and makes a plain store of a node's directory. */
+import { errorCode } from '@htkv/engine';
 import { realTime } from '@htkv/store/internal';
 import type { Command } from 'commander';
 
@@ -77,7 +78,13 @@ export const addCluster: CommandDefinition = (program, context) => {
     .argument('<node>', 'node name')
     .action(async (node: string, _words: object, command: Command) => {
       if (!/^[\w-]+$/.test(node)) throw usage('a node name may contain only letters, digits, _ and -');
-      await askCluster(nodeOf(command, context), 'DELETE', `/nodes/${node}`);
+      const location = nodeOf(command, context);
+      await askCluster(location, 'DELETE', `/nodes/${node}`).catch(async (error: unknown) => {
+        if (errorCode(error) !== 'SERVER_NOT_FOUND') throw error;
+        // An operator may repeat the steps of scaling down.
+        const { nodes } = await statusOf(location);
+        if (!nodes.some((each) => each.node === node && each.state === 'removed')) throw error;
+      });
       await say(context, `${node} is no longer a member`);
     });
 

@@ -116,7 +116,8 @@ async function follow(heading: string): Promise<void> {
         readFileSync('k8s/nodes.yaml', 'utf8').replace(marked('-'), marked('+')),
       );
     } else
-      for (const line of lines) await kubernetes.run(line.replace('-- htkvctl', '-- node dist/htkvctl.js'));
+      for (const line of lines)
+        await kubernetes.run(line.replace(/ &&$/, '').replace('-- htkvctl', '-- node dist/htkvctl.js'));
   }
 }
 

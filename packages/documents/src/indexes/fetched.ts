@@ -1,5 +1,5 @@
 /** What reads fetch, whether a local store has lent it or any store has returned it as arrays, and how it becomes their results. */
-import { endOf, keptFrom, sourceOf, startOf, tupleFrom, viewOf, type Copied } from './copies.ts';
+import { endOf, keptFrom, keyFrom, sourceOf, startOf, viewOf, type Copied } from './copies.ts';
 import { cursorOf, type DocumentPage } from './cursor.ts';
 import { isMigrationFailure } from './failed-migrations.ts';
 import type { IndexLayout } from './layout.ts';
@@ -105,7 +105,7 @@ export class Results {
   #keyOf(key: Copied, start: number): unknown {
     const { codec } = this.#layout;
     try {
-      if (codec.inPlace !== undefined) return codec.inPlace.keyOfParts(tupleFrom(key, start));
+      if (codec.inPlace !== undefined) return keyFrom(key, start);
     } catch {
       // `decodeKey` reports it.
     }

@@ -2,7 +2,7 @@
 import { errorOf, resultOfSync } from '@htkv/development/results';
 import { scaled } from '@htkv/development/trials';
 import { encodings, type KeyPart } from '@htkv/store';
-import { endOfParts, lendJoined, lendTuple, tupleAt } from '@htkv/store/internal';
+import { endOfParts, lendJoined, lendTuple, partOrTupleAt, tupleAt } from '@htkv/store/internal';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 
@@ -126,7 +126,9 @@ test('a tuple between other bytes is written, measured and read like one alone',
       expect(lendTuple(prefix, parts, true)).toEqual(whole.slice(0, end + 1));
       expect(lendJoined(prefix, whole, start, end)).toEqual(whole.slice(0, end));
       expect(endOfParts(whole, start, whole.length)).toBe(end);
-      expect(tupleAt(whole, start, end)).toEqual(encodings.tuple.decode(own));
+      const decoded = encodings.tuple.decode(own);
+      expect(tupleAt(whole, start, end)).toEqual(decoded);
+      expect(partOrTupleAt(whole, start, end)).toEqual(decoded.length === 1 ? decoded[0] : decoded);
     }),
     { numRuns: scaled(500) },
   );

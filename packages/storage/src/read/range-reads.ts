@@ -69,6 +69,8 @@ export class RangeReads {
   advance(settles: boolean): boolean {
     const { ordered } = this.#context.index;
     ordered.requireOrder();
+    // Every page asks before it reads, and would take the lock twice.
+    if (!settles && !this.#session.isOpenToOthers && ordered.isCurrent) return true;
     return this.#session.run(() => ordered.advance(RECORDS_PER_STEP) && (!settles || ordered.settle()));
   }
 

@@ -1,5 +1,5 @@
-/** Proves that the memory of a closed store is collected soon in an idle program, and late in a busy one. */
-import { afterEach, expect, test, vi } from 'vitest';
+/** Proves that the memory of a closed store is collected in the background, and by stopping the program only if that fails. */
+import { expect, test, vi } from 'vitest';
 
 import { LeftMemory } from '../../src/fs/memory/left-memory.ts';
 
@@ -12,28 +12,23 @@ vi.mock('node:timers', () => ({
   },
 }));
 
-afterEach(() => void vi.restoreAllMocks());
+/** Runs the timers, and calls `look` with the time before each. */
+function runTimers(look: (nowMs: number) => void): void {
+  let nowMs = 0;
+  for (let timer = timers.pop(); timer !== undefined; timer = timers.pop()) {
+    look((nowMs += timer.delayMs));
+    timer.run();
+  }
+}
 
 test.each([
-  [0.01, 2 ** 32, 250],
-  [0.5, 2 ** 32, 60_250],
-  [0.01, 2 ** 20, undefined],
-  // Fake timers replace `performance` with functions that return nothing.
-  [undefined, 2 ** 32, 250],
-])(
-  'with %f of the event loop in use, %i bytes are collected after %s ms',
-  (utilization, gain, expectedMs) => {
-    vi.spyOn(performance, 'eventLoopUtilization').mockReturnValue(
-      (utilization && { idle: 0, active: 0, utilization }) as never,
-    );
-    let nowMs = 0;
-    let collectedAt: number | undefined;
-    const buffer = new SharedArrayBuffer(1000);
-    new LeftMemory(() => (collectedAt = nowMs)).add(buffer, gain);
-    for (let timer = timers.pop(); timer !== undefined; timer = timers.pop()) {
-      nowMs += timer.delayMs;
-      timer.run();
-    }
-    expect(collectedAt).toBe(expectedMs);
-  },
-);
+  [2 ** 32, ['prompt at 250', 'collect at 5250']],
+  [2 ** 20, []],
+])('if a prompt has no effect, %i bytes cause %j', (gain, expected) => {
+  let nowMs = 0;
+  const events: string[] = [];
+  const note = (event: string) => (): void => void events.push(`${event} at ${nowMs}`);
+  new LeftMemory(note('collect'), note('prompt')).add(new SharedArrayBuffer(1000), gain);
+  runTimers((time) => (nowMs = time));
+  expect(events).toEqual(expected);
+});

@@ -1,9 +1,8 @@
 /**
  * Returns the memory of closed stores to the system. V8 frees shared memory when it collects garbage, but does not take its size
- * into account, and an idle program collects none. So a garbage collection is requested after stores have left much, or before
- * the next one is opened if they have left very much. It stops the program, so a busy one gets time to collect by itself.
+ * into account, and an idle program collects none. So V8 is prompted to collect in the background after stores have left much. A
+ * collection that stops the program is requested if that has no effect, or before a store is opened if they have left very much.
  */
-import type { EventLoopUtilization } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers';
 
 import { addressSpaceLeft, memoryLimit } from './node-memory-limits.ts';
@@ -16,9 +15,10 @@ const LEFT_SHARE = 1 / 8;
 const GAIN_BYTES_MIN = 32 * MEBIBYTE;
 /** Stores that are closed together share a collection, and their commit threads have ended by then. */
 const DELAY_MS = 250;
-/** A program is busy if it has used this share of the event loop since it closed a store. It delays a collection so many times. */
-const BUSY_SHARE = 1 / 10;
-const DELAYS_MAX = 240;
+/** The collection in the background gets so many delays. */
+const DELAYS_MAX = 20;
+/** V8 begins a collection when buffers have grown by 64 MiB since the last. */
+const PROMPT_BYTES = 65 * MEBIBYTE;
 /** What address space counts for beside memory, unless it is limited. */
 const RESERVED_WEIGHT = 1 / 256;
 
@@ -31,9 +31,10 @@ export class LeftMemory {
   /** The memory in use that the next collection returns. */
   #gain = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** The use of the event loop until the last store was closed. */
-  #loopAtClose: EventLoopUtilization | undefined;
+  /** Since V8 was prompted. */
+  #delays = 0;
   readonly #collect: () => void;
+  readonly #prompt: () => void;
   readonly #registry = new FinalizationRegistry<{ bytes: number; gain: number; collections: number }>(
     ({ bytes, gain, collections }) => {
       // Memory from before the last requested collection is no longer counted.
@@ -43,8 +44,9 @@ export class LeftMemory {
     },
   );
 
-  constructor(collect: () => void) {
+  constructor(collect: () => void, prompt: () => void = promptCollection) {
     this.#collect = collect;
+    this.#prompt = prompt;
   }
 
   /** Counts `buffer`, which a closed store no longer needs. `gain` is the memory in use that is returned together with it. */
@@ -58,8 +60,8 @@ export class LeftMemory {
     this.#gain += gain;
     this.#registry.register(buffer, { bytes, gain, collections: this.#collections });
     if (gain === 0 || this.#gain < GAIN_BYTES_MIN) return;
-    this.#loopAtClose = loopUseSince(undefined);
-    if (this.#timer === undefined) this.#collectLater(0);
+    this.#delays = 0;
+    if (this.#timer === undefined) this.#collectLater();
   }
 
   /** Records that a thread keeps `bytes` of a closed store alive until it has `ended`. */
@@ -87,21 +89,30 @@ export class LeftMemory {
     this.#collections += 1;
   }
 
-  #collectLater(delays: number): void {
+  #collectLater(): void {
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
       if (this.#gain < GAIN_BYTES_MIN) return;
-      const isBusy = (loopUseSince(this.#loopAtClose)?.utilization ?? 0) > BUSY_SHARE;
-      if (this.#held > 0 || (isBusy && delays < DELAYS_MAX)) this.#collectLater(delays + 1);
-      else if (this.#gain >= process.memoryUsage().heapUsed) this.collect();
+      if (this.#held === 0) {
+        if (this.#gain < process.memoryUsage().heapUsed) return;
+        if (this.#delays === DELAYS_MAX) return this.collect();
+        if (this.#delays === 0) this.#prompt();
+        this.#delays += 1;
+      }
+      this.#collectLater();
     }, DELAY_MS);
     this.#timer.unref();
   }
 }
 
-/** Undefined in some runtimes, and with fake timers. */
-function loopUseSince(earlier: EventLoopUtilization | undefined): EventLoopUtilization | undefined {
-  return performance.eventLoopUtilization?.(earlier);
+/** The buffer is never touched, so it takes no memory. It is returned so that a bundler keeps its allocation. */
+function promptCollection(): ArrayBuffer | undefined {
+  try {
+    return new ArrayBuffer(PROMPT_BYTES);
+  } catch {
+    // Address space is short, and V8 has collected garbage before it gave up.
+    return undefined;
+  }
 }
 
 let collectGarbage: ((options?: { type: 'minor' }) => void) | undefined;

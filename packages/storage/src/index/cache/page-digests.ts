@@ -36,8 +36,9 @@ import { Word } from '../../threads/shared-memory.ts';
 import { Field } from '../../threads/store-fields.ts';
 import { FINGERPRINT_KEY_BYTES_MAX, KeyFingerprint } from './key-fingerprint.ts';
 
-/** Reading this many records from a disk takes about as long as reading their page. */
-const READS_BEFORE = 8;
+/** Reading a record from a disk takes about as long as reading and digesting 32 KiB, so a page gets a digest after so many reads. */
+const BYTES_PER_READ_LOG2 = 15;
+const READS_BEFORE_MIN = 8;
 /**
  * No digest is made while digests and the busy pages of the read cache fill this share of the ring: replacing what is in use would
  * cost more than it saves.
@@ -115,8 +116,9 @@ export class PageDigests {
     )
       return at;
     const reads = Math.max(0, -digests[page]!);
-    const made = reads < READS_BEFORE ? -1 : this.#make(segment, address);
-    digests[page] = reads < READS_BEFORE ? -(reads + 1) : made + 1;
+    const isDue = reads >= Math.max(READS_BEFORE_MIN, ring.pageBytes >>> BYTES_PER_READ_LOG2);
+    const made = isDue ? this.#make(segment, address) : -1;
+    digests[page] = isDue ? made + 1 : -(reads + 1);
     return made;
   }
 

@@ -53,6 +53,15 @@ test('overwrites read eight records of a page, and other threads none', () => {
   expect([size, garbage, residentBytes]).toEqual([COLD_KEYS + 40, COLD_KEYS * 256, BUDGET - PAGE_BYTES]);
 });
 
+test('a page of a mebibyte gets its digest after 32 reads', () => {
+  const sizes = { memoryBudget: 8 * BUDGET, maxSegmentSize: 2 ** 22 };
+  const store = openTrialStore({ ...OPTIONS, ...sizes, fileSystem: new MemoryFileSystem() });
+  store.apply(between(0, 100).map((index) => set(index)));
+  for (let index = 0; index < 400; index += 1) store.apply([set(1000 + index, 1, new Uint8Array(30_000))]);
+  store.commit(true);
+  expect([store.context.ring.pageBytes, overwrite(store, between(0, 100))]).toEqual([2 ** 20, 32]);
+});
+
 test('a new key does not replace another with the same hash', () => {
   const store = newStore();
   store.apply([

@@ -136,8 +136,9 @@ export function pausingCalls(hasRaces: boolean): Calls {
         db.transaction(
           async (tx) => {
             const own = users.in(tx);
-            // The entries that a write repeats decide which later reads see a newer state.
-            if ((await own.has(other)) && hasRaces) await own.update(other, change);
+            // The entries that a write repeats decide which later reads see a newer state, unless their document is among those reads.
+            if (!hasRaces) await tx.has(other);
+            else if (await own.has(other)) await own.update(other, change);
             await pause();
             await own.put(user);
             if (fails) throw new RangeError('changed its mind');

@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 
 const KEYS = 1000;
 const KEY = Uint8Array.of(1);
-/** Longer than the first slice. */
-const BUSY_MS = 5;
+/** Longer than any slice, since the comparison may continue in one that an earlier test has begun. */
+const BUSY_MS = 40;
 const REQUEST = { keys: [KEY], outline: { conditions: [], ranges: [{}] } };
 
 /** Its views take long for their first key. */

@@ -59,7 +59,7 @@ export class RunnerPreload {
       this.#work = this.#isPreloadWanted ? 'preload' : 'wanted';
       this.#pages.begin(this.#work === 'wanted' ? this.#wanted.read() : undefined);
     }
-    this.#ring.touchAhead();
+    this.#ring.followGrowth();
     const isPreload = this.#work === 'preload';
     if (this.#pages.step(isPreload ? Math.ceil(BYTES_AT_ONCE / this.#ring.pageBytes) : WANTED_PAGES_MAX))
       return true;

@@ -4,6 +4,7 @@
  */
 import { errorCode } from '@htkv/base';
 
+import { CommitJobCell } from '../commit/commit-job.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
 import type { Manifest } from '../format/manifest.ts';
 import type { MemoryTerms, MemoryUse } from '../fs/memory/memory-account.ts';
@@ -56,9 +57,12 @@ export class RingGrowth implements FrameSource {
       logBytes += bytes;
       garbageBytes += shared.garbage[slot]! * UNIT_BYTES;
     }
-    return this.#growToward(
+    const hasGrown = this.#growToward(
       this.#framesForWrites(logBytes - garbageBytes, garbageBytes, this.#ring.isMostlyLookedUp),
     );
+    // The commit thread touches the new frames, which saves the writer their page faults.
+    if (hasGrown) new CommitJobCell(shared).wake();
+    return hasGrown;
   }
 
   growForBatch(): boolean {

@@ -2,7 +2,7 @@
  * Proves that the ring finds the pages that were loaded, forgets evicted ones, evicts nothing that is not
  * written, and gives out zeroed frames.
  */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 import { ControlMemory, controlBytes } from '../../src/threads/shared-memory.ts';
 import { PageRing } from '../../src/segment/page-ring.ts';
@@ -138,4 +138,20 @@ test('a page that was there all along is distinguished from one of its number th
   expect(ring.find(addressIn(7))).toBe(at);
   expect(ring.isAt(addressIn(7), at, evictions)).toBe(false);
   expect(ring.isAt(addressIn(7), at, ring.evictions)).toBe(true);
+});
+
+test('touching ahead stops for a posted job, and later continues where it has stopped', () => {
+  const ring = newRing(8);
+  for (const page of [1, 2, 3]) ring.enter(addressIn(page));
+  using touch = vi.spyOn(Atomics, 'compareExchange');
+  ring.touchAhead({
+    get isPosted() {
+      return touch.mock.calls.length === 5;
+    },
+  });
+  expect(touch).toHaveBeenCalledTimes(5);
+  ring.touchAhead({ isPosted: false });
+  // The newest frame and the next two, in system pages.
+  const offsets = Array.from({ length: 3 * 32 }, (_, index) => 2 * ring.pageBytes + index * 4096);
+  expect(touch.mock.calls.map(([, word]) => 4 * word)).toEqual(offsets);
 });

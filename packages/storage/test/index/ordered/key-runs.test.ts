@@ -47,3 +47,27 @@ test.for(Object.entries(KINDS))('keys %s', ([name, make]) => {
   expect(records.size).toBe(keys.length);
   expect(found.findIndex((key, index) => index > 0 && compareBytes(found[index - 1]!, key) > 0)).toBe(-1);
 });
+
+test('sorts that overlap in time keep their own keys', () => {
+  // This one leaves its memory to the next.
+  new KeyRuns().beginMerge();
+  const sorts = new Map<KeyRuns, number[]>();
+  const collecting = [new KeyRuns(), new KeyRuns(), new KeyRuns()];
+  const random = new SeededRandom('overlapping sorts');
+  for (let key = 0; key < 256; key += 1) {
+    const index = random.below(collecting.length);
+    const runs = collecting[index]!;
+    runs.add(Int32Array.of(key), 0, 1, 0, 0);
+    sorts.set(runs, [...(sorts.get(runs) ?? []), key]);
+    if (random.chance(0.8)) continue;
+    runs.beginMerge();
+    collecting[index] = new KeyRuns();
+  }
+  for (const runs of collecting) runs.beginMerge();
+  for (const [runs, keys] of sorts) {
+    const found: number[] = [];
+    for (; runs.current !== undefined; runs.next())
+      found.push(runs.current.words[runs.current.at + KEY_HEADER]!);
+    expect(found).toEqual(keys);
+  }
+});

@@ -157,8 +157,12 @@ async function compareRuntimes(project: string): Promise<void> {
       // The programs of the manual keep their stores in the current directory.
       const directory = mkdtempSync(join(project, 'run-'));
       const lines: string[] = [];
-      for (const { name, isOrdered = true } of examples) {
-        const printed = (await runExample(directory, program, [...words, join(project, name)])).split('\n');
+      for (const { name, text, isOrdered = true } of examples) {
+        // The example needs this permission, not the store.
+        const own = runtime === 'Deno' && text.includes('node:child_process') ? ['--allow-run'] : [];
+        const printed = (await runExample(directory, program, [...words, ...own, join(project, name)])).split(
+          '\n',
+        );
         lines.push(...(isOrdered ? printed : printed.toSorted()));
       }
       return { runtime, output: lines.join('\n') };

@@ -8,6 +8,7 @@ import type { CheckedRange } from '@htkv/store';
 import { clockOf, identityOf, WriteLog } from '@htkv/store/internal';
 
 import type { IndexLayout } from './layout.ts';
+import type { SeenKeys } from './seen-keys.ts';
 
 /** The keys that a document had in an index, or without a name in the collection itself. */
 type KeysIn = (index: string | undefined) => readonly Uint8Array[];
@@ -23,7 +24,7 @@ export interface LoopSource {
   /** Whether a document is returned for each of its entries. */
   readonly repeats: boolean;
   /** The documents that the loop has returned, and skips at their other entries. */
-  readonly returned?: ReadonlySet<string> | undefined;
+  readonly returned?: Pick<SeenKeys, 'has'> | undefined;
   /** Which of a document's keys the loop has yet to return. */
   readonly remaining: (keys: readonly Uint8Array[]) => readonly Uint8Array[];
 }
@@ -173,7 +174,7 @@ export class OpenLoop {
     if (startsWith(key, prefix)) {
       const own = key.subarray(prefix.length);
       if (index === undefined && remaining([own]).length === 0) return;
-      if (returned?.has(keyText(own)) !== true) this.#changed.add(keyText(own));
+      if (returned?.has(own) !== true) this.#changed.add(keyText(own));
       if (index === undefined && value !== undefined) this.#noteEntry(own, own);
     } else if (value !== undefined && remaining([key]).length > 0) {
       this.#noteEntry(value, key);
@@ -181,8 +182,7 @@ export class OpenLoop {
   }
 
   #noteEntry(key: Uint8Array, entryKey: Uint8Array): void {
-    const name = keyText(key);
-    if (!this.#admits(name, entryKey) || this.#source.returned?.has(name) === true) return;
+    if (!this.#admits(keyText(key), entryKey) || this.#source.returned?.has(key) === true) return;
     if (this.#nearest === undefined || this.#precedes(entryKey, this.#nearest)) this.#nearest = entryKey;
   }
 

@@ -55,6 +55,62 @@ describe.for(['memory', 'the owner', 'a guest'])('in %s', (location) => {
     }
   });
 
+  test('distinct counts and offsets take each document once, at its first term', async () => {
+    const terms = ({ id }: Row): number[] => [id, 2 * COUNT - id, id + 0.5].slice(0, id % 4);
+    const indexes = { any: { each: terms }, only: { each: terms, unique: true } };
+    const rows = await (
+      await openAt(location)
+    ).collection('rows', { key: ({ id }: Row) => `${id}`, indexes });
+    await rows.putMany(IDS.map((id) => ({ id })));
+    await rows.put({ id: 1001 }, { expiresAt: 1 });
+    const gte = 500;
+    const owners = IDS.flatMap((id) => terms({ id }).map((term) => ({ term, id })))
+      .filter(({ term, id }) => term >= gte && id !== 1001)
+      .toSorted((one, other) => one.term - other.term)
+      .map(({ id }) => `${id}`);
+    for (const index of [rows.by.any, rows.by.only]) {
+      for (const reverse of [false, true]) {
+        const all = [...new Set(reverse ? owners.toReversed() : owners)];
+        expect([await index.count({ gte, reverse }), await index.count({ limit: 0 })]).toEqual([
+          all.length,
+          0,
+        ]);
+        for (const offset of [200, 1490, 1870, all.length - 1, all.length, COUNT]) {
+          const [range, expected] = [{ gte, reverse, offset, limit: 20 }, all.slice(offset, offset + 20)];
+          const looped: string[] = [];
+          for await (const id of index.keys(range)) looped.push(id);
+          expect([(await index.page(range)).keys, looped, await index.count(range)]).toEqual([
+            expected,
+            expected,
+            expected.length,
+          ]);
+        }
+      }
+    }
+  });
+
+  test('a short loop with a slow body lets the event loop run', async () => {
+    const database = await openAt(location);
+    const rows = await database.collection('rows', { key, indexes: { id: key } });
+    await rows.putMany(IDS.slice(0, 4).map((id) => ({ id })));
+    const hasTurn = async (range: AsyncIterable<unknown>): Promise<boolean> => {
+      const turn = { hasCome: false };
+      for await (const _ of range) {
+        if (turn.hasCome) return true;
+        realTime.soon(() => (turn.hasCome = true));
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, BUSY_MS);
+      }
+      return false;
+    };
+    expect([
+      await hasTurn(rows.values()),
+      await hasTurn(rows.keys()),
+      await hasTurn(rows.by.id.values()),
+      await hasTurn(database.store.entries()),
+      await database.transaction((tx) => hasTurn(rows.in(tx).values())),
+    ]).toEqual([true, true, true, true, true]);
+  });
+
   test('a clear is one commit for a short range, and deletes all of a long one', async () => {
     const database = await openAt(location);
     const rows = await database.collection('rows', { key, indexes: { id: key } });

@@ -67,7 +67,6 @@ export class KeyScan<Item> {
   #last: Uint8Array | undefined;
   #isOutdated = false;
   #loop: OpenLoop | undefined;
-  #slices: Slices | undefined;
   /** When the first key of a loop's read arrived. */
   #listedAt: number | undefined;
   /** How many more entries a loop over keys reads for their expiry times. */
@@ -146,12 +145,14 @@ export class KeyScan<Item> {
     if (this.#mayJump) await this.#jump();
     const { documents } = this.#source.layout;
     const { form, items } = this.#results;
+    const slices = Slices.ofLongWork();
     for (const most of this.#reads()) {
       if (this.#toSkip > 0) await this.#takeAll(await this.#list(most).toArray());
       else if (form === 'keys' && (this.#entriesLeft <= 0 || this.#hasLargeValues)) {
-        for (const key of await this.#listKeys(most)) {
+        for (const key of await this.#listKeys(most, slices)) {
           if (this.#mustReread(key) || (this.#isOutdated = this.#mayHaveExpired(key))) break;
           if (this.#takeListed(key)) yield items.pop() as Item;
+          if (slices.isOverAfterBody()) await slices.pause();
         }
       } else {
         const range = this.#begin(form === 'keys' ? Math.min(most, BATCH_MAX) : most);
@@ -162,6 +163,7 @@ export class KeyScan<Item> {
             this.#last = key;
             this.#entriesLeft -= 1;
             if (this.#take(key, 0, entry.value)) yield items.pop() as Item;
+            if (slices.isOverAfterBody()) await slices.pause();
           }
         } catch (error) {
           // A key whose value is damaged is listed all the same.
@@ -221,13 +223,12 @@ export class KeyScan<Item> {
   }
 
   /** A read of a loop over keys. */
-  async #listKeys(most: number): Promise<Uint8Array[]> {
+  async #listKeys(most: number, slices: Slices): Promise<Uint8Array[]> {
     const { root, isSynchronous } = this.#source.layout;
     const isLocal = isSynchronous || root.freeLocalStore !== undefined;
     const localMax = this.#last === undefined ? REREAD_AT_ONCE : LOCAL_KEYS_MAX;
     // A store that responds at once would keep the event loop from running.
-    if (isLocal && Math.min(most, localMax) === LOCAL_KEYS_MAX)
-      await (this.#slices ??= Slices.ofLongWork()).afterStep();
+    if (isLocal && Math.min(most, localMax) === LOCAL_KEYS_MAX) await slices.afterStep();
     this.#listedAt = undefined;
     return this.#list(Math.min(most, isLocal ? localMax : BATCH_MAX)).toArray() as Awaitable<Uint8Array[]>;
   }

@@ -28,6 +28,10 @@ const TURN_DECAY = 3 / 4;
 const TURN_GROWTH_MS = 8;
 /** A loop reads the clock once for so many items. */
 const ITEMS_PER_CHECK = 64;
+/** The body of a loop may hold the thread for two such periods. While it is quick, the clock is read for only some of its runs. */
+const BODY_MS = 8;
+const QUICK_MS = 0.1;
+const QUICK_BODIES = 8;
 
 const REAL_CLOCK: SliceClock = { monotonicTime: realTime.now, soon: realTime.soon };
 const allowances = new WeakMap<SliceClock['soon'], Allowance>();
@@ -39,6 +43,11 @@ export class Slices {
   #checkedAt: number;
   #mustWait = false;
   #items = 0;
+  #uncheckedBodies = 0;
+  #bodyAt: number;
+  /** When it last asked to be told of a turn of the event loop, and whether that is still to come. */
+  #askedAt: number;
+  #isTurnDue = false;
 
   /** For a call that is usually short, and then never waits: its first slice begins at once, and is its own. */
   constructor(clock: SliceClock = REAL_CLOCK) {
@@ -48,7 +57,7 @@ export class Slices {
       allowances.set(clock.soon, allowance);
     }
     this.#allowance = allowance;
-    this.#checkedAt = allowance.now();
+    this.#checkedAt = this.#bodyAt = this.#askedAt = allowance.now();
     this.#freeUntil = this.#checkedAt + SLICE_MS_MIN;
   }
 
@@ -72,7 +81,21 @@ export class Slices {
 
   /** {@link isOver} after an item of a loop. */
   isOverAfterItem(): boolean {
-    return (this.#items += 1) % ITEMS_PER_CHECK === 0 && this.isOver;
+    return (this.#items += 1) % ITEMS_PER_CHECK === 0 ? this.isOver : this.isOverAfterBody();
+  }
+
+  /** {@link isOver} within a step, if the program's loop body has held the thread for long. One that awaits I/O needs no pause. */
+  isOverAfterBody(): boolean {
+    if ((this.#uncheckedBodies -= 1) > 0) return false;
+    const now = this.#allowance.now();
+    this.#uncheckedBodies = now - this.#bodyAt < QUICK_MS ? QUICK_BODIES : 0;
+    this.#bodyAt = now;
+    if (now - this.#askedAt < BODY_MS) return false;
+    if (this.#isTurnDue) return this.isOver;
+    this.#askedAt = now;
+    this.#isTurnDue = true;
+    this.#allowance.soon(() => void (this.#isTurnDue = false));
+    return false;
   }
 
   /** Lets the event loop run, and resolves in the job's next slice. `urgency` is from 0 to 1. */
@@ -113,17 +136,17 @@ export function visitInSlices<Item>(
 
 class Allowance {
   readonly now: () => number;
+  readonly soon: SliceClock['soon'];
   endsAt = -Infinity;
   /** The serial number of the current slice. */
   #slice = 0;
-  readonly #soon: SliceClock['soon'];
   /** In the order of their arrival, so a job that has used up a slice comes last in the next. */
   readonly #waiters = new Set<Waiter>();
   #turnMs = 0;
 
   constructor({ monotonicTime, soon }: SliceClock) {
     this.now = monotonicTime;
-    this.#soon = soon;
+    this.soon = soon;
   }
 
   add(waiter: Waiter): void {
@@ -137,7 +160,7 @@ class Allowance {
    */
   #resumeOneSoon(): void {
     const queuedIn = this.#slice;
-    this.#soon(() => {
+    this.soon(() => {
       if (queuedIn === this.#slice) this.#beginSlice();
       else if (this.now() >= this.endsAt) return this.#resumeOneSoon();
       const [first] = this.#waiters;

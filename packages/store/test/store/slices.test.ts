@@ -123,3 +123,16 @@ test('a call that is usually short waits only after a slice of its own', () => {
   for (; !slices.isOverAfterItem(); items += 1) loop.now += 0.01;
   expect(items).toBe(256);
 });
+
+test.for([
+  ['computes', [false, true, true]],
+  ['awaits I/O', [false, false, false]],
+] as const)('a slow loop body that %s ends the slice: %j', async ([body, expected]) => {
+  const loop = new EventLoop();
+  const slices = new Slices(loop);
+  for (const isOver of expected) {
+    if (body === 'computes') loop.now += 20;
+    else await loop.run(1, 20);
+    expect(slices.isOverAfterBody()).toBe(isOver);
+  }
+});

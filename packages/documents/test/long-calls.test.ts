@@ -82,14 +82,28 @@ test.for<[string, object, object, number]>([
   expect([await notes.reencode(), await notes.reencode()]).toEqual([outdated - written, 0]);
 });
 
-test('reencode does not replace a document with the null of a migration, and rewrites the others', async () => {
-  const engine = await filled();
-  const dropping = (note: Note): Note => (note.id === 6 ? (null as never) : note);
-  const notes = await collection(engine, 'notes', { key, version: 1, migrate: dropping });
-  const error: unknown = await notes.reencode().catch((thrown: unknown) => thrown);
-  expect([error, notes.keyOf(error)]).toMatchObject([{ code: 'DOCUMENTS_INVALID' }, 6]);
-  const corrected = await collection(engine, 'notes', { key, version: 1, migrate });
-  expect([await corrected.reencode(), (await corrected.get(6))?.id]).toEqual([1, 6]);
+test.for([null, false, 0, '', true])(
+  'reencode does not replace a document with the %j of a migration, and rewrites the others',
+  async (result) => {
+    const engine = await filled();
+    const dropping = (note: Note): Note => (note.id === 6 ? (result as never) : note);
+    const notes = await collection(engine, 'notes', { key, version: 1, migrate: dropping });
+    const error: unknown = await notes.reencode().catch((thrown: unknown) => thrown);
+    expect([error, notes.keyOf(error)]).toMatchObject([{ code: 'DOCUMENTS_INVALID' }, 6]);
+    const corrected = await collection(engine, 'notes', { key, version: 1, migrate });
+    expect([await corrected.reencode(), (await corrected.get(6))?.id]).toEqual([1, 6]);
+  },
+);
+
+test('a migration may reduce documents without a key function to one of their values', async () => {
+  const notes = await collection<boolean>(await filled(), 'notes', {
+    version: 1,
+    migrate: (note: Note) => note.id > 0,
+  });
+  expect([await notes.reencode(), await notes.values({ limit: 2 }).toArray()]).toEqual([
+    NOTES,
+    [false, true],
+  ]);
 });
 
 test('a build that has failed keeps the time of its last step', async () => {

@@ -86,7 +86,9 @@ test('on a read-only store, ready() warns that the check is unfinished', async (
   const engine = await filledEngine();
   const warnings = warningsOfTest();
   vi.spyOn(engine, 'supports', 'get').mockReturnValue({ ...engine.supports, writes: false });
-  await (await openNext(engine)).ready();
+  const shares = new Set<number>();
+  await (await openNext(engine)).ready({ onProgress: ({ done, total }) => shares.add(done / total) });
+  expect([...shares]).toEqual([0]);
   expect(warnings).toEqual(['HTKV_INDEX_UNCHECKED', 'HTKV_INDEX_UNCHECKED']);
 });
 

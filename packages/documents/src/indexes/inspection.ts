@@ -2,9 +2,9 @@
  * Compares an index with its documents, a few at a time and each time in a transaction, so writers can continue. A build, a check,
  * `verify` and `repair` are made of these steps.
  */
-import { compareBytes, equalBytes, errorCode, joinBytes, keyText } from '@htkv/state';
+import { compareBytes, equalBytes, errorCode, joinBytes } from '@htkv/state';
 import { prefixed, type DurabilityOption, type StoreTransaction, type TransactionEntry } from '@htkv/store';
-import { mayBeTooLarge, nextAttempt, realTime, Slices } from '@htkv/store/internal';
+import { ByKey, mayBeTooLarge, nextAttempt, plainSet, realTime, Slices } from '@htkv/store/internal';
 
 import { ConfirmedEntries } from './confirmed-entries.ts';
 import { blame } from './culprits.ts';
@@ -188,7 +188,7 @@ export async function inspectDocuments(
     if (mode !== 'repair') layout.skipWarnings.report(key, cause);
     return drafts;
   };
-  const wanted: { entryKey: Uint8Array; key: Uint8Array; stored: TransactionEntry }[] = [];
+  const wanted: ReturnType<typeof plainSet>[] = [];
   for (const [at, key] of keys.entries()) {
     const stored = documents[at];
     if (stored instanceof DamagedDocument) report('unreadable', key, blame(stored.error, key) as Error);
@@ -202,23 +202,24 @@ export async function inspectDocuments(
       const own = layout.entryKeysToWrite(index, document, key);
       // Only the store knows how long its keys can be.
       for (const entryKey of own) if (entryKey.length > SAFE_KEY_BYTES) await layout.root.has(entryKey);
-      for (const entryKey of own) wanted.push({ entryKey, key, stored });
+      for (const entryKey of own) wanted.push(plainSet(entryKey, key, stored.expiresAt));
     } catch (cause) {
       report('unreadable', key, layout.buildFailed(index, key, cause));
       const drafts = skip(key, stored, cause) ?? [];
       if (isDecoded) continue;
-      for (const entryKey of reservedKeys(layout, index, drafts, key)) wanted.push({ entryKey, key, stored });
+      for (const entryKey of reservedKeys(layout, index, drafts, key))
+        wanted.push(plainSet(entryKey, key, stored.expiresAt));
     }
   }
-  const entryKeys = mode === 'build' && !index.unique ? [] : wanted.map(({ entryKey }) => entryKey);
+  const entryKeys = mode === 'build' && !index.unique ? [] : wanted.map(({ key }) => key);
   const entries = await readPastDamage(transaction, entryKeys, () => undefined);
-  const taken = new Map<string, Uint8Array>();
-  for (const [at, { entryKey, key, stored }] of wanted.entries()) {
-    const { expiresAt } = stored;
-    const name = keyText(entryKey);
-    const owner = taken.get(name) ?? entries[at]?.value;
+  const taken = new ByKey<(typeof wanted)[number]>();
+  for (const [at, entry] of wanted.entries()) {
+    const { key: entryKey, value: key, expiresAt } = entry;
+    const earlier = taken.find(entryKey);
+    const owner = (earlier ?? entries[at])?.value;
     if (owner !== undefined && equalBytes(owner, key)) {
-      if (taken.has(name) || entries[at]!.expiresAt === expiresAt) continue;
+      if (earlier !== undefined || entries[at]!.expiresAt === expiresAt) continue;
     } else if (owner !== undefined && index.unique) {
       const [other] = await readDocuments(layout, transaction, [owner]);
       const claim =
@@ -229,14 +230,16 @@ export async function inspectDocuments(
         const error = layout.notUnique(index, owner, claim.cause);
         faults.push({ kind: 'duplicate', index: index.name, key, error, entryKey });
         // The terms were unique before the migration.
-        if (index.isRepair === true || mode === 'retry') skip(key, stored, error);
+        if (index.isRepair === true || mode === 'retry')
+          skip(key, documents[keys.indexOf(key)] as TransactionEntry, error);
         if (mode === 'retry') layout.migratedDuplicates.add(key, entryKey);
         continue;
       }
     }
-    taken.set(name, key);
-    report('missing', key);
-    if (mode !== 'verify') transaction.put(entryKey, key, { expiresAt });
+    taken.set(entry);
+    if (mode !== 'build') report('missing', key);
+    if (mode !== 'verify')
+      transaction.put(entryKey, key, expiresAt === undefined ? undefined : { expiresAt });
   }
   if (mode === 'retry')
     for (const key of keys) if (!skipped.has(key)) transaction.delete(joinBytes(skippedPrefix, key));

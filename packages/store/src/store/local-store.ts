@@ -73,7 +73,8 @@ export interface LocalStore extends LocalReader<never>, LentRanges {
   /**
    * Applies all of some well-formed commands or none, as one atomic unit, and resolves with `result` when they have the durability.
    * Returns `undefined` if it has written nothing, as when a key is reserved; the store's `commit` then gives the proper result or
-   * error. Throws what that rejects with. A layer over a handle calls `commitLocally` instead.
+   * error. Throws what that rejects with. It keeps none of the values, whose bytes may be reused at once.
+   * A layer over a handle calls `commitLocally` instead.
    */
   commit<Result = void>(
     commands: readonly SingleCommand[],

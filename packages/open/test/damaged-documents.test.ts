@@ -51,3 +51,15 @@ test.for([
   await own.put(note);
   expect(await own.get(1)).toEqual(note);
 });
+
+test.for([100, 400_000])(
+  'putMany replaces a damaged document of %i bytes between new ones',
+  async (textLength) => {
+    using _ = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    await using db = await open(await damagedStore(textLength), OPTIONS);
+    const notes = await notesOf(db);
+    const all = [0, 1, 2].map((id) => ({ id, text: 'new' }));
+    await notes.putMany(all);
+    expect(await notes.by.length.values({ gte: 3, lte: 3 }).toArray()).toEqual(all);
+  },
+);

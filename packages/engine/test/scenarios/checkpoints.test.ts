@@ -73,10 +73,10 @@ test('one is taken when much was written since the last one', async () => {
   expect(recovery.records).toBeLessThan(3 * 1024);
 });
 
-/** Writes 5,000 values in 50 ms. */
-async function burst(valueBytes: number): Promise<void> {
+/** Writes so many values in 50 ms. */
+async function burst(valueBytes: number, count = 5000): Promise<void> {
   const value = new Uint8Array(valueBytes);
-  for (let index = 0; index < 5000; index += 1) engine.putSync(`key ${index}`, value);
+  for (let index = 0; index < count; index += 1) engine.putSync(`key ${index}`, value);
   await pass(50);
 }
 
@@ -89,8 +89,8 @@ function hasCheckpoint(): boolean {
   return machine.afterKill().open().stats().recovery.checkpointId > 0;
 }
 
-test('one that is due waits for the end of a burst of writes', async () => {
-  for (let bursts = 0; bursts < 4; bursts += 1) await burst(1000);
+test.for([5000, 625])('one that is due waits for the end of a burst of %i writes in 50 ms', async (count) => {
+  for (let bursts = 0; bursts < 20_000 / count; bursts += 1) await burst(1000, count);
   expect(hasCheckpoint()).toBe(false);
   for (let pauses = 0; pauses < 3; pauses += 1) await pass(50);
   expect(hasCheckpoint()).toBe(true);

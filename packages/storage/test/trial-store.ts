@@ -35,6 +35,7 @@ export function trialOptions(options: TrialOptions): StoreOptions {
     orderedBytesMax: 2 ** 16,
     allocate: (bytes) => new ArrayBuffer(bytes),
     startCommitRunner: undefined,
+    isAudited: true,
     readOnly: false,
     createIfMissing: true,
     errorIfExists: false,

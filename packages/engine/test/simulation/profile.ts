@@ -71,7 +71,7 @@ export function profileOf(random: SeededRandom, kind: KindOfLife): Profile {
   return {
     config: { ...config, maxLogSize: 64 * alignmentBytes * config.maxSegmentSize },
     alignmentBytes,
-    storeLimits,
+    storeLimits: { ...storeLimits, isAudited: true },
     keyBytes: random.pick([0, 0, 40, 300, 1500]),
     valueBytes: random.pick([10, 100, 100, 1000]),
     batchMax: random.pick([5, 30, 30, 150]),

@@ -31,6 +31,7 @@ import type { FileIdentity } from '../format/file-header.ts';
 import { orderFileId } from '../format/order.ts';
 import { pathOf, removeQuietly, removeAsync } from '../fs/checked-io.ts';
 import { SteppedTask, type StepSyncs, type Task } from '../fs/stepped-task.ts';
+import { auditIndex } from '../log/audit.ts';
 import type { LogContext } from '../log/log-context.ts';
 import type { SegmentTable } from '../segment/segment-table.ts';
 import type { Segment } from '../segment/segment.ts';
@@ -278,7 +279,9 @@ export class CheckpointRun {
     cellCount: number,
     seed: number,
   ): { header: CheckpointHeader; segments: Uint8Array } {
-    const { segments: table, shared, control, index } = this.#context;
+    const { segments: table, shared, control, index, log, identity } = this.#context;
+    assert(log.openBytes === 0, 'a checkpoint refers to written records only');
+    if (identity.isAudited === true) auditIndex(this.#context);
     const entries = table.inLog.map((segment) => ({
       ...segment.writtenEntry(),
       garbageUnits: shared.garbage[segment.slot]!,

@@ -6,7 +6,7 @@
  * With a checkpoint, it starts where the checkpoint began. Of earlier segments, it only checks header and
  * length; their records are verified when they are read. So are footers, which a lookup can do without.
  */
-import { equalBytes, errorCode } from '@htkv/base';
+import { assert, equalBytes, errorCode } from '@htkv/base';
 import { Buffer } from 'node:buffer';
 
 import { counted } from '../base/counted.ts';
@@ -151,11 +151,17 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
         buffer.keep();
         continue;
       }
+      // Damage can leave gaps.
+      if (options.tolerated === undefined) {
+        assert(unproven.length === 0, 'only the end of the log is rewritten');
+        assert(group.trailer.groupStart === segment.bytes, 'groups are recovered without a gap');
+      }
       progress.take(segment, image, group);
       accept(segment, group);
     }
     progress.requireReached(segment);
     segment.markDurable();
+    assert(!isMerged || segment.recordCount === 0, 'all groups of a merged segment are rewritten');
     if (isMerged) options.context.segments.removeLast();
     else options.onSegment(segment, entry, bytes, verifiedFrom);
   }

@@ -2,6 +2,8 @@
  * Keeps track of the files that make up the store: creates segments and updates the manifest. A segment is
  * part of the store once a durable manifest lists it; until then it is an orphan that the next open removes.
  */
+import { assert } from '@htkv/base';
+
 import { isNoSpaceFailure, isRefusal } from '../base/failure.ts';
 import type { StoreIdentity } from '../base/store-identity.ts';
 import type { FileIdentity } from '../format/file-header.ts';
@@ -131,6 +133,7 @@ export class Catalog {
     for (let old = published; old < generation; old += 1) {
       if (old > 0 && !older.includes(old)) older.push(old);
     }
+    assert(!older.includes(Math.max(published, generation)), 'the newest durable manifest is kept');
     this.#remove(older);
     if (published > generation) return;
     const { fileSystem, directory } = this.#context;
@@ -152,6 +155,8 @@ export class Catalog {
     control.set(Field.nextGeneration, generation + 1);
     // A crash may lose the writes that are only in memory, and their sequences and versions with them.
     const hasOpenGroup = control.get(Field.tail) > (segments.active?.bytes ?? Infinity);
+    assert(!clean || !hasOpenGroup, 'a clean manifest marks the end of the log');
+    assert(generation > control.get(Field.publishedGeneration), 'generations grow');
     return {
       identity: this.#newIdentity(),
       generation,
@@ -183,6 +188,8 @@ export class Catalog {
     if (control.get(Field.newGeneration) !== 0) this.publish(false);
     const slot = segments.freeSlot();
     const segmentId = control.get(Field.nextSegmentId);
+    assert(segments.active === undefined, 'a segment is created after the last one has ended');
+    assert(segmentId > (segments.last?.segmentId ?? 0), 'segment ids grow along the log');
     control.set(Field.nextSegmentId, segmentId + 1);
     const path = pathOf(this.#context, 'segment', segmentId);
     const file = createFile(fileSystem, path);

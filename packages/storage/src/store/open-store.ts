@@ -31,6 +31,7 @@ import { storeFileName } from '../format/file-names.ts';
 import type { Manifest } from '../format/manifest.ts';
 import type { FileSystem, Lock } from '../fs/file-system.ts';
 import { hasCopiedLock } from '../fs/lock/node-lock-file.ts';
+import { auditIndex } from '../log/audit.ts';
 import { shortTail } from '../recovery/short-tail.ts';
 import { bytesOfValues } from '../recovery/value-sizes.ts';
 import {
@@ -198,6 +199,7 @@ function attempt(opening: Opening): LogStore | RetryReason {
     const leave = (): void => lock?.release();
     const store = new LogStore({ context, report, startRunner, leave } satisfies OpenedStore);
     if (!readOnly && repairFiles(store, options, scan, recovery) === 'reopen') return 'indexOutdated';
+    if (options.isAudited === true) auditIndex(context);
     if (retries.includes('deviceFull')) store.space.retake();
     context.control.set(Field.valueBytesOpened, bytesOfValues(fileSystem, directory, [...scan.values]));
     isOpen = true;

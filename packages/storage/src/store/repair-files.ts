@@ -1,4 +1,5 @@
 /** The half of opening that writes: makes the files agree with what recovery has found, before the store takes writes. */
+import { assert } from '@htkv/base';
 
 import { isNoSpaceFailure } from '../base/failure.ts';
 import { storeFileName } from '../format/file-names.ts';
@@ -33,6 +34,9 @@ export function repairFiles(
     // An older manifest may come back, so the files stay until the next one is published.
     context.catalog.orphans = orphans.splice(0);
   }
+  const listed = new Set(context.segments.inLog.map(({ segmentId }) => storeFileName('segment', segmentId)));
+  assert(!orphans.some((name) => listed.has(name)), 'no segment of the log is removed as an orphan');
+  assert(!context.log.isDirty, 'what recovery has rewritten is durable before the originals are removed');
   removeOrphans(context.fileSystem, context.directory, orphans);
   if (options.ballastBytes > 0 || scan.hasBallast) context.space.adopt(scan.hasBallast);
   return 'repaired';

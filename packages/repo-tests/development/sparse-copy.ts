@@ -6,18 +6,19 @@ const ZEROS = Buffer.alloc(2 ** 14);
 
 /** Copies `source` to the start of `target`, without writing to blocks that are equal already. */
 export function copySparse(source: ArrayBufferLike, target: ArrayBufferLike): void {
-  const [from, to] = [Buffer.from(source), Buffer.from(target)];
-  for (let start = 0; start < from.length; start += ZEROS.length) {
-    const end = Math.min(start + ZEROS.length, from.length);
-    if (from.compare(to, start, end, start, end) !== 0) from.copy(to, start, start, end);
-  }
+  const from = Buffer.from(source);
+  overwrite(Buffer.from(target, 0, from.length), (start) => from.subarray(start));
 }
 
 /** Fills `target` with zeros in the same way. */
 export function clearSparse(target: ArrayBufferLike): void {
-  const bytes = Buffer.from(target);
-  for (let start = 0; start < bytes.length; start += ZEROS.length) {
-    const end = Math.min(start + ZEROS.length, bytes.length);
-    if (ZEROS.compare(bytes, start, end, 0, end - start) !== 0) bytes.fill(0, start, end);
+  overwrite(Buffer.from(target), () => ZEROS);
+}
+
+function overwrite(target: Buffer, blockAt: (start: number) => Buffer): void {
+  for (let start = 0; start < target.length; start += ZEROS.length) {
+    const length = Math.min(ZEROS.length, target.length - start);
+    const block = blockAt(start);
+    if (block.compare(target, start, start + length, 0, length) !== 0) block.copy(target, start, 0, length);
   }
 }

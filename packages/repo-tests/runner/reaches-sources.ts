@@ -10,6 +10,9 @@ export function reachesSources(path: string, seen: Set<string> = new Set()): boo
   if (/[/\\](?:packages|apps)[/\\][^/\\]+[/\\]src[/\\]/.test(path)) return true;
   if (seen.has(path)) return false;
   seen.add(path);
-  const imports = [...readFileSync(path, 'utf8').matchAll(/^[^'\n]*from '(\.[^']+)';$/gm)];
+  const text = readFileSync(path, 'utf8');
+  // Only Vite's loader replaces modules, and the groups that run on the build do not use it.
+  if (/^vi\.mock\(/m.test(text)) return true;
+  const imports = [...text.matchAll(/^[^'\n]*from '(\.[^']+)';$/gm)];
   return imports.some(([, name]) => reachesSources(resolve(dirname(path), name!), seen));
 }

@@ -51,7 +51,7 @@ function passageOf(name: string, results: Results): string {
 }
 
 function summaryOf({ machine, tables }: Results): string {
-  const application = tables['open']!;
+  const [application, million] = [tables['open']!, tables['million']!];
   const rows = Object.entries(SUMMARY).map(([title, label]): Row => {
     const row = application.rows.find((each) => each.title === title);
     if (row === undefined) throw new RangeError(`the table open has no row "${title}"`);
@@ -63,6 +63,7 @@ function summaryOf({ machine, tables }: Results): string {
     tableOf({ rows }),
     '',
     `The geometric mean of [all ${application.rows.length} workloads](${BENCHMARKS}#an-application-on-open) is ${toEach.join(', ')}, and **${meanOf(application)}** the best peer of each.`,
+    `With [a million documents](${BENCHMARKS}#a-million-documents) instead of 50,000, it is **${meanOf(million)}**${million.origin === undefined ? '' : ' in a separate run'}.`,
     `Measured on ${machine}.`,
     '',
     `The low-level engine, with synchronous calls on strings, runs [YCSB, a load and a queue](${BENCHMARKS}#the-engine) at ${meanOf(tables['applications']!)} the best peer.`,

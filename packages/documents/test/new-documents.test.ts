@@ -43,3 +43,9 @@ test.for<[string, User[], unknown[]]>([
   expect([outcome, (await users.values().toArray()).map(({ email }) => email)]).toEqual(expected);
   expect(await users.verify()).toEqual([]);
 });
+
+test('a repeated term is refused also if the documents have expired', async () => {
+  const users = await usersIn(trialEngine());
+  const putting = users.putMany([FIRST, { ...FIRST, id: 2 }, LAST], { expiresAt: 1 });
+  expect(await codeOf(putting)).toBe('DOCUMENTS_NOT_UNIQUE');
+});

@@ -111,6 +111,21 @@ describe.for(['memory', 'the owner', 'a guest'])('in %s', (location) => {
     ]).toEqual([true, true, true, true, true]);
   });
 
+  test('a watch with a slow body lets the event loop run, and keeps its order', async () => {
+    const database = await openAt(location);
+    const rows = await database.collection('rows', { key });
+    const changes = rows.watch();
+    await rows.putMany(IDS.slice(0, 5).map((id) => ({ id })));
+    const turn = { hasCome: false };
+    const seen: unknown[] = [];
+    for await (const change of changes) {
+      if (seen.push(change.key) === 5) break;
+      realTime.soon(() => (turn.hasCome = true));
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, BUSY_MS);
+    }
+    expect([turn.hasCome, seen]).toEqual([true, IDS.slice(0, 5)]);
+  });
+
   test('a clear is one commit for a short range, and deletes all of a long one', async () => {
     const database = await openAt(location);
     const rows = await database.collection('rows', { key, indexes: { id: key } });

@@ -46,7 +46,7 @@ export class SourceStream<Item extends { readonly sequence: At }, At = number> e
     options: StreamOptions = {},
     environment: Pick<Environment, 'soon' | 'later' | 'whenever'> = nodeEnvironment(),
   ) {
-    super(source.position);
+    super(source.position, 'monotonicTime' in environment ? (environment as Environment) : undefined);
     this.#source = source;
     this.#options = options;
     this.#environment = environment;

@@ -1,4 +1,5 @@
 /** What all streams of changes share: changes arrive in groups, and are returned one by one or in arrays, in the order of the calls. */
+import { Slices, type SliceClock } from '../base/slices.ts';
 import type { ChangeStream } from './change.ts';
 
 const DONE: IteratorReturnResult<undefined> = Object.freeze({ done: true, value: undefined });
@@ -17,8 +18,10 @@ export abstract class BufferedStream<Item extends { readonly sequence: At }, At>
   /** Number of pending calls, and a promise for the end of the last one. */
   #pendingCalls = 0;
   #lastCall: Promise<unknown> = Promise.resolve();
+  readonly #slices: Slices;
 
-  constructor(position: At) {
+  constructor(position: At, clock?: SliceClock) {
+    this.#slices = new Slices(clock);
     this.#position = position;
     this.#endPosition = position;
   }
@@ -35,8 +38,16 @@ export abstract class BufferedStream<Item extends { readonly sequence: At }, At>
   }
 
   next(): Promise<IteratorResult<Item, undefined>> {
-    if (this.#pendingCalls === 0 && this.hasBuffered && this.isLive) return Promise.resolve(this.#takeOne());
-    return this.#inOrder(async () => ((await this.fill()) ? this.#takeOne() : DONE));
+    let pause: Promise<void> | undefined;
+    if (this.#pendingCalls === 0 && this.hasBuffered && this.isLive) {
+      // A slow loop body would otherwise hold the thread for a whole group.
+      if (!this.#slices.isOverAfterBody()) return Promise.resolve(this.#takeOne());
+      pause = this.#slices.pause();
+    }
+    return this.#inOrder(async () => {
+      if (pause !== undefined) await pause;
+      return (await this.fill()) ? this.#takeOne() : DONE;
+    });
   }
 
   batches(): AsyncIterableIterator<readonly Item[], undefined> {

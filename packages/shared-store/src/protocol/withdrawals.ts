@@ -3,7 +3,7 @@
  * the write. A message would not do. An owner that was paused could read the write, and a read of another process that misses
  * it, in either order.
  */
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, linkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { remove, retried } from '@htkv/engine/internal';
@@ -19,10 +19,17 @@ export class Withdrawals {
   }
 
   add(write: Once): void {
-    try {
-      retried(() => writeFileSync(this.#pathOf(write), ''));
-    } catch {
-      // The folder is missing while the owner changes, and the write is then not sent again. The caller reports the timeout.
+    const path = this.#pathOf(write);
+    // A link needs neither a descriptor nor an inode, which an overloaded process may lack. Not every file system has links.
+    for (const create of [
+      () => writeFileSync(path, ''),
+      () => linkSync(join(this.#folder, '.gitignore'), path),
+    ]) {
+      try {
+        return retried(create);
+      } catch {
+        // The folder is missing while the owner changes, and the write is then not sent again. The caller reports the timeout.
+      }
     }
   }
 

@@ -161,7 +161,7 @@ export function recoverSegments(options: RecoverOptions): RecoveredSegments {
     }
     progress.requireReached(segment);
     segment.markDurable();
-    assert(!isMerged || segment.recordCount === 0, 'all groups of a merged segment are rewritten');
+    assert(segment.recordCount === 0 || !isMerged, 'all groups of a merged segment are rewritten');
     if (isMerged) options.context.segments.removeLast();
     else options.onSegment(segment, entry, bytes, verifiedFrom);
   }

@@ -1,11 +1,9 @@
 /** Proves that the encoder reuses the memory of a value only after a store has copied it. */
 import { randomOf } from '@htkv/development/damage';
-import { collection } from '@htkv/documents';
 import { expect, test } from 'vitest';
 
 import { decodeAfter, encodeAfter } from '../src/encodings/structured.ts';
 import { recycle } from '../src/encodings/usual-cbor-writer.ts';
-import { trialEngine } from './trial-engine.ts';
 
 const HEADER = Uint8Array.of(1, 2, 3);
 
@@ -37,21 +35,4 @@ test('recycled values need no further blocks', () => {
     recycle(bytes);
   }
   expect(blocks.size).toBe(1);
-});
-
-test('unawaited writes of any size keep their own bytes, also beside a transaction', async () => {
-  const files = await collection(trialEngine(), 'files', {
-    key: (file: { id: number; text: string }) => file.id,
-    indexes: { start: ({ text }) => text.slice(0, 2) },
-  });
-  const all = Array.from({ length: 24 }, (_, id) => ({
-    id,
-    text: `${id}`.repeat(id % 4 === 0 ? 300_000 : 9),
-  }));
-  await Promise.all(
-    all.map((file, at) =>
-      at % 3 === 0 ? files.transaction((tx) => tx.put(file)) : files[at % 3 === 1 ? 'add' : 'put'](file),
-    ),
-  );
-  expect([await files.values().toArray(), await files.verify()]).toEqual([all, []]);
 });

@@ -1,20 +1,22 @@
-/** Proves that a batch which only seems to be new has the result of the planned write. */
-import { collection } from '@htkv/documents';
-import type { SingleNodeEngine } from '@htkv/engine';
+/** Proves that a batch which only seems to be new has the result of the planned write, and that writes in a row keep their bytes. */
+import { open, type Database } from '@htkv/open';
 import { expect, test } from 'vitest';
-
-import { codeOf, trialEngine } from './trial-engine.ts';
 
 interface User {
   readonly id: number;
   readonly email: string;
 }
 
-const usersIn = (store: SingleNodeEngine) =>
-  collection(store, 'users', {
+const usersIn = (db: Database) =>
+  db.collection('users', {
     key: (user: User) => user.id,
     indexes: { email: { of: (user) => user.email, unique: true }, initial: (user) => user.email[0]! },
   });
+const codeOf = (call: Promise<unknown>): Promise<unknown> =>
+  call.then(
+    () => 'done',
+    (error: unknown) => (error as { code?: unknown }).code,
+  );
 const [FIRST, LAST, OLD] = [
   { id: 1, email: 'first' },
   { id: 9, email: 'last' },
@@ -37,7 +39,8 @@ test.for<[string, User[], unknown[]]>([
     ['done', ['first', 'new', 'old', 'last']],
   ],
 ])('putMany with %s between two new documents', async ([, middle, expected]) => {
-  const users = await usersIn(trialEngine());
+  await using db = await open(':memory:');
+  const users = await usersIn(db);
   await users.put(OLD);
   const outcome = await codeOf(users.putMany([FIRST, ...middle, LAST]));
   expect([outcome, (await users.values().toArray()).map(({ email }) => email)]).toEqual(expected);
@@ -45,7 +48,28 @@ test.for<[string, User[], unknown[]]>([
 });
 
 test('a repeated term is refused also if the documents have expired', async () => {
-  const users = await usersIn(trialEngine());
+  await using db = await open(':memory:');
+  const users = await usersIn(db);
   const putting = users.putMany([FIRST, { ...FIRST, id: 2 }, LAST], { expiresAt: 1 });
   expect(await codeOf(putting)).toBe('DOCUMENTS_NOT_UNIQUE');
+});
+
+test('unawaited writes of any size keep their own bytes, also beside a transaction', async () => {
+  await using db = await open(':memory:');
+  const files = await db.collection('files', {
+    key: (file: { id: number; text: string }) => file.id,
+    indexes: { start: ({ text }) => text.slice(0, 2) },
+  });
+  const all = Array.from({ length: 24 }, (_, id) => ({
+    id,
+    text: `${id}`.repeat(id % 4 === 0 ? 300_000 : 9),
+  }));
+  await Promise.all(
+    all.map((file, at) =>
+      at % 3 === 0
+        ? db.transaction((tx) => files.in(tx).put(file))
+        : files[at % 3 === 1 ? 'add' : 'put'](file),
+    ),
+  );
+  expect([await files.values().toArray(), await files.verify()]).toEqual([all, []]);
 });

@@ -47,10 +47,10 @@ export class EntryGroups {
   }
 
   /** Passes up to `limit` entries without reading them, and returns their number; undefined if they have to be read. */
-  skip(limit: number): number | undefined {
+  *skip(limit: number): Generator<undefined, number | undefined, undefined> {
     const { reverse, signal } = this.#range;
     signal?.throwIfAborted();
-    const skipped = this.#source.skip(this.#rest, reverse, limit);
+    const skipped = yield* this.#source.skip(this.#rest, reverse, limit);
     if (skipped !== undefined) this.#continueAfter(skipped.lastKey);
     return skipped?.count;
   }
@@ -81,12 +81,20 @@ export class EntryGroups {
 
 /** The steps that count the entries of a range up to its limit. Only the last has a result. */
 export function countingSteps(source: EntrySource, range: CheckedRange): () => SkippedRange | undefined {
+  const steps = countEntries(source, range);
+  return () => steps.next().value;
+}
+
+function* countEntries(
+  source: EntrySource,
+  range: CheckedRange,
+): Generator<undefined, SkippedRange, undefined> {
   const { limit } = range;
   const groups = new EntryGroups(source, range, KEYS_ONLY, 0, KEYS_PER_GROUP);
   let count = 0;
-  let canSkip = !range.isEmpty;
-  return () => {
-    const skipped = canSkip && limit - count > KEYS_PER_GROUP ? groups.skip(limit - count) : undefined;
+  for (let canSkip = !range.isEmpty; ; yield) {
+    const skipped: number | undefined =
+      canSkip && limit - count > KEYS_PER_GROUP ? yield* groups.skip(limit - count) : undefined;
     canSkip = skipped !== undefined;
     if (skipped !== undefined && (count += skipped) === limit) return { count, last: groups.lastKey };
     const entries = skipped === undefined ? groups.next() : undefined;
@@ -95,6 +103,6 @@ export function countingSteps(source: EntrySource, range: CheckedRange): () => S
       if (expiresAt !== undefined && source.hasExpired(expiresAt)) continue;
       if ((count += 1) === limit) return { count, last: entries.keyAt(index) };
     }
-    return groups.hasEnded ? { count, last: undefined } : undefined;
-  };
+    if (groups.hasEnded) return { count, last: undefined };
+  }
 }

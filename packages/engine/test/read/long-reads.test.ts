@@ -2,9 +2,10 @@
 import { resultOfSync } from '@htkv/development/results';
 import { forSeeds } from '@htkv/development/trials';
 import { SingleNodeEngine, type RangeOptions, type StoreConfig } from '@htkv/engine';
+import { LogStore } from '@htkv/storage';
 import { SeededRandom } from '@htkv/storage/testing';
 import { collectInSlices, skipInSlices } from '@htkv/store/internal';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
 
@@ -85,6 +86,51 @@ test('a count reads no records for keys that have not expired, also after later 
   const { coldReads } = engine;
   expect([(await counting)!.count, engine.count({ prefix: 'key/' })]).toEqual([KEYS, KEYS + 1]);
   expect(engine.coldReads).toBe(coldReads);
+});
+
+/** More expired keys than one step reads, half of them in the range. */
+function fillWithExpired(engine: SingleNodeEngine, machine: SimulatedMachine): void {
+  const entries = (prefix: string, count: number): [string, string][] =>
+    Array.from({ length: count }, (_, number) => [`${prefix}/${number}`, '']);
+  engine.putManySync([...entries('key/expired', KEYS), ...entries('other', KEYS)], { ttl: 1 });
+  engine.putManySync(entries('key/live', 2 * KEYS));
+  machine.now += 1;
+  engine.count({ limit: 1, reverse: true });
+}
+
+test('a count takes steps for many expired keys, and lists no others', async () => {
+  const machine = new SimulatedMachine();
+  await using engine = openSlow(machine);
+  fillWithExpired(engine, machine);
+  const collect = vi.spyOn(LogStore.prototype, 'collectEntries');
+  onTestFinished(() => collect.mockRestore());
+  const counting = skipInSlices(engine, { prefix: 'key/' });
+  expect(counting).toBeInstanceOf(Promise);
+  for (let number = 0; number < KEYS; number += 2) engine.putSync(`key/expired/${number}`, '');
+  expect([(await counting)!.count, engine.count({ prefix: 'key/' })]).toEqual([2 * KEYS, 2.5 * KEYS]);
+  expect(collect).not.toHaveBeenCalled();
+});
+
+test('a count stays right if compaction removes the expired records that it has yet to read', async () => {
+  const machine = new SimulatedMachine();
+  await using engine = openSlow(machine, { maxSegmentSize: 2 ** 16, tombstoneGraceMs: 0 });
+  fillWithExpired(engine, machine);
+  await engine.flush();
+  const skip = vi.spyOn(LogStore.prototype, 'skipKeys');
+  const compaction = { isDone: false };
+  let result: unknown = 'none';
+  skip.mockImplementationOnce(function* (this: LogStore, ...all) {
+    skip.mockRestore();
+    const steps = this.skipKeys(...all);
+    steps.next();
+    while (!compaction.isDone) yield;
+    return (result = yield* steps);
+  });
+  const counting = skipInSlices(engine, { prefix: 'key/' });
+  await engine.runCompactionNow({ whole: true });
+  engine.putManySync(Array.from({ length: KEYS }, (_, number) => [`key/later/${number}`, '']));
+  compaction.isDone = true;
+  expect([(await counting)!.count, result]).toEqual([2 * KEYS, undefined]);
 });
 
 test('a read starts over if a full device rolls back what it has read', async () => {

@@ -10,6 +10,7 @@
 import { CodedError } from '@htkv/base';
 
 import { recordBytes, RecordType, type RecordHead } from '../format/record.ts';
+import { ExpiredRecords } from '../index/expiry/expired-records.ts';
 import type { LogContext } from '../log/log-context.ts';
 import { Field } from '../threads/store-fields.ts';
 import { endingOf, fateOf, type Horizon } from './retention.ts';
@@ -22,35 +23,25 @@ export class ExpirySweep {
 
   /** Called at each step, since snapshots are opened and released. */
   readonly #horizon: () => Horizon;
-  readonly #addresses: number[] = [];
-  /** Segment ids by slot when the addresses were collected, since a slot can be reused. */
-  readonly #segmentIds = new Map<number, number>();
-  readonly #rollbacks: number;
+  readonly #expired: ExpiredRecords;
   #next = 0;
   #keysSwept = 0;
 
   /** Finds the entries to sweep. The caller holds the writer lock. O(keys with an expiry time). */
   constructor(context: LogContext, horizon: () => Horizon) {
     this.#context = context;
-
     this.#horizon = horizon;
-    this.#rollbacks = context.control.get(Field.rollbacks);
-    for (const address of context.index.expiredBefore(horizon().expiredBy)) {
-      this.#addresses.push(address);
-      const slot = context.segments.addresses.slotOf(address);
-      if (!this.#segmentIds.has(slot)) this.#segmentIds.set(slot, context.segments.at(slot).segmentId);
-      if (this.#addresses.length === KEYS_PER_SWEEP) break;
-    }
+    this.#expired = new ExpiredRecords(context, horizon().expiredBy, KEYS_PER_SWEEP);
   }
 
   /** Whether there is nothing left to do. */
   get isDone(): boolean {
-    return this.#next >= this.#addresses.length;
+    return this.#next >= this.#expired.addresses.length;
   }
 
   /** @internal Whether it had no room for all entries that had expired. */
   get isPartial(): boolean {
-    return this.#addresses.length === KEYS_PER_SWEEP;
+    return this.#expired.addresses.length === KEYS_PER_SWEEP;
   }
 
   /** The number of entries replaced by tombstones. */
@@ -64,21 +55,15 @@ export class ExpirySweep {
    */
   step(keys: number): void {
     this.#context.guard.append(() => {
-      const { control } = this.#context;
-      if (control.get(Field.rollbacks) !== this.#rollbacks) {
-        this.#next = this.#addresses.length;
-        return;
-      }
-      const end = Math.min(this.#addresses.length, this.#next + keys);
+      const { addresses } = this.#expired;
+      const end = Math.min(addresses.length, this.#next + keys);
       const horizon = this.#horizon();
-      for (; this.#next < end; this.#next += 1) this.#sweep(this.#addresses[this.#next]!, horizon);
+      for (; this.#next < end; this.#next += 1) this.#sweep(addresses[this.#next]!, horizon);
     });
   }
 
   #sweep(address: number, horizon: Horizon): void {
-    const { segments } = this.#context;
-    const slot = segments.addresses.slotOf(address);
-    if (segments.find(slot)?.segmentId !== this.#segmentIds.get(slot)) return;
+    if (!this.#expired.isInLog(address)) return;
     const found = this.#findExpired(address, horizon);
     if (found === undefined) return;
     replaceExpired(this.#context, address, found.head, found.key);

@@ -1,7 +1,7 @@
 /**
  * Counts the first keys of a range without reading their records: the ordered index counts a leaf at a time. It also has expired
  * keys, and knows nothing of a snapshot, so the count is corrected by those keys and by the ones written since. The caller holds
- * the writer lock.
+ * the writer lock for each step.
  */
 import { Buffer } from 'node:buffer';
 
@@ -9,15 +9,18 @@ import { CodedError } from '@htkv/base';
 
 import { decodeRecordHeader, recordKey } from '../format/record.ts';
 import type { StoredValueHead } from '../format/stored-record.ts';
+import { ExpiredRecords } from '../index/expiry/expired-records.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import { isInRange, rangeUpTo, type KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import type { LogLocation } from '../index/walk/log-walk.ts';
 import { Field } from '../threads/store-fields.ts';
 import type { RecordView } from './record-view.ts';
 
-/** Corrections that take a few milliseconds: keys that have expired or were written since, and the records that are walked for those. */
+/** Corrections that take a few milliseconds: keys that were written since, and the records that are walked for those. */
 const CORRECTIONS_MAX = 65_536;
-const FILE_READS_MAX = 512;
+/** A step reads so many expired records, or makes so many reads of files. */
+const RECORDS_PER_STEP = 2048;
+const FILE_READS_PER_STEP = 64;
 /** Reading one record takes as long as testing so many expiry times, or comparing so many keys. */
 const KEYS_PER_RECORD = 16;
 const TIMES_PER_RECORD = 256;
@@ -33,7 +36,7 @@ export interface SkipQuery {
   readonly asOf?: { readonly sequence: number; readonly written: WrittenKeys | undefined } | undefined;
 }
 
-export interface SkippedKeys {
+interface SkippedKeys {
   readonly count: number;
   /** The key after which the range continues; undefined at its end. */
   readonly lastKey: Uint8Array | undefined;
@@ -41,14 +44,17 @@ export interface SkippedKeys {
   readonly hasExpired: boolean;
 }
 
-/** Undefined if the records have to be read after all, because that is faster or the only way to know. The ordered index must be complete. */
-export function skipKeys(context: IndexContext, range: KeyRange, query: SkipQuery): SkippedKeys | undefined {
+/** The result is undefined if the records have to be read after all, because that is faster or the only way to know. */
+export type SkipSteps = Generator<undefined, SkippedKeys | undefined, undefined>;
+
+/** Counts the state of its first step, for which the ordered index must be complete. */
+export function* skipKeys(context: IndexContext, range: KeyRange, query: SkipQuery): SkipSteps {
   const { reverse, limit, now } = query;
   const { count: listed, lastKey } = context.index.ordered.skip(range, reverse, limit);
   const part = lastKey === undefined ? range : rangeUpTo(range, lastKey, reverse);
   try {
     const added = countAdded(context, range, part, query, listed);
-    const expired = added === undefined ? undefined : countExpired(context, part, now, listed);
+    const expired = added === undefined ? undefined : yield* countExpired(context, part, now, listed);
     if (expired === undefined) return undefined;
     const count = listed - expired - added!;
     return count > limit ? undefined : { count, lastKey, hasExpired: expired > 0 };
@@ -108,24 +114,33 @@ function countAdded(
 }
 
 /** How many of the `listed` keys of `part` have expired. O(keys with an expiry time), and a record for each expired one. */
-function countExpired(
-  { index, reader, control }: IndexContext,
+function* countExpired(
+  context: IndexContext,
   part: KeyRange,
   now: number,
   listed: number,
-): number | undefined {
+): Generator<undefined, number | undefined, undefined> {
+  const { index, reader, control, segments } = context;
   const expiring = control.get(Field.keysWithDeadline);
   if (expiring === 0 || listed === 0) return 0;
   if (expiring > listed * TIMES_PER_RECORD || index.ordered.hasOmitted || !index.counts.hasAllExpiryTimes())
     return undefined;
-  const readsMax = reader.coldReads + FILE_READS_MAX;
-  let left = Math.min(listed, CORRECTIONS_MAX);
+  const expired = new ExpiredRecords(context, now, listed + 1);
+  if (expired.addresses.length > listed) return undefined;
+  const { addresses } = expired;
   let count = 0;
-  for (const address of index.expiredBefore(now)) {
-    if ((left -= 1) < 0 || reader.coldReads > readsMax) return undefined;
-    reader.open(address);
-    const { image, keyStart, keyLength } = reader;
-    if (reader.system === part.system && isInRange(image, part, keyStart, keyLength)) count += 1;
+  for (let at = 0; at < addresses.length;) {
+    if (at > 0) yield;
+    const end = Math.min(addresses.length, at + RECORDS_PER_STEP);
+    const readsMax = reader.coldReads + FILE_READS_PER_STEP;
+    for (let checkedSlot = -1; at < end && reader.coldReads < readsMax; at += 1) {
+      const slot = segments.addresses.slotOf(addresses[at]!);
+      if (slot !== checkedSlot && !expired.isInLog(addresses[at]!)) return undefined;
+      checkedSlot = slot;
+      reader.open(addresses[at]!);
+      const { image, keyStart, keyLength } = reader;
+      if (reader.system === part.system && isInRange(image, part, keyStart, keyLength)) count += 1;
+    }
   }
   return count;
 }

@@ -7,7 +7,7 @@ import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import type { StoreSession } from '../threads/store-session.ts';
 import type { CollectedEntries } from './collected-entries.ts';
 import { EntryCollector, RECORDS_PER_STEP, type EntryQuery } from './entry-collector.ts';
-import { skipKeys, WrittenKeys, type SkippedKeys, type SkipQuery } from './key-skipping.ts';
+import { skipKeys, WrittenKeys, type SkipQuery, type SkipSteps } from './key-skipping.ts';
 import { HEAD_LIMIT_MAX } from './range-heads.ts';
 
 export class RangeReads {
@@ -43,11 +43,12 @@ export class RangeReads {
   }
 
   /** @internal See {@link skipKeys}. Throws what {@link entries} throws. */
-  skip(range: KeyRange, query: SkipQuery): SkippedKeys | undefined {
+  *skip(range: KeyRange, query: SkipQuery): SkipSteps {
     const { ordered } = this.#context.index;
-    const step = () =>
-      ordered.advance(RECORDS_PER_STEP) ? [skipKeys(this.#context, range, query)] : undefined;
-    return this.#read(step)[0];
+    const steps = skipKeys(this.#context, range, query);
+    let step = this.#read(() => (ordered.advance(RECORDS_PER_STEP) ? steps.next() : undefined));
+    for (; step.done !== true; step = this.#session.run(() => steps.next())) yield;
+    return step.value;
   }
 
   /** @internal Whether {@link entries} of the present state would not need the ordered index; see `range-heads.ts`. */

@@ -14,6 +14,10 @@ export function keptExpiry(expiry: number, system: true | undefined): number {
 const PART_LOG2 = 16;
 const UNIT_MASK = 2 ** PART_LOG2 - 1;
 
+const NO_ADDRESSES: Uint32Array = new Uint32Array();
+/** Scratch space for the expired addresses of one part. */
+let ofPart = NO_ADDRESSES;
+
 export class ExpiryTimes implements Iterable<readonly [address: number, expiry: number]> {
   readonly #parts = new Map<number, ExpiryPart>();
 
@@ -58,13 +62,27 @@ export class ExpiryTimes implements Iterable<readonly [address: number, expiry: 
     return count;
   }
 
-  /**
-   * Addresses of the records that have expired by `time`, in no order. Costs as much as {@link countUntil}.
-   */
+  /** Addresses of the records that have expired by `time`, in no order. */
   *until(time: number): Generator<number, void, undefined> {
+    yield* this.addressesUntil(time);
+  }
+
+  /** @internal Up to `most` of {@link until}, one part after the other. O(expiry times), a few nanoseconds for each. */
+  addressesUntil(time: number, most: number = Infinity): Uint32Array {
+    let addresses = NO_ADDRESSES;
+    let count = 0;
     for (const [name, part] of this.#parts) {
-      for (const unit of part.until(time)) yield name * 2 ** PART_LOG2 + unit;
+      if (count >= most) break;
+      const found = part.until(time, name << PART_LOG2);
+      if (count + found > addresses.length) {
+        const before = addresses;
+        addresses = new Uint32Array(2 * (count + found));
+        addresses.set(before);
+      }
+      if (found > 0) addresses.set(ofPart.subarray(0, found), count);
+      count += found;
     }
+    return addresses.subarray(0, Math.min(count, most));
   }
 
   /** All entries, in no order. */
@@ -135,14 +153,15 @@ class ExpiryPart {
     return count;
   }
 
-  until(time: number): readonly number[] {
-    const expiryTimes = this.#expiryTimes;
-    const units: number[] = [];
-    for (let slot = 0; slot < expiryTimes.length; slot += 1) {
-      const expiry = expiryTimes[slot]!;
-      if ((expiry < 0 ? keptExpiry(expiry, true) : expiry) <= time) units.push(this.#units[slot]!);
-    }
-    return units;
+  /** Writes the addresses that have expired to {@link ofPart}, and returns their number. */
+  until(time: number, first: number): number {
+    const [units, expiryTimes] = [this.#units, this.#expiryTimes];
+    if (ofPart.length < units.length) ofPart = new Uint32Array(units.length);
+    const [found, least] = [ofPart, keptExpiry(time, true)];
+    let count = 0;
+    for (let slot = 0; slot < units.length; slot += 1)
+      if (expiryTimes[slot]! <= time && expiryTimes[slot]! >= least) found[count++] = first | units[slot]!;
+    return count;
   }
 
   *entries(): Generator<readonly [unit: number, expiry: number], void, undefined> {

@@ -115,9 +115,14 @@ export class KeyCounts {
 
   /** Addresses of the newest records that have expired by `time`. Costs as much as {@link live}. */
   *expiredBefore(time: number): Generator<number, void, undefined> {
-    if (this.#control.get(Field.keysWithDeadline) === 0) return;
+    yield* this.expiredAddresses(time);
+  }
+
+  /** @internal Up to `most` of {@link expiredBefore}, at a small fraction of its cost for each. */
+  expiredAddresses(time: number, most?: number): Uint32Array {
+    if (this.#control.get(Field.keysWithDeadline) === 0) return new Uint32Array();
     while (this.learnExpiryTimes());
-    yield* this.#expiryTimes.until(time);
+    return this.#expiryTimes.addressesUntil(time, most);
   }
 
   /**

@@ -5,6 +5,7 @@ import { CodedError, SingleNodeEngine, type EngineStats } from '@htkv/engine';
 import { backupPortOf } from '@htkv/engine/internal';
 import {
   BaseStore,
+  checkRange,
   type BytesLike,
   type Commit,
   type CommitOptions,
@@ -21,7 +22,7 @@ import {
   type StoreWatch,
   type WatchOptions,
 } from '@htkv/store';
-import { BACKUP_PORT } from '@htkv/store/internal';
+import { BACKUP_PORT, optionsOf } from '@htkv/store/internal';
 
 import type { DirectoryAccess } from './directory-access.ts';
 
@@ -102,13 +103,15 @@ export class VisitedStore extends BaseStore {
   ): StoreRange<Item> {
     const [access, keysOf] = [this.#access, this.#keysOf];
     async function* all(): AsyncGenerator<Item, void, undefined> {
-      const rest = { ...range, limit: range.limit ?? Infinity };
+      const checked = checkRange(range);
+      let left = checked.limit;
+      let last: Uint8Array | undefined;
       for (let attempt = 1; ; attempt += 1) {
         const source = await access.source();
         try {
-          for await (const item of read(keysOf(source), { ...rest })) {
-            rest[range.reverse === true ? 'lt' : 'gt'] = item[0];
-            rest.limit -= 1;
+          for await (const item of read(keysOf(source), optionsOf(checked, left, last))) {
+            last = Uint8Array.from(item[0]);
+            left -= 1;
             yield item;
           }
           return;

@@ -25,10 +25,21 @@ export function servedRange<Item>(
   return new MappedRange(pages, convert);
 }
 
+/** The key at an index of a range; undefined if the range is shorter. A server before 0.8.0 refuses the request. */
+export async function servedKeyAt(
+  connection: Connection,
+  range: RangeOptions,
+  index: number,
+): Promise<Uint8Array | undefined> {
+  const [entry] = (await readPage(connection, { ...range, limit: 1 }, false, index)).items;
+  return entry && fromBase64(entry.key);
+}
+
 async function readPage(
   connection: Connection,
   rest: RangeOptions,
   values: boolean,
+  offset?: number,
 ): Promise<RangePage<JsonEntry>> {
   const range = checkRange(rest);
   const { reverse, limit, signal } = range;
@@ -37,6 +48,7 @@ async function readPage(
   if (reverse) query.set('reverse', 'true');
   if (!values) query.set('values', 'false');
   query.set('limit', String(limit));
+  if (offset !== undefined) query.set('offset', String(offset));
   const path = `entries?${query.toString()}`;
   const isPage: AnswerCheck = ({ entries, cursor }) =>
     Array.isArray(entries) &&
@@ -55,6 +67,6 @@ async function readPage(
   };
   const { entries, cursor } = (await (path.length <= URL_CHARACTERS_MAX
     ? connection.ask(path, isPage, undefined, signal)
-    : connection.ask('entries', isOfRange, { ...bounds, limit, reverse, values }, signal))) as Page;
+    : connection.ask('entries', isOfRange, { ...bounds, limit, offset, reverse, values }, signal))) as Page;
   return { items: entries, last: cursor === undefined ? undefined : fromBase64(entries.at(-1)!.key) };
 }

@@ -101,7 +101,7 @@ export class Balancer {
     const scan = { elsewhere: 0, dropped: dropper.valuesDropped, position: replica.mark.position };
     const beganAt = tasks.now();
     let missing = 0;
-    for await (const keys of droppedKeys(replica.engine, () => tasks.afterStep())) {
+    for await (const keys of droppedKeys(replica.engine, tasks)) {
       if (!isCurrent()) return 0;
       scan.elsewhere += keys.length;
       missing += keys.filter((key) => layout.placement.isOwner(name, key)).length;
@@ -149,7 +149,7 @@ export class Balancer {
     const reports = await rollCall(log, 0, [...layout.list.nodes, ...layout.list.retired]);
     const running = reports.map((report) => report.node);
     let [missing, isFull] = [0, false];
-    for await (const keys of droppedKeys(replica.engine, () => tasks.afterStep())) {
+    for await (const keys of droppedKeys(replica.engine, tasks)) {
       const own = keys.filter((key) => layout.placement.isOwner(name, key));
       const sourceOf = (key: Uint8Array): string | undefined =>
         layout.placement.ranking(key).find((each) => each !== name && running.includes(each));

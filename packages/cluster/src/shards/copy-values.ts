@@ -1,6 +1,7 @@
 /** Gives a replica the values that it has dropped and that other stores on this machine hold. */
 import type { Entry, SingleNodeEngine } from '@htkv/engine';
 import { isDamage } from '@htkv/engine/internal';
+import type { Pace } from '@htkv/store/internal';
 
 import type { Replica } from '../replica/replica.ts';
 import { droppedKeys } from './header-pages.ts';
@@ -10,10 +11,10 @@ import { valueFor } from './value-stub.ts';
 export async function copyValues(
   target: Replica,
   sources: readonly SingleNodeEngine[],
-  pause: () => Promise<void>,
+  pace: Pace,
 ): Promise<{ copied: number; missing: number }> {
   let [copied, missing] = [0, 0];
-  for await (const keys of droppedKeys(target.engine, pause)) {
+  for await (const keys of droppedKeys(target.engine, pace)) {
     for (const key of keys) {
       const dropped = target.engine.getHeld(key)!;
       const value = sources.reduce<Uint8Array | undefined>(
@@ -26,7 +27,7 @@ export async function copyValues(
       }
       await target.move('inside', [{ key, version: dropped.version, value }]);
       copied += 1;
-      await pause();
+      await pace.afterStep();
     }
   }
   return { copied, missing };

@@ -6,7 +6,7 @@
 import { crc32 } from 'node:zlib';
 
 import type { KvSnapshot, SingleNodeEngine } from '@htkv/engine';
-import { TIER_KEYS } from '@htkv/store/internal';
+import { pagesOf, TIER_KEYS } from '@htkv/store/internal';
 
 import type { ClusterNode } from '../node/cluster-node.ts';
 import type { Digest } from '../peers/roll-call.ts';
@@ -71,12 +71,17 @@ export class Digests {
     checksum: number,
   ): Promise<number | undefined> {
     const { tasks } = this.#node;
-    for (let gt: Uint8Array | undefined, stepMs = 0; ;) {
-      await tasks.sleep(stepMs / TIME_SHARE);
+    let beganAt = tasks.now();
+    const afterStep = async (): Promise<void> => {
+      await tasks.sleep((tasks.now() - beganAt) / TIME_SHARE);
+      beganAt = tasks.now();
+    };
+    await afterStep();
+    for await (const page of pagesOf({}, KEYS_PER_STEP, (rest) => snapshot.heads(rest).toArray(), {
+      afterStep,
+    })) {
       // A snapshot keeps the space of what is deleted meanwhile.
       if (this.#index !== index || this.#isShortOfSpace()) return undefined;
-      const beganAt = tasks.now();
-      const page = snapshot.heads({ gt, limit: KEYS_PER_STEP }).toArray();
       for (const [key, { version, timestamp, expiresAt }] of page) {
         checksum = crc32(key, crc32(`${key.length} ${version} ${timestamp} ${expiresAt}`, checksum));
         if (crc32(key) % PARTS !== part) continue;
@@ -84,10 +89,8 @@ export class Digests {
         if (outside === true && !isStub(outside, value.length)) return undefined;
         checksum = crc32(outside === true ? value : stubOf(value), checksum);
       }
-      if (page.length < KEYS_PER_STEP) return checksum;
-      gt = page.at(-1)![0];
-      stepMs = tasks.now() - beganAt;
     }
+    return checksum;
   }
 }
 

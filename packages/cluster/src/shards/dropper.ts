@@ -68,7 +68,7 @@ export class Dropper {
 
   async #dropAll(layout: ShardLayout): Promise<boolean> {
     const { replica, tasks } = this.#node;
-    for await (const page of headerPages(replica.engine, () => tasks.afterStep())) {
+    for await (const page of headerPages(replica.engine, tasks)) {
       const local = page.filter(
         ([key, header]) => header.outside !== true && this.#isForeign(key, header.valueBytes),
       );

@@ -3,32 +3,27 @@
  * with the store.
  */
 import type { EntryHead, SingleNodeEngine } from '@htkv/engine';
+import { pagesOf, type Pace } from '@htkv/store/internal';
 
 import { isStub } from './value-stub.ts';
 
 const KEYS_PER_PAGE = 1_024;
 
-/** The keys with their headers, in pages. `pause` lets the event loop run between two pages. */
-export async function* headerPages(
+/** The keys with their headers, in pages. */
+export function headerPages(
   engine: Pick<SingleNodeEngine, 'heads'>,
-  pause: () => Promise<void>,
-): AsyncGenerator<(readonly [key: Uint8Array, header: EntryHead])[], void, undefined> {
-  for (let after: Uint8Array | undefined; ;) {
-    const page = engine.heads({ gt: after, limit: KEYS_PER_PAGE }).toArray();
-    yield page;
-    if (page.length < KEYS_PER_PAGE) return;
-    after = page.at(-1)![0];
-    await pause();
-  }
+  pace: Pace,
+): AsyncGenerator<readonly (readonly [key: Uint8Array, header: EntryHead])[], void, undefined> {
+  return pagesOf({}, KEYS_PER_PAGE, (rest) => engine.heads(rest).toArray(), pace);
 }
 
 /** The keys whose values are dropped, in pages that may be empty. */
 export async function* droppedKeys(
   engine: SingleNodeEngine,
-  pause: () => Promise<void>,
+  pace: Pace,
 ): AsyncGenerator<Uint8Array[], void, undefined> {
   if (!engine.stats().hasValuesOutside) return;
-  for await (const page of headerPages(engine, pause)) {
+  for await (const page of headerPages(engine, pace)) {
     yield page.filter(([, { outside, valueBytes }]) => isStub(outside, valueBytes)).map(([key]) => key);
   }
 }

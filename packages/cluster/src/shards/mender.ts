@@ -6,6 +6,7 @@
  * still damaged here has not changed since the damage: a copy from a later record is the right one once this node has got
  * there, and a copy from an earlier record if no entry since has written the key.
  */
+import type { RangeOptions } from '@htkv/engine';
 import { damagedKeysOf, isDamage, mendEntry } from '@htkv/engine/internal';
 import {
   decodeCommand,
@@ -14,7 +15,7 @@ import {
   type BatchCommand,
   type SingleCommand,
 } from '@htkv/state';
-import { backOff, mayBeRefused } from '@htkv/store/internal';
+import { backOff, mayBeRefused, pagesOf } from '@htkv/store/internal';
 
 import { clusterFailure, NeedsRefill } from '../base/failure.ts';
 import { decodeEntry, isClockReset } from '../log/entry.ts';
@@ -206,13 +207,9 @@ export class Mender {
   /** Reads every entry: a finding names a file, and not its keys. */
   async #mendAll(system: true | undefined): Promise<void> {
     const { replica, tasks } = this.#node;
-    for (let gt: Uint8Array | undefined; ;) {
-      const keys = replica.keySpace(system).keys({ gt, limit: KEYS_PER_CHECK }).toArray();
-      await this.mend(keys, system);
-      if (keys.length < KEYS_PER_CHECK) return;
-      gt = keys.at(-1);
-      await tasks.unlessStopped(tasks.afterStep());
-    }
+    const list = (rest: RangeOptions): Uint8Array[] => replica.keySpace(system).keys(rest).toArray();
+    const afterStep = (): Promise<void> => tasks.unlessStopped(tasks.afterStep());
+    for await (const keys of pagesOf({}, KEYS_PER_CHECK, list, { afterStep })) await this.mend(keys, system);
   }
 
   /** `timeoutMs` is for catching up with a node that is further. Resolves with false if a source that may have the key has not responded. */

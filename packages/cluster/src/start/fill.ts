@@ -137,10 +137,11 @@ async function install(
   await replica.engine.installSnapshot(pieces());
   replica.load();
   if (old === undefined) return;
-  await copyValues(replica, [old], () => {
+  const afterStep = (): Promise<void> => {
     requireSpace(0);
     return tasks.unlessStopped(tasks.afterStep());
-  });
+  };
+  await copyValues(replica, [old], { afterStep });
 }
 
 /** The old replica, for its values; undefined if it is too damaged to open. */

@@ -117,7 +117,7 @@ async function checkPlainStore({ options, tasks }: Startup, engine: SingleNodeEn
     refuse('its version numbers are too high for a cluster; export the data, and import it into the cluster');
   if (!engine.stats().hasValuesOutside) return;
   const hasPointers = async (keys: KeySpace): Promise<boolean> => {
-    for await (const page of headerPages(keys, () => tasks.afterStep()))
+    for await (const page of headerPages(keys, tasks))
       if (page.some(([, { outside }]) => outside === true)) return true;
     return false;
   };

@@ -29,6 +29,8 @@ import { commitCommand, keyBytes, PartOfStore } from '@htkv/engine/store';
 import { ArgumentTypeError, withOwnBytes, type BatchCommand } from '@htkv/state';
 import {
   countInSlices,
+  skipKeys,
+  type SkippedRange,
   followLinks,
   JSON_WARNING,
   optionsOf,
@@ -143,6 +145,11 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     checkRange(range);
     const own = withOwnBytes(range);
     return this.#read(() => countInSlices(this.#keys, own), []);
+  }
+
+  /** @internal */
+  skipKeys(range: RangeOptions): Promise<SkippedRange> {
+    return this.#read(() => skipKeys(this.#keys, range), []);
   }
 
   fullEntries(range?: RangeOptions): StoreRange<[key: Uint8Array, entry: Entry]> {

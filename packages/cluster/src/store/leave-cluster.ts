@@ -3,7 +3,7 @@ import { FOLLOWER_ONLY, type SingleInput } from '@htkv/engine';
 import { skipAhead } from '@htkv/engine/internal';
 import { checkKnownOptions } from '@htkv/engine/store';
 import { ArgumentTypeError } from '@htkv/state';
-import { BACKUP_KEYS, countersAfter, type RestoredReplica } from '@htkv/store/internal';
+import { BACKUP_KEYS, countersAfter, Slices, type RestoredReplica } from '@htkv/store/internal';
 
 import { clusterEnvironment, type ClusterEnvironment } from '../base/environment.ts';
 import { clusterFailure } from '../base/failure.ts';
@@ -75,13 +75,13 @@ export async function leaveCluster(
         `${path} has later writes than ${dataDir}; run the command again with ${path} as the first directory`,
       );
     });
-    const pause = (): Promise<void> => new Promise(environment.soon);
-    const { copied, missing } = await copyValues(replica, sources, pause);
+    const slices = new Slices(environment);
+    const { copied, missing } = await copyValues(replica, sources, slices);
     if (missing > 0 && !deleteMissing) {
       const advice = 'also list the directories of the other nodes, or use --delete-missing if they are lost';
       throw clusterFailure('CLUSTER_VALUE_UNAVAILABLE', `${missing} values are on other nodes; ${advice}`);
     }
-    const deletedKeys = missing > 0 ? await deleteDropped(replica, pause) : [];
+    const deletedKeys = missing > 0 ? await deleteDropped(replica, slices) : [];
     [directory.logId, directory.needsRefill] = [undefined, false];
     await skipPastCluster(replica, directory.restored, environment.systemTime());
     deleteRecords(replica);
@@ -117,9 +117,9 @@ function commit({ engine, time }: Replica, commands: readonly SingleInput[]): vo
   engine.applyCommitsSync([{ type: 'batch', commands }], { now: time });
 }
 
-async function deleteDropped(replica: Replica, pause: () => Promise<void>): Promise<Uint8Array[]> {
+async function deleteDropped(replica: Replica, slices: Slices): Promise<Uint8Array[]> {
   const deleted: Uint8Array[] = [];
-  for await (const keys of droppedKeys(replica.engine, pause)) {
+  for await (const keys of droppedKeys(replica.engine, slices)) {
     commit(
       replica,
       keys.map((key) => ({ type: 'delete', key })),

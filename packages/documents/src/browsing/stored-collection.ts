@@ -2,7 +2,7 @@
 import { Buffer } from 'node:buffer';
 import { joinBytes, KEY_BYTES_MAX, utf8 } from '@htkv/state';
 import { encodings, type KvStore } from '@htkv/store';
-import { countInSlices, encodeTuple } from '@htkv/store/internal';
+import { countInSlices, encodeTuple, pagesOf } from '@htkv/store/internal';
 
 import { checkDeclaration } from '../collections/declaration.ts';
 import { CollectionCodec, partsOf } from '../collections/keys.ts';
@@ -158,14 +158,14 @@ export class StoredCollection {
     if (catalog === undefined || catalog.indexes.length === 0)
       return catalog !== undefined || stored === undefined;
     // The ids of indexes are digits, which sort before the catalog.
-    const range = { prefix: indexPrefixOf(prefix), lt: catalogKey, limit: ENTRIES_AT_ONCE };
-    for (let gt: Uint8Array | undefined; ;) {
-      const entries = await store.entries({ ...range, gt }).toArray();
-      if (entries.length === 0) return gt !== undefined || documents === 0;
+    const range = { prefix: indexPrefixOf(prefix), lt: catalogKey };
+    let count = 0;
+    for await (const entries of pagesOf(range, ENTRIES_AT_ONCE, (rest) => store.entries(rest).toArray())) {
       if ((await store.hasMany(entries.map(([, key]) => joinBytes(prefix, key)))).includes(false))
         return false;
-      gt = entries.at(-1)![0];
+      count += entries.length;
     }
+    return count > 0 || documents === 0;
   }
 }
 

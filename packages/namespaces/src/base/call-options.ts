@@ -1,7 +1,7 @@
 /** The options of the calls of a namespace and of its storage. */
 import { checkReleasedOptions, type RangeOptions } from '@htkv/engine/store';
 import { ArgumentRangeError, ArgumentTypeError, checkTimestamp } from '@htkv/state';
-import { warnOfExpiryInSeconds } from '@htkv/store/internal';
+import { RANGE_NAMES, warnOfExpiryInSeconds } from '@htkv/store/internal';
 
 export interface SetOptions {
   /** Keeps an existing value instead of replacing it. */
@@ -35,8 +35,6 @@ const REFUSED = {
   from: 'use loadNamespace()',
   replace: 'use loadNamespace()',
 };
-
-const RANGE_NAMES = ['prefix', 'gt', 'gte', 'lt', 'lte', 'reverse', 'limit', 'signal'] as const;
 
 /**
  * Checks the surplus argument of a call that has no options. Such calls pass an item of `arguments`: a
@@ -80,7 +78,7 @@ export function checkListOptions(range: RangeOptions | undefined): RangeOptions 
     known: RANGE_NAMES,
     insteadOfValue: 'pass { prefix } or { limit }',
   });
-  return Object.fromEntries(RANGE_NAMES.map((name) => [name, range?.[name]]));
+  return Object.fromEntries(RANGE_NAMES.map((name) => [name, range?.[name as keyof RangeOptions]]));
 }
 
 export function checkLoadOptions(options: LoadOptions | undefined): LoadOptions {

@@ -26,14 +26,17 @@ import {
   type SingleCommand,
 } from '@htkv/state';
 import {
+  countInSlices,
   hasMembers,
   mayBeRefused,
   NAMESPACE_KEYS,
+  skipKeys,
   sliceOf,
   whenReady,
   type NamespacedStore,
   type OffloadedHeader,
   type SizedEntry,
+  type SkippedRange,
 } from '@htkv/store/internal';
 
 import type { CommitVia, Space, TierCalls } from '../backing/backing.ts';
@@ -114,7 +117,12 @@ export class LimitedStore extends BaseStore implements Pick<TierCalls, 'coldHead
   }
 
   override async count(range?: RangeOptions): Promise<number> {
-    return this.#store.count(range);
+    return countInSlices(this.#store, range);
+  }
+
+  /** @internal */
+  async skipKeys(range: RangeOptions): Promise<SkippedRange> {
+    return skipKeys(this.#store, range);
   }
 
   commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {

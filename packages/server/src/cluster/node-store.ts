@@ -3,9 +3,9 @@
  * none. Statistics and maintenance are those of the replica.
  */
 import type { ClusterStore } from '@htkv/cluster';
-import type { KvStore, SingleNodeEngine, StoreSupport } from '@htkv/engine';
+import type { KvStore, RangeOptions, SingleNodeEngine, StoreSupport } from '@htkv/engine';
 import { BaseStore } from '@htkv/engine/store';
-import { hasMembers } from '@htkv/store/internal';
+import { hasMembers, skipKeys, type SkippedRange } from '@htkv/store/internal';
 import type { TieredStore } from '@htkv/tiering';
 
 import type { ServedStore } from '../base/served-store.ts';
@@ -72,6 +72,10 @@ export class NodeStore extends BaseStore implements ServedStore {
 
   override async count(...all: Arguments<'count'>): Promise<number> {
     return this.#local.count(...all);
+  }
+
+  skipKeys(range: RangeOptions): Promise<SkippedRange> {
+    return skipKeys(this.#local, range);
   }
 
   commit(...all: Arguments<'commit'>): ReturnType<KvStore['commit']> {

@@ -25,7 +25,9 @@ import {
   countInSlices,
   definedBounds,
   nextAttempt,
+  optionsOf,
   PagedRange,
+  skipKeys,
   whenReady,
   type Link,
 } from '@htkv/store/internal';
@@ -71,6 +73,8 @@ export interface TypedEntry extends Entry {
 
 export interface PageOptions {
   readonly limit: number;
+  /** How many keys to pass first. */
+  readonly offset?: number | undefined;
   /** A page ends when its keys and values have this many bytes, but has one entry at least. */
   readonly bytesMax: number;
 }
@@ -369,7 +373,7 @@ export class UserData {
 
   #page<Item extends readonly [Uint8Array, unknown]>(
     range: RangeOptions,
-    { limit, bytesMax }: PageOptions,
+    { limit, offset = 0, bytesMax }: PageOptions,
     read: (part: RangeOptions) => AsyncIterable<Item>,
     sizeOf: (item: Item) => number,
     endsPage?: (error: unknown) => boolean,
@@ -381,8 +385,15 @@ export class UserData {
       const items: Item[] = [];
       let bytes = 0;
       let isFull = false;
+      let toSkip = offset;
       try {
-        for (const part of parts) {
+        for (let part of parts) {
+          if (toSkip > 0) {
+            const { count, last } = await skipKeys(this.#store, { ...part, limit: toSkip });
+            toSkip -= count;
+            if (last === undefined) continue;
+            part = optionsOf(checkRange(part), Infinity, last);
+          }
           // One item more than the page holds shows whether there is another page.
           for await (const item of read({ ...part, limit: limit - items.length + 1 })) {
             const itemBytes = item[0].length + sizeOf(item);

@@ -29,7 +29,7 @@ export async function createFirstKey(
   return createAndClose(engine, engine, masterKey, isAnother);
 }
 
-/** Creates the key through a temporary non-member replica, so it works with or without running nodes. */
+/** Creates the key through a temporary non-member replica, which needs a running node only if the log lacks some data. */
 async function createInCluster(
   { dataDir: ofNode, ...engine }: Settings['store'],
   settings: ClusterSettings,

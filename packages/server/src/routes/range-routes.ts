@@ -30,6 +30,13 @@ const PageQuery = rangeQuery({
       description: `Maximum entries per page. Default: ${PAGE_ENTRIES}.`,
     }),
   ),
+  offset: Type.Optional(
+    Type.Integer({
+      minimum: 0,
+      maximum: Number.MAX_SAFE_INTEGER,
+      description: 'The number of keys to skip. Ignored with a `cursor`. Default: 0.',
+    }),
+  ),
   reverse: Type.Optional(Type.Boolean({ description: 'Use descending key order.' })),
   values: Type.Optional(
     Type.Boolean({
@@ -136,11 +143,11 @@ async function pageOf(
   asked: Type.Static<typeof PageQuery>,
   isForUrl: boolean,
 ): Promise<Iterable<string>> {
-  const { limit = PAGE_ENTRIES, reverse = false, values = true, cursor, ...query } = asked;
+  const { limit = PAGE_ENTRIES, reverse = false, values = true, offset, cursor, ...query } = asked;
   const { encoding } = query;
   const { sequence } = data;
   const bounds = rangeOf(query);
-  const size = { limit, bytesMax: PAGE_BYTES };
+  const size = { limit, offset: cursor === undefined ? offset : 0, bytesMax: PAGE_BYTES };
   // A cursor is the last key of the page before.
   const last =
     cursor === undefined

@@ -6,6 +6,8 @@ import { Buffer } from 'node:buffer';
 import { createHash } from 'node:crypto';
 
 import type { RangeOptions } from '@htkv/engine';
+import { checkRange } from '@htkv/store';
+import { PagedRange } from '@htkv/store/internal';
 
 import { HttpFailure, invalidRequest } from '../base/http-failure.ts';
 
@@ -42,13 +44,11 @@ export async function keyOfCursor(
   // Search within the request's own range: the caller may not be permitted to read more.
   const isNarrower = bounds.prefix !== undefined && bounds.prefix.length > prefix.length;
   const range = isNarrower ? bounds : { ...bounds, prefix };
-  let gt: Uint8Array | undefined;
-  do {
-    const { items, next } = await readKeys(gt === undefined ? range : { ...range, gt });
-    const found = items.find(([key]) => digestOf(key) === digest);
-    if (found !== undefined) return found[0];
-    gt = next;
-  } while (gt !== undefined);
+  const keys = new PagedRange(checkRange(range), Infinity, async (rest) => {
+    const { items, next } = await readKeys(rest);
+    return { items, last: next };
+  });
+  for await (const [key] of keys) if (digestOf(key) === digest) return key;
   throw new HttpFailure(
     410,
     'SERVER_CURSOR_GONE',

@@ -48,6 +48,15 @@ test('pages join to the whole range, in both directions', async () => {
   expect(await allKeys('gte=key%2005&lt=key%2008&values=false')).toEqual(expected.slice(5, 8));
 });
 
+test('an offset passes visible keys only, and only before the first page', async () => {
+  for (const query of ['limit=4', 'limit=4&reverse=true', 'limit=4&values=false&gt=auth&lt=key%2009']) {
+    const all = await allKeys(query);
+    for (let offset = 0; offset <= all.length + 1; offset += 1)
+      expect(await allKeys(`${query}&offset=${offset}`)).toEqual(all.slice(offset));
+  }
+  expect((await request(`${server.url}/entries?offset=-1`)).status).toBe(400);
+});
+
 test('a cursor stays valid when its key is gone', async () => {
   await server.engine.putMany([
     ['gone 1', ''],

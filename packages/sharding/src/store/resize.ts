@@ -1,5 +1,6 @@
 /** Changes the number of shards while the store is in use. Only keys that belong to another shard by the new number move. */
-import { realTime } from '@htkv/store/internal';
+import type { Awaitable, RangeOptions } from '@htkv/engine';
+import { collectInSlices, pagesOf, realTime } from '@htkv/store/internal';
 
 import type { PartWriting } from '../commit/apply-parts.ts';
 import { keyHash } from '../placement/key-hash.ts';
@@ -39,22 +40,17 @@ async function moveFrom(
 ): Promise<boolean> {
   const store = name === undefined ? source.store : source.store.system(name);
   const pace = new Pace();
-  let gt: Uint8Array | undefined;
-  for (;;) {
+  const list = (rest: RangeOptions): Awaitable<Uint8Array[]> => collectInSlices(store.keys(rest));
+  if (isOver()) return false;
+  for await (const keys of pagesOf({}, KEYS_PER_STEP, list, { afterStep: realTime.nextTurn })) {
     if (isOver()) return false;
-    const range = gt === undefined ? { limit: KEYS_PER_STEP } : { gt, limit: KEYS_PER_STEP };
-    const keys: Uint8Array[] = [];
-    // Iterates asynchronously, because the first range may have to build the ordered index.
-    for await (const key of store.keys(range)) keys.push(key);
     for (const [index, moving] of Map.groupBy(keys, (key) => layout.target(keyHash(key)))) {
       if (index === source.index) continue;
       const routed = moving.map((key) => routedKey(name, key));
       await moveTo(group, pace, group.writingBy(layout), source, group.shards.at(index), routed);
     }
-    if (keys.length < KEYS_PER_STEP) return true;
-    gt = keys.at(-1);
-    await realTime.nextTurn();
   }
+  return true;
 }
 
 async function moveTo(

@@ -9,7 +9,7 @@ import type { StoreRange } from './ranges.ts';
 /** The entries of a range up to its limit. */
 export interface SkippedRange {
   readonly count: number;
-  /** A key of the whole store after which the range continues; undefined if nothing follows. */
+  /** The key after which the range continues; undefined if nothing follows. A range of an engine has that of the whole store. */
   readonly last: Uint8Array | undefined;
 }
 

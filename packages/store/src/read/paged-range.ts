@@ -2,7 +2,7 @@
 import type { Awaitable } from '../base/awaitable.ts';
 import { Slices } from '../base/slices.ts';
 import { JSON_WARNING } from '../input/likely-mistakes.ts';
-import { optionsOf, type CheckedRange, type RangeOptions } from '../input/range.ts';
+import { checkRange, optionsOf, type CheckedRange, type RangeOptions } from '../input/range.ts';
 import type { StoreRange } from './ranges.ts';
 
 export interface RangePage<Item> {
@@ -13,6 +13,25 @@ export interface RangePage<Item> {
 
 /** Reads the first items of `range`, at most its limit. */
 export type ReadPage<Item> = (range: RangeOptions & { readonly limit: number }) => Awaitable<RangePage<Item>>;
+
+/** Decides how long to wait between two pages. */
+export type Pace = Pick<Slices, 'afterStep'>;
+
+type Keyed = Uint8Array | readonly [key: Uint8Array, ...unknown[]];
+
+/** The pages of a range for work that handles many items at a time. The last may be empty. `list` reads its whole range. */
+export function pagesOf<Item extends Keyed>(
+  range: RangeOptions,
+  pageItems: number,
+  list: (range: RangeOptions) => Awaitable<readonly Item[]>,
+  pace?: Pace,
+): AsyncGenerator<readonly Item[], void, undefined> {
+  return new PagedRange(checkRange(range), pageItems, async (rest) => {
+    const items = await list(rest);
+    const last: Keyed | undefined = items[rest.limit - 1];
+    return { items, last: last === undefined || ArrayBuffer.isView(last) ? last : last[0] };
+  }).pages(pace);
+}
 
 export class PagedRange<Item> implements StoreRange<Item> {
   readonly #range: CheckedRange;
@@ -28,7 +47,7 @@ export class PagedRange<Item> implements StoreRange<Item> {
   async *[Symbol.asyncIterator](): AsyncGenerator<Item, void, undefined> {
     const { signal } = this.#range;
     const slices = new Slices();
-    for await (const items of this.#pages(slices)) {
+    for await (const items of this.pages(slices)) {
       for (const item of items) {
         signal?.throwIfAborted();
         yield item;
@@ -39,7 +58,7 @@ export class PagedRange<Item> implements StoreRange<Item> {
 
   async toArray(): Promise<Item[]> {
     const all: Item[] = [];
-    for await (const items of this.#pages(new Slices())) for (const item of items) all.push(item);
+    for await (const items of this.pages()) for (const item of items) all.push(item);
     return all;
   }
 
@@ -47,7 +66,7 @@ export class PagedRange<Item> implements StoreRange<Item> {
     return JSON_WARNING.toJSON();
   }
 
-  async *#pages(slices: Slices): AsyncGenerator<readonly Item[], void, undefined> {
+  async *pages(pace: Pace = new Slices()): AsyncGenerator<readonly Item[], void, undefined> {
     const range = this.#range;
     let after: Uint8Array | undefined;
     for (let left = range.isEmpty ? 0 : range.limit; left > 0;) {
@@ -57,7 +76,7 @@ export class PagedRange<Item> implements StoreRange<Item> {
       after = last && Uint8Array.from(last);
       left = last === undefined ? 0 : left - items.length;
       yield items;
-      if (left > 0 && slices.isOver) await slices.pause();
+      if (left > 0) await pace.afterStep();
     }
   }
 }

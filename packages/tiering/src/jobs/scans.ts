@@ -1,7 +1,8 @@
 /** Scans of the entries below a tier, in key order: their headers, their pointers, and the values that these point to. */
 import { errorCode, type EntryHead } from '@htkv/engine';
 import type { KeySpace } from '@htkv/engine/internal';
-import { Slices } from '@htkv/store/internal';
+import { checkRange } from '@htkv/engine/store';
+import { PagedRange } from '@htkv/store/internal';
 
 import type { MovingValue } from '../format/packed-object.ts';
 import { decodePlace, isPointer, type Place } from '../format/pointer.ts';
@@ -46,27 +47,22 @@ export async function* headerGroups(
   { space, prefix }: Holder,
   lost: UnreadableKeys,
 ): AsyncGenerator<readonly KeyHeader[], void, undefined> {
-  const slices = new Slices();
   await buildOrderedIndex(space);
-  for (let last: Uint8Array | undefined; ;) {
+  const groups = new PagedRange<KeyHeader>(checkRange({ prefix }), ENTRIES_PER_GROUP, (range) => {
     requireOpen();
-    const range = { prefix, gt: last, limit: ENTRIES_PER_GROUP };
-    let group: KeyHeader[];
-    let keys: Uint8Array[] | undefined;
     try {
-      group = space.heads(range).toArray();
+      const items = space.heads(range).toArray();
+      return { items, last: items[range.limit - 1]?.[0] };
     } catch (error) {
       if (!isLostValue(error)) throw error;
-      keys = space.keys(range).toArray();
-      group = keys.flatMap(
+      const keys = space.keys(range).toArray();
+      const items = keys.flatMap(
         (key) => unlessDamaged(key, lost, () => space.heads({ gte: key, lte: key }).toArray()) ?? [],
       );
+      return { items, last: keys[range.limit - 1] };
     }
-    if (group.length > 0) yield group;
-    if ((keys ?? group).length < ENTRIES_PER_GROUP) return;
-    last = keys?.at(-1) ?? group.at(-1)![0];
-    if (slices.isOver) await slices.pause();
-  }
+  });
+  for await (const group of groups.pages()) if (group.length > 0) yield group;
 }
 
 /** What `read` returns; undefined if the local record of `key` is damaged. */

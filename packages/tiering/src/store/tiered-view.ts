@@ -28,7 +28,7 @@ import {
 } from '@htkv/engine';
 import { allKeyBytes, keyBytes } from '@htkv/engine/store';
 import { withOwnBytes } from '@htkv/state';
-import { countInSlices } from '@htkv/store/internal';
+import { countInSlices, skipKeys, type SkippedRange } from '@htkv/store/internal';
 
 import { decodePlace, isPointer } from '../format/pointer.ts';
 import { buildOrderedIndex } from '../jobs/scans.ts';
@@ -159,6 +159,12 @@ export class TieredView extends BaseStore {
   override async count(range?: RangeOptions): Promise<number> {
     this.#requireOpen();
     return countInSlices(this.#store, range);
+  }
+
+  /** @internal */
+  async skipKeys(range: RangeOptions): Promise<SkippedRange> {
+    this.#requireOpen();
+    return skipKeys(this.#store, range);
   }
 
   async commit(commands: readonly SingleInput[], options?: CommitOptions): Promise<Commit> {

@@ -1,4 +1,5 @@
 /** Proves that a batch which only seems to be new has the result of the planned write, and that writes in a row keep their bytes. */
+import { rejectionOf } from '@htkv/development/results';
 import { open, type Database } from '@htkv/open';
 import { expect, test } from 'vitest';
 
@@ -12,11 +13,6 @@ const usersIn = (db: Database) =>
     key: (user: User) => user.id,
     indexes: { email: { of: (user) => user.email, unique: true }, initial: (user) => user.email[0]! },
   });
-const codeOf = (call: Promise<unknown>): Promise<unknown> =>
-  call.then(
-    () => 'done',
-    (error: unknown) => (error as { code?: unknown }).code,
-  );
 const [FIRST, LAST, OLD] = [
   { id: 1, email: 'first' },
   { id: 9, email: 'last' },
@@ -25,9 +21,9 @@ const [FIRST, LAST, OLD] = [
 const REFUSED = ['DOCUMENTS_NOT_UNIQUE', ['old']];
 
 test.for<[string, User[], unknown[]]>([
-  ['a new document', [{ id: 6, email: 'new' }], ['done', ['first', 'old', 'new', 'last']]],
-  ['a stored key', [{ id: 5, email: 'new' }], ['done', ['first', 'new', 'last']]],
-  ['a repeated key', [{ id: 1, email: 'new' }], ['done', ['new', 'old', 'last']]],
+  ['a new document', [{ id: 6, email: 'new' }], [undefined, ['first', 'old', 'new', 'last']]],
+  ['a stored key', [{ id: 5, email: 'new' }], [undefined, ['first', 'new', 'last']]],
+  ['a repeated key', [{ id: 1, email: 'new' }], [undefined, ['new', 'old', 'last']]],
   ['a stored term', [{ id: 6, email: 'old' }], REFUSED],
   ['a repeated term', [{ id: 6, email: 'first' }], REFUSED],
   [
@@ -36,13 +32,13 @@ test.for<[string, User[], unknown[]]>([
       { id: 6, email: 'old' },
       { id: 5, email: 'new' },
     ],
-    ['done', ['first', 'new', 'old', 'last']],
+    [undefined, ['first', 'new', 'old', 'last']],
   ],
 ])('putMany with %s between two new documents', async ([, middle, expected]) => {
   await using db = await open(':memory:');
   const users = await usersIn(db);
   await users.put(OLD);
-  const outcome = await codeOf(users.putMany([FIRST, ...middle, LAST]));
+  const outcome = await rejectionOf(users.putMany([FIRST, ...middle, LAST]));
   expect([outcome, (await users.values().toArray()).map(({ email }) => email)]).toEqual(expected);
   expect(await users.verify()).toEqual([]);
 });
@@ -51,7 +47,7 @@ test('a repeated term is refused also if the documents have expired', async () =
   await using db = await open(':memory:');
   const users = await usersIn(db);
   const putting = users.putMany([FIRST, { ...FIRST, id: 2 }, LAST], { expiresAt: 1 });
-  expect(await codeOf(putting)).toBe('DOCUMENTS_NOT_UNIQUE');
+  expect(await rejectionOf(putting)).toBe('DOCUMENTS_NOT_UNIQUE');
 });
 
 test('unawaited writes of any size keep their own bytes, also beside a transaction', async () => {

@@ -50,7 +50,8 @@ export class NewDocuments {
   ): Promise<Result> | undefined {
     const { layout } = this.#registry;
     if (this.#untried > 0) return void (this.#untried -= 1);
-    if (OpenLoop.areAnyOver(layout)) return undefined;
+    // An entry that has expired would not refuse its duplicate in the same commit.
+    if (OpenLoop.areAnyOver(layout) || (expiresAt !== undefined && documents.length > 1)) return undefined;
     const first = layout.documentKey(documents[0]!.key);
     const last = documents[documents.length - 1]!;
     // In `add`, the functions of the indexes must not run for a key that is taken.

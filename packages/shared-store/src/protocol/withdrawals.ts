@@ -10,6 +10,9 @@ import { remove, retried } from '@htkv/engine/internal';
 
 import type { Once } from './requests.ts';
 
+/** A file that the folder always has. */
+export const IGNORE_FILE = '.gitignore';
+
 export class Withdrawals {
   readonly #folder: string;
 
@@ -23,7 +26,7 @@ export class Withdrawals {
     // A link needs neither a descriptor nor an inode, which an overloaded process may lack. Not every file system has links.
     for (const create of [
       () => writeFileSync(path, ''),
-      () => linkSync(join(this.#folder, '.gitignore'), path),
+      () => linkSync(join(this.#folder, IGNORE_FILE), path),
     ]) {
       try {
         return retried(create);

@@ -10,7 +10,7 @@
 import { CodedError } from '@htkv/base';
 
 import { recordBytes, RecordType, type RecordHead } from '../format/record.ts';
-import { ExpiredRecords } from '../index/expiry/expired-records.ts';
+import { ExpiredRecords } from '../index/expired-records.ts';
 import type { LogContext } from '../log/log-context.ts';
 import { Field } from '../threads/store-fields.ts';
 import { endingOf, fateOf, type Horizon } from './retention.ts';

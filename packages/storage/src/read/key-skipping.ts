@@ -9,7 +9,7 @@ import { CodedError } from '@htkv/base';
 
 import { decodeRecordHeader, recordKey } from '../format/record.ts';
 import type { StoredValueHead } from '../format/stored-record.ts';
-import { ExpiredRecords } from '../index/expiry/expired-records.ts';
+import { ExpiredRecords } from '../index/expired-records.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import { isInRange, rangeUpTo, type KeyRange } from '../index/ordered/key-tree/key-range.ts';
 import type { LogLocation } from '../index/walk/log-walk.ts';

@@ -1,11 +1,11 @@
 /** Passes the first keys of a range of any store, without listing them where the store can. */
 import { checkRange, type RangeOptions } from '../input/range.ts';
-import { hasMembers } from '../layers/store-kinds.ts';
 import { skipInSlices, type SkippedRange } from '../read/long-reads.ts';
 import type { SnapshotEngine } from '../transaction/held-snapshot.ts';
 import { isPrefixedView } from '../views/prefixed-store.ts';
-import type { KvStore } from './kv-store.ts';
-import type { StoreHooks } from './store-hooks.ts';
+import type { KvStore } from '../store/kv-store.ts';
+import type { StoreHooks } from '../store/store-hooks.ts';
+import { hasMembers } from './store-kinds.ts';
 
 /** Counts a range up to its limit, and tells where it continues. */
 export async function skipKeys(store: KvStore & StoreHooks, range: RangeOptions): Promise<SkippedRange> {

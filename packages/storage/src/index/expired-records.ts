@@ -1,7 +1,7 @@
 /** The addresses of the newest records that had expired at one moment, for work that visits them in steps. */
-import type { Segment } from '../../segment/segment.ts';
-import { Field } from '../../threads/store-fields.ts';
-import type { IndexContext } from '../index-context.ts';
+import type { Segment } from '../segment/segment.ts';
+import { Field } from '../threads/store-fields.ts';
+import type { IndexContext } from './index-context.ts';
 
 export class ExpiredRecords {
   /** Those of a segment mostly follow each other. */

@@ -87,6 +87,23 @@ test('other code runs during a long iteration', async () => {
   expect(turns).toBeGreaterThan(0);
 });
 
+test('other code runs during one long read, and during a short loop with a slow body', async () => {
+  const database = new HtkvLevel(engine);
+  await engine.putMany(Array.from({ length: 5000 }, (_, index) => [`key-${index}`, 'value']));
+  let turns = 0;
+  const iterator = database.iterator();
+  await iterator.next();
+  await iterator.nextv(1000);
+  setImmediate(() => (turns += 1));
+  expect([(await iterator.nextv(5000)).length, turns]).toEqual([4984, 1]);
+  await iterator.close();
+  for await (const _ of database.keys({ limit: 5 })) {
+    setImmediate(() => (turns += 1));
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 40);
+  }
+  expect(turns).toBeGreaterThan(1);
+});
+
 test('clearing a snapshot keeps what was written after it', async () => {
   const database = new HtkvLevel(engine);
   await engine.putMany(Array.from({ length: 1500 }, (_, index) => [`key-${index}`, 'value']));

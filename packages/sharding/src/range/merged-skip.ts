@@ -5,7 +5,7 @@
 import type { KvStore, RangeOptions } from '@htkv/engine';
 import { checkRange } from '@htkv/engine/store';
 import { compareBytes } from '@htkv/state';
-import { countInSlices, optionsOf, skipKeys, type SkippedRange } from '@htkv/store/internal';
+import { countInSlices, optionsOf, skipKeys, Slices, type SkippedRange } from '@htkv/store/internal';
 
 /** A shard lists fewer keys as quickly as it counts them. */
 const SHARE_MIN = 256;
@@ -18,6 +18,7 @@ export async function skipMerged(
 ): Promise<SkippedRange> {
   const range = checkRange(options);
   const sign = range.reverse ? -1 : 1;
+  const slices = new Slices();
   let count = 0;
   let last: Uint8Array | undefined;
   while (range.limit - count >= SHARE_MIN * shards.length) {
@@ -27,8 +28,10 @@ export async function skipMerged(
       .flatMap((each) => each.last ?? [])
       .toSorted((one, other) => compareBytes(one, other) * sign);
     if (last === undefined) return { count: skipped.reduce((sum, each) => sum + each.count, count), last };
+    await slices.afterStep();
     const part = { ...rest, [range.reverse ? 'gte' : 'lte']: last };
     for (const each of await Promise.all(shards.map((shard) => countInSlices(shard, part)))) count += each;
+    await slices.afterStep();
   }
   if (count === range.limit) return { count, last };
   const listed = await list(optionsOf(range, range.limit - count, last));

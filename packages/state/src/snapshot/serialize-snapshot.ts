@@ -37,6 +37,8 @@ export interface RecordSource {
   hasValuesOutside?(): boolean;
   /** Whether damaged keys may be left out. The system records then end with their list, and are read after all others. */
   readonly skipsDamaged?: boolean | undefined;
+  /** @internal An empty chunk follows after so many records, at which the caller may pause. */
+  readonly recordsPerStep?: number | undefined;
   /** The highest version of any record that was ever written; 0 before the first. */
   latestVersion(): number;
 }
@@ -82,6 +84,8 @@ export function* serializeSnapshot(
   );
   yield header;
   const totals = new TotalsCounter();
+  const { recordsPerStep = Infinity } = view as RecordSource;
+  let count = 0;
   for (const [key, record, isSystem] of allRecords(view, system, firstSystemRecord)) {
     checkRecord(key, record, latestVersion, hasOffloaded);
     totals.count(key, record, isSystem);
@@ -92,6 +96,7 @@ export function* serializeSnapshot(
         yield blocks.finish();
       }
     }
+    if ((count += 1) % recordsPerStep === 0) yield NOTHING;
   }
   if (!blocks.isEmpty) yield blocks.finish();
   yield encodeSnapshotTrailer(totals.finish(), blocks.chain);

@@ -118,7 +118,7 @@ test('a build that has failed keeps the time of its last step', async () => {
   const notes = await collection(engine, 'notes', { key, indexes: failing });
   await expect(notes.ready()).rejects.toThrow('cannot be built');
   clock.now = 9000;
-  expect(await new StoredCollection('notes').tasks(engine)).toMatchObject([{ done: 256, advancedAt: 2000 }]);
+  expect(await new StoredCollection('notes').tasks(engine)).toMatchObject([{ done: 288, advancedAt: 2000 }]);
 });
 
 test('with applySchema, reencode writes only what the schema changes, even in place', async () => {
@@ -149,10 +149,12 @@ test('the stored progress of a build and of a check rises to their totals', asyn
     });
     await (await collection(engine, 'notes', { key, indexes, ...options })).ready();
     spy.mockRestore();
-    const steps = [0, 128, 256, 384, 512];
+    const steps = [0, 8, 24, 48, 80, 120, 168, 224, 288, 360, 440, 528];
     expect([...seen]).toEqual(
       'version' in options
-        ? [...steps, ...steps.map((done) => NOTES + done)].map((done) => `check ${done}/1200`)
+        ? [...steps, ...[0, 128, 256, 384, 512].map((done) => NOTES + done)].map(
+            (done) => `check ${done}/1200`,
+          )
         : steps.map((done) => `build ${done}/600`),
     );
   }

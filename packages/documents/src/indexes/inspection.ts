@@ -49,6 +49,8 @@ type Mode = 'verify' | 'repair' | 'build' | 'retry' | 'check';
 
 /** With a number of attempts, a transaction waits for no lock, so a write can wait for it inside another. */
 const ATTEMPTS = 100;
+/** The first steps of long work are slow, because their code has yet to be compiled. So they grow by this many keys. */
+const KEYS_ADDED = 8;
 
 /** Runs `step` until it has no conflict, and its commit fits the store. */
 export async function runStep<Result>(
@@ -168,7 +170,11 @@ export async function inspectDocuments(
   const skippedPrefix = layout.skippedPrefix(index.id);
   const source = mode === 'retry' ? prefixed(layout.root, skippedPrefix) : layout.documents;
   // Not a range of the transaction: a document that is added meanwhile is indexed by its writer.
-  const keys = await source.keys({ gt: after, limit }).toArray();
+  const listed = await source.keys({ gt: after, limit }).toArray();
+  const hasMore = listed.length === limit;
+  const keys = hasMore ? listed.slice(0, KEYS_ADDED * (layout.inspections += 1)) : listed;
+  // The first step would share its turn with the opening of the collection.
+  if (hasMore && layout.inspections === 1) await Slices.ofLongWork().pause();
   const documents = await readDocuments(layout, transaction, keys);
   const faults: RawIndexFault[] = [];
   const report = (kind: RawIndexFault['kind'], key: Uint8Array, error?: Error): void => {
@@ -244,7 +250,7 @@ export async function inspectDocuments(
   if (mode === 'retry')
     for (const key of keys) if (!skipped.has(key)) transaction.delete(joinBytes(skippedPrefix, key));
   return {
-    last: keys.length === limit ? keys.at(-1) : undefined,
+    last: hasMore ? keys.at(-1) : undefined,
     count: keys.length,
     faults: mode === 'repair' ? faults : faults.filter(({ key }) => !skipped.has(key!)),
   };

@@ -21,8 +21,8 @@ const KEYS_AT_ONCE_MIN = 16_384;
 export const KEYS_PER_BATCH = 1024;
 const BYTES_PER_BATCH = 256 * 1024;
 /** Documents that take several milliseconds to delete with their index entries, before and after that code is compiled. */
-const COSTLY_KEYS_FIRST = 32;
-const COSTLY_KEYS_MAX = 256;
+const COSTLY_KEYS_FIRST = 16;
+const COSTLY_KEYS_MAX = 128;
 
 /** Applies deletes as one atomic unit. */
 export type SubmitDeletes = (deletes: readonly DeleteCommand[]) => Awaitable<readonly ApplyOutcome[]>;

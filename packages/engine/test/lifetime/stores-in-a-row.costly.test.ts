@@ -44,27 +44,15 @@ async function run(limit: string, stores: number, field = 'VmSize'): Promise<Out
   return JSON.parse(stdout) as Outcome;
 }
 
-/** The address space of a minimal thread, in MiB: about 30 up to Node 24, and 330 in Node 26. */
-async function spaceOfEmptyThread(): Promise<number> {
-  const code = `
-    const size = () => /^VmSize:\\s+(\\d+)/m.exec(fs.readFileSync('/proc/self/status', 'utf8'))[1] / 1024;
-    const before = size();
-    const resourceLimits = { codeRangeSizeMb: 16, maxYoungGenerationSizeMb: 2 };
-    const thread = new worker_threads.Worker('setInterval(() => {}, 1000)', { eval: true, resourceLimits });
-    thread.on('online', () => {
-      console.log(size() - before);
-      thread.unref();
-    });`;
-  const { stdout } = await execute(process.execPath, ['--eval', code], { env: { MALLOC_ARENA_MAX: '1' } });
-  return Number(stdout);
-}
-
 test.runIf(process.platform === 'linux')(
   'stores that are opened and closed in a row leave address space for others, and for processes',
   async () => {
     // Else the C library reserves 128 MiB for a thread of Node, whenever that first takes memory.
-    const { first, most, status, keys } = await run('export MALLOC_ARENA_MAX=1; ulimit -v 16000000;', 15);
-    expect(first - (await spaceOfEmptyThread())).toBeLessThan(BUDGET + 128);
+    const limit = 'export MALLOC_ARENA_MAX=1; ulimit -v 16000000;';
+    const { first, most, status, keys } = await run(limit, 15);
+    // About 30 MiB up to Node 24, and 330 in Node 26.
+    const { first: ofThread } = await run(limit, 0);
+    expect(first - ofThread).toBeLessThan(BUDGET + 128);
     expect(most).toBeLessThan(1024 + 3 * BUDGET);
     expect([status, keys]).toEqual([0, 16]);
   },

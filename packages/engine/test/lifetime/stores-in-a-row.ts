@@ -1,10 +1,13 @@
 /**
  * A program of its own: opens and closes stores one after the other, keeps the closed engines, and starts a process in the end.
- * Says what address space that took, in MiB: all (`VmSize`), or what can be written (`VmData`).
+ * Says what address space that took, in MiB: all (`VmSize`), or what can be written (`VmData`). Without a store, it
+ * measures a minimal thread instead.
  */
 import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
+import { Worker } from 'node:worker_threads';
 
 import { SingleNodeEngine } from '@htkv/engine';
 
@@ -18,6 +21,13 @@ function addressSpace(): number {
 const before = addressSpace();
 const sizes: number[] = [];
 const closed: SingleNodeEngine[] = [];
+if (count === '0') {
+  const resourceLimits = { codeRangeSizeMb: 16, maxYoungGenerationSizeMb: 2 };
+  const thread = new Worker('setInterval(() => {}, 1000)', { eval: true, execArgv: [], resourceLimits });
+  await once(thread, 'online');
+  sizes.push(addressSpace() - before);
+  thread.unref();
+}
 for (let store = 0; store < Number(count); store += 1) {
   const engine = SingleNodeEngine.openSync({ dataDir: directory });
   engine.putSync(`key ${store}`, 'value');

@@ -137,14 +137,15 @@ function watch(part: unknown): void {
   if (internals === undefined || watched.has(internals)) return;
   watched.add(internals);
   const { def, run, check } = internals;
-  if (OPEN_CHECKS.has(def.check) && check !== undefined)
+  const isFormat = def.check === 'string_format' && typeof def.fn === 'function';
+  const isAwaitedFormat = isFormat && awaitsFormat(part as ZodSchema<unknown>);
+  if ((OPEN_CHECKS.has(def.check) || isAwaitedFormat) && check !== undefined)
     Reflect.set(internals, 'check', handling(check, runCheck));
   if (def.check === 'property') for (const each of partsOf(internals)) watch(each);
   if (def.type === 'transform' && def.transform !== undefined)
     Reflect.set(def, 'transform', handling(def.transform));
   if (run === undefined) return;
-  const isFormat = def.check === 'string_format' && typeof def.fn === 'function';
-  let next = isFormat ? handling(run, formatRunner(def)) : undefined;
+  let next = isFormat && !isAwaitedFormat ? handling(run, formatRunner(def)) : undefined;
   const first: Step = (payload, context) => {
     if (next === undefined) {
       const parts = partsOf(internals);
@@ -246,7 +247,18 @@ function runPart(run: Step, payload: Payload, context: Context | undefined): unk
   }
 }
 
-/** zod takes the promise of a format's function for true. */
+/** Tries a copy of the format whose function returns a promise. zod awaits that since 4.7. */
+function awaitsFormat(format: ZodSchema<unknown>): boolean {
+  try {
+    const { _zod: internals } = format;
+    const { _zod: copied } = format.clone({ ...internals.def, fn: () => Promise.resolve(true) });
+    return isPromise(copied.check!({ value: '', issues: [] }));
+  } catch {
+    return false;
+  }
+}
+
+/** For a zod that takes the promise of a format's function for true. */
 function formatRunner(def: Internals['def']): typeof runPart {
   const promises = types.isAsyncFunction(def.fn) ? undefined : promisesOf(def, 'fn');
   return (run, payload, context) => {

@@ -171,6 +171,30 @@ test('only the writes for which a check returns a promise are refused, and Valib
   expect(v.safeParse(schema, { code: 'bad' }).success).toBe(true);
 });
 
+describe('a format that awaits its function, as in zod 4.7', () => {
+  const AwaitedFormat = z.core.$constructor<z.ZodCustomStringFormat>('AwaitedFormat', (format, def) => {
+    z.ZodCustomStringFormat.init(format, def);
+    const { _zod: internals } = format;
+    internals.check = async ({ value, issues }) => {
+      if (!(await def.fn(value))) issues.push({ code: 'custom', input: value });
+    };
+  });
+  const schemaOf = (fn: (value: string) => unknown): unknown =>
+    z.object({ code: new AwaitedFormat({ type: 'string', check: 'string_format', format: 'code', fn }) });
+
+  test.for([isOk, async (value: string) => await isOk(value)])('decides a write: %#', async (fn) => {
+    const orders = await ordersWith(schemaOf(fn));
+    expect(await orders.put({ code: 'ok' })).toBe(1);
+    expect(await codeOf(orders.put({ code: 'bad' }))).toBe('DOCUMENTS_INVALID');
+  });
+
+  test('may reject', async () => {
+    const orders = await ordersWith(schemaOf(fail));
+    await expect(orders.put(DOCUMENT)).rejects.toThrow('no connection');
+    await settle();
+  });
+});
+
 test('an asynchronous overwrite of zod stores nothing, and may reject', async () => {
   const orders = await ordersWith(z.object({ code: z.string().overwrite(failing) }));
   expect(await codeOf(orders.put(DOCUMENT))).toBe('DOCUMENTS_INVALID');

@@ -28,6 +28,8 @@ import { installTools } from './install-tools.ts';
 /** Debian 13, with Wine 10. Node 24 does not start in the Wine 8 of Debian 12, so Wine gets its C library from there too. */
 const RELEASE = 'trixie';
 const PACKAGES = ['wine', 'wine64', 'libwine', 'libz-mingw-w64', 'libc6', 'libunwind8', 'patchelf'];
+/** A program has started its server long before this. */
+const SERVER_START_MS = 30_000;
 
 const cache = join(root, 'node_modules/.cache', `wine-${RELEASE}`);
 const programs = join(cache, 'usr/lib/wine');
@@ -112,9 +114,18 @@ export class Wine implements Disposable {
       killSignal: 'SIGKILL',
     });
     for (const descriptor of [input, output]) closeSync(descriptor);
+    let reason = `did not end within ${minutes} minutes`;
+    // The server outlives its programs unless it crashes, and then they never end.
+    const watch = setTimeout(() => {
+      spawn(join(programs, 'wineserver'), ['--wait'], { env: this.#environment }).on('exit', () => {
+        reason = "was stopped, because Wine's server has crashed";
+        child.kill('SIGKILL');
+      });
+    }, SERVER_START_MS);
     const [status, signal] = (await once(child, 'exit')) as [number | null, string | null];
+    clearTimeout(watch);
     const said = readFileSync(log, 'utf8');
-    const end = child.killed ? `did not end within ${minutes} minutes` : `ended with ${status ?? signal}`;
+    const end = child.killed ? reason : `ended with ${status ?? signal}`;
     if (status !== 0) throw new Error(`${command.join(' ')}\n${end}\n${said}`);
     return said;
   }

@@ -44,7 +44,7 @@ export class Slices {
   #mustWait = false;
   #items = 0;
   #uncheckedBodies = 0;
-  #bodyAt: number;
+  #bodyAt = -Infinity;
   /** When it last asked to be told of a turn of the event loop, and whether that is still to come. */
   #askedAt: number;
   #isTurnDue = false;
@@ -57,7 +57,7 @@ export class Slices {
       allowances.set(clock.soon, allowance);
     }
     this.#allowance = allowance;
-    this.#checkedAt = this.#bodyAt = this.#askedAt = allowance.now();
+    this.#checkedAt = this.#askedAt = allowance.now();
     this.#freeUntil = this.#checkedAt + SLICE_MS_MIN;
   }
 

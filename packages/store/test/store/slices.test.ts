@@ -136,3 +136,12 @@ test.for([
     expect(slices.isOverAfterBody()).toBe(isOver);
   }
 });
+
+test('a check before the first run of a body does not take the body for a quick one', () => {
+  const loop = new EventLoop();
+  const slices = new Slices(loop);
+  for (const isOver of [false, false, true]) {
+    expect(slices.isOverAfterBody()).toBe(isOver);
+    loop.now += 20;
+  }
+});

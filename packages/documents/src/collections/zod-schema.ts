@@ -30,6 +30,7 @@ interface Internals {
   readonly def: {
     readonly type?: string;
     readonly check?: string;
+    readonly checks?: readonly unknown[];
     readonly shape?: object;
     readonly fn?: unknown;
     transform?: Step;
@@ -137,15 +138,14 @@ function watch(part: unknown): void {
   if (internals === undefined || watched.has(internals)) return;
   watched.add(internals);
   const { def, run, check } = internals;
-  const isFormat = def.check === 'string_format' && typeof def.fn === 'function';
-  const isAwaitedFormat = isFormat && awaitsFormat(part as ZodSchema<unknown>);
+  const isAwaitedFormat = isFormat(part) && awaitsFormat(part);
   if ((OPEN_CHECKS.has(def.check) || isAwaitedFormat) && check !== undefined)
     Reflect.set(internals, 'check', handling(check, runCheck));
   if (def.check === 'property') for (const each of partsOf(internals)) watch(each);
   if (def.type === 'transform' && def.transform !== undefined)
     Reflect.set(def, 'transform', handling(def.transform));
   if (run === undefined) return;
-  let next = isFormat && !isAwaitedFormat ? handling(run, formatRunner(def)) : undefined;
+  let next: Step | undefined;
   const first: Step = (payload, context) => {
     if (next === undefined) {
       const parts = partsOf(internals);
@@ -154,6 +154,8 @@ function watch(part: unknown): void {
         parts.length === 0 && def.type !== 'custom' && def.type !== 'transform'
           ? run
           : handling(run, runPart);
+      for (const each of [part, ...(def.checks ?? [])])
+        if (isFormat(each) && !awaitsFormat(each)) next = handling(next, formatRunner(each));
       // zod's compiler may have taken this function as its fallback.
       if (internals.run === first) Reflect.set(internals, 'run', next);
     }
@@ -247,6 +249,12 @@ function runPart(run: Step, payload: Payload, context: Context | undefined): unk
   }
 }
 
+/** A format with a function of the application. It may be a schema, or a check of another. */
+function isFormat(part: unknown): part is ZodSchema<unknown> {
+  const { _zod: internals } = Object(part) as { readonly _zod?: Internals };
+  return internals?.def.check === 'string_format' && typeof internals.def.fn === 'function';
+}
+
 /** Tries a copy of the format whose function returns a promise. zod awaits that since 4.7. */
 function awaitsFormat(format: ZodSchema<unknown>): boolean {
   try {
@@ -259,7 +267,7 @@ function awaitsFormat(format: ZodSchema<unknown>): boolean {
 }
 
 /** For a zod that takes the promise of a format's function for true. */
-function formatRunner(def: Internals['def']): typeof runPart {
+function formatRunner({ _zod: { def } }: ZodSchema<unknown>): typeof runPart {
   const promises = types.isAsyncFunction(def.fn) ? undefined : promisesOf(def, 'fn');
   return (run, payload, context) => {
     if (context?.[THROWN] === undefined) return run(payload, context);

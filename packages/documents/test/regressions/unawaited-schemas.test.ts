@@ -73,6 +73,14 @@ const REFUSED: Record<string, readonly [schema: unknown, remedy: string]> = {
   ],
   'stringFormat in zod': [z.object({ code: z.stringFormat('code', failing) }), 'refine()'],
   'a promise from stringFormat': [z.object({ code: z.stringFormat('code', failingLater) }), 'refine()'],
+  'stringFormat as a check': [
+    z.object({ code: z.string().check(z.stringFormat('code', failing)) }),
+    'refine()',
+  ],
+  'a promise from stringFormat as a check': [
+    z.object({ code: z.stringFormat('any', () => true).check(z.stringFormat('code', failingLater)) }),
+    'refine()',
+  ],
 };
 
 const ACCEPTED: Record<string, unknown> = {

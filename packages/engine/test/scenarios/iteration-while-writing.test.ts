@@ -10,6 +10,9 @@ import { describe, expect, test } from 'vitest';
 
 import { continuations, SimulatedMachine } from '../simulated-machine.ts';
 
+/** Longer than any slice. */
+const BUSY_MS = 40;
+
 const name = (index: number): string => `key ${String(index).padStart(6, '0')}`;
 
 describe.for([false, true])('reverse: %s', (reverse) => {
@@ -89,7 +92,8 @@ test('for await lets others run on the way', async () => {
   let seen = 0;
   for await (const key of engine.keys()) {
     expect(key.length).toBe(10);
-    seen += 1;
+    // Without this, the whole loop could fit into one slice.
+    if ((seen += 1) % 300 === 0) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, BUSY_MS);
   }
   stop.abort();
   await others;

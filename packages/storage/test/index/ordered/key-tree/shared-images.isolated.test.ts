@@ -1,5 +1,4 @@
 /** Proves that the node images, which the stores of a thread share, keep no tree in memory. */
-import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
@@ -35,7 +34,10 @@ function memoryOfUsedTree(): WeakRef<object> {
 
 test('the memory of a tree is released after its leaves were joined', async () => {
   const memory = memoryOfUsedTree();
-  await setImmediate();
-  collectGarbage();
-  expect([memory.deref() === undefined, images.length]).toEqual([true, 2]);
+  const collect = (): unknown[] => {
+    collectGarbage();
+    return [memory.deref() === undefined, images.length];
+  };
+  // The compiler's thread holds the tree until it has optimised a function that used it.
+  await expect.poll(collect).toEqual([true, 2]);
 });

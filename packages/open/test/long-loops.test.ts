@@ -1,12 +1,11 @@
 /** Proves that a loop lets the event loop run, however fast its store responds. */
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { outlastSlice } from '@htkv/development/real-time';
 import { open, type Database } from '@htkv/open';
 import { realTime } from '@htkv/store/internal';
 import { describe, expect, test } from 'vitest';
 
 const COUNT = 2000;
-/** Longer than any slice. */
-const BUSY_MS = 40;
 /** A loop may take so many items before it looks at the clock. */
 const UNCHECKED_MAX = 300;
 
@@ -39,7 +38,7 @@ describe.for(['memory', 'a directory'])('in %s', (location) => {
       for await (const _ of items) {
         if ((count += 1) !== COUNT / 2) continue;
         realTime.soon(() => void (countAtTurn = count));
-        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, BUSY_MS);
+        outlastSlice();
       }
     });
     expect(count).toBeGreaterThanOrEqual(COUNT);

@@ -1,13 +1,12 @@
 /** Proves that arrays, counts and offsets are right in every local location, and that long ones let the event loop run. */
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { outlastSlice } from '@htkv/development/real-time';
 import { open, type Database } from '@htkv/open';
 import { openShared } from '@htkv/shared-store';
 import { realTime } from '@htkv/store/internal';
 import { describe, expect, onTestFinished, test } from 'vitest';
 
 const COUNT = 3000;
-/** Longer than any slice. */
-const BUSY_MS = 40;
 
 interface Row {
   readonly id: number;
@@ -98,7 +97,7 @@ describe.for(['memory', 'the owner', 'a guest'])('in %s', (location) => {
       for await (const _ of range) {
         if (turn.hasCome) return true;
         realTime.soon(() => (turn.hasCome = true));
-        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, BUSY_MS);
+        outlastSlice();
       }
       return false;
     };
@@ -121,7 +120,7 @@ describe.for(['memory', 'the owner', 'a guest'])('in %s', (location) => {
     for await (const change of changes) {
       if (seen.push(change.key) === 5) break;
       realTime.soon(() => (turn.hasCome = true));
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, BUSY_MS);
+      outlastSlice();
     }
     expect([turn.hasCome, seen]).toEqual([true, IDS.slice(0, 5)]);
   });
@@ -170,7 +169,7 @@ describe.for(['memory', 'the owner', 'a guest'])('in %s', (location) => {
           .clear({ prefix: 'collections/rows/', reverse: true, limit: 10 })
           .then(() => database.close());
       });
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, BUSY_MS);
+      outlastSlice();
       return row as Row;
     };
     const rows = await database.collection('rows', { key, version: 2, migrate });

@@ -34,3 +34,8 @@ export function jitter(milliseconds: number): Promise<void> {
 export function jitterSync(milliseconds: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }
+
+/** Blocks the thread for longer than any slice of long work, so that the work has to pause at its next check. */
+export function outlastSlice(): void {
+  jitterSync(40);
+}

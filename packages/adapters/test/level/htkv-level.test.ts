@@ -6,6 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { HtkvLevel } from '@htkv/adapters/level';
+import { outlastSlice } from '@htkv/development/real-time';
 import { prefixed, SingleNodeEngine } from '@htkv/engine';
 import { DistantStore } from '@htkv/engine/testing';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
@@ -99,7 +100,7 @@ test('other code runs during one long read, and during a short loop with a slow 
   await iterator.close();
   for await (const _ of database.keys({ limit: 5 })) {
     setImmediate(() => (turns += 1));
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 40);
+    outlastSlice();
   }
   expect(turns).toBeGreaterThan(1);
 });

@@ -3,15 +3,13 @@
  * order, whatever is put, deleted or replaced around it, over many more keys than are looked up at a time.
  */
 
+import { outlastSlice } from '@htkv/development/real-time';
 import { resultOf } from '@htkv/development/results';
 import { text, texts } from '@htkv/development/text';
 import { SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test } from 'vitest';
 
 import { continuations, SimulatedMachine } from '../simulated-machine.ts';
-
-/** Longer than any slice. */
-const BUSY_MS = 40;
 
 const name = (index: number): string => `key ${String(index).padStart(6, '0')}`;
 
@@ -93,7 +91,7 @@ test('for await lets others run on the way', async () => {
   for await (const key of engine.keys()) {
     expect(key.length).toBe(10);
     // Without this, the whole loop could fit into one slice.
-    if ((seen += 1) % 300 === 0) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, BUSY_MS);
+    if ((seen += 1) % 300 === 0) outlastSlice();
   }
   stop.abort();
   await others;

@@ -1,13 +1,12 @@
 /** Proves that a snapshot compares a long basis in slices, and keeps no view when it is released meanwhile. */
 import { setImmediate } from 'node:timers/promises';
 
+import { outlastSlice } from '@htkv/development/real-time';
 import { HeldSnapshot, type SnapshotEngine } from '@htkv/store/internal';
 import { expect, test } from 'vitest';
 
 const KEYS = 1000;
 const KEY = Uint8Array.of(1);
-/** Longer than any slice, since the comparison may continue in one that an earlier test has begun. */
-const BUSY_MS = 40;
 const REQUEST = { keys: [KEY], outline: { conditions: [], ranges: [{}] } };
 
 /** Its views take long for their first key. */
@@ -16,7 +15,7 @@ function slowEngine(): { engine: SnapshotEngine; counts: { listed: number; open:
   const reader = {
     readEntry: () => undefined,
     *versions(): Generator<[Uint8Array, number]> {
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, BUSY_MS);
+      outlastSlice();
       for (let version = 1; version <= KEYS; version += 1) {
         counts.listed += 1;
         yield [KEY, version];

@@ -70,7 +70,7 @@ export function withTables(published: Results, later: Results): Results {
   return { ...published, isComplete, tables: { ...published.tables, ...Object.fromEntries(added) } };
 }
 
-/** The first contestant, and its variants such as `htkv+2GiB`. */
+/** The first contestant, and its variants such as `htkv+256MiB`. */
 export function oursOf({ figures }: Row): string[] {
   const names = Object.keys(figures);
   return names.filter((name) => name === names[0] || name.startsWith(`${names[0]}+`));

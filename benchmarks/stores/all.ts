@@ -4,9 +4,9 @@ import type { OpenStore } from './store.ts';
 /** A process loads only the store that it measures. */
 export const STORES: Readonly<Record<string, () => Promise<{ readonly open: OpenStore }>>> = {
   htkv: () => import('./htkv.ts'),
-  'htkv+2GiB': async () => {
+  'htkv+256MiB': async () => {
     const { open } = await import('./htkv.ts');
-    return { open: (directory, encoding) => open(directory, encoding, { memoryBudget: 2 * 2 ** 30 }) };
+    return { open: (directory, encoding) => open(directory, encoding, { memoryBudget: 256 * 2 ** 20 }) };
   },
   'htkv+backup': () => import('./htkv-with-backup.ts'),
   lmdb: () => import('./lmdb.ts'),

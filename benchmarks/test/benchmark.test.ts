@@ -118,7 +118,7 @@ test.for([
   ],
   [
     '--stores htkv,redis',
-    'expected --stores from htkv, htkv+2GiB, htkv+backup, lmdb, classic-level, SQLite, Map, got redis',
+    'expected --stores from htkv, htkv+256MiB, htkv+backup, lmdb, classic-level, SQLite, Map, got redis',
   ],
 ] as const)('the arguments %s are refused', ([given, message]) => {
   expect(() => readArguments(given.split(' '))).toThrow(message);

@@ -188,7 +188,7 @@ export const SUITES: Readonly<Record<string, Suite>> = {
     encoding: 'text',
     keys: 5_000_000,
     rounds: 1,
-    stores: ['htkv', 'htkv+2GiB', ...PEERS],
+    stores: ['htkv', 'htkv+256MiB', ...PEERS],
     hasSizes: true,
     workloads: [
       LOAD,

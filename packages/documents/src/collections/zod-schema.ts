@@ -9,7 +9,7 @@ import type { Awaitable } from '@htkv/store';
 import { isPromise } from '@htkv/store/internal';
 
 import { rejectedWith } from '../indexes/rejected-with.ts';
-import { handled, promisesOf, unawaited } from './unawaited.ts';
+import { handled, unawaited } from './unawaited.ts';
 
 type Run<Result> = (value: unknown, canWait?: boolean) => Awaitable<Result>;
 
@@ -32,7 +32,7 @@ interface Internals {
     readonly check?: string;
     readonly checks?: readonly unknown[];
     readonly shape?: object;
-    readonly fn?: unknown;
+    fn?: Step;
     transform?: Step;
   };
   readonly innerType?: unknown;
@@ -53,12 +53,25 @@ interface OlderSchema {
   _parse: (this: OlderSchema, input: unknown) => unknown;
 }
 
+/** The kinds of check that contain schemas. zod runs those with a new context. */
+const NESTING_CHECKS: ReadonlySet<unknown> = new Set(['property', 'properties']);
 /** The kinds of check that run the application's code. */
-const OPEN_CHECKS: ReadonlySet<unknown> = new Set(['custom', 'property', 'overwrite']);
+const OPEN_CHECKS: ReadonlySet<unknown> = new Set(['custom', 'overwrite', ...NESTING_CHECKS]);
+
+type Skip = Parameters<typeof unawaited>;
+
+const SKIPPED_FORMAT: Skip = ['the function of stringFormat()', 'use refine() instead'];
+const SKIPPED_THENABLE: Skip = ['a thenable that is not a native promise', 'make the function async'];
 
 const watched = new WeakSet<Internals>();
 /** Those on which a check has returned a promise. */
 const deferred = new WeakSet<Payload>();
+/** Those on which zod has taken a check's promise for success. */
+const skipped = new WeakMap<Payload, Skip>();
+/** How often that has happened in any run, and the last reason. */
+const skips = { count: 0, last: SKIPPED_FORMAT };
+/** Set while the function of the running check has returned a promise: the reason to give if zod does not await it. */
+let pending: Skip | undefined;
 const copies = new WeakMap<object, OlderSchema>();
 
 /** Undefined for the schema of another library. */
@@ -138,10 +151,12 @@ function watch(part: unknown): void {
   if (internals === undefined || watched.has(internals)) return;
   watched.add(internals);
   const { def, run, check } = internals;
-  const isAwaitedFormat = isFormat(part) && awaitsFormat(part);
-  if ((OPEN_CHECKS.has(def.check) || isAwaitedFormat) && check !== undefined)
+  if (isOpenCheck(part) && check !== undefined) {
     Reflect.set(internals, 'check', handling(check, runCheck));
-  if (def.check === 'property') for (const each of partsOf(internals)) watch(each);
+    if (def.fn !== undefined)
+      Reflect.set(def, 'fn', handling(def.fn, def.check === 'custom' ? runRefinement : runFormat));
+  }
+  if (NESTING_CHECKS.has(def.check)) for (const each of partsOf(internals)) watch(each);
   if (def.type === 'transform' && def.transform !== undefined)
     Reflect.set(def, 'transform', handling(def.transform));
   if (run === undefined) return;
@@ -154,8 +169,7 @@ function watch(part: unknown): void {
         parts.length === 0 && def.type !== 'custom' && def.type !== 'transform'
           ? run
           : handling(run, runPart);
-      for (const each of [part, ...(def.checks ?? [])])
-        if (isFormat(each) && !awaitsFormat(each)) next = handling(next, formatRunner(each));
+      if ([part, ...(def.checks ?? [])].some(isOpenCheck)) next = handling(next, runWithChecks);
       // zod's compiler may have taken this function as its fallback.
       if (internals.run === first) Reflect.set(internals, 'run', next);
     }
@@ -249,42 +263,66 @@ function runPart(run: Step, payload: Payload, context: Context | undefined): unk
   }
 }
 
-/** A format with a function of the application. It may be a schema, or a check of another. */
-function isFormat(part: unknown): part is ZodSchema<unknown> {
+/** A check that runs the application's code. It may also be a schema, as a format is. */
+function isOpenCheck(part: unknown): boolean {
   const { _zod: internals } = Object(part) as { readonly _zod?: Internals };
-  return internals?.def.check === 'string_format' && typeof internals.def.fn === 'function';
+  const { check, fn } = internals?.def ?? {};
+  return OPEN_CHECKS.has(check) || (check === 'string_format' && typeof fn === 'function');
 }
 
-/** Tries a copy of the format whose function returns a promise. zod awaits that since 4.7. */
-function awaitsFormat(format: ZodSchema<unknown>): boolean {
-  try {
-    const { _zod: internals } = format;
-    const { _zod: copied } = format.clone({ ...internals.def, fn: () => Promise.resolve(true) });
-    return isPromise(copied.check!({ value: '', issues: [] }));
-  } catch {
-    return false;
-  }
+/** zod takes a thenable that is not a `Promise` for true. */
+function runRefinement(refinement: Step, value: Payload): unknown {
+  const result = refinement(value);
+  pending = isPromise(result) ? SKIPPED_THENABLE : undefined;
+  return result;
 }
 
-/** For a zod that takes the promise of a format's function for true. */
-function formatRunner({ _zod: { def } }: ZodSchema<unknown>): typeof runPart {
-  const promises = types.isAsyncFunction(def.fn) ? undefined : promisesOf(def, 'fn');
-  return (run, payload, context) => {
-    if (context?.[THROWN] === undefined) return run(payload, context);
-    if (promises !== undefined) {
-      const { count } = promises;
-      const result = run(payload, context);
-      if (promises.count === count) return result;
-    }
-    context[THROWN].push(unawaited('the function of stringFormat()', 'use refine() instead'));
+/** Before 4.7, zod also takes a format's `Promise` for true. */
+function runFormat(format: Step, value: Payload): unknown {
+  const result = runRefinement(format, value);
+  if (types.isPromise(result)) pending = SKIPPED_FORMAT;
+  return result;
+}
+
+/** Why zod will not wait for the check that has just returned `result`, although it should. */
+function skipOf(result: unknown): Skip | undefined {
+  const skip = pending;
+  pending = undefined;
+  if (!isPromise(result)) return skip;
+  // zod may run in another realm, or with another global `Promise`.
+  return result instanceof Promise || types.isPromise(result) ? undefined : SKIPPED_THENABLE;
+}
+
+/** Fails a run of ours in which zod has skipped a check, at once or after an asynchronous part. Other runs keep their result. */
+function runWithChecks(run: Step, payload: Payload, context: Context | undefined): unknown {
+  const thrown = context?.[THROWN];
+  if (thrown === undefined) return run(payload, context);
+  const { count } = skips;
+  const result = run(payload, context) as Awaitable<Payload>;
+  if (skips.count !== count) {
+    thrown.push(unawaited(...skips.last));
     return Promise.resolve(payload);
-  };
+  }
+  if (!isPromise(result)) return result;
+  return result.then((ended) => {
+    const skip = skipped.get(ended);
+    if (skip !== undefined) thrown.push(unawaited(...skip));
+    return ended;
+  });
 }
 
 /** A check has no context. After a promise, the run is asynchronous, regardless of which call started it. */
 function runCheck(check: Step, payload: Payload): unknown {
   try {
+    const { count } = skips;
+    pending = undefined;
     const result = check(payload);
+    const skip = skipOf(result);
+    if (skip !== undefined) {
+      skips.count += 1;
+      skips.last = skip;
+    }
+    if (skips.count !== count) skipped.set(payload, skips.last);
     if (isPromise(result)) deferred.add(payload);
     // `overwrite` leaves a promise as the value, which cannot be stored.
     handled(payload.value);

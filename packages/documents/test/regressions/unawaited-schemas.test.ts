@@ -1,5 +1,6 @@
 /** Proves that a write is refused if its schema would not await one of its own parts, and that other schemas are unaffected. */
 import { setImmediate } from 'node:timers/promises';
+import { runInNewContext } from 'node:vm';
 
 import { collection } from '@htkv/documents';
 import { scope, type } from 'arktype';
@@ -26,6 +27,9 @@ const code = v.pipeAsync(v.string(), check) as never;
 const order = v.objectAsync({ code }) as never;
 const isOk = (value: unknown): Promise<boolean> => Promise.resolve(value === 'ok');
 const checked = v.pipeAsync(v.string(), v.checkAsync<string>(isOk)) as never;
+/** As a query builder is. */
+const thenable = (): unknown =>
+  new Proxy({}, { get: (_, name) => (name === 'then' ? () => false : undefined) });
 const DOCUMENT = { code: 'ok', list: ['a'], names: { a: 'b' } };
 
 const REFUSED: Record<string, readonly [schema: unknown, remedy: string]> = {
@@ -80,6 +84,29 @@ const REFUSED: Record<string, readonly [schema: unknown, remedy: string]> = {
   'a promise from stringFormat as a check': [
     z.object({ code: z.stringFormat('any', () => true).check(z.stringFormat('code', failingLater)) }),
     'refine()',
+  ],
+  'stringFormat in property': [
+    z.looseObject({}).check(z.property('code', z.stringFormat('code', failing))),
+    'refine()',
+  ],
+  'stringFormat in properties': [
+    z.looseObject({}).check(z.properties({ code: z.stringFormat('code', failing) })),
+    'refine()',
+  ],
+  'stringFormat after an asynchronous part': [
+    z.object({ code: z.string().refine(isOk) }).check(z.property('code', z.stringFormat('code', failing))),
+    'refine()',
+  ],
+  'a thenable from refine': [z.object({ code: z.string().refine(thenable) }), 'async'],
+  'a thenable from superRefine': [z.object({ code: z.string().superRefine(thenable as never) }), 'async'],
+  'a promise of another realm': [
+    z.object({ code: z.string().refine(runInNewContext('async () => false') as never) }),
+    'async',
+  ],
+  'a thenable from custom': [z.object({ code: z.custom(thenable) }), 'async'],
+  'a thenable after an asynchronous part': [
+    z.object({ code: z.string().refine(isOk) }).refine(thenable),
+    'async',
   ],
 };
 
@@ -183,12 +210,17 @@ describe('a format that awaits its function, as in zod 4.7', () => {
   const AwaitedFormat = z.core.$constructor<z.ZodCustomStringFormat>('AwaitedFormat', (format, def) => {
     z.ZodCustomStringFormat.init(format, def);
     const { _zod: internals } = format;
-    internals.check = async ({ value, issues }) => {
-      if (!(await def.fn(value))) issues.push({ code: 'custom', input: value });
+    internals.check = ({ value, issues }) => {
+      const decide = (isValid: unknown): void => {
+        if (isValid === false) issues.push({ code: 'custom', input: value });
+      };
+      const result = def.fn(value);
+      return result instanceof Promise ? result.then(decide) : decide(result);
     };
   });
-  const schemaOf = (fn: (value: string) => unknown): unknown =>
-    z.object({ code: new AwaitedFormat({ type: 'string', check: 'string_format', format: 'code', fn }) });
+  const formatOf = (fn: (value: string) => unknown): z.ZodCustomStringFormat =>
+    new AwaitedFormat({ type: 'string', check: 'string_format', format: 'code', fn });
+  const schemaOf = (fn: (value: string) => unknown): unknown => z.object({ code: formatOf(fn) });
 
   test.for([isOk, async (value: string) => await isOk(value)])('decides a write: %#', async (fn) => {
     const orders = await ordersWith(schemaOf(fn));
@@ -201,6 +233,29 @@ describe('a format that awaits its function, as in zod 4.7', () => {
     await expect(orders.put(DOCUMENT)).rejects.toThrow('no connection');
     await settle();
   });
+
+  test('may reject as a key, which zod refuses', async () => {
+    const orders = await ordersWith(z.record(formatOf(fail), z.unknown()));
+    await expect(orders.put(DOCUMENT)).rejects.toThrow('not supported in object keys');
+    await settle();
+  });
+
+  test('does not await another thenable', async () => {
+    const orders = await ordersWith(schemaOf(thenable));
+    expect(await codeOf(orders.put(DOCUMENT))).toBe('VALIDATION_TYPE');
+  });
+});
+
+test('only the writes for which a refinement returns a thenable are refused, and zod itself is unaffected', async () => {
+  const schema = z
+    .object({ code: z.string().refine(() => Promise.resolve(true)) })
+    .refine((each) => each.code === 'ok' || thenable());
+  const orders = await ordersWith(schema);
+  expect(await Promise.all([codeOf(orders.put({ code: 'bad' })), orders.put({ code: 'ok' })])).toEqual([
+    'VALIDATION_TYPE',
+    1,
+  ]);
+  expect((await schema.safeParseAsync({ code: 'bad' })).success).toBe(true);
 });
 
 test('an asynchronous overwrite of zod stores nothing, and may reject', async () => {

@@ -63,7 +63,7 @@ function summaryOf({ machine, tables }: Results): string {
     tableOf({ rows }),
     '',
     `The geometric mean of [all ${application.rows.length} workloads](${BENCHMARKS}#an-application-on-open) is ${toEach.join(', ')}, and **${meanOf(application)}** the best peer of each.`,
-    `With [a million documents](${BENCHMARKS}#a-million-documents) instead of 50,000, it is **${meanOf(million)}**${million.origin === undefined ? '' : ' in a separate run'}.`,
+    `With [a million documents](${BENCHMARKS}#a-million-documents) instead of 50,000, it is **${meanOf(million)}** the best peer${million.origin === undefined ? '' : ' in a separate run'}.`,
     `Measured on ${machine}.`,
     '',
     `The low-level engine, with synchronous calls on strings, runs [YCSB, a load and a queue](${BENCHMARKS}#the-engine) at ${meanOf(tables['applications']!)} the best peer.`,

@@ -26,7 +26,7 @@ const SECOND_RELEASE = [
   'api/openapi.mjs',
 ];
 /** From the third release on, each has the same checks. */
-const LATER_RELEASES = ['f87adfe', '21aa9dc', '5ecbe38f', 'c654fb0f', 'dd5d6eed'];
+const LATER_RELEASES = ['f87adfe', '21aa9dc', '5ecbe38f', 'c654fb0f', 'dd5d6eed', 'f1121b15'];
 const LATER_CHECKS = [
   'data/check.mjs',
   'api/requests-and-commands.mjs',
@@ -45,9 +45,8 @@ await runScript(async () => {
     ['api/commands.mjs'],
     ...SECOND_RELEASE.map((script) => [`5900646/${script}`]),
     ...LATER_RELEASES.flatMap((commit) => LATER_CHECKS.map((script) => [`${commit}/${script}`])),
-    ['5ecbe38f/processes/check.mjs'],
-    ['c654fb0f/processes/check.mjs'],
-    ['dd5d6eed/processes/check.mjs'],
+    // From the fifth release on, processes of that release run too.
+    ...LATER_RELEASES.slice(2).map((commit) => [`${commit}/processes/check.mjs`]),
     ...dealt.map((names) => ['golden/check.mjs', ...names]),
     ['golden/check.mjs', 'files', 'vectors', 'lock'],
     ['behaviours/check.mjs'],

@@ -79,6 +79,8 @@ const CLOSE_TIMEOUT_MS = 10_000;
 const CLOSE_RETRY_MS = 250;
 /** Once all writes are shipped, `close` abandons a request after this time, or a fifth of its timeout if that is more. */
 const STALL_MS_MIN = 2000;
+/** A requested compaction stops waiting for a request after this time. */
+const COMPACTION_STALL_MS = 5000;
 /** A backup that has protected no new write for this long reports a failure. */
 const UNPROTECTED_MS_MAX = 1000;
 /** Within this time after its start, a backup either works or has reported a failure. */
@@ -144,6 +146,8 @@ class RunningBackup implements ContinuousBackup {
   #nextRound: Promise<void> | undefined;
   #retryMs = 0;
   #retryAt = 0;
+  /** The last request that was pending for too long. */
+  #stalled: object | undefined;
   #stopTimer: (() => void) | undefined;
   #closing: Promise<void> | undefined;
   #isStopped = false;
@@ -181,6 +185,7 @@ class RunningBackup implements ContinuousBackup {
     this.#round = started.catch(() => undefined);
     await Promise.race([started, patience.promise]);
     isAwaited = false;
+    this.#setup.port.onCompaction((sequence) => this.#beforeCompaction(sequence));
     this.#tick();
   }
 
@@ -254,6 +259,14 @@ class RunningBackup implements ContinuousBackup {
     }
   }
 
+  /** One round has all that is durable now, however much is written meanwhile. */
+  #beforeCompaction(sequence: number): Promise<void> | undefined {
+    const isStalled = this.#stalled !== undefined && this.#stalled === this.#setup.bucket.oldestPending;
+    if (isStalled || this.#shipper.canSpare(sequence)) return undefined;
+    // The round reports its own failure.
+    return this.#unlessStalled(this.#runNext(), COMPACTION_STALL_MS).catch(() => undefined);
+  }
+
   get #isFree(): boolean {
     return this.#round === undefined && this.#closing === undefined && !this.#isStopped;
   }
@@ -323,7 +336,7 @@ class RunningBackup implements ContinuousBackup {
           await new Promise<void>((resolve) => void whenever(CLOSE_RETRY_MS, resolve));
         }
       }
-      await Promise.race([this.#shipper.finish(), this.#untilStalled(Math.max(STALL_MS_MIN, timeoutMs / 5))]);
+      await this.#unlessStalled(this.#shipper.finish(), Math.max(STALL_MS_MIN, timeoutMs / 5));
     };
     const lost = new Error('uploaded objects are missing or damaged');
     const finishAndRepair = async (): Promise<void> => {
@@ -341,19 +354,24 @@ class RunningBackup implements ContinuousBackup {
     if (isLeft) throw incomplete(failure as Error);
   }
 
-  /** Resolves once one request has been pending for `limitMs`, or the backup has stopped. */
-  async #untilStalled(limitMs: number): Promise<void> {
+  /** Waits for `work`, but only until one request has been pending for `limitMs`, or the backup has stopped. */
+  async #unlessStalled(work: Promise<void>, limitMs: number): Promise<void> {
     const { bucket, port } = this.#setup;
-    for (let waitedMs = 0; waitedMs < limitMs && !this.#isStopped;) {
+    const done = work.then(() => true);
+    for (let waitedMs = 0; waitedMs < limitMs;) {
       const request = bucket.oldestPending;
-      await new Promise<void>((resolve) => void port.environment.whenever(CLOSE_RETRY_MS, resolve));
+      const pause = Promise.withResolvers<boolean>();
+      const cancel = port.environment.later(CLOSE_RETRY_MS, () => pause.resolve(this.#isStopped));
+      if (await Promise.race([done, pause.promise]).finally(cancel)) return;
       waitedMs = request !== undefined && request === bucket.oldestPending ? waitedMs + CLOSE_RETRY_MS : 0;
     }
+    this.#stalled = bucket.oldestPending;
   }
 
   #stop(): void {
     if (this.#isStopped) return;
     this.#isStopped = true;
+    this.#setup.port.onCompaction(undefined);
     this.#shipper.stop();
     this.#setup.bucket.close();
     running.delete(this.#setup.engine);

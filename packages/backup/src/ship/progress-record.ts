@@ -58,6 +58,11 @@ export class ProgressRecord {
     );
   }
 
+  hasShippedUpTo(sequence: number): boolean {
+    this.skipOwnWrites();
+    return this.position >= sequence;
+  }
+
   /** The engine does not hold a record that directly follows the position, so that an idle store holds no history. */
   skipOwnWrites(): void {
     while (this.#ownWrites.includes(this.position + 1)) this.position += 1;

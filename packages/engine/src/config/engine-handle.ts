@@ -20,6 +20,8 @@ export interface EngineHandle {
   readonly marks: SharedArrayBuffer;
   /** @internal The shared memory of `stats().damage`. */
   readonly damage?: SharedArrayBuffer;
+  /** @internal The shared memory through which a compaction waits for a continuous backup. */
+  readonly backup?: SharedArrayBuffer;
 }
 
 /** Throws a `TypeError` unless `handle` came from `share`. */

@@ -12,7 +12,7 @@ import { HttpStore } from '@htkv/client';
 import { acquireLock, openQueue } from '@htkv/coordination';
 import { until } from '@htkv/development/real-time';
 import { collection } from '@htkv/documents';
-import { CodedError, errorCode, SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { CodedError, SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 import { serveStore, type KvServer, type ServerOptions } from '@htkv/server';
 import { Keyv } from 'keyv';
@@ -297,11 +297,7 @@ async function continuousBackups({ store, peer, directory, start, maintain, use 
   const restored = use(await openScratch(directory, true));
   const range = { prefix: 'shipped/' };
   assert.deepEqual(restored.versions(range).toArray(), await store.versions(range).toArray());
-  // A whole compaction may remove unshipped changes, which a new snapshot then replaces.
-  assert.deepEqual(
-    errors.filter((error) => errorCode(error) !== 'BACKUP_GAP'),
-    [],
-  );
+  assert.deepEqual(errors, []);
 }
 
 async function prefixRestores({ store, root, tier, directory, start, maintain, use }: Cell): Promise<void> {

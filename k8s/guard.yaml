@@ -1,5 +1,5 @@
 # Tells Kubernetes what only the cluster knows. This pod is ready while no member is absent and no value lacks a copy. It counts in the
-# disruption budget of the nodes, so otherwise no node is evicted, and the nodes themselves stay in their Service.
+# disruption budget of the nodes, so otherwise no ready node is evicted, and the nodes themselves stay in their Service.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -102,7 +102,8 @@ metadata:
   name: htkv
 spec:
   maxUnavailable: 1
-  # Otherwise a guard that is not ready would hold up the drain that has made it so.
+  # Otherwise a guard that is not ready would hold up the drain that has made it so. This also applies to the nodes:
+  # one that is not ready is evicted at once.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchExpressions: [{ key: app, operator: In, values: [htkv, htkv-guard] }]

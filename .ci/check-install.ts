@@ -19,6 +19,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
+import { checkConfinement } from './confined-runtimes.ts';
 import { copySources } from './copy-sources.ts';
 import { installTools } from './install-tools.ts';
 import { nodeRuntimes } from './node-runtimes.ts';
@@ -131,7 +132,7 @@ function useProject(project: string): void {
 
 /** Throws where an example says something else in another runtime. */
 async function compareRuntimes(project: string): Promise<void> {
-  const runtimes = {
+  const runtimes: Record<string, string[]> = {
     [`Node ${version}`]: [node, '--experimental-strip-types'],
     ...(process.argv[2] === 'everywhere' ? otherRuntimes() : {}),
   };
@@ -178,6 +179,7 @@ async function compareRuntimes(project: string): Promise<void> {
     console.log(`${runtime}: ${examples.length} examples work`);
   }
   await shareDirectory(project, runtimes);
+  await checkConfinement(project, { node, deno: runtimes['Deno']?.[0] }, runExample);
   for (const [runtime, [program = '', ...words]] of Object.entries(runtimes))
     await checkUnsentWrites(runtime, project, (more) => runExample(project, program, [...words, ...more]));
 }

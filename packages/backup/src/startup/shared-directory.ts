@@ -3,7 +3,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join } from 'node:path';
 import { nodeEnvironment, type KvStore } from '@htkv/engine';
-import { makeDirectory, parseStoreFileName, UNFINISHED_FILE_NAME } from '@htkv/engine/internal';
+import { existsIfVisible, makeDirectory, parseStoreFileName, UNFINISHED_FILE_NAME } from '@htkv/engine/internal';
 import type { ObjectStore } from '@htkv/object-store/internal';
 import { CodedError, errorCode } from '@htkv/state';
 import { hasMembers, realTime, reasonOf } from '@htkv/store/internal';
@@ -66,7 +66,7 @@ async function prepareLocation(backup: ContinuousBackupOptions, dataDir: string)
   bucket.close();
   if (hasMembers<ObjectStore>(backup.to, 'put') || !isAbsolute(bucket.location)) return;
   const parent = dirname(bucket.location);
-  if (!existsSync(parent))
+  if (existsIfVisible(parent) === false)
     throw new CodedError(
       'TIERING_BUCKET_MISSING',
       `the parent directory of the backup location, ${parent}, does not exist; mount or create it`,

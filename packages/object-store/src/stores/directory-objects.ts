@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, lstatSync } from 'node:fs';
 import { mkdir, open, readdir, rename, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { replaceFile, retriedAsync, syncDirectory } from '@htkv/engine/internal';
+import { isDenied, replaceFile, retriedAsync, syncDirectory } from '@htkv/engine/internal';
 import { CodedError, errorCode } from '@htkv/state';
 import { reasonOf } from '@htkv/store/internal';
 
@@ -104,7 +104,7 @@ export class DirectoryObjects implements ObjectStore {
       return await call();
     } catch (cause) {
       let reason = reasonOf(cause);
-      let code = ['EACCES', 'EPERM', 'EROFS'].includes(reason) ? 'TIERING_DENIED' : 'TIERING_UNAVAILABLE';
+      let code = isDenied(cause) ? 'TIERING_DENIED' : 'TIERING_UNAVAILABLE';
       if (reason === 'ENOENT' || reason === 'ENOTDIR') {
         code = action === 'read' ? 'TIERING_OBJECT_MISSING' : 'TIERING_BUCKET_MISSING';
         reason = `there is no such ${action === 'read' ? 'file' : 'directory'} (${reason})`;

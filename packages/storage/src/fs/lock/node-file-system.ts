@@ -8,6 +8,7 @@ import { dirname } from 'node:path';
 
 import type { FileSystem, Lock } from '../file-system.ts';
 import { NodeFiles, syncDirectoryInBackground } from '../node-files.ts';
+import { existsIfVisible, isDenied, isRuntimeRefusal } from '../node-permissions.ts';
 import { systemError } from '../system-error.ts';
 import { lockDirectory } from './directory-lock.ts';
 
@@ -16,18 +17,31 @@ export class NodeFileSystem extends NodeFiles implements FileSystem {
   makeDirectory(path: string): void {
     requireSyncPermission(path);
     if (this.#hasDirectory(path)) {
-      this.#syncParentIfPermitted(path);
+      // Its creator may have died before this sync. A process that may not open the parent cannot have created the directory either.
+      this.syncParent(path, isDenied);
       return;
     }
     const parent = dirname(path);
-    if (parent !== path) this.makeDirectory(parent);
+    if (parent !== path && existsIfVisible(parent) !== undefined) this.makeDirectory(parent);
     try {
       mkdirSync(path, 0o700);
     } catch (error) {
       // Another process may have created it first; its name must still be durable on return.
       if (errorCode(error) !== 'EEXIST' || !this.#hasDirectory(path)) throw error;
     }
-    this.syncDirectory(parent);
+    this.syncParent(path);
+  }
+
+  /**
+   * @internal Makes the name of the directory `path` durable, unless that is refused. A runtime may permit a folder, and with that
+   * its creation, but not its parent.
+   */
+  syncParent(path: string, isRefusal: (error: unknown) => boolean = isRuntimeRefusal): void {
+    try {
+      this.syncDirectory(dirname(path));
+    } catch (error) {
+      if (!isRefusal(error)) throw error;
+    }
   }
 
   readonly syncDirectorySoon?: (path: string) => Promise<void> = syncDirectoryInBackground;
@@ -43,18 +57,6 @@ export class NodeFileSystem extends NodeFiles implements FileSystem {
     if (!status.isDirectory())
       throw systemError('EEXIST', 'mkdir', path, 'a file exists at the path of the directory');
     return true;
-  }
-
-  /**
-   * Syncs the parent of an existing directory, whose creator may have died before it did so. A process that
-   * may not open the parent cannot have created the directory either.
-   */
-  #syncParentIfPermitted(path: string): void {
-    try {
-      this.syncDirectory(dirname(path));
-    } catch (error) {
-      if (!['EACCES', 'EPERM', 'EROFS'].includes(errorCode(error) ?? '')) throw error;
-    }
   }
 }
 
@@ -76,7 +78,7 @@ function requireSyncPermission(directory: string): void {
     fdatasyncSync(NONE);
   } catch (cause) {
     // If syncs are permitted, the error is that there is no such file.
-    if (errorCode(cause) !== 'ERR_ACCESS_DENIED') return;
+    if (!isRuntimeRefusal(cause)) return;
     throw new CodedError(
       'STORAGE_NOT_PERMITTED',
       `cannot sync files in ${directory} under node --permission`,

@@ -12,6 +12,7 @@ import { dirname, join, resolve } from 'node:path';
 import { CodedError, errorCode } from '@htkv/base';
 
 import { parseStoreFileName, UNFINISHED_FILE_NAME } from '../../format/file-names.ts';
+import { existsIfVisible } from '../node-permissions.ts';
 import { retried } from '../retry.ts';
 import { makeDirectory, move, remove, syncDirectory } from './node-directories.ts';
 import { NodeFileSystem } from './node-file-system.ts';
@@ -43,11 +44,12 @@ export async function fillDirectory<Result>(
   const directory = join(scratch, 'store');
   const isNew = !existsSync(target);
   const lock = writing(failures, () => {
-    makeDirectory(dirname(target));
+    if (existsIfVisible(dirname(target)) === false) makeDirectory(dirname(target));
     mkdirSync(work, { recursive: true, mode: 0o700 });
     if (!isUnfinished(target)) mark(target);
-    if (isNew) syncDirectory(dirname(target));
-    return new NodeFileSystem().lock(work);
+    const fileSystem = new NodeFileSystem();
+    if (isNew) fileSystem.syncParent(target);
+    return fileSystem.lock(work);
   });
   try {
     // Another command may have finished before this one had the lock.

@@ -27,17 +27,27 @@ function confine(folders: readonly string[], refusal: object): void {
   syncBuiltinESMExports();
 }
 
-test.for(Object.entries(REFUSALS))('stores are created, shared and restored as under %s', async ([, refusal]) => {
-  const parent = freshDirectory();
-  // The last path is too long for a socket.
-  const [backup, ...stores] = ['backup', 'first', 'long '.repeat(30).trim()].map((name) => join(parent, name));
-  confine([backup!, ...stores], refusal);
-  const counts: unknown[] = [];
-  for (const dataDir of [stores[0]!, ...stores]) {
-    const options = { ballastBytes: 0, workerThreads: 0, backup: { to: backup!, onFailure: () => undefined } };
-    await using _owner = await open(dataDir, options);
-    await using guest = await open(dataDir, { ...options, timeoutMs: 600_000 });
-    counts.push(await guest.update<number>('count', (count = 0) => count + 1));
-  }
-  expect(counts).toEqual([1, 2, 3]);
-});
+test.for(Object.entries(REFUSALS))(
+  'stores are created, shared and restored as under %s',
+  async ([, refusal]) => {
+    const parent = freshDirectory();
+    // The last path is too long for a socket.
+    const [backup, ...stores] = ['backup', 'first', 'long '.repeat(30).trim()].map((name) =>
+      join(parent, name),
+    );
+    confine([backup!, ...stores], refusal);
+    const counts: unknown[] = [];
+    for (const dataDir of [stores[0]!, ...stores]) {
+      const options = {
+        ballastBytes: 0,
+        workerThreads: 0,
+        backup: { to: backup!, onFailure: () => undefined },
+      };
+      await using owner = await open(dataDir, options);
+      await using guest = await open(dataDir, { ...options, timeoutMs: 600_000 });
+      await guest.update<number>('count', (count = 0) => count + 1);
+      counts.push(await owner.get('count'));
+    }
+    expect(counts).toEqual([1, 2, 3]);
+  },
+);

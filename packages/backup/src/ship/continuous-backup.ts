@@ -262,7 +262,7 @@ class RunningBackup implements ContinuousBackup {
   /** One round has all that is durable now, however much is written meanwhile. */
   #beforeCompaction(sequence: number): Promise<void> | undefined {
     const isStalled = this.#stalled !== undefined && this.#stalled === this.#setup.bucket.oldestPending;
-    if (isStalled || this.#shipper.canSpare(sequence)) return undefined;
+    if (isStalled || this.#shipper.hasShippedUpTo(sequence)) return undefined;
     // The round reports its own failure.
     return this.#unlessStalled(this.#runNext(), COMPACTION_STALL_MS).catch(() => undefined);
   }

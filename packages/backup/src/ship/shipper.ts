@@ -157,9 +157,8 @@ export class Shipper {
     if (this.#isStopped) this.#dropFirst();
   }
 
-  /** Whether shipping continues without a gap if the log loses the writes up to `sequence`. */
-  canSpare(sequence: number): boolean {
-    return this.#state.kind === 'streaming' && this.#record.hasShippedUpTo(sequence);
+  hasShippedUpTo(sequence: number): boolean {
+    return this.#record.hasShippedUpTo(sequence);
   }
 
   /** Notes the time and the last sequence. */

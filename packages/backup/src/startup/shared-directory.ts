@@ -3,7 +3,12 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join } from 'node:path';
 import { nodeEnvironment, type KvStore } from '@htkv/engine';
-import { existsIfVisible, makeDirectory, parseStoreFileName, UNFINISHED_FILE_NAME } from '@htkv/engine/internal';
+import {
+  existsIfVisible,
+  makeDirectory,
+  parseStoreFileName,
+  UNFINISHED_FILE_NAME,
+} from '@htkv/engine/internal';
 import type { ObjectStore } from '@htkv/object-store/internal';
 import { CodedError, errorCode } from '@htkv/state';
 import { hasMembers, realTime, reasonOf } from '@htkv/store/internal';

@@ -59,7 +59,7 @@ export class BackupWait {
     const asked = Atomics.load(words, Word.asked);
     if (asked === Atomics.load(words, Word.answered)) return;
     this.#isAnswering = true;
-    void Promise.resolve(this.#catchUp?.(this.#store.feed.durable)).then(() => {
+    void Promise.resolve(this.#catchUp?.(this.#store.feed.durable)).finally(() => {
       Atomics.store(words, Word.answered, asked);
       this.#isAnswering = false;
     });

@@ -3,6 +3,10 @@ import { Buffer } from 'node:buffer';
 import { Writable } from 'node:stream';
 
 import { run, type Io } from '@htkv/cli';
+import { RAW_KEYS_NOTE } from '../src/store/raw-writes.ts';
+
+/** The last line of an import that has written raw keys. */
+export const RAW_KEYS: string = `${RAW_KEYS_NOTE}\n`;
 
 export interface Surroundings {
   readonly env?: Record<string, string>;

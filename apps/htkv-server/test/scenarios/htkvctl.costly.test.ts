@@ -73,13 +73,18 @@ describe('a server without API keys', () => {
     const directory = await mkdtemp(join(tmpdir(), 'htkv-url-'));
     onTestFinished(() => rm(directory, { recursive: true }));
     const lines = Array.from({ length: 25_000 }, (_, index) => `{"key":"x:${index}","value":"${index}"}\n`);
-    expect(await at(['import'], lines.join(''))).toEqual(done('', '25000 entries imported\n'));
+    expect(await at(['import'], lines.join(''))).toEqual(
+      done('', expect.stringMatching(/^25000 entries imported\nnote: .*raw keys.*\n$/) as string),
+    );
     expect(server.engine.getString('x:24999')).toBe('24999');
     expect(await at(['import', '--existing', 'keep'], lines[0])).toEqual(
       done('', '0 entries imported; 1 already in the store and left unchanged\n'),
     );
     expect(await at(['import', '--dry-run'], `${lines[0]}{"key":"new","value":""}\n`)).toEqual(
-      done('', '2 entries to import; 1 of them already in the store\n'),
+      done(
+        '',
+        expect.stringMatching(/^2 entries to import; 1 of them already in the store\nnote: .*\n$/) as string,
+      ),
     );
     const path = join(directory, 'x.jsonl');
     const { version, timestamp } = server.engine.getEntry('x:1')!;
@@ -240,7 +245,10 @@ test('an export says that it leaves namespaces out, of a server and of its direc
     ['-d', dataDir],
   ]) {
     expect(await htkvctl(['export', ...place])).toEqual(
-      done('', '1 namespace not exported; use backup to include namespaces\n'),
+      done(
+        expect.stringMatching(/^\{"key":"locks\/\.waiting\/counter",.*\n$/) as string,
+        '1 namespace not exported; use backup to include namespaces\n',
+      ),
     );
   }
 });

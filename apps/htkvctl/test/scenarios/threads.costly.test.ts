@@ -30,6 +30,6 @@ test('a command that writes much has a thread that writes', async () => {
     if (said.includes('a thread runs\n')) child.stdin.end();
   }
   expect(await closed).toEqual([0, null]);
-  expect(said).toBe(`a thread runs\n${ENTRIES} entries imported\n`);
+  expect(said).toMatch(new RegExp(`^a thread runs\n${ENTRIES} entries imported\nnote: .*raw keys.*\n$`));
   expect(await runBinary(['count', '-d', dataDir])).toMatchObject({ stdout: `${ENTRIES}\n` });
 });

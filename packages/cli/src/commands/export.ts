@@ -2,13 +2,13 @@
 import { createReadStream } from 'node:fs';
 
 import type { Command } from 'commander';
-import { SingleNodeEngine, type KvStore, type RangeOptions } from '@htkv/engine';
+import { SingleNodeEngine, type Entry, type KvStore, type RangeOptions } from '@htkv/engine';
 import { keysOutOfOrder } from '@htkv/engine/internal';
 import { NO_BUCKET } from '@htkv/tiering/internal';
-import { entriesPastLoss, type EntrySource } from '@htkv/transfer/internal';
+import { COUNTER_KEY, entriesPastLoss, withCounter, type EntrySource } from '@htkv/transfer/internal';
 
 import { findBucket, withBucket } from '../arguments/bucket.ts';
-import { addBoundOptions, rangeOf, type BoundOptions } from '../arguments/range-options.ts';
+import { addBoundOptions, isWithin, rangeOf, type BoundOptions } from '../arguments/range-options.ts';
 import {
   addEncodingOptions,
   addAnyStoreCommand,
@@ -43,6 +43,7 @@ import {
   type EntryEncoder,
   type ExportFormat,
 } from '../transfer/transfer-format.ts';
+import { counterAt } from '../transfer/version-counter.ts';
 
 interface ExportCommandOptions extends EncodingOptions, JsonOption, BoundOptions {
   readonly output?: string;
@@ -62,7 +63,13 @@ interface ExportRun extends ExportCommandOptions {
   readonly lost: ExportLosses;
   /** Whether it has no bounds and no prefix. */
   readonly isWhole: boolean;
+  /** What an earlier run has written. */
+  readonly begun?: BegunFile | undefined;
 }
+
+const COUNTER_UNKNOWN =
+  'the server does not report its version counter, so fencing tokens may repeat after an import; ' +
+  'upgrade it, or export its directory';
 
 const EXAMPLE = `htkvctl export --data-dir ./kv-data --output entries.jsonl.gz
 htkvctl export --data-dir ./kv-data --prefix user: --output users.csv
@@ -161,7 +168,7 @@ async function exportToFile(
   try {
     // The last key is within the bounds, so it replaces the lower one.
     const rest = begun?.lastKey === undefined ? range : { ...range, gte: undefined, gt: begun.lastKey };
-    const written = await writeAll(context, location, rest, encoder, openFile, options, signal);
+    const written = await writeAll(context, location, rest, encoder, openFile, { ...options, begun }, signal);
     openFile().write(encoder.end ?? '');
     openFile().sync();
     if (options.format === undefined && /\.json(?:\.gz)?$/i.test(path)) {
@@ -264,6 +271,15 @@ async function withValues(
   );
 }
 
+/** The entries that can be read, without API keys that may have been revoked. */
+async function* exportedEntries(
+  store: EntrySource,
+  range: RangeOptions,
+  lost: ExportLosses,
+): ReturnType<typeof entriesPastLoss<Entry>> {
+  for await (const pair of entriesPastLoss(store, range, lost)) if (!lost.endsApiKey(pair[0])) yield pair;
+}
+
 /** Returns how many entries were written. */
 async function writeAll(
   context: CommandContext,
@@ -277,26 +293,30 @@ async function writeAll(
   const progress = progressOf(context);
   let written = 0;
   let namespaces: number;
+  let isCounterUnknown = false;
   try {
-    const write = async (store: EntrySource, total: number | undefined): Promise<void> => {
+    const write = async (store: EntrySource, total: number | undefined, counter: number): Promise<void> => {
       const target = openTarget();
-      for await (const [key, entry] of entriesPastLoss(store, range, options.lost)) {
+      const mayAdd = isWithin(range, COUNTER_KEY) || options.begun?.lastKey !== undefined;
+      for await (const entry of withCounter(exportedEntries(store, range, options.lost), counter, mayAdd)) {
         if (signal.aborted) break;
-        if (options.lost.endsApiKey(key)) continue;
         if (written > 0 && encoder.between !== undefined) await target.write(encoder.between);
-        await target.write(encoder.encode({ ...entry, key }));
-        written += 1;
+        await target.write(encoder.encode(entry));
+        if (entry.key !== COUNTER_KEY) written += 1;
         await progress.at(written, total, counted(written, 'entries'));
       }
     };
     const writeStore = async (store: KvStore): Promise<number> => {
-      const { lost, isWhole, skipDamaged = false } = options;
+      const { lost, isWhole, begun, places = false, skipDamaged = false } = options;
       lost.uncertainUpToVersion = store.supports.uncertainUpToVersion;
       const engine = store instanceof SingleNodeEngine && (isWhole || skipDamaged) ? store : undefined;
       // Before the first entry: it decides whether API keys stay valid.
       if (engine !== undefined) lost.missing = await keysOutOfOrder(engine);
       const total = range.prefix === undefined ? knownSize(store) : undefined;
-      await withValues(context, store, options, (all) => write(all, total));
+      const counter = encoder.lacksVersions === true || places ? 0 : await counterAt(location, store, range);
+      isCounterUnknown = counter === undefined;
+      const missing = counter !== undefined && counter > (begun?.counter ?? 0) ? counter : 0;
+      await withValues(context, store, options, (all) => write(all, total, missing));
       // A server says it with its responses.
       lost.uncertainUpToVersion ??= store.supports.uncertainUpToVersion;
       if (engine !== undefined && isWhole && range.gt === undefined && !signal.aborted) {
@@ -313,6 +333,7 @@ async function writeAll(
   }
   const note = typeof location === 'string' ? partNote(location) : undefined;
   if (note !== undefined) await say(context, note);
+  if (isCounterUnknown) await say(context, COUNTER_UNKNOWN);
   if (namespaces > 0)
     await say(context, counted(namespaces, 'namespaces not exported; use backup to include namespaces'));
   return written;

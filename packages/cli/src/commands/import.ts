@@ -14,6 +14,7 @@ import {
 } from '../context/command-context.ts';
 import { say } from '../context/say.ts';
 import { directoryOf } from '../context/store-location.ts';
+import { RAW_KEYS_NOTE } from '../store/raw-writes.ts';
 import { counted } from '../terminal/counted.ts';
 import { needsDirectory, usage } from '../terminal/failure.ts';
 import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
@@ -51,7 +52,9 @@ export const addImport: CommandDefinition = (program, context) => {
       'Import entries from FILE or standard input. The format is detected automatically: JSON (lines, ' +
         'an array or an object), CSV with a header, CBOR, Redis commands or append-only files, and dumps ' +
         'from etcdctl, consul, Cloudflare KV, mdb_dump and ldb. Input can be gzipped.\n\nEntries are ' +
-        'written in file order. An interrupted import prints the --skip value to continue with.',
+        'written in file order. An interrupted import prints the --skip value to continue with.\n\nEntries become raw keys, which db.store reads, but db.get() ' +
+        'and collections do not see. To load records into a collection, see docs/recipes/import.md. An export ' +
+        'of a database keeps its values and collections.',
     )
     .argument(
       '[file]',
@@ -82,7 +85,7 @@ export const addImport: CommandDefinition = (program, context) => {
     .option('--resume <state>', 'save progress in the file STATE, and resume from it if it exists')
     .option(
       '--keep-versions',
-      "keep the file's versions and timestamps; newer entries in the store are not replaced",
+      "keep the file's versions, timestamps and version counter, so that fencing tokens continue; newer entries in the store are not replaced",
     )
     .addOption(
       jsonOption(
@@ -133,6 +136,9 @@ export const addImport: CommandDefinition = (program, context) => {
       }
       await print(context, options, result);
       for (const [what, count] of notes.counts) await say(context, counted(count, what));
+      // A script that loads a store of raw keys needs no advice.
+      const isHidden = result.rawKeys === 'beside' || (result.rawKeys === 'alone' && options.json !== true);
+      if (isHidden && result.entries > result.expired) await say(context, RAW_KEYS_NOTE);
     });
 };
 

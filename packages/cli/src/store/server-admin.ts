@@ -4,7 +4,7 @@ import { CodedError, errorCode } from '@htkv/engine';
 import { impatientFetch, type ServerLocation } from '../context/store-location.ts';
 import type { ShownKey, ShownUser, Users } from './users.ts';
 
-type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
+type Method = 'GET' | 'HEAD' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
 /** Every successful response with a body has one of these types, unlike a proxy's sign-in or maintenance page. */
 const OWN_TYPE = /^application\/(?:json|octet-stream)\b/i;
@@ -38,8 +38,19 @@ export async function askCluster(location: ServerLocation, method: Method, path:
 }
 
 /** Imports JSON lines. Throws the server's error, with its code. */
-export async function importLines(location: ServerLocation, lines: string): Promise<void> {
-  await (await sendOnce(location, 'POST', '/import?format=jsonl', lines)).arrayBuffer();
+export async function importLines(
+  location: ServerLocation,
+  lines: string,
+  keepsVersions = false,
+): Promise<void> {
+  const path = `/import?format=jsonl${keepsVersions ? '&keepVersions=true' : ''}`;
+  await (await sendOnce(location, 'POST', path, lines)).arrayBuffer();
+}
+
+/** The headers that an export would have, whatever its status. */
+export async function exportHeaders(location: ServerLocation, query: URLSearchParams): Promise<Headers> {
+  const path = `/export?${query.toString()}`;
+  return (await request(location, 'HEAD', path)).headers;
 }
 
 /** Resolves with the response to `path` below `/admin/`, whatever its status. */
@@ -63,7 +74,8 @@ async function request(
     ...(body === undefined ? {} : { body: typeof body === 'string' ? body : JSON.stringify(body) }),
   });
   const type = response.headers.get('content-type');
-  if (!response.ok || response.status === 204 || type === null || OWN_TYPE.test(type)) return response;
+  if (!response.ok || response.status === 204 || method === 'HEAD' || type === null || OWN_TYPE.test(type))
+    return response;
   await response.body?.cancel();
   throw new CodedError(
     method === 'GET' ? 'CLIENT_NO_STORE' : 'CLIENT_COMMIT_UNKNOWN',

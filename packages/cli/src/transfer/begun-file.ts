@@ -4,7 +4,7 @@
  */
 import { createReadStream } from 'node:fs';
 
-import type { TransferEntry } from '@htkv/transfer/internal';
+import { counterIn, type TransferEntry } from '@htkv/transfer/internal';
 import { CodedError, errorCode, type RangeOptions } from '@htkv/engine';
 
 import { isWithin } from '../arguments/range-options.ts';
@@ -15,6 +15,8 @@ export interface BegunFile {
   readonly entries: number;
   readonly bytes: number;
   readonly lastKey: Uint8Array | undefined;
+  /** The highest version that the file knows of. */
+  readonly counter: number;
   /** The last entries. */
   readonly last: readonly TransferEntry[];
 }
@@ -41,11 +43,16 @@ export async function readBegunFile(
   read: ReadWritten,
   range: RangeOptions,
 ): Promise<BegunFile> {
-  let begun: BegunFile = { entries: 0, bytes: 0, lastKey: undefined, last: [] };
+  let begun: BegunFile = { entries: 0, bytes: 0, lastKey: undefined, counter: 0, last: [] };
   const last: TransferEntry[] = [];
   try {
     for await (const { entry, end } of read(createReadStream(path))) {
       const { lastKey, entries } = begun;
+      const counter = Math.max(begun.counter, counterIn(entry));
+      if (entry.isLeftOut === true) {
+        begun = { entries, bytes: end, lastKey, counter, last };
+        continue;
+      }
       // Every export writes them; other files have entries without.
       const isStamped = entry.version !== undefined && entry.timestamp !== undefined;
       const isNext = lastKey === undefined || Buffer.compare(lastKey, entry.key) < 0;
@@ -57,7 +64,7 @@ export async function readBegunFile(
         );
       }
       last[entries % LAST_ENTRIES] = entry;
-      begun = { entries: entries + 1, bytes: end, lastKey: entry.key.slice(), last };
+      begun = { entries: entries + 1, bytes: end, lastKey: entry.key.slice(), counter, last };
     }
   } catch (error) {
     if (reportedCode(error) === 'CLI_INPUT')

@@ -15,15 +15,15 @@ import { malformedInput } from '../terminal/failure.ts';
 import type { WrittenEntry } from './begun-file.ts';
 import { OPTION_NAMES } from './option-names.ts';
 
-/** How an entry begins: a map of four or five members, the first of which is `key`. */
-const ENTRY_STARTS = ['\u00a4ckey', '\u00a5ckey'];
+/** How an entry begins: a map of four to six members, the first of which is `key`. */
+const ENTRY_STARTS = ['\u00a4ckey', '\u00a5ckey', '\u00a6ckey'];
 const ENTRY_START_BYTES = 5;
 
 export const cborCodec: CborCodec = new Encoder(CBOR_FORM);
 
 /** Owned by the caller. */
-export function encodeCborEntry({ key, value, version, timestamp, expiresAt }: TransferEntry): Uint8Array {
-  return Buffer.concat(cborPieces(cborCodec, { key, value, version, timestamp, expiresAt }));
+export function encodeCborEntry(entry: TransferEntry): Uint8Array {
+  return Buffer.concat(cborPieces(cborCodec, entry));
 }
 
 /** A parser for what {@link encodeCborEntry} has written. */

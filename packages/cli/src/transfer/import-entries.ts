@@ -2,7 +2,7 @@
  * Imports entries in batches. Each batch is on disk before the next one begins, so the store always has the first
  * entries of the file, and their number is known.
  */
-import type { TransferEntry } from '@htkv/transfer/internal';
+import { counterIn, type TransferEntry } from '@htkv/transfer/internal';
 import type { BatchOptions, KvStore, SingleInput } from '@htkv/engine';
 
 import { keyTaken } from '../terminal/failure.ts';
@@ -41,6 +41,8 @@ export interface ImportCount {
   readonly leftOut: number;
   /** Entries that were written, and had expired by then. */
   readonly expired: number;
+  /** The highest version that the file knows of, also among its skipped entries. */
+  readonly counter: number;
 }
 
 export function hasExpired({ expiresAt }: TransferEntry, now: number): boolean {
@@ -56,6 +58,7 @@ export async function importEntries(
   const batch = new ImportBatch(store, options);
   let read = 0;
   let done = 0;
+  let counter = 0;
   const commit = async (): Promise<void> => {
     // Nothing to commit; after an interruption among the skipped entries this also keeps the recorded progress from
     // shrinking.
@@ -68,6 +71,7 @@ export async function importEntries(
   };
   for await (const some of entries) {
     if (signal.aborted) break;
+    for (const entry of some) counter = Math.max(counter, counterIn(entry));
     const skipped = some.slice(0, Math.max(0, skip - read));
     if (skipped.length > 0) {
       digest?.add(skipped);
@@ -83,7 +87,8 @@ export async function importEntries(
   if (read < skip && !signal.aborted) onSkipped?.(read);
   // Also imports the last, incomplete batch, after an interruption too.
   await commit();
-  return { done, stale: batch.stale, kept: batch.kept, leftOut: batch.leftOut, expired: batch.expired };
+  const { stale, kept, leftOut, expired } = batch;
+  return { done, stale, kept, leftOut, expired, counter };
 }
 
 class ImportBatch {

@@ -7,21 +7,33 @@ import { hasDocuments, unlessForbidden } from '../store/raw-writes.ts';
 
 type Batches = AsyncIterable<readonly TransferEntry[]>;
 
+/**
+ * The keys of an import that `db.get()` and collections do not see. They are `expected` if there are none, or if an export brings
+ * them along with its database, or to a store without one. Others go `alone` into such a store, or `beside` values and collections.
+ */
+export type RawKeys = 'expected' | 'alone' | 'beside';
+
 export class ImportedFolders {
   /** The folders that need a warning. */
   readonly suspect: Set<string> = new Set();
-  /** Whether raw keys go into a store that had values or collections, whose users will not see them. */
-  hasHiddenKeys = false;
   readonly #new: string[] = [];
+  #rawKeys: RawKeys = 'expected';
+  #hasFolders = false;
+
+  get rawKeys(): RawKeys {
+    return this.#hasFolders ? 'expected' : this.#rawKeys;
+  }
 
   /** Passes the entries on, and looks at each folder before its first entry is written. */
   async *track(store: KvStore | undefined, batches: Batches): Batches {
     const hadDocuments = store !== undefined && (await hasDocuments(store));
     for await (const entries of batches) {
-      for (const { key, isLeftOut } of entries) {
+      for (const { key, version, timestamp, isLeftOut } of entries) {
         if (isLeftOut === true) continue;
         const prefix = managedFolderOf(key);
-        if (prefix === undefined && hadDocuments) this.hasHiddenKeys = true;
+        if (prefix !== undefined) this.#hasFolders = true;
+        else if (hadDocuments) this.#rawKeys = 'beside';
+        else if (version === undefined || timestamp === undefined) this.#rawKeys = 'alone';
         if (prefix === undefined || this.suspect.has(prefix)) continue;
         this.suspect.add(prefix);
         const keys =

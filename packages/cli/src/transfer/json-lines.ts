@@ -1,7 +1,13 @@
 /** The JSON lines of an export, in the form that `list --json` prints, with version and times. */
 import { Buffer } from 'node:buffer';
 
-import { entryFrom, jsonEntryPieces, located, type TransferEntry } from '@htkv/transfer/internal';
+import {
+  counterMembersOf,
+  entryFrom,
+  jsonEntryPieces,
+  located,
+  type TransferEntry,
+} from '@htkv/transfer/internal';
 import { decodePlace } from '@htkv/tiering';
 
 import { encodingFor, jsonEntry } from '../print/json-entry.ts';
@@ -14,10 +20,12 @@ const LINE_FEED = 0x0a;
 /** What comes before each text of a line. */
 const TEXT_STARTS = ['{"key":"', ',"value":"', ',"encoding":"'];
 /** What comes after them, with 0 for each number. */
-const ENDS = [',"version":0,"timestamp":0}', ',"version":0,"timestamp":0,"expiresAt":0}'];
+const ENDS = ['', ',"expiresAt":0'].flatMap((expiry) =>
+  ['', ',"versionCounter":0'].map((counter) => `,"version":0,"timestamp":0${expiry}${counter}}`),
+);
 
 export function encodeJsonLine(entry: TransferEntry): string {
-  const { key, value, version, timestamp, expiresAt, outside } = entry;
+  const { key, value, version, timestamp, expiresAt, versionCounter, outside } = entry;
   if (outside === true) {
     const { objectId, offset, valueBytes } = decodePlace(value);
     const place = { object: objectId, offset, bytes: valueBytes };
@@ -25,7 +33,11 @@ export function encodeJsonLine(entry: TransferEntry): string {
   }
   const encoding = encodingFor(key, value, 'utf8');
   let line = '';
-  for (const piece of jsonEntryPieces({ key, value, version, timestamp, expiresAt }, encoding, jsonText))
+  for (const piece of jsonEntryPieces(
+    { key, value, version, timestamp, expiresAt, versionCounter },
+    encoding,
+    jsonText,
+  ))
     line += piece;
   return `${line}\n`;
 }
@@ -45,13 +57,12 @@ export async function* readWrittenLines(
       return;
     }
     end += bytes.length;
-    yield {
-      entry: located(
-        () => location,
-        () => entryFrom(parsed(text, location), OPTION_NAMES),
-      ),
-      end,
-    };
+    const members = parsed(text, location);
+    const entry = located(
+      () => location,
+      () => entryFrom(members, OPTION_NAMES),
+    );
+    yield { entry: { ...entry, ...counterMembersOf(members, entry.key) }, end };
   }
 }
 

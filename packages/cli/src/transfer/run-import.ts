@@ -9,14 +9,15 @@ import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { changeStoreAt, directoryOf, readStoreAt, type StoreLocation } from '../context/store-location.ts';
 import { isForeignAuthRecord } from '../store/auth-keys.ts';
-import { RAW_KEYS_NOTE, warnOfRawWrites } from '../store/raw-writes.ts';
+import { unlessForbidden, warnOfRawWrites } from '../store/raw-writes.ts';
 import { counted } from '../terminal/counted.ts';
 import { inputFailure, keyTaken, usage } from '../terminal/failure.ts';
 import { EntryDigest } from './entry-digest.ts';
 import { hasExpired, importEntries, type Existing } from './import-entries.ts';
 import { openImportSource } from './import-source.ts';
-import { ImportedFolders } from './imported-folders.ts';
+import { ImportedFolders, type RawKeys } from './imported-folders.ts';
 import { readResumeFile, removeResumeFile, writeResumeFile, type ImportState } from './resume-file.ts';
+import { raiseCounterAt } from './version-counter.ts';
 
 export interface ImportRequest {
   readonly location: StoreLocation;
@@ -45,6 +46,7 @@ export interface ImportResult {
   readonly stale: number;
   /** Entries whose keys were in the store, and that were left as they were there; of a dry run, those among `entries`. */
   readonly existing: number;
+  readonly rawKeys: RawKeys;
 }
 
 type Run = (
@@ -101,17 +103,27 @@ export const runImport: Run = async (context, request, notes, signal) => {
           await progress.at(source.doneBytes(), source.totalBytes, counted(durable, 'entries on disk'));
         },
       });
-      if (!signal.aborted) await folders.acceptNew(store);
+      if (signal.aborted) return imported;
+      if (keepsVersions && imported.counter > 0)
+        await keepCounter(context, location, store, imported.counter);
+      await folders.acceptNew(store);
       return imported;
     });
     isDone = !signal.aborted;
     if (resume !== undefined && isDone) removeResumeFile(resume);
     const skipped = Math.min(skip, count.done);
     const { stale, kept, leftOut, expired } = count;
-    return { entries: count.done - skipped - kept - leftOut, expired, skipped, stale, existing: kept };
+    return {
+      entries: count.done - skipped - kept - leftOut,
+      expired,
+      skipped,
+      stale,
+      existing: kept,
+      rawKeys: folders.rawKeys,
+    };
   } finally {
     await progress.end();
-    if (done > skip) await warnOf(context, folders);
+    if (done > skip) await warnOfRawWrites(context, folders.suspect);
     if (!isDone && done > 0) {
       await say(
         context,
@@ -126,13 +138,22 @@ export const dryRun: Run = async (context, request, notes, signal) => {
   const folders = new ImportedFolders();
   const result = await countEntries(context, request, notes, signal, folders);
   await folders.acceptNew();
-  await warnOf(context, folders);
+  await warnOfRawWrites(context, folders.suspect);
   return result;
 };
 
-async function warnOf(context: CommandContext, folders: ImportedFolders): Promise<void> {
-  await warnOfRawWrites(context, folders.suspect);
-  if (folders.hasHiddenKeys) await say(context, RAW_KEYS_NOTE);
+/** An older server takes the counter for an entry, which a token with a narrow scope may not write. */
+async function keepCounter(
+  context: CommandContext,
+  location: StoreLocation,
+  store: KvStore,
+  counter: number,
+): Promise<void> {
+  if ((await unlessForbidden(raiseCounterAt(location, store, counter).then(() => true))) === undefined)
+    await say(
+      context,
+      'warning: the server refused the version counter, so fencing tokens may repeat; upgrade it',
+    );
 }
 
 async function countEntries(
@@ -163,7 +184,7 @@ async function countEntries(
       await progress.at(source.doneBytes(), source.totalBytes, counted(read, 'entries read'));
     }
     const skipped = Math.min(request.skip, read);
-    return { entries, expired, skipped, stale: 0, existing };
+    return { entries, expired, skipped, stale: 0, existing, rawKeys: folders.rawKeys };
   };
   try {
     return await readStoreAt(request.location, countAll);

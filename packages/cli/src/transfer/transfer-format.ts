@@ -14,6 +14,8 @@ export interface EntryEncoder {
   readonly end?: string;
   /** The result is borrowed until it is written. */
   readonly encode: (entry: TransferEntry) => Uint8Array | string;
+  /** Set if the format has no versions. */
+  readonly lacksVersions?: true;
   /** Absent where an export cannot be continued. */
   readonly readWritten?: ReadWritten;
 }
@@ -39,7 +41,7 @@ export async function encoderOf(format: ExportFormat): Promise<EntryEncoder> {
   }
   if (format === 'csv') {
     const { CSV_HEADER, encodeCsvRow } = await import('./csv-rows.ts');
-    return { start: CSV_HEADER, encode: encodeCsvRow };
+    return { start: CSV_HEADER, encode: encodeCsvRow, lacksVersions: true };
   }
   const { encodeJsonLine, readWrittenLines } = await import('./json-lines.ts');
   if (format === 'jsonl') return { encode: encodeJsonLine, readWritten: readWrittenLines };

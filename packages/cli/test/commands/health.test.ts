@@ -88,5 +88,7 @@ test('a store without its manifest is damaged, and salvage saves all of it witho
     code: 0,
     stdout: expect.stringMatching(/^lost: .*unknown whether writes are missing.*\n$/) as unknown,
   });
-  expect(await listed(saved)).toBe(expected);
+  // The salvage takes one version for a record of its own.
+  const counter = /(?<="versionCounter":)\d+/;
+  expect(await listed(saved)).toBe(expected.replace(counter, (before) => String(Number(before) + 1)));
 });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
-import { runCommand } from '../captured-io.ts';
+import { RAW_KEYS, runCommand } from '../captured-io.ts';
 import { contents } from '../damaged-store.ts';
 import { storeOf } from '../store-of.ts';
 
@@ -22,7 +22,7 @@ test('a dry run counts, and changes and creates nothing', async () => {
   const before = contents(dataDir);
   expect(await runCommand(['import', '--dry-run', '-d', dataDir, fileOf('a', 'b')])).toMatchObject({
     code: 0,
-    stderr: '2 entries to import; 1 of them already in the store\n',
+    stderr: `2 entries to import; 1 of them already in the store\n${RAW_KEYS}`,
   });
   const { stdout } = await runCommand([
     'import',
@@ -51,15 +51,15 @@ test('keys that are there are replaced, kept, or no entry is imported', async ()
         : await runCommand(words, { stdin: [stdin] });
     return [code, stderr, await list(dataDir)];
   };
-  expect(await load('replace')).toEqual([0, '3 entries imported\n', 'a\tnew\nb\tnew\nc\tnew\n']);
-  const kept = '2 entries imported; 1 already in the store and left unchanged\n';
+  expect(await load('replace')).toEqual([0, `3 entries imported\n${RAW_KEYS}`, 'a\tnew\nb\tnew\nc\tnew\n']);
+  const kept = `2 entries imported; 1 already in the store and left unchanged\n${RAW_KEYS}`;
   expect(await load('keep')).toEqual([0, kept, 'a\tnew\nb\told\nc\tnew\n']);
   const refused = [6, expect.stringMatching(/ \(CLI_CONDITION\)\n$/), 'b\told\n'];
   expect(await load('fail')).toEqual(refused);
   expect(await load('fail', 'key,value\na,1\nb,1\n')).toEqual(refused);
   expect(await load('fail', 'key,value\na,1\nc,1\n')).toEqual([
     0,
-    '2 entries imported\n',
+    `2 entries imported\n${RAW_KEYS}`,
     'a\t1\nb\told\nc\t1\n',
   ]);
 });
@@ -80,7 +80,7 @@ test('an export for a spreadsheet keeps formulas as text, and comes back as it w
   const copy = join(freshDirectory(), 'copy');
   expect(await runCommand(['import', '-d', copy, file])).toMatchObject({
     code: 0,
-    stderr: '12 entries imported\n',
+    stderr: `12 entries imported\n${RAW_KEYS}`,
   });
   expect(await list(copy)).toBe(await list(dataDir));
 });

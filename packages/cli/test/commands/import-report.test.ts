@@ -22,9 +22,9 @@ async function importOf(
 }
 
 test.for<[words: string[], stderr: RegExp, content: Uint8Array | string, listing: string]>([
-  [['--charset', 'windows-1252'], /^1 entry imported\n$/, LATIN, 'a\tZoë\n'],
-  [['--from', 'etcd'], /^1 entry imported\n$/, '{"key":"YQ==","value":"MQ=="}', 'a\t1\n'],
-  [['--json-values'], /^1 entry imported\n$/, '{"key":"a","value":1.50}', 'a\t1.50\n'],
+  [['--charset', 'windows-1252'], /^1 entry imported\nnote: .*\n$/, LATIN, 'a\tZoë\n'],
+  [['--from', 'etcd'], /^1 entry imported\nnote: .*\n$/, '{"key":"YQ==","value":"MQ=="}', 'a\t1\n'],
+  [['--json-values'], /^1 entry imported\nnote: .*\n$/, '{"key":"a","value":1.50}', 'a\t1.50\n'],
   [
     ['--key', 'id', '--value', 'name'],
     /\n1 entry with a duplicate key/,

@@ -37,7 +37,9 @@ const ROUTES: Record<string, Route> = {
   },
   async 'a worker thread'(use) {
     const store = await openEngine(use);
-    const worker = new Worker(new URL('compacting-thread.ts', import.meta.url), { workerData: store.share() });
+    const worker = new Worker(new URL('compacting-thread.ts', import.meta.url), {
+      workerData: store.share(),
+    });
     const ask = (message: Extent | null, event: string): Promise<unknown> => {
       worker.postMessage(message, []);
       return once(worker, event);

@@ -9,7 +9,7 @@ import { freshDirectory } from '@htkv/development/fresh-directory';
 import { has } from '@htkv/development/platform';
 import { expect, test } from 'vitest';
 
-import { runCommand } from '../captured-io.ts';
+import { RAW_KEYS, runCommand } from '../captured-io.ts';
 import { contents } from '../damaged-store.ts';
 import { storeOf } from '../store-of.ts';
 
@@ -117,7 +117,7 @@ test('an import resumes only with the same file and the same store', async () =>
   expect(existsSync(at('missing'))).toBe(false);
   expect((await runCommand(['count', '-d', at('store'), '--prefix', 'b'])).stdout).toBe('0\n');
   writeFileSync(at('a'), readFileSync(at('a'), 'utf8').replace('oops\n', ''));
-  expect(await load('store', 'a')).toMatchObject({ code: 0, stderr: '952 entries imported\n' });
+  expect(await load('store', 'a')).toMatchObject({ code: 0, stderr: `952 entries imported\n${RAW_KEYS}` });
 });
 
 test('a backup leaves a file beside it that is not its own', async () => {

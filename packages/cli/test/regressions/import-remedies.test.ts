@@ -3,7 +3,7 @@ import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
 import { openApplication } from '../application.ts';
-import { runCommand, type Completed } from '../captured-io.ts';
+import { RAW_KEYS, runCommand, type Completed } from '../captured-io.ts';
 
 const ROWS = [{ code: 'AW' }, { code: 'NO' }];
 
@@ -44,7 +44,7 @@ test('without --key, the advice names no member, which may be a key', async () =
   const { stderr } = await importOf(JSON.stringify(content));
   expect(stderr).toMatch(/--json-values.* jq '\.FIELD' FILE/);
   expect(stderr).not.toContain('entries');
-  expect((await importOf(jq('.entries', content))).stderr).toBe('1 entry imported\n');
+  expect((await importOf(jq('.entries', content))).stderr).toBe(`1 entry imported\n${RAW_KEYS}`);
 });
 
 test('a later record without its key is not taken for a wrapper', async () => {

@@ -6,7 +6,7 @@ import { freshDirectory } from '@htkv/development/fresh-directory';
 import { ClassicLevel } from 'classic-level';
 import { expect, test } from 'vitest';
 
-import { runCommand } from '../captured-io.ts';
+import { RAW_KEYS, runCommand } from '../captured-io.ts';
 import { contents } from '../damaged-store.ts';
 
 test('the entries of a LevelDB directory are imported, and nothing in it changes', async () => {
@@ -22,7 +22,7 @@ test('the entries of a LevelDB directory are imported, and nothing in it changes
   const dataDir = join(parent, 'store');
   expect(await runCommand(['import', '-d', dataDir, directory])).toMatchObject({
     code: 0,
-    stderr: 'read as a LevelDB directory\n2 entries imported\n',
+    stderr: `read as a LevelDB directory\n2 entries imported\n${RAW_KEYS}`,
   });
   expect((await runCommand(['list', '-d', dataDir])).stdout).toBe('a\t2\nb\tzwei\n');
   expect(contents(directory)).toEqual(before);

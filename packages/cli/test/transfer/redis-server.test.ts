@@ -7,7 +7,7 @@ import { freshDirectory } from '@htkv/development/fresh-directory';
 import { systemTime } from '@htkv/development/real-time';
 import { expect, onTestFinished, test } from 'vitest';
 
-import { runCommand } from '../captured-io.ts';
+import { RAW_KEYS, runCommand } from '../captured-io.ts';
 
 const text = (value: string): string => `$${value.length}\r\n${value}\r\n`;
 const array = (...items: string[]): string => `*${items.length}\r\n${items.join('')}`;
@@ -49,8 +49,7 @@ test('the texts of a server are imported, page by page', async () => {
   const before = systemTime();
   expect(await runCommand(['import', '-d', dataDir, `redis://127.0.0.1:${port}`])).toMatchObject({
     code: 0,
-    stderr:
-      '2 entries imported\n1 database of the server skipped; import each with redis://HOST:PORT/NUMBER\n1 key skipped because the value is a hash\n',
+    stderr: `2 entries imported\n1 database of the server skipped; import each with redis://HOST:PORT/NUMBER\n1 key skipped because the value is a hash\n${RAW_KEYS}`,
   });
   expect((await runCommand(['list', '-d', dataDir])).stdout).toBe('a\t1\nb\tzwei\n');
   const { expiresAt } = JSON.parse((await runCommand(['get', '-d', dataDir, '--json', 'b'])).stdout) as {

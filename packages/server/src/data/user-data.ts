@@ -32,7 +32,13 @@ import {
   type Link,
 } from '@htkv/store/internal';
 import type { ColdHead } from '@htkv/tiering';
-import { entriesPastLoss, type LostValues } from '@htkv/transfer/internal';
+import {
+  COUNTER_KEY,
+  counterOf,
+  entriesPastLoss,
+  raiseCounter,
+  type LostValues,
+} from '@htkv/transfer/internal';
 
 import { HttpFailure } from '../base/http-failure.ts';
 import type { ServedStore } from '../base/served-store.ts';
@@ -55,6 +61,8 @@ export interface ServedKeys {
   readonly hidden: HiddenKeys;
   /** The highest version in the whole store, whose counter the namespaces share. */
   readonly latestVersion: () => number;
+  /** What assigns the versions of these keys: the whole store, or a folder of namespaces. */
+  readonly counting: object;
 }
 
 /** What one request may do, and take. */
@@ -96,11 +104,12 @@ export class UserData {
   readonly #reads: DurableReads;
   readonly #hidden: HiddenKeys;
   readonly #latestVersion: () => number;
+  readonly #counting: object;
   readonly #writer: RequestWriter;
   readonly #permission: Permission;
 
   constructor(
-    { store, types, reads, hidden, latestVersion }: ServedKeys,
+    { store, types, reads, hidden, latestVersion, counting }: ServedKeys,
     writer: RequestWriter,
     permission: Permission,
   ) {
@@ -109,6 +118,7 @@ export class UserData {
     this.#reads = reads;
     this.#hidden = hidden;
     this.#latestVersion = latestVersion;
+    this.#counting = counting;
     this.#writer = writer;
     this.#permission = permission;
   }
@@ -116,6 +126,18 @@ export class UserData {
   /** A watch from here on misses no change that a later read does not show. Undefined where there is no such position. */
   get sequence(): number | undefined {
     return this.#store.latestSequence?.();
+  }
+
+  /** The highest version so far, in any shard. */
+  versionCounter(): Promise<number> {
+    return counterOf(this.#counting);
+  }
+
+  /** Makes all later versions higher than `version`, within the bounds of a version that the caller gives to a key. */
+  async raiseVersionCounter(version: number): Promise<void> {
+    const command = { type: 'delete', key: COUNTER_KEY, version } as const;
+    checkStamps([command], this.#permission.reach(), await this.versionCounter());
+    await raiseCounter(this.#counting, version);
   }
 
   /** Throws `SERVER_FORBIDDEN`. */

@@ -1,9 +1,17 @@
 /** `/export`, `/import` and `/admin/backup`: many entries as a stream of any length. */
 import { Readable } from 'node:stream';
 
-import { TIER_KEYS } from '@htkv/store/internal';
+import { checkRange } from '@htkv/store';
+import { isInside, TIER_KEYS } from '@htkv/store/internal';
 import { isLostValue } from '@htkv/tiering/internal';
-import { ImportNotes, LostValues, SOURCE_FORMS, type SourceForm } from '@htkv/transfer/internal';
+import {
+  COUNTER_KEY,
+  ImportNotes,
+  LostValues,
+  SOURCE_FORMS,
+  withCounter,
+  type SourceForm,
+} from '@htkv/transfer/internal';
 import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
 
@@ -45,7 +53,7 @@ const ImportQuery = Type.Object(
     keepVersions: Type.Optional(
       Type.Boolean({
         description:
-          'Keep the versions and timestamps in the body. Newer entries in the store are not replaced.',
+          'Keep the versions, timestamps and version counter in the body. Newer entries in the store are not replaced.',
       }),
     ),
     ...EXPIRY,
@@ -108,7 +116,7 @@ export function addTransferRoutes(
         'The export is not a point-in-time snapshot. Namespaces are excluded, as the header ' +
         '`Htkv-Left-Out` indicates. If values are unreadable, a final record contains `error`, ' +
         '`code` and their `keys`, and the response is then aborted.',
-      sends: ['Htkv-Sequence', 'Htkv-Left-Out'],
+      sends: ['Htkv-Sequence', 'Htkv-Left-Out', 'Htkv-Version-Counter'],
       querystring: rangeQuery({ format: Format }),
       response: { 200: Entries, '4xx': FailureSchema },
     },
@@ -120,11 +128,14 @@ export function addTransferRoutes(
       check();
       if (data.sequence !== undefined) void reply.header('htkv-sequence', data.sequence);
       if (await leavesNamespacesOut()) void reply.header('htkv-left-out', 'namespaces');
+      const counter = await data.versionCounter();
+      void reply.header('htkv-version-counter', counter);
       void reply.type(request.headers.accept === BYTES ? BYTES : MEDIA_TYPES[format]);
       // Fastify would read all of a stream that it does not send.
       if (request.method === 'HEAD') return reply.send(Readable.from([]));
       const lost = new LostValues(isLostValue);
-      const entries = data.entries(range, () => access.recheck(request, check), lost);
+      const stored = data.entries(range, () => access.recheck(request, check), lost);
+      const entries = withCounter(stored, counter, isInside(COUNTER_KEY, checkRange(range).keys));
       const isUncertain = uncertainUpToVersion !== undefined;
       const body = Readable.from(writtenEntries(entries, format, lost, isUncertain), { objectMode: false });
       body.once('end', () => {

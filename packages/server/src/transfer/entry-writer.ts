@@ -1,13 +1,11 @@
 /** Entries as `htkvctl export` writes them: lines of JSON, or a sequence of CBOR maps (RFC 8742). */
 import { Buffer } from 'node:buffer';
 
-import { cborPieces, textOfBytes } from '@htkv/transfer/internal';
+import { cborPieces, jsonEntryPieces, textOfBytes } from '@htkv/transfer/internal';
 import { errorCode } from '@htkv/engine';
-import type { LostValues } from '@htkv/transfer/internal';
+import type { LostValues, TransferEntry } from '@htkv/transfer/internal';
 
-import type { TypedEntry } from '../data/user-data.ts';
 import { encodingFor } from '../wire/byte-text.ts';
-import { entryPieces } from '../wire/json-entry.ts';
 import { cbor } from './cbor-codec.ts';
 
 export type TransferFormat = 'jsonl' | 'cbor';
@@ -29,15 +27,15 @@ const LINE_FEED = Buffer.from('\n');
 
 /** The bytes of `entries`, in pieces. If reading them has filled `lost`, or the store `isUncertain`, a last record says so. */
 export async function* writtenEntries(
-  entries: AsyncIterable<readonly [key: Uint8Array, entry: TypedEntry]>,
+  entries: AsyncIterable<TransferEntry>,
   format: TransferFormat,
   lost: LostValues,
   isUncertain: boolean,
 ): AsyncGenerator<Uint8Array, void, undefined> {
   let pieces: Uint8Array[] = [];
   let bytes = 0;
-  for await (const [key, entry] of entries) {
-    for (const piece of format === 'jsonl' ? linePieces(key, entry) : cborPieces(cbor, { ...entry, key })) {
+  for await (const entry of entries) {
+    for (const piece of format === 'jsonl' ? linePieces(entry) : cborPieces(cbor, entry)) {
       // A long value is not copied.
       const isLong = piece.length >= PIECE_BYTES;
       if (!isLong) {
@@ -67,7 +65,8 @@ function lossRecord(
   return Buffer.from(`${JSON.stringify({ ...failure, keys: texts, encoding })}\n`);
 }
 
-function* linePieces(key: Uint8Array, entry: TypedEntry): Generator<Uint8Array, void, undefined> {
-  for (const text of entryPieces(key, entry)) yield Buffer.from(text);
+function* linePieces(entry: TransferEntry): Generator<Uint8Array, void, undefined> {
+  for (const text of jsonEntryPieces(entry, encodingFor(undefined, entry.key, entry.value)))
+    yield Buffer.from(text);
   yield LINE_FEED;
 }

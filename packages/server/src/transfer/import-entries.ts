@@ -2,7 +2,7 @@
  * Puts entries in batches, each of which is on disk before the next one begins: what is imported is always the beginning of what
  * was sent.
  */
-import type { ImportNotes, TransferEntry } from '@htkv/transfer/internal';
+import { counterIn, type ImportNotes, type TransferEntry } from '@htkv/transfer/internal';
 import { errorCode } from '@htkv/engine';
 
 import { HttpFailure } from '../base/http-failure.ts';
@@ -36,6 +36,7 @@ export async function importEntries(
   let types: (string | undefined)[] = [];
   let bytes = 0;
   let imported = 0;
+  let counter = 0;
   const commit = async (): Promise<void> => {
     if (batch.length === 0) return;
     await options.recheck();
@@ -48,6 +49,7 @@ export async function importEntries(
   };
   try {
     for await (const some of entries) {
+      for (const entry of some) counter = Math.max(counter, counterIn(entry));
       for (const {
         key,
         value,
@@ -74,6 +76,10 @@ export async function importEntries(
       }
     }
     await commit();
+    if (keepsVersions && counter > 0) {
+      await options.recheck();
+      await data.raiseVersionCounter(counter);
+    }
     return imported;
   } catch (error) {
     if (errorCode(error) === undefined) throw error;

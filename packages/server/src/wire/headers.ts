@@ -22,6 +22,7 @@ export const RESPONSE_HEADERS = {
   'Htkv-Expires-At': 'Expiry as Unix time in milliseconds.',
   'Htkv-Sequence': 'Pass this as `since` to `/watch` to receive all later changes.',
   'Htkv-Left-Out': '`namespaces` if the store has namespaces, which are not exported.',
+  'Htkv-Version-Counter': 'The highest version that the store has assigned.',
   'Htkv-Position': 'The position of the node in the commit order of the cluster.',
   'Content-Range': 'The byte range in the body.',
   'Idempotency-Replayed': '`true` if this is the stored result of an earlier request.',

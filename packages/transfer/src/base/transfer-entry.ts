@@ -18,6 +18,8 @@ export interface TransferEntry {
   readonly timestamp?: number | undefined;
   /** Milliseconds since the epoch from which on the entry has expired. */
   readonly expiresAt?: number | undefined;
+  /** The highest version that the exported store had assigned, if no entry has it. */
+  readonly versionCounter?: number | undefined;
   /** The media type of the value, which a server keeps. */
   readonly contentType?: string | undefined;
   /** The value is offloaded to object storage, and `value` is its tier pointer. */
@@ -31,6 +33,9 @@ export interface TransferEntry {
 export type Members = Readonly<Record<string, unknown>>;
 
 export type ByteEncoding = 'utf8' | 'hex' | 'base64';
+
+/** The key of an entry or deletion that only carries a version counter. It is among those that locks keep for themselves. */
+export const COUNTER_KEY: Uint8Array = Buffer.from('locks/.waiting/counter');
 
 const ENCODINGS: ReadonlySet<unknown> = new Set(['utf8', 'hex', 'base64']);
 /** A smaller time in milliseconds is in the first years of the epoch, so it is probably meant as seconds. */
@@ -61,6 +66,18 @@ export function stampsOf({ version, timestamp }: Members): Pick<TransferEntry, '
     version: optionalCount(version, 'version', 1),
     timestamp: optionalCount(date ?? timestamp, 'timestamp'),
   };
+}
+
+/** The member `versionCounter`, if it is that of an export. An entry that has no other purpose is left out. */
+export function counterMembersOf(
+  members: Members,
+  key: Uint8Array,
+): Pick<TransferEntry, 'versionCounter' | 'isLeftOut'> | undefined {
+  const { version, versionCounter: given } = members;
+  const versionCounter = typeof given === 'bigint' ? Number(given) : given;
+  if (version === undefined || typeof versionCounter !== 'number' || !Number.isSafeInteger(versionCounter))
+    return undefined;
+  return Buffer.compare(key, COUNTER_KEY) === 0 ? { versionCounter, isLeftOut: true } : { versionCounter };
 }
 
 /** Throws {@link EntryFault} for a key or a value that no store takes. */

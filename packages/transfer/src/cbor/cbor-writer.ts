@@ -20,8 +20,8 @@ export function cborPieces(
   codec: CborCodec,
   entry: Omit<TransferEntry, 'outside'> & { readonly contentType?: string | undefined },
 ): Uint8Array[] {
-  const { key, value, version, timestamp, expiresAt, contentType } = entry;
-  const rest = Object.entries({ version, timestamp, expiresAt, contentType }).filter(
+  const { key, value, version, timestamp, expiresAt, contentType, versionCounter } = entry;
+  const rest = Object.entries({ version, timestamp, expiresAt, contentType, versionCounter }).filter(
     ([, each]) => each !== undefined,
   );
   if (value.length < LONG_BYTES) return [codec.encode({ key, value, ...Object.fromEntries(rest) })];

@@ -2,12 +2,13 @@
 export { MalformedFile } from '../base/entry-fault.ts';
 export { ImportNotes } from '../base/import-notes.ts';
 export type { OptionNames } from '../base/import-notes.ts';
-export { checkedEntry, entryFrom } from '../base/transfer-entry.ts';
+export { checkedEntry, COUNTER_KEY, counterMembersOf, entryFrom } from '../base/transfer-entry.ts';
 export type { TransferEntry } from '../base/transfer-entry.ts';
 export { CborEntries } from '../cbor/cbor-entries.ts';
 export type { CborCodec } from '../cbor/cbor-entries.ts';
 export { countCborValues } from '../cbor/cbor-size.ts';
 export { CBOR_FORM, cborPieces } from '../cbor/cbor-writer.ts';
+export { counterEntry, counterIn, counterOf, raiseCounter, withCounter } from '../counter/version-counter.ts';
 export { cellOf, firstCellOf, hasInnerFormula } from '../csv/csv-cells.ts';
 export { partsOfManifest, readRedisParts, REDIS_MANIFEST } from '../file/redis-parts.ts';
 export { decoderOf, readEntryFile } from '../file/entry-file.ts';

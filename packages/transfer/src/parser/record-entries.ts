@@ -7,6 +7,7 @@ import type { ImportNotes, OptionNames } from '../base/import-notes.ts';
 import {
   bytesOf,
   checkedEntry,
+  counterMembersOf,
   entryFrom,
   expiryOf,
   stampsOf,
@@ -112,14 +113,22 @@ export class RecordEntries {
     const entry = this.#entryFrom({ key, value: this.memberOf(record, valueName), encoding, expiresAt });
     const otherExpiry = entry.expiresAt === undefined ? readable(expiryOf, members['expires_at']) : undefined;
     const contentType = this.#typeOf(members);
+    const counter = counterMembersOf(members, entry.key);
     for (const name in members) {
       const isType = name === 'contentType' && contentType !== undefined;
-      const isUsed = name === keyName || name === valueName || ATTRIBUTES.has(name) || isType;
+      const isCounter = name === 'versionCounter' && counter !== undefined;
+      const isUsed = name === keyName || name === valueName || ATTRIBUTES.has(name) || isType || isCounter;
       if (!isUsed && (name !== 'expires_at' || otherExpiry === undefined))
         this.#notes.addUnused(this.#noun, name);
     }
     const stamps = this.#stampsOf(members);
-    const stamped = { ...entry, version: stamps?.version, timestamp: stamps?.timestamp, contentType };
+    const stamped = {
+      ...entry,
+      version: stamps?.version,
+      timestamp: stamps?.timestamp,
+      contentType,
+      ...counter,
+    };
     return otherExpiry === undefined ? stamped : this.guessed({ ...stamped, expiresAt: otherExpiry });
   }
 

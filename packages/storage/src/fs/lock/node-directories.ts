@@ -17,7 +17,8 @@ export function makeDirectory(directory: string): void {
   const first = mkdirSync(last, { recursive: true });
   if (first === undefined) return;
   // Deno names the root as the first if it hides the parents.
-  for (let made = last; made.length >= first.length && made !== dirname(made); made = dirname(made)) new NodeFileSystem().syncParent(made);
+  for (let made = last; made.length >= first.length && made !== dirname(made); made = dirname(made))
+    new NodeFileSystem().syncParent(made);
 }
 
 /** Renames a file or a directory; replaces a file. */

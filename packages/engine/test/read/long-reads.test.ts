@@ -111,6 +111,22 @@ test('a count takes steps for many expired keys, and lists no others', async () 
   expect(collect).not.toHaveBeenCalled();
 });
 
+test('a short count lists its keys only once many others have expired', async () => {
+  const machine = new SimulatedMachine();
+  await using engine = openSlow(machine);
+  engine.putManySync([['key', '']]);
+  engine.putManySync(
+    Array.from({ length: KEYS }, (_, number) => [`session/${number}`, '']),
+    { ttl: 10 },
+  );
+  engine.count({ limit: 1, reverse: true });
+  const collect = vi.spyOn(LogStore.prototype, 'collectEntries');
+  onTestFinished(() => collect.mockRestore());
+  expect([engine.count({ prefix: 'key' }), collect.mock.calls.length]).toEqual([1, 0]);
+  machine.now += 10;
+  expect([engine.count({ prefix: 'key' }), collect.mock.calls.length]).toEqual([1, 1]);
+});
+
 test('a count stays right if compaction removes the expired records that it has yet to read', async () => {
   const machine = new SimulatedMachine();
   await using engine = openSlow(machine, { maxSegmentSize: 2 ** 16, tombstoneGraceMs: 0 });

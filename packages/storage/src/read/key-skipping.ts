@@ -23,7 +23,7 @@ const RECORDS_PER_STEP = 2048;
 const FILE_READS_PER_STEP = 64;
 /** Reading one record takes as long as testing so many expiry times, or comparing so many keys. */
 const KEYS_PER_RECORD = 16;
-const TIMES_PER_RECORD = 256;
+const TIMES_PER_RECORD = 96;
 
 export interface SkipQuery {
   readonly reverse: boolean;
@@ -121,9 +121,8 @@ function* countExpired(
   listed: number,
 ): Generator<undefined, number | undefined, undefined> {
   const { index, reader, control, segments } = context;
-  const expiring = control.get(Field.keysWithDeadline);
-  if (expiring === 0 || listed === 0) return 0;
-  if (expiring > listed * TIMES_PER_RECORD || index.ordered.hasOmitted || !index.counts.hasAllExpiryTimes())
+  if (listed === 0 || control.get(Field.keysWithDeadline) === 0) return 0;
+  if (index.ordered.hasOmitted || !index.counts.hasFewExpired(now, listed * TIMES_PER_RECORD, listed))
     return undefined;
   const expired = new ExpiredRecords(context, now, listed + 1);
   if (expired.addresses.length > listed) return undefined;

@@ -10,9 +10,16 @@ export function keptExpiry(expiry: number, system: true | undefined): number {
   return system === true ? -1 - expiry : expiry;
 }
 
+/** The time that {@link keptExpiry} was given. */
+function timeOf(kept: number): number {
+  return kept < 0 ? -1 - kept : kept;
+}
+
 /** A mebibyte of the log, with the default alignment. */
 const PART_LOG2 = 16;
 const UNIT_MASK = 2 ** PART_LOG2 - 1;
+/** Looking at a part takes as long as testing so many times. */
+const TESTS_PER_PART = 8;
 
 const NO_ADDRESSES: Uint32Array = new Uint32Array();
 /** Scratch space for the expired addresses of one part. */
@@ -20,6 +27,7 @@ let ofPart = NO_ADDRESSES;
 
 export class ExpiryTimes implements Iterable<readonly [address: number, expiry: number]> {
   readonly #parts = new Map<number, ExpiryPart>();
+  #size = 0;
 
   /** Addresses are unsigned 32-bit numbers. */
   static from(entries: Iterable<readonly [address: number, expiry: number]>): ExpiryTimes {
@@ -28,11 +36,9 @@ export class ExpiryTimes implements Iterable<readonly [address: number, expiry: 
     return expiryTimes;
   }
 
-  /** @internal O(mebibytes of the log). */
+  /** @internal */
   get size(): number {
-    let size = 0;
-    for (const { count } of this.#parts.values()) size += count;
-    return size;
+    return this.#size;
   }
 
   set(address: number, expiry: number): void {
@@ -42,14 +48,18 @@ export class ExpiryTimes implements Iterable<readonly [address: number, expiry: 
       part = new ExpiryPart();
       this.#parts.set(name, part);
     }
+    const { count } = part;
     part.set(address & UNIT_MASK, expiry);
+    this.#size += part.count - count;
   }
 
   delete(address: number): void {
     const name = address >>> PART_LOG2;
     const part = this.#parts.get(name);
     if (part === undefined) return;
+    const { count } = part;
     part.delete(address & UNIT_MASK);
+    this.#size += part.count - count;
     if (part.count === 0) this.#parts.delete(name);
   }
 
@@ -67,12 +77,24 @@ export class ExpiryTimes implements Iterable<readonly [address: number, expiry: 
     yield* this.addressesUntil(time);
   }
 
-  /** @internal Up to `most` of {@link until}, one part after the other. O(expiry times), a few nanoseconds for each. */
+  /** @internal False if {@link addressesUntil} would test more than `testsMax` times, or is known to find more than `most`. */
+  hasFewUntil(time: number, testsMax: number, most: number): boolean {
+    let [tests, found] = [this.#parts.size * TESTS_PER_PART, 0];
+    for (const part of this.#parts.values()) {
+      if (part.mayHaveExpired(time)) tests += part.slots;
+      found += part.knownUntil(time);
+      if (tests > testsMax || found > most) return false;
+    }
+    return true;
+  }
+
+  /** @internal Up to `most` of {@link until}, one part after the other. A few nanoseconds for each time in a part that has any. */
   addressesUntil(time: number, most: number = Infinity): Uint32Array {
     let addresses = NO_ADDRESSES;
     let count = 0;
     for (const [name, part] of this.#parts) {
       if (count >= most) break;
+      if (!part.mayHaveExpired(time)) continue;
       const found = part.until(time, name << PART_LOG2);
       if (count + found > addresses.length) {
         const before = addresses;
@@ -111,6 +133,23 @@ class ExpiryPart {
   #units = new Uint16Array(FIRST_SLOTS);
   /** `NaN` marks a free slot. */
   #expiryTimes = new Float64Array(FIRST_SLOTS).fill(Number.NaN);
+  /** A time that was searched for, how many have expired by then, and a time before which no other does. */
+  #searchedAt = -Infinity;
+  #expired = 0;
+  #nextAt = Infinity;
+
+  get slots(): number {
+    return this.#units.length;
+  }
+
+  mayHaveExpired(time: number): boolean {
+    return this.#expired > 0 || this.#nextAt <= time;
+  }
+
+  /** At least so many have expired by `time`. */
+  knownUntil(time: number): number {
+    return time >= this.#searchedAt ? this.#expired : 0;
+  }
 
   set(unit: number, expiry: number): void {
     const slot = this.#slotOf(unit);
@@ -122,14 +161,18 @@ class ExpiryPart {
       }
       this.count += 1;
       this.#units[slot] = unit;
-    }
+    } else this.#forget(slot);
     this.#expiryTimes[slot] = expiry;
+    const time = timeOf(expiry);
+    if (time <= this.#searchedAt) this.#expired += 1;
+    else if (time < this.#nextAt) this.#nextAt = time;
   }
 
   delete(unit: number): void {
     let free = this.#slotOf(unit);
     if (this.#isFree(free)) return;
     this.count -= 1;
+    this.#forget(free);
     // Entries that were displaced past the free slot move back into it.
     for (let slot = this.#next(free); !this.#isFree(slot); slot = this.#next(slot)) {
       const pushed = this.#distance(this.#home(this.#units[slot]!), slot);
@@ -161,6 +204,7 @@ class ExpiryPart {
     let count = 0;
     for (let slot = 0; slot < units.length; slot += 1)
       if (expiryTimes[slot]! <= time && expiryTimes[slot]! >= least) found[count++] = first | units[slot]!;
+    if (time >= this.#nextAt) this.#noteSearch(time, count);
     return count;
   }
 
@@ -168,6 +212,22 @@ class ExpiryPart {
     for (let slot = 0; slot < this.#units.length; slot += 1) {
       if (!this.#isFree(slot)) yield [this.#units[slot]!, this.#expiryTimes[slot]!];
     }
+  }
+
+  #noteSearch(time: number, expired: number): void {
+    const expiryTimes = this.#expiryTimes;
+    let nextAt = Infinity;
+    for (let slot = 0; slot < expiryTimes.length; slot += 1) {
+      const expiresAt = timeOf(expiryTimes[slot]!);
+      if (expiresAt < nextAt && expiresAt > time) nextAt = expiresAt;
+    }
+    this.#searchedAt = time;
+    this.#expired = expired;
+    this.#nextAt = nextAt;
+  }
+
+  #forget(slot: number): void {
+    if (timeOf(this.#expiryTimes[slot]!) <= this.#searchedAt) this.#expired -= 1;
   }
 
   /** The slot of the unit, or the free slot where it would go. */
@@ -198,7 +258,7 @@ class ExpiryPart {
     const slots = Math.ceil(units.length * GROWTH);
     this.#units = new Uint16Array(slots);
     this.#expiryTimes = new Float64Array(slots).fill(Number.NaN);
-    this.count = 0;
+    this.count = this.#expired = 0;
     for (let slot = 0; slot < units.length; slot += 1) {
       if (!Number.isNaN(expiryTimes[slot])) this.set(units[slot]!, expiryTimes[slot]!);
     }

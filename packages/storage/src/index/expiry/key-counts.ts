@@ -183,9 +183,11 @@ export class KeyCounts {
     return false;
   }
 
-  /** @internal Whether it knows the time of every key that has one. It scans at most one page for that. */
-  hasAllExpiryTimes(): boolean {
-    return !this.learnExpiryTimes() && this.#expiryTimes.size === this.#control.get(Field.keysWithDeadline);
+  /** @internal `ExpiryTimes.hasFewUntil`; also false unless it knows the time of every key that has one. It scans at most one page. */
+  hasFewExpired(time: number, testsMax: number, most: number): boolean {
+    const isKnown =
+      !this.learnExpiryTimes() && this.#expiryTimes.size === this.#control.get(Field.keysWithDeadline);
+    return isKnown && this.#expiryTimes.hasFewUntil(time, testsMax, most);
   }
 
   /** Called whenever the writer lock was taken: applies changes before the shared list overwrites them. */

@@ -2,7 +2,7 @@
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-import { ExpiryTimes } from '../../../src/index/expiry/expiry-times.ts';
+import { ExpiryTimes, keptExpiry } from '../../../src/index/expiry/expiry-times.ts';
 
 test('it holds what a map would', () => {
   const random = new SeededRandom('expiryTimes');
@@ -47,4 +47,38 @@ test('a mebibyte full of the shortest records is held, thinned out and filled ag
   }
   for (const address of model.keys()) expiryTimes.delete(address);
   expect([...expiryTimes]).toEqual([]);
+});
+
+test('what it remembers of earlier searches never changes a result', () => {
+  const random = new SeededRandom('searches');
+  const model = new Map<number, number>();
+  const expiryTimes = new ExpiryTimes();
+  for (let step = 0; step < 6000; step += 1) {
+    const address = random.below(4) * 2 ** 16 + random.below(1 + (step >> 5));
+    const time = Math.max(0, step + random.below(600) - 100);
+    if (random.chance(0.4)) {
+      expiryTimes.delete(address);
+      model.delete(address);
+    } else {
+      expiryTimes.set(address, keptExpiry(time, random.chance(0.3) || undefined));
+      model.set(address, time);
+    }
+    if (!random.chance(0.1)) continue;
+    // Snapshots and the sweep ask for earlier times.
+    const now = step - random.pick([0, 0, 50, 3000]);
+    const due = [...model].flatMap(([each, expiresAt]) => (expiresAt <= now ? each : []));
+    expect(expiryTimes.hasFewUntil(now, Infinity, due.length)).toBe(true);
+    expect([new Set(expiryTimes.until(now)), expiryTimes.size]).toEqual([new Set(due), model.size]);
+  }
+});
+
+test('only parts with expired times cost a search, and one that has found too many is not repeated', () => {
+  const times = Array.from({ length: 8000 }, (_, at) => [at * 64, 100 + at] as const);
+  const expiryTimes = ExpiryTimes.from(times);
+  const hasFew = (time: number): boolean[] =>
+    [100, 2500].map((testsMax) => expiryTimes.hasFewUntil(time, testsMax, 10));
+  expect([hasFew(99), hasFew(150), hasFew(9000)].join(' ')).toBe('true,true false,true false,false');
+  expect([expiryTimes.addressesUntil(150).length, hasFew(150)]).toEqual([51, [false, false]]);
+  for (const address of expiryTimes.until(150)) expiryTimes.delete(address);
+  expect(hasFew(150)).toEqual([true, true]);
 });

@@ -6,7 +6,7 @@ import {
   isPromise,
   isUnreadableKey,
   optionsOf,
-  Slices,
+  ReadSlices,
   visitInSlices,
   type LentRanges,
   type PrefixedTransaction,
@@ -145,7 +145,7 @@ export class KeyScan<Item> {
     if (this.#mayJump) await this.#jump();
     const { documents } = this.#source.layout;
     const { form, items } = this.#results;
-    const slices = Slices.ofLongWork();
+    const slices = ReadSlices.ofLongWork();
     for (const most of this.#reads()) {
       if (this.#toSkip > 0) await this.#takeAll(await this.#list(most).toArray());
       else if (form === 'keys' && (this.#entriesLeft <= 0 || this.#hasLargeValues)) {
@@ -223,7 +223,7 @@ export class KeyScan<Item> {
   }
 
   /** A read of a loop over keys. */
-  async #listKeys(most: number, slices: Slices): Promise<Uint8Array[]> {
+  async #listKeys(most: number, slices: ReadSlices): Promise<Uint8Array[]> {
     const { root, isSynchronous } = this.#source.layout;
     const isLocal = isSynchronous || root.freeLocalStore !== undefined;
     const localMax = this.#last === undefined ? REREAD_AT_ONCE : LOCAL_KEYS_MAX;

@@ -4,7 +4,7 @@
  */
 import { errorCode } from '@htkv/state';
 import type { Awaitable } from '@htkv/store';
-import { Slices } from '@htkv/store/internal';
+import { ReadSlices } from '@htkv/store/internal';
 
 import { EntrySource, type ReadContext } from './entry-source.ts';
 
@@ -20,7 +20,7 @@ export function readInSlices<Result>(
   begin: BeginRead<Result>,
   signal?: AbortSignal,
 ): Awaitable<Result> {
-  const slices = new Slices(context.time);
+  const slices = new ReadSlices(context.time);
   const read = new LongRead(context, begin, signal);
   return read.run(slices) ?? context.lifetime.track(continueRead(context, read, slices));
 }
@@ -33,12 +33,12 @@ export function completeOrder(context: ReadContext, signal?: AbortSignal): Await
 function continueRead<Result>(
   { lifetime }: ReadContext,
   read: LongRead<Result>,
-  slices: Slices,
+  slices: ReadSlices,
 ): Promise<Result> {
   const { promise, resolve, reject } = Promise.withResolvers<Result>();
   const pause = (): void => void slices.pause().then(() => lifetime.longReads.has(finish) && run(slices));
   const finish = (): void => run({ isOver: false });
-  const run = (slice: Pick<Slices, 'isOver'>): void => {
+  const run = (slice: Pick<ReadSlices, 'isOver'>): void => {
     try {
       const result = read.run(slice);
       if (result === undefined) return pause();
@@ -70,7 +70,7 @@ class LongRead<Result> {
   }
 
   /** Undefined if the slice is over. It then holds a snapshot until {@link release}. */
-  run(slice: Pick<Slices, 'isOver'>): Result | undefined {
+  run(slice: Pick<ReadSlices, 'isOver'>): Result | undefined {
     for (;;) {
       this.#signal?.throwIfAborted();
       try {

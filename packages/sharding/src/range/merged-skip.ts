@@ -5,7 +5,7 @@
 import type { KvStore, RangeOptions } from '@htkv/engine';
 import { checkRange } from '@htkv/engine/store';
 import { compareBytes } from '@htkv/state';
-import { countInSlices, optionsOf, skipKeys, Slices, type SkippedRange } from '@htkv/store/internal';
+import { countInSlices, optionsOf, ReadSlices, skipKeys, type SkippedRange } from '@htkv/store/internal';
 
 /** A shard lists fewer keys as quickly as it counts them. */
 const SHARE_MIN = 256;
@@ -18,7 +18,7 @@ export async function skipMerged(
 ): Promise<SkippedRange> {
   const range = checkRange(options);
   const sign = range.reverse ? -1 : 1;
-  const slices = new Slices();
+  const slices = new ReadSlices();
   let count = 0;
   let last: Uint8Array | undefined;
   while (range.limit - count >= SHARE_MIN * shards.length) {

@@ -27,7 +27,7 @@ const TURN_DECAY = 3 / 4;
 /** One long turn may be a garbage collection, so the estimate at most doubles, and grows by this much more. */
 const TURN_GROWTH_MS = 8;
 /** A loop reads the clock once for so many items. */
-const ITEMS_PER_CHECK = 64;
+export const ITEMS_PER_CHECK = 64;
 /** The body of a loop may hold the thread for two such periods. While it is quick, the clock is read for only some of its runs. */
 const BODY_MS = 8;
 const QUICK_MS = 0.1;
@@ -63,7 +63,7 @@ export class Slices {
 
   /** For work that is known to be long. It waits for its first slice too. */
   static ofLongWork(clock?: SliceClock): Slices {
-    const slices = new Slices(clock);
+    const slices = new this(clock);
     slices.#freeUntil = -Infinity;
     slices.#mustWait = true;
     return slices;
@@ -115,23 +115,6 @@ export class Slices {
   afterStep(): Promise<void> | undefined {
     return this.isOver ? this.pause() : undefined;
   }
-}
-
-/** Calls `visit` with each item. No promise if the first slice suffices. */
-export function visitInSlices<Item>(
-  items: readonly Item[],
-  visit: (item: Item) => void,
-): Promise<void> | undefined {
-  let slices: Slices | undefined;
-  const visitFrom = (start: number): Promise<void> | undefined => {
-    for (let at = start; at < items.length; at += 1) {
-      if (at % ITEMS_PER_CHECK === 0 && at > start && (slices ??= new Slices()).isOver)
-        return slices.pause().then(() => visitFrom(at));
-      visit(items[at]!);
-    }
-    return undefined;
-  };
-  return visitFrom(0);
 }
 
 class Allowance {

@@ -1,6 +1,6 @@
 /** A range of a store that is read a page at a time. It owns the bounds, the limit, the signal and the pauses. */
 import type { Awaitable } from '../base/awaitable.ts';
-import { Slices } from '../base/slices.ts';
+import { ReadSlices } from '../base/read-slices.ts';
 import { JSON_WARNING } from '../input/likely-mistakes.ts';
 import { checkRange, optionsOf, type CheckedRange, type RangeOptions } from '../input/range.ts';
 import type { StoreRange } from './ranges.ts';
@@ -15,7 +15,7 @@ export interface RangePage<Item> {
 export type ReadPage<Item> = (range: RangeOptions & { readonly limit: number }) => Awaitable<RangePage<Item>>;
 
 /** Decides how long to wait between two pages. */
-export type Pace = Pick<Slices, 'afterStep'>;
+export type Pace = Pick<ReadSlices, 'afterStep'>;
 
 type Keyed = Uint8Array | readonly [key: Uint8Array, ...unknown[]];
 
@@ -46,7 +46,7 @@ export class PagedRange<Item> implements StoreRange<Item> {
 
   async *[Symbol.asyncIterator](): AsyncGenerator<Item, void, undefined> {
     const { signal } = this.#range;
-    const slices = new Slices();
+    const slices = new ReadSlices();
     for await (const items of this.pages(slices)) {
       for (const item of items) {
         signal?.throwIfAborted();
@@ -66,7 +66,7 @@ export class PagedRange<Item> implements StoreRange<Item> {
     return JSON_WARNING.toJSON();
   }
 
-  async *pages(pace: Pace = new Slices()): AsyncGenerator<readonly Item[], void, undefined> {
+  async *pages(pace: Pace = new ReadSlices()): AsyncGenerator<readonly Item[], void, undefined> {
     const range = this.#range;
     let after: Uint8Array | undefined;
     for (let left = range.isEmpty ? 0 : range.limit; left > 0;) {

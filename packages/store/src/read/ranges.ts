@@ -1,6 +1,6 @@
 /** The ranges that reads return, and ranges whose items are converted as they are read. */
 import { isPromise, type Awaitable } from '../base/awaitable.ts';
-import { visitInSlices } from '../base/slices.ts';
+import { visitInSlices } from '../base/read-slices.ts';
 import { JSON_WARNING } from '../input/likely-mistakes.ts';
 
 /**

@@ -40,6 +40,12 @@ export class Contender {
     return this.#id !== undefined;
   }
 
+  /** Whether a reservation has yet to be tried, and would hold all writers back for a whole attempt without failing them. */
+  get canHoldWriters(): boolean {
+    const isEnforced = this.#gate === undefined && this.#reserver.hasTimeouts !== true;
+    return isEnforced && this.#id === undefined && this.#attemptMs < RESERVATION_MS_MAX;
+  }
+
   /** Runs an attempt, whose own writes do not wait for its reservation. */
   run<Result>(attempt: () => Promise<Result>): Promise<Result> {
     const id = this.#id;

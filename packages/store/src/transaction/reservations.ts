@@ -25,6 +25,8 @@ export interface ReservationTerms {
 
 /** The way to a store's reservations, which may be in another process. */
 export interface Reserver {
+  /** Whether a write may time out while it waits. */
+  readonly hasTimeouts?: boolean;
   /**
    * Resolves with `true` when it is granted, and with `false` if it ends before that. If it exists, what it reserves is
    * replaced, and the result is `false` too. Never rejects.

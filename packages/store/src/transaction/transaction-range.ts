@@ -2,7 +2,7 @@
  * The entries of a range in a transaction, lazily: those of its snapshot merged with its own writes. The part
  * that an iteration has passed counts as read.
  */
-import { Slices } from '../base/slices.ts';
+import { ReadSlices } from '../base/read-slices.ts';
 import { JSON_WARNING } from '../input/likely-mistakes.ts';
 import { optionsOf, type CheckedRange } from '../input/range.ts';
 import type { KvSnapshot } from '../read/kv-reader.ts';
@@ -39,7 +39,7 @@ export class TransactionRange implements Iterable<Item>, AsyncIterable<Item> {
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<Item, void, undefined> {
-    const slices = new Slices();
+    const slices = new ReadSlices();
     for (const item of this) {
       yield item;
       if (slices.isOverAfterItem()) await slices.pause();

@@ -47,3 +47,14 @@ test('a release during the comparison ends it', async () => {
   held.release();
   expect([await reply, counts.open]).toEqual(['outdated', 0]);
 });
+
+test('a snapshot is not idle while a loop works through a page', () => {
+  const { engine, counts } = slowEngine();
+  const held = new HeldSnapshot(engine).begin();
+  for (let period = 0; period < 3; period += 1) {
+    held.isOutdated(KEY, 1);
+    HeldSnapshot.releaseIdle();
+  }
+  expect(counts.open).toBe(1);
+  held.release();
+});

@@ -7,7 +7,7 @@ import { crc32 } from 'node:zlib';
 
 import { tieringFailure, type Requests } from '@htkv/object-store/internal';
 import { behindZeros } from '@htkv/state';
-import { Slices } from '@htkv/store/internal';
+import { ReadSlices } from '@htkv/store/internal';
 
 import { fewAtATime } from '../base/few-at-a-time.ts';
 import type { SpareMemory } from '../base/spare-memory.ts';
@@ -36,7 +36,7 @@ export class ColdValues {
   readonly #cache: BlockCache;
   readonly #spare: SpareMemory;
   /** One time slice for all reads, since several may end at once. */
-  readonly #slices = new Slices();
+  readonly #slices = new ReadSlices();
   /** Requests so far. */
   requests = 0;
 

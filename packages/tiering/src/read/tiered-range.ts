@@ -4,7 +4,7 @@
  */
 import type { Entry } from '@htkv/state';
 import type { StoreRange } from '@htkv/engine';
-import { JSON_WARNING, Slices } from '@htkv/store/internal';
+import { JSON_WARNING, ReadSlices } from '@htkv/store/internal';
 
 import { valueBytesOf } from '../format/pointer.ts';
 
@@ -54,7 +54,7 @@ export class TieredRange<Item> implements StoreRange<Item> {
 
   async *#resolved(): AsyncGenerator<Item[], void, undefined> {
     const ahead: Promise<Item[]>[] = [];
-    const slices = new Slices();
+    const slices = new ReadSlices();
     await this.#source.ready();
     for await (const group of this.#groups()) {
       const items = this.#itemsOf(group);

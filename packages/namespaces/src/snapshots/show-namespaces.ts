@@ -1,5 +1,6 @@
 /** The entries of namespaces as they are at one moment, while writes continue. */
 import type { Entry, KvStore } from '@htkv/engine';
+import { withoutPauses } from '@htkv/store/internal';
 
 import type { Space } from '../backing/backing.ts';
 import { tooManyConflicts } from '../base/failure.ts';
@@ -29,10 +30,11 @@ export async function showNamespaces(spaces: readonly Space[]): Promise<ShownNam
     };
   }
   const entries: Entries[] = [];
-  for (const { store } of spaces) entries.push(await readWhole(store));
+  for (const { store } of spaces) entries.push(await withoutPauses(() => readWhole(store)));
   return { entries, [Symbol.dispose]() {} };
 }
 
+/** Any write that comes in between makes it start over. */
 async function readWhole(store: KvStore): Promise<Entries> {
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
     const entries = await store.fullEntries().toArray();

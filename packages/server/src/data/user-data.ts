@@ -258,9 +258,9 @@ export class UserData {
   count(range: RangeOptions): Promise<number> {
     this.requireRange('read', range);
     return this.#reads.read(async () => {
-      let count = 0;
-      for (const part of this.#hidden.partsOf(range)) count += await countInSlices(this.#store, part);
-      return count;
+      // They begin together, so that they see one state.
+      const counts = this.#hidden.partsOf(range).map((part) => countInSlices(this.#store, part));
+      return (await Promise.all(counts)).reduce((sum, count) => sum + count, 0);
     });
   }
 

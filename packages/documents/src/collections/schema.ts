@@ -9,6 +9,7 @@ import { runOfArkType } from './arktype-schema.ts';
 import { handled } from './unawaited.ts';
 import { runOfValibot } from './valibot-schema.ts';
 import { runOfZod } from './zod-schema.ts';
+import { runOfZod3 } from './zod3-schema.ts';
 
 export interface Issue {
   readonly message: string;
@@ -75,11 +76,9 @@ function runOf(schema: object, standard: Schema<unknown, unknown>['~standard']):
   const run: Run = (value) => standard.validate(value);
   const { vendor } = standard as { readonly vendor?: string };
   if (vendor === 'valibot') return runOfValibot(schema, run);
-  return (
-    (vendor === 'arktype'
-      ? runOfArkType<Validation<unknown>>(schema)
-      : runOfZod<Validation<unknown>>(schema)) ?? run
-  );
+  if (vendor === 'arktype') return runOfArkType<Validation<unknown>>(schema) ?? run;
+  if (vendor !== 'zod') return run;
+  return runOfZod<Validation<unknown>>(schema) ?? runOfZod3<Validation<unknown>>(schema) ?? run;
 }
 
 /** `issues` is not enumerable, and not in the message: what a schema says may quote the value. */
@@ -102,7 +101,7 @@ function outputOf(result: Validation<unknown>): unknown {
 }
 
 /** `undefined` stands for an absent document. */
-function present(document: unknown): unknown {
+export function present(document: unknown): unknown {
   if (document !== undefined && !isPromise(document)) return document;
   // Avoid an unhandled rejection: the caller gets this error instead.
   void handled(document);

@@ -2,7 +2,7 @@
  * Runs a schema of zod 4 once, to its end. No public call does that. The standard `validate` first tries a synchronous run and
  * drops its promises, so an asynchronous refinement runs twice, and ends the process if it rejects. `safeParseAsync` defers even
  * a synchronous schema, so a read could not use it. This file uses `_zod.run`, on which both are built, if a trial shows that it
- * works as expected. zod 3 drops promises too, but its standard `validate` can be given a copy of the schema that handles them.
+ * works as expected.
  */
 import { types } from 'node:util';
 import type { Awaitable } from '@htkv/store';
@@ -11,13 +11,18 @@ import { isPromise } from '@htkv/store/internal';
 import { rejectedWith } from '../indexes/rejected-with.ts';
 import { handled, unawaited } from './unawaited.ts';
 
-type Run<Result> = (value: unknown, canWait?: boolean) => Awaitable<Result>;
+export type Run<Result> = (value: unknown, canWait?: boolean) => Awaitable<Result>;
 
 interface ZodSchema<Result> {
   readonly '~standard': { readonly vendor?: string; validate(value: unknown): Awaitable<Result> };
   readonly _zod: Internals;
   clone(def: object): ZodSchema<Result>;
-  safeParseAsync(value: unknown): Promise<{ data?: unknown; error?: { readonly issues: unknown } }>;
+  safeParseAsync(value: unknown): Promise<Parsed>;
+}
+
+export interface Parsed {
+  readonly data?: unknown;
+  readonly error?: { readonly issues: unknown };
 }
 
 interface Payload {
@@ -46,13 +51,6 @@ const THROWN = Symbol('thrown');
 type Context = { readonly [THROWN]?: unknown[] };
 type Step = (payload: Payload, context?: Context) => unknown;
 
-/** A schema of zod 3. */
-interface OlderSchema {
-  readonly constructor: new (def: object) => OlderSchema;
-  readonly _def: Readonly<Record<string, unknown>>;
-  _parse: (this: OlderSchema, input: unknown) => unknown;
-}
-
 /** The kinds of check that contain schemas. zod runs those with a new context. */
 const NESTING_CHECKS: ReadonlySet<unknown> = new Set(['property', 'properties']);
 /** The kinds of check that run the application's code. */
@@ -72,17 +70,12 @@ const skipped = new WeakMap<Payload, Skip>();
 const skips = { count: 0, last: SKIPPED_FORMAT };
 /** Set while the function of the running check has returned a promise: the reason to give if zod does not await it. */
 let pending: Skip | undefined;
-const copies = new WeakMap<object, OlderSchema>();
 
-/** Undefined for the schema of another library. */
+/** Undefined for any other schema. */
 export function runOfZod<Result>(given: object): Run<Result> | undefined {
   // zod 4 stores a method on the object from which it is first read, and a frozen schema would refuse that.
   const schema = (Object.isExtensible(given) ? given : Object.create(given)) as ZodSchema<Result>;
-  if (schema['~standard'].vendor !== 'zod' || typeof schema.safeParseAsync !== 'function') return undefined;
-  if (!('_zod' in given)) {
-    const { '~standard': standard } = handlingCopy(given) as ZodSchema<Result>;
-    return (value) => standard.validate(value);
-  }
+  if (!('_zod' in given) || typeof schema.safeParseAsync !== 'function') return undefined;
   const describe = describerOf(schema);
   if (describe === undefined) return publicRun(schema);
   const { _zod: internals } = schema;
@@ -107,15 +100,13 @@ export function runOfZod<Result>(given: object): Run<Result> | undefined {
   };
 }
 
+export function validationOf<Result>({ data, error }: Parsed): Result {
+  return (error === undefined ? { value: data } : { issues: error.issues }) as Result;
+}
+
 function publicRun<Result>(schema: ZodSchema<Result>): Run<Result> {
   return (value, canWait = true) =>
-    canWait
-      ? schema
-          .safeParseAsync(value)
-          .then(
-            ({ data, error }) => (error === undefined ? { value: data } : { issues: error.issues }) as Result,
-          )
-      : schema['~standard'].validate(value);
+    canWait ? schema.safeParseAsync(value).then(validationOf<Result>) : schema['~standard'].validate(value);
 }
 
 /**
@@ -188,59 +179,6 @@ function partsOf(internals: Internals): unknown[] {
     const { _zod: own } = Object(member) as { readonly _zod?: Internals };
     return own?.run !== undefined || OPEN_CHECKS.has(own?.def.check);
   });
-}
-
-/**
- * A copy of a schema of zod 3 whose promises are marked as handled: the synchronous try drops that of an effect, and an object
- * awaits its properties one by one. Anything but zod's own schemas, and lists of them, is returned as it is.
- */
-function handlingCopy(part: unknown): unknown {
-  if (Array.isArray(part)) return part.some(isOlderSchema) ? part.map(handlingCopy) : part;
-  if (!isOlderSchema(part)) return part;
-  const known = copies.get(part);
-  if (known !== undefined) return known;
-  const { _def: original } = part;
-  const def = { ...original };
-  for (const [name, member] of Object.entries(def)) def[name] = copiedMember(name, member);
-  // A string or a number, for example, creates no promise.
-  if (Object.keys(def).every((name) => def[name] === original[name])) return part;
-  const copy = new part.constructor(def);
-  copy['_parse'] = handlingParse;
-  copies.set(part, copy);
-  return copy;
-}
-
-function handlingParse(this: OlderSchema, input: unknown): unknown {
-  const { _parse: parse } = Object.getPrototypeOf(this) as OlderSchema;
-  return handled(parse.call(this, input));
-}
-
-/** A subclass of the application may have another constructor, or state of its own. */
-function isOlderSchema(part: unknown): part is OlderSchema {
-  const { _parse: parse, _def: def, constructor } = Object(part) as OlderSchema;
-  // `brand()` makes the only class of zod that has no `create`.
-  return (
-    typeof parse === 'function' && (Object.hasOwn(constructor, 'create') || def['typeName'] === 'ZodBranded')
-  );
-}
-
-function copiedMember(name: string, member: unknown): unknown {
-  const mapped = (object: unknown, convert: (value: unknown) => unknown): object =>
-    Object.fromEntries(Object.entries(object as object).map(([key, value]) => [key, convert(value)]));
-  switch (name) {
-    case 'getter':
-      return () => handlingCopy((member as () => unknown)());
-    case 'shape':
-      return () => mapped((member as () => unknown)(), handlingCopy);
-    case 'optionsMap':
-      return new Map(
-        Array.from(member as Map<unknown, unknown>, ([key, option]) => [key, handlingCopy(option)]),
-      );
-    case 'effect':
-      return mapped(member, (value) => (typeof value === 'function' ? handling(value as Step) : value));
-    default:
-      return handlingCopy(member);
-  }
 }
 
 /** It keeps the properties and the prototype of `step`, by which zod's compiler finds the original, and sees if it is `async`. */

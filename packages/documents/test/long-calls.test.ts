@@ -82,28 +82,12 @@ test.for<[string, object, object, number]>([
   expect([await notes.reencode(), await notes.reencode()]).toEqual([outdated - written, 0]);
 });
 
-test.for([null, false, 0, '', true])(
-  'reencode does not replace a document with the %j of a migration, and rewrites the others',
-  async (result) => {
-    const engine = await filled();
-    const dropping = (note: Note): Note => (note.id === 6 ? (result as never) : note);
-    const notes = await collection(engine, 'notes', { key, version: 1, migrate: dropping });
-    const error: unknown = await notes.reencode().catch((thrown: unknown) => thrown);
-    expect([error, notes.keyOf(error)]).toMatchObject([{ code: 'DOCUMENTS_INVALID' }, 6]);
-    const corrected = await collection(engine, 'notes', { key, version: 1, migrate });
-    expect([await corrected.reencode(), (await corrected.get(6))?.id]).toEqual([1, 6]);
-  },
-);
-
 test('a migration may reduce documents without a key function to one of their values', async () => {
-  const notes = await collection<boolean>(await filled(), 'notes', {
+  const notes = await collection<number>(await filled(), 'notes', {
     version: 1,
-    migrate: (note: Note) => note.id > 0,
+    migrate: (note: Note) => note.id,
   });
-  expect([await notes.reencode(), await notes.values({ limit: 2 }).toArray()]).toEqual([
-    NOTES,
-    [false, true],
-  ]);
+  expect([await notes.reencode(), await notes.values({ limit: 2 }).toArray()]).toEqual([NOTES, [0, 1]]);
 });
 
 test('a build that has failed keeps the time of its last step', async () => {

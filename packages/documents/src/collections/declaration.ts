@@ -15,6 +15,7 @@ import {
 } from '../indexes/definitions.ts';
 import { documentFormat, type DocumentFormat } from './document-format.ts';
 import { partsOf, type CollectionKey, type Term } from './keys.ts';
+import { guardedMigration } from './migration.ts';
 import { validatorOf, type Schema, type Validate } from './schema.ts';
 
 /** `undefined` and `null` leave the document out of the index, as does an `undefined` part of a compound term. */
@@ -152,7 +153,7 @@ export function checkDeclaration(
     prefix,
     format: documentFormat({
       version,
-      migrate,
+      migrate: migrate && guardedMigration(migrate, validate, key),
       validate,
       compression,
       encryption: encryption && { masterKey: encryption.masterKey, context: prefix },

@@ -17,7 +17,7 @@ interface Item {
 
 interface Release {
   readonly version: number;
-  /** Its migration throws for the ids with this remainder. */
+  /** Its migration throws, or loses the document, for the ids with this remainder. */
   readonly failsAt?: number;
 }
 
@@ -25,7 +25,10 @@ const IDS = 30;
 
 /** Odd versions negate the price, so each even one is a rollback. */
 function migrate(item: Item, from: number, { version, failsAt }: Release): Item {
-  if (item.id % 7 === failsAt) throw new Error('cannot migrate');
+  if (item.id % 7 === failsAt) {
+    if (item.id % 3 === 0) throw new Error('cannot migrate');
+    return (item.id % 3 === 1 ? null : false) as never;
+  }
   return (version - from) % 2 === 0 ? item : { ...item, price: 0 - item.price };
 }
 
@@ -65,6 +68,8 @@ async function live(stores: KvStore[], seed: string): Promise<void> {
       expect(await items.put(next).catch(errorCode)).toBe(isTaken ? 'DOCUMENTS_NOT_UNIQUE' : store(next).id);
     }
     const id = below(IDS);
+    if (model.has(id) && isFailing(id))
+      await expect(items.update(id, (item) => ({ ...item, id }))).rejects.toMatchObject({ key: id });
     expect(await items.delete(id)).toBe(model.delete(id));
   }
 

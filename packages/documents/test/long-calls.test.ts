@@ -77,7 +77,8 @@ test.for<[string, object, object, number]>([
   const onProgress = ({ done }: Progress): void => void (done > 0.8 * NOTES && controller.abort());
   const first = engine.latestSequence();
   await expect(notes.reencode({ signal: controller.signal, onProgress })).rejects.toThrow('aborted');
-  const written = engine.latestSequence() - first;
+  // The last write is that of the position.
+  const written = engine.latestSequence() - first - 1;
   expect(written).toBeGreaterThan(outdated / 2);
   expect([await notes.reencode(), await notes.reencode()]).toEqual([outdated - written, 0]);
 });

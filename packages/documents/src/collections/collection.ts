@@ -129,7 +129,7 @@ export interface Collection<Document, Key = string, IndexTerms = object, Input =
   in(transaction: AnyTransaction): CollectionTransaction<Document, Key, IndexTerms, Input>;
   /**
    * Rewrites every document that lacks the current version, compression or master key, and resolves with the
-   * number rewritten. After an interruption, call it again. With `applySchema`, the schema is also applied to documents that already have the
+   * number that this call has rewritten. After an interruption, the next call continues from a stored position. With `applySchema`, the schema is also applied to documents that already have the
    * current version. If some documents are invalid, it rewrites the rest and then rejects. With `applyKey`, it moves
    * each document to the key that the `key` function returns, even if that may not come from the document alone.
    */

@@ -7,7 +7,7 @@ import type { EncodedStore, EncodingOption, InputOf, OutputOf } from '@htkv/stor
 
 import { checkEncoded } from './check-encoded.ts';
 import { wrapped } from './compressed.ts';
-import { rewrite } from './rewrite.ts';
+import { Rewrites } from './rewrite.ts';
 
 export interface EncryptionOptions {
   /** A 32-byte key. To rotate keys, pass the new one as `writing` and the previous ones as `reading`. */
@@ -39,6 +39,8 @@ export interface Cipher {
   encrypt(plain: Uint8Array): Uint8Array;
   decrypt(envelope: Uint8Array): Uint8Array;
   hasOldKey(envelope: Uint8Array): boolean;
+  /** The public id of the master key that it writes with. */
+  writingKeyId(): string;
 }
 
 /** Throws as {@link encrypted} does. */
@@ -56,6 +58,7 @@ export function cipherOf(options: EncryptionOptions): Cipher {
     encrypt: (plain) => encryptor.encrypt(plain, context),
     decrypt: (envelope) => encryptor.decrypt(envelope, context),
     hasOldKey: (envelope) => encryptor.needsRewrap(envelope),
+    writingKeyId: () => encryptor.keyId(encryptor.encrypt(new Uint8Array(), context)),
   };
 }
 
@@ -67,5 +70,10 @@ export function cipherOf(options: EncryptionOptions): Cipher {
 export async function reencode(documents: { readonly store: KvStore }): Promise<number> {
   checkEncoded(documents);
   const { store, codec } = documents as EncodedStore<KvStore, unknown, unknown, unknown, unknown>;
-  return rewrite(store, ({ value }, key) => codec.valueToWrite(codec.decodeExactly(value, key)));
+  const rewrites = new Rewrites(store);
+  for await (const [key, entry] of store.fullEntries())
+    if (rewrites.add(key, entry, codec.valueToWrite(codec.decodeExactly(entry.value, key))))
+      await rewrites.flush();
+  await rewrites.flush();
+  return rewrites.applied;
 }

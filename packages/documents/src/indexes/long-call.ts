@@ -50,9 +50,7 @@ export class LongCall {
   /** Throws if the call has to stop. */
   advance(count: number): void {
     this.throwIfStopped();
-    this.#done = Math.min(this.#total, this.#done + count);
-    const result: unknown = this.#onProgress?.({ done: this.#done, total: this.#total });
-    if (isPromise(result)) result.then(undefined, (error: unknown) => (this.#failure ??= { error }));
+    this.#report(count);
   }
 
   /** Waits for `work`, which continues if the call stops. Any process may do it, so `read` gets its progress from the store. */
@@ -76,6 +74,21 @@ export class LongCall {
 
   end(): void {
     this.advance(this.#total);
+  }
+
+  /** For work that is complete, although the call may have been stopped. */
+  endAnyway(): void {
+    try {
+      this.#report(this.#total);
+    } catch {
+      // There is nothing left to stop.
+    }
+  }
+
+  #report(count: number): void {
+    this.#done = Math.min(this.#total, this.#done + count);
+    const result: unknown = this.#onProgress?.({ done: this.#done, total: this.#total });
+    if (isPromise(result)) result.then(undefined, (error: unknown) => (this.#failure ??= { error }));
   }
 }
 

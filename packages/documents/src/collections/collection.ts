@@ -16,6 +16,7 @@ import { EncodedStore, type AnyTransaction, type EncodedExpiryChange } from '@ht
 import type { DocumentPage, CursorOptions } from '../indexes/cursor.ts';
 import { DocumentCore, type IndexCare } from '../indexes/document-core.ts';
 import type { PagedIndex, QueryResults } from '../indexes/document-index.ts';
+import { ErrorSubject } from '../indexes/error-subject.ts';
 import { IndexLayout } from '../indexes/layout.ts';
 import type { ProgressOptions } from '../indexes/long-call.ts';
 import type { Expiry } from '../indexes/transaction-scope.ts';
@@ -164,13 +165,19 @@ export async function collection<
     throw new ArgumentTypeError(
       'a collection cannot be opened on an encoded store; pass the underlying store',
     );
-  const declaration = checkDeclaration(name, options as never);
-  const { prefix, format, definitions } = declaration;
-  const layout = new IndexLayout(
-    prefixed(store, prefix),
-    new CollectionCodec(format),
-    definitions,
-    'collection',
-  );
-  return new OpenCollection(await DocumentCore.open(layout, TERM_RANGES), declaration) as never;
+  const errors = new ErrorSubject(typeof name === 'string' ? name : undefined);
+  try {
+    const declaration = checkDeclaration(name, options as never);
+    const { prefix, format, definitions } = declaration;
+    const layout = new IndexLayout(
+      prefixed(store, prefix),
+      new CollectionCodec(format),
+      definitions,
+      'collection',
+      errors,
+    );
+    return new OpenCollection(await DocumentCore.open(layout, TERM_RANGES), declaration) as never;
+  } catch (error) {
+    throw errors.forCaller(error);
+  }
 }

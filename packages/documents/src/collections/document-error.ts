@@ -4,6 +4,8 @@ import { errorCode } from '@htkv/state';
 import type { Issue } from './schema.ts';
 
 export type DocumentError = Error & {
+  /** The name of the collection. Errors of plain values and of `indexed` have none. */
+  readonly collection?: string;
   /** The index that the error concerns, if any. */
   readonly index?: string;
   readonly issues?: readonly Issue[];
@@ -15,10 +17,14 @@ export type DocumentError = Error & {
 } & (
     | { readonly code: 'DOCUMENTS_INVALID'; readonly issues: readonly Issue[] }
     | {
-        readonly code: 'DOCUMENTS_NOT_UNIQUE' | 'DOCUMENTS_BUILD_FAILED' | 'DOCUMENTS_INDEX_INCOMPLETE';
+        readonly code:
+          | 'DOCUMENTS_NOT_UNIQUE'
+          | 'DOCUMENTS_BUILD_FAILED'
+          | 'DOCUMENTS_INDEX_INCOMPLETE'
+          | 'DOCUMENTS_INDEX_UNKNOWN';
         readonly index: string;
       }
-    | { readonly code: 'DOCUMENTS_EXISTS' | 'DOCUMENTS_INDEX_UNKNOWN' | 'DOCUMENTS_VERSION_UNKNOWN' }
+    | { readonly code: 'DOCUMENTS_EXISTS' | 'DOCUMENTS_VERSION_UNKNOWN' }
   );
 
 /** Whether `error` has one of the `DOCUMENTS_` codes. Comparing its `code` narrows the type further. */

@@ -307,13 +307,17 @@ export class KeyScan<Item> {
     }
     if (this.#left > 0 && this.#loop?.take(key as Uint8Array, key as Uint8Array) !== false) {
       let document: unknown;
-      if (value instanceof Decoded) ({ document } = value);
-      else if (results.wanted > 0) document = results.decode(value!, key, keyStart);
-      if (document !== SKIPPED) {
-        results.add(document, key, keyStart, key, prefixBytes);
-        this.#left -= 1;
-        this.#loop?.noteResult();
-        return true;
+      try {
+        if (value instanceof Decoded) ({ document } = value);
+        else if (results.wanted > 0) document = results.decode(value!, key, keyStart);
+        if (document !== SKIPPED) {
+          results.add(document, key, keyStart, key, prefixBytes);
+          this.#left -= 1;
+          this.#loop?.noteResult();
+          return true;
+        }
+      } catch (error) {
+        throw this.#source.layout.errors.forCaller(error);
       }
     }
     this.#leftOut += 1;

@@ -154,6 +154,6 @@ export class IndexChecks {
       "have changed; its entries are corrected now, and keyOf(warning) returns the document's key";
     const warning = new CodedError('HTKV_INDEX_CHANGED', message);
     warning.name = 'Warning';
-    process.emitWarning(layout.about(warning, index, key));
+    process.emitWarning(layout.withKey(Object.assign(warning, { index: index.name }), key));
   }
 }

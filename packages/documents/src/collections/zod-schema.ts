@@ -100,13 +100,15 @@ export function runOfZod<Result>(given: object): Run<Result> | undefined {
   };
 }
 
-export function validationOf<Result>({ data, error }: Parsed): Result {
-  return (error === undefined ? { value: data } : { issues: error.issues }) as Result;
+export function validationOf({ data, error }: Parsed): object {
+  return error === undefined ? { value: data } : { issues: error.issues };
 }
 
 function publicRun<Result>(schema: ZodSchema<Result>): Run<Result> {
   return (value, canWait = true) =>
-    canWait ? schema.safeParseAsync(value).then(validationOf<Result>) : schema['~standard'].validate(value);
+    canWait
+      ? (schema.safeParseAsync(value).then(validationOf) as Promise<Result>)
+      : schema['~standard'].validate(value);
 }
 
 /**

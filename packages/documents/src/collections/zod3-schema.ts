@@ -37,14 +37,14 @@ export function runOfZod3<Result>(given: object): Run<Result> | undefined {
   // Further trials would run the schema's functions twice for each write.
   let isAsynchronous = false;
   const parseAsync = (value: unknown): Promise<Result> =>
-    schema.safeParseAsync(value).then(validationOf<Result>);
+    schema.safeParseAsync(value).then(validationOf) as Promise<Result>;
   return (value, canWait = true) => {
     if (isAsynchronous && canWait) return parseAsync(value);
     const outer = running;
     const trial: Trial = (running = { value, original: undefined, hasPromise: false });
     try {
       const parsed = schema.safeParse(value);
-      if (!trial.hasPromise) return validationOf<Result>(parsed);
+      if (!trial.hasPromise) return validationOf(parsed) as Result;
     } catch {
       // zod throws at most promises. Any other error recurs below.
     } finally {

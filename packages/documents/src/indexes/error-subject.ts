@@ -8,6 +8,7 @@ import { rejectedWith } from './rejected-with.ts';
 
 /** Any other error is the application's own, or is about the whole store, and may be shared by the calls of several collections. */
 const OWN_CODES = /^(?:DOCUMENTS_|CRYPTO_|VALIDATION_(?:TYPE|RANGE)$|ENGINE_(?:KEY_ABSENT|NOT_DECODABLE)$)/;
+const OWN_CLASSES: ReadonlySet<string> = new Set(['CodedError', 'TypeError', 'RangeError']);
 
 type Named = Error & { collection?: string; index?: string };
 
@@ -78,7 +79,9 @@ export class ErrorSubject {
 }
 
 function isOwn(thrown: unknown): thrown is Named {
-  const code = errorCode(thrown) ?? '';
-  const isOfLibrary = code.startsWith('VALIDATION_') || (thrown as Error | undefined)?.name === 'CodedError';
-  return OWN_CODES.test(code) && isOfLibrary && Object.isExtensible(thrown);
+  return (
+    OWN_CODES.test(errorCode(thrown) ?? '') &&
+    OWN_CLASSES.has((thrown as Error).name) &&
+    Object.isExtensible(thrown)
+  );
 }

@@ -69,10 +69,12 @@ describe.for(Object.entries(SCHEMAS))('with %s', ([name, schema]) => {
       () => parts.reencode(),
     ])
       await expect(call()).rejects.toMatchObject({ code: 'DOCUMENTS_INVALID', key: 1 });
+    const looped: Part[] = [];
+    for await (const each of parts.values()) looped.push(each);
     await using changes = parts.watch({ since });
     expect([
       await parts.values().toArray(),
-      await Array.fromAsync(parts.values()),
+      looped,
       await parts.by.code.values().toArray(),
       await parts.transaction((tx) => tx.values().toArray()),
       [(await changes.next()).value],

@@ -63,7 +63,7 @@ function valibotPart(pick: Pick, depth: number): never {
   return pick<() => unknown>([
     () => v.pipeAsync(v.any(), v.transformAsync(step as never), inner),
     () => v.pipeAsync(inner, v.checkAsync(check as never)),
-    () => v.fallbackAsync(inner, 'caught'),
+    () => v.fallbackAsync(inner, 'caught' as never),
     () => v.unionAsync([inner, valibotPart(pick, depth - 1)]),
     () => v.arrayAsync(inner),
   ])() as never;

@@ -179,10 +179,10 @@ test('the errors of the application and of another collection stay as they are',
   const ofOther = await failureOf(async () => (await collection(store, 'other\n')).update('a', (old) => old));
   expect(ofOther.message).toMatch(/^collection "other\\n": cannot update/);
   for (const thrown of [ofOther, Object.assign(new Error('mine'), { code: 'DOCUMENTS_MINE' })]) {
-    const before = [thrown.message, thrown.stack, { ...thrown }];
+    const before = [thrown.message, thrown.stack, Object.entries(thrown)];
     const error = await failureOf(() =>
       tickets.update(FREE, () => AbortSignal.abort(thrown).throwIfAborted() as never),
     );
-    expect([error === thrown, error.message, error.stack, { ...error }]).toEqual([true, ...before]);
+    expect([error === thrown, error.message, error.stack, Object.entries(error)]).toEqual([true, ...before]);
   }
 });

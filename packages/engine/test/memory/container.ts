@@ -8,18 +8,24 @@ export const MEBIBYTE: number = 1024 * 1024;
 
 export class Container {
   roomBytes = Infinity;
+  /** Of the machine. */
+  availableBytes = Infinity;
   /** The stores' clock moves only with this. */
   laterMs = 0;
   readonly warnings: string[] = [];
   readonly #account: MemoryAccount;
 
-  constructor(limitBytes: number) {
+  /** Unless it `isLimited`, `limitBytes` is the memory of the machine. */
+  constructor(limitBytes: number, isLimited = true) {
     let now = 0;
     this.#account = new MemoryAccount({
       memoryLimit: () => limitBytes,
-      fatalLimit: () => ({ bytes: limitBytes, roomBytes: () => this.roomBytes }),
+      fatalLimit: () => (isLimited ? { bytes: limitBytes, roomBytes: () => this.roomBytes } : undefined),
       addressSpaceLeft: () => Infinity,
-      hasMachineRoom: () => true,
+      mappableBytes: () => Infinity,
+      machineMemory: () => limitBytes,
+      availableBytes: () => this.availableBytes,
+      freeSwapBytes: () => 0,
       collectGarbage: () => undefined,
       // No measurement is used twice.
       now: () => (now += 1000),

@@ -152,6 +152,21 @@ test('without room the pages stop growing with one warning, and the largest batc
   expect(engine.get('large 99')).toHaveLength(100_000);
 });
 
+test.for([{}, { memoryBudget: 16 * MEBIBYTE }])(
+  'on a machine without a limit that runs out of memory, pages stop growing with one warning, and no key is refused: %o',
+  async (config) => {
+    const machine = new Container(512 * MEBIBYTE, false);
+    machine.availableBytes = 10 * MEBIBYTE;
+    const engine = machine.open({ ...WITHOUT_THREAD, ...config });
+    await write(engine, 8);
+    read(engine, 0, 8);
+    expect([mebibytesOf(engine) <= 3, machine.warnings]).toEqual([true, ['HTKV_LOW_MEMORY']]);
+    machine.availableBytes = 400 * MEBIBYTE;
+    await write(engine, 8);
+    expect(mebibytesOf(engine)).toBeGreaterThan(8);
+  },
+);
+
 test('a shared engine has its whole budget, and no more', async () => {
   const engine = containerOf(512).open();
   await write(engine, 1);

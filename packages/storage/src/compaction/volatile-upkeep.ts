@@ -146,6 +146,8 @@ export class VolatileUpkeep {
     this.#markedAt = written;
     this.fitSegments();
     this.#readers?.noteGrowth(written);
+    const { account, warn } = this.#context.memoryTerms;
+    if (account.limitBytes === Infinity) account.warnIfShort(warn, 0);
     if (graceBytes === Infinity) return;
     this.#marks.push({ written, time: this.#ledger.time });
     while (written - this.#marks[0]!.written > graceBytes)

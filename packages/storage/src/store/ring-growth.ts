@@ -120,9 +120,13 @@ export class RingGrowth implements FrameSource {
     const { account, isBudgetSet, warn } = this.#terms;
     const { framesMax, pageBytes } = this.#ring;
     const bytes = count * pageBytes;
-    if (!isBudgetSet && !account.isInShare(this.#use, bytes, this.#budget, framesMax * pageBytes))
+    if (!isBudgetSet && !account.isInShare(this.#use, bytes, framesMax * pageBytes))
       return this.#grow(count >>> 1);
-    if (account.hasRoomFor(isBudgetSet ? 'budget' : 'cache', bytes)) return this.#add(count);
+    const isWithinBudget = isBudgetSet || this.#use.pooledBytes + bytes <= this.#budget;
+    const hasRoom =
+      account.machine.hasRoomForCache(bytes, isWithinBudget) &&
+      account.hasRoomFor(isBudgetSet ? 'budget' : 'cache', bytes);
+    if (hasRoom) return this.#add(count);
     if (count > 1) return this.#grow(count >>> 1);
     account.warnIfShort(warn, bytes);
     return false;

@@ -4,12 +4,8 @@
  */
 import { CodedError } from '@htkv/base';
 
-import {
-  inMebibytes,
-  type MemoryAccount,
-  type MemoryTerms,
-  type MemoryUse,
-} from '../fs/memory/memory-account.ts';
+import { inMebibytes } from '../fs/memory/machine-memory.ts';
+import type { MemoryAccount, MemoryTerms, MemoryUse } from '../fs/memory/memory-account.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import { Field } from '../threads/store-fields.ts';
 
@@ -54,7 +50,10 @@ export class KeyAdmission {
   admits(count: number): boolean {
     // Also without a limit, since the container may get one later.
     const bytes = this.#noteBytes();
-    if (this.#account.limitBytes === Infinity) return true;
+    if (this.#account.limitBytes === Infinity) {
+      this.#account.warnIfShort(this.#warn, 0);
+      return true;
+    }
     const tableBytes = this.#context.index.table.bytesDue(count + this.#keptCells);
     const tail = this.#context.control.peek(Field.tail);
     // Beside many stores, a small write of each may be too much.

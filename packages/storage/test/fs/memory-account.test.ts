@@ -1,76 +1,10 @@
-/** Proves that the account finds the limit at which the process is killed, and gives way in the documented order. */
-import { totalmem } from 'node:os';
-
+/** Proves that the account gives way in the documented order. */
 import { expect, test } from 'vitest';
 
-import { MemoryAccount, type MemoryPurpose } from '../../src/fs/memory/memory-account.ts';
-import { fatalLimit } from '../../src/fs/memory/node-memory-limits.ts';
+import { MemoryAccount, processMemory, type MemoryPurpose } from '../../src/fs/memory/memory-account.ts';
 
 const MEBIBYTE = 2 ** 20;
 const LIMIT = 256 * MEBIBYTE;
-const OWN = { '/proc/self/status': 'VmRSS:\t 153600 kB\nRssAnon:\t 102400 kB\nVmSwap:\t 10240 kB\n' };
-const V2 = { '/proc/self/cgroup': '0::/pod/one\n', '/sys/fs/cgroup/pod/one/memory.max': `${LIMIT}\n` };
-const V1 = {
-  '/proc/self/cgroup': '5:cpu:/\n4:memory:/docker/one\n0::/\n',
-  '/sys/fs/cgroup/memory/memory.limit_in_bytes': `${LIMIT}\n`,
-};
-const SWAP = { '/proc/meminfo': 'SwapTotal:\t 1048576 kB\n' };
-
-test.for<[string, Record<string, string>, number, [limit: number, room: number] | undefined]>([
-  ['no container', {}, totalmem(), undefined],
-  ['a limit without a visible group', {}, LIMIT, [256, 156]],
-  ['figures that lag', { ...V2, '/sys/fs/cgroup/pod/one/memory.stat': 'anon 0\n' }, LIMIT, [256, 156]],
-  [
-    'page tables',
-    { ...V2, '/proc/self/status': 'RssAnon:\t 102400 kB\nVmPTE:\t 5120 kB\n' },
-    LIMIT,
-    [256, 146],
-  ],
-  [
-    'other processes and files in memory, but not cached files',
-    { ...V2, '/sys/fs/cgroup/pod/one/memory.stat': `anon ${LIMIT / 2}\nfile ${LIMIT}\nshmem ${LIMIT / 4}\n` },
-    LIMIT,
-    [256, 64],
-  ],
-  [
-    'version 1, with the own group as the root',
-    { ...V1, '/sys/fs/cgroup/memory/memory.stat': `rss 1\ntotal_rss ${LIMIT / 2}\n` },
-    LIMIT,
-    [256, 128],
-  ],
-  [
-    'a lower soft limit',
-    { ...V2, '/sys/fs/cgroup/pod/one/memory.high': `${LIMIT / 2}\n` },
-    LIMIT / 2,
-    [256, 156],
-  ],
-  [
-    'only a soft limit',
-    {
-      ...V2,
-      '/sys/fs/cgroup/pod/one/memory.max': 'max\n',
-      '/sys/fs/cgroup/pod/one/memory.high': `${LIMIT}\n`,
-    },
-    LIMIT,
-    undefined,
-  ],
-  [
-    'swap space',
-    { ...V2, ...SWAP, '/sys/fs/cgroup/pod/one/memory.swap.max': `${LIMIT}\n` },
-    LIMIT,
-    [256, 402],
-  ],
-  [
-    'swap space that the group may not use',
-    { ...V1, ...SWAP, '/sys/fs/cgroup/memory/memory.memsw.limit_in_bytes': `${LIMIT}\n` },
-    LIMIT,
-    [256, 156],
-  ],
-])('the limit and the room with %s', ([, files, reported, expected]) => {
-  const all: Record<string, string> = { ...OWN, ...files };
-  const limit = fatalLimit(reported, (path) => all[path] ?? '');
-  expect(limit && [limit.bytes / MEBIBYTE, limit.roomBytes() / MEBIBYTE]).toEqual(expected);
-});
 
 /** A process with `state.room` mebibytes left of 256, and `state.garbage` more after a collection, which takes 10 ms. */
 function limited(): {
@@ -79,10 +13,10 @@ function limited(): {
 } {
   const state = { room: 0, garbage: 0, collections: 0, now: 0 };
   const account = new MemoryAccount({
+    ...processMemory.meter,
     memoryLimit: () => LIMIT,
     fatalLimit: () => ({ bytes: LIMIT, roomBytes: () => state.room * MEBIBYTE }),
     addressSpaceLeft: () => Infinity,
-    hasMachineRoom: () => true,
     collectGarbage: () => {
       state.room += state.garbage;
       Object.assign(state, { garbage: 0, collections: state.collections + 1, now: state.now + 10 });
@@ -164,4 +98,24 @@ test('a shortage gives one warning, and the next shortage another', () => {
   });
   expect(counts).toEqual([0, 1, 1, 1, 1, 1, 2]);
   expect(warnings[0]).toContain('uses 196 MiB of its memory limit of 256 MiB');
+});
+
+test('without a limit nothing is refused, and each shortage of memory and swap space gives one warning', () => {
+  const machine = { available: 0, swap: 0, now: 0 };
+  const account = new MemoryAccount({
+    ...processMemory.meter,
+    fatalLimit: () => undefined,
+    machineMemory: () => 16 * LIMIT,
+    availableBytes: () => machine.available * MEBIBYTE,
+    freeSwapBytes: () => machine.swap * MEBIBYTE,
+    now: () => (machine.now += 1000),
+  });
+  const warnings: string[] = [];
+  const states = [[900], [100, 500], [100], [20], [300], [100], [900], [100]].map(([available, swap = 0]) => {
+    Object.assign(machine, { available, swap });
+    account.warnIfShort((message) => void warnings.push(message), 0);
+    return [warnings.length, account.hasRoomFor('keys', LIMIT)];
+  });
+  expect(states).toEqual([0, 0, 1, 1, 1, 1, 1, 2].map((count) => [count, true]));
+  expect(warnings[0]).toContain('the machine has only 100 MiB of its 4096 MiB available');
 });

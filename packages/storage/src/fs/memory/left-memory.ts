@@ -76,9 +76,10 @@ export class LeftMemory {
    * Requests a garbage collection if more than `bytesMax` remains. Memory that survives it because the program
    * references it is not counted again.
    */
-  collectIfOver(bytesMax: number = Math.min(LEFT_BYTES_MAX, memoryLimit() * LEFT_SHARE)): void {
-    if (this.#bytes === 0 || this.#bytes + this.#survived <= bytesMax) return;
-    this.collect();
+  collectIfOver(bytesMax?: number): void {
+    if (this.#bytes === 0) return;
+    const allowed = bytesMax ?? Math.min(LEFT_BYTES_MAX, memoryLimit() * LEFT_SHARE);
+    if (this.#bytes + this.#survived > allowed) this.collect();
   }
 
   collect(): void {

@@ -6,7 +6,8 @@ import { CodedError } from '@htkv/base';
 
 import { monotonicMs } from '../../base/diagnostics.ts';
 import { leftMemory } from './left-memory.ts';
-import { addressSpaceLeft, fatalLimit, hasMachineRoom, memoryLimit } from './node-memory-limits.ts';
+import { inMebibytes, MachineMemory, nodeMachine, type MachineMeter } from './machine-memory.ts';
+import { addressSpaceLeft, fatalLimit, mappableBytes, memoryLimit } from './node-memory-limits.ts';
 
 const MEBIBYTE = 1024 * 1024;
 
@@ -60,11 +61,11 @@ const LIMIT_MS = 10_000;
 const COLLECTION_REST = 20;
 
 /** What the account needs of the system. */
-export interface MemoryMeter {
+export interface MemoryMeter extends MachineMeter {
   readonly memoryLimit: () => number;
   readonly fatalLimit: typeof fatalLimit;
   readonly addressSpaceLeft: () => number;
-  readonly hasMachineRoom: () => boolean;
+  readonly mappableBytes: () => number;
   readonly collectGarbage: () => void;
   /** Monotonic, in milliseconds. */
   readonly now: () => number;
@@ -91,6 +92,7 @@ export interface MemoryUse {
 
 export class MemoryAccount {
   readonly meter: MemoryMeter;
+  readonly machine: MachineMemory;
   readonly #uses = new Set<MemoryUse>();
   readonly #abandoned = new FinalizationRegistry<MemoryUse>((use) => this.leave(use));
   #limit: ReturnType<typeof fatalLimit>;
@@ -106,6 +108,7 @@ export class MemoryAccount {
 
   constructor(meter: MemoryMeter) {
     this.meter = meter;
+    this.machine = new MachineMemory(meter);
   }
 
   /** Adds the entry of `store`, which counts until {@link leave}, or until the store is garbage. */
@@ -127,7 +130,7 @@ export class MemoryAccount {
     if (now - this.#limitReadAt >= LIMIT_MS) {
       this.#limitReadAt = now;
       this.#limit = this.meter.fatalLimit();
-      this.#hasAddressLimit = this.meter.addressSpaceLeft() !== Infinity;
+      this.#hasAddressLimit = this.meter.mappableBytes() !== Infinity;
     }
     return this.#limit?.bytes ?? Infinity;
   }
@@ -140,7 +143,7 @@ export class MemoryAccount {
       limitBytes === Infinity ? Infinity : Math.min(this.#room(), limitBytes - this.#residentBytes);
     return Math.min(
       room === Infinity ? room : room - limitBytes * FILES_SPARED_SHARE,
-      this.#hasAddressLimit ? this.meter.addressSpaceLeft() - SPARED_ADDRESS_BYTES : Infinity,
+      this.#hasAddressLimit ? this.meter.mappableBytes() - SPARED_ADDRESS_BYTES : Infinity,
     );
   }
 
@@ -161,13 +164,11 @@ export class MemoryAccount {
   }
 
   /**
-   * Whether a store with the default `budget` and its {@link pageBytesMax} may have `bytes` more for pages. It gets no more than
+   * Whether a store with the default budget and its {@link pageBytesMax} may have `bytes` more for pages. It gets no more than
    * remains for the others, so a store that comes later still finds some.
    */
-  isInShare({ pooledBytes }: MemoryUse, bytes: number, budget: number, bytesMax: number): boolean {
-    const wanted = pooledBytes + bytes;
-    const left = 2 * bytesMax - this.#sum('pooledBytes') - bytes;
-    return wanted <= left && (wanted <= budget || this.meter.hasMachineRoom());
+  isInShare({ pooledBytes }: MemoryUse, bytes: number, bytesMax: number): boolean {
+    return pooledBytes + bytes <= 2 * bytesMax - this.#sum('pooledBytes') - bytes;
   }
 
   /** Whether the process may take `bytes` more. Garbage is collected before anything but a cache is refused. O(stores) under a limit. */
@@ -236,7 +237,8 @@ export class MemoryAccount {
   /** Calls `warn` once each time that the memory has become short, or will with `bytes` more. */
   warnIfShort(warn: MemoryTerms['warn'], bytes: number): void {
     const { limitBytes } = this;
-    if (limitBytes === Infinity || warn === undefined) return;
+    if (warn === undefined) return;
+    if (limitBytes === Infinity) return this.machine.warnIfShort(warn, this.meter.now());
     const room = this.#room();
     if (room > this.#warnedAtRoom + limitBytes * PROGRAM_SHARE) this.#warnedAtRoom = -Infinity;
     if (room - bytes >= limitBytes * PROGRAM_SHARE || this.#warnedAtRoom !== -Infinity) return;
@@ -292,16 +294,13 @@ export class MemoryAccount {
   }
 }
 
-export function inMebibytes(bytes: number): string {
-  return `${Math.round(bytes / MEBIBYTE)} MiB`;
-}
-
 /** The account of this thread. Its measurements cover the whole process. */
 export const processMemory: MemoryAccount = new MemoryAccount({
+  ...nodeMachine,
   memoryLimit,
   fatalLimit,
   addressSpaceLeft,
-  hasMachineRoom,
+  mappableBytes,
   collectGarbage: () => leftMemory.collect(),
   now: monotonicMs,
 });

@@ -8,6 +8,7 @@ import {
   isPrefixedView,
   run,
   type Steps,
+  type StoreHooks,
   type SubmitDeletes,
 } from '@htkv/store/internal';
 
@@ -26,15 +27,22 @@ export async function clearOwnKeys(
   if (limit === 0) return;
   const own = new OwnKeys(store);
   const submit: SubmitDeletes = (deletes) => store.submitBatch(deletes, options);
+  const whole: KvStore & StoreHooks = isPrefixedView(store) ? store.whole.store : store;
   const steps = store.supports.synchronous
-    ? clearSynchronous(() => selectNow(keys as unknown as Iterable<Uint8Array>, own, limit), submit)
+    ? clearSynchronous(() => selectNow(keys as unknown as Iterable<Uint8Array>, own, limit), submit, whole)
     : clearInBatches(select(keys, own, limit), submit, Number.POSITIVE_INFINITY);
-  await finishBeforeClose(isPrefixedView(store) ? store.whole.store : store, run(steps));
+  await finishBeforeClose(whole, run(steps));
 }
 
 /** As in an engine, a range that fits in one batch is deleted atomically, before the call returns. */
-function* clearSynchronous(keys: () => Generator<Uint8Array>, submit: SubmitDeletes): Steps<number> {
-  return (yield* clearAtOnce(keys(), submit, (step) => step())) ?? (yield* clearInBatches(keys(), submit));
+function* clearSynchronous(
+  keys: () => Generator<Uint8Array>,
+  submit: SubmitDeletes,
+  whole: StoreHooks,
+): Steps<number> {
+  return (
+    (yield* clearAtOnce(keys(), submit, (step) => step(), whole)) ?? (yield* clearInBatches(keys(), submit))
+  );
 }
 
 function* selectNow(keys: Iterable<Uint8Array>, own: OwnKeys, limit: number): Generator<Uint8Array> {

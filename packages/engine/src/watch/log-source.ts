@@ -39,12 +39,12 @@ export class LogSource<Item extends Change> implements ChangeSource<Item>, OpenS
     this.#context = context;
     this.#reader = reader;
     this.#keys = keys;
-    this.#stopHolding = context.open.unread?.add(this);
+    this.#stopHolding = context.open.unread.add(this);
   }
 
   read(): readonly Item[] {
     const items = this.#read();
-    if (!this.#isAtEnd) this.#context.open.unread?.noteRead(this.#reader.position);
+    if (!this.#isAtEnd) this.#context.open.unread.noteRead(this.#reader.position);
     return items;
   }
 

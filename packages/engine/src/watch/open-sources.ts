@@ -20,7 +20,7 @@ export interface OpenSource {
 
 export class OpenSources {
   /** Only in a store in memory. */
-  readonly unread: UnreadHistory | undefined;
+  readonly unread: UnreadHistory;
   readonly #store: LogStore;
   readonly #environment: Environment;
   readonly #threads: ReaderThreads;
@@ -34,8 +34,8 @@ export class OpenSources {
     this.#store = store;
     this.#environment = environment;
     this.#threads = readerThreadsOf(store);
-    this.unread = environment.volatile && new UnreadHistory(store, environment.soon);
-    if (this.unread !== undefined) followReaders(store, this.unread);
+    this.unread = new UnreadHistory(store, environment.soon);
+    followReaders(store, this.unread);
   }
 
   /** Returns the function that removes the source. */

@@ -1,7 +1,7 @@
 /**
  * A store in memory keeps less history than one burst of writes can fill. So compaction also leaves what the open sources have yet to
  * read, unless they lag far behind. And a source reads a burst without a pause, since another may come in each turn of the
- * event loop.
+ * event loop. A store in a directory counts no bursts, and leaves what is unread only when it gives up its history for memory.
  */
 import type { LogStore } from '@htkv/storage';
 

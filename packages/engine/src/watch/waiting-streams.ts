@@ -20,7 +20,7 @@ export class WaitingStreams {
   readonly #soon: Environment['soon'];
   readonly #isOpen: () => boolean;
   readonly #space: ChangeQuery['space'];
-  readonly #unread: UnreadHistory | undefined;
+  readonly #unread: UnreadHistory;
   /** Streams that want a single key, by that key; `#ofRanges` has all others. */
   readonly #ofKeys = new Map<string, Set<WaitingStream>>();
   readonly #ofRanges = new Set<WaitingStream>();
@@ -40,8 +40,8 @@ export class WaitingStreams {
     feed: LogFeed,
     soon: Environment['soon'],
     isOpen: () => boolean,
-    space?: ChangeQuery['space'],
-    unread?: UnreadHistory,
+    space: ChangeQuery['space'],
+    unread: UnreadHistory,
   ) {
     this.#unread = unread;
     this.#space = space;
@@ -120,7 +120,7 @@ export class WaitingStreams {
         this.#reader!.read();
         if (this.#reader!.isAtEnd) {
           if (signal.count === seen) return void (this.#readUpTo = seen);
-        } else if (this.#unread?.isBehind(this.position) !== true) await new Promise<void>(this.#soon);
+        } else if (!this.#unread.isBehind(this.position)) await new Promise<void>(this.#soon);
       }
     } catch {
       // Each stream meets the failure itself, after the changes before it.

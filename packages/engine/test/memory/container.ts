@@ -27,6 +27,7 @@ export class Container {
       availableBytes: () => this.availableBytes,
       freeSwapBytes: () => 0,
       collectGarbage: () => undefined,
+      returnGarbage: () => undefined,
       // No measurement is used twice.
       now: () => (now += 1000),
     });

@@ -10,6 +10,7 @@ const LIMIT = 256 * MEBIBYTE;
 /** A table of 2^20 cells takes 8 MiB, and holds 104,857 keys. */
 const CONFIG = { indexLoadFactor: 0.1 };
 const KEYS_MAX = 104_857;
+const RESERVE = 24_576;
 
 /** Adds keys until one is refused. */
 function fill(engine: SingleNodeEngine, from = 0): { count: number; error: unknown } {
@@ -26,15 +27,15 @@ function fill(engine: SingleNodeEngine, from = 0): { count: number; error: unkno
 test('new keys are refused shortly before a table that does not fit, and accepted again with room', async () => {
   const container = new Container(LIMIT);
   const dataDir = freshDirectory();
-  // Enough for a table of 8 MiB, beside the 16 that are spared.
-  container.roomBytes = 30 * MEBIBYTE;
+  // Enough for a table of 8 MiB, beside the 16 that are spared and what deleting takes.
+  container.roomBytes = 40 * MEBIBYTE;
   let engine = container.open({ ...CONFIG, dataDir });
   const { count, error } = fill(engine);
   expect(error).toMatchObject({ code: 'STORAGE_FULL', details: { limit: LIMIT } });
   expect(String(error)).toContain("need another 17 MiB, too much for the process's memory limit of 256 MiB");
   expect(container.warnings).toEqual(['HTKV_LOW_MEMORY']);
-  expect(count).toBeGreaterThanOrEqual(KEYS_MAX - 8192);
-  expect(count).toBeLessThanOrEqual(KEYS_MAX - 4096);
+  expect(count).toBeGreaterThanOrEqual(KEYS_MAX - RESERVE);
+  expect(count).toBeLessThanOrEqual(KEYS_MAX - RESERVE + 4096);
 
   for (const isReopened of [false, true]) {
     if (isReopened) {
@@ -50,7 +51,7 @@ test('new keys are refused shortly before a table that does not fit, and accepte
     ]);
   }
 
-  // Writes that also change a key get the last cells, and no more.
+  // Writes that also change a key get half of the reserve, and no more.
   const change = (index: number): unknown =>
     resultOfSync(() =>
       engine.putManySync([
@@ -60,7 +61,10 @@ test('new keys are refused shortly before a table that does not fit, and accepte
     );
   let changes = 0;
   while (changes < KEYS_MAX && change(changes) !== 'STORAGE_FULL') changes += 1;
-  expect([count + changes, engine.stats().indexBytes < 13 * MEBIBYTE]).toEqual([KEYS_MAX, true]);
+  expect([count + changes, engine.stats().indexBytes < 13 * MEBIBYTE]).toEqual([
+    KEYS_MAX - RESERVE / 2,
+    true,
+  ]);
 
   container.roomBytes = LIMIT;
   expect([engine.stats().readOnlyReason, engine.parts.store.isMemoryShort]).toEqual([undefined, false]);
@@ -71,7 +75,7 @@ test('between two tables, keys are refused only when the process has no room at 
   const container = new Container(LIMIT);
   const engine = container.open(CONFIG);
   for (let index = 0; index < KEYS_MAX + 100; index += 1) engine.putSync(`first ${index}`, 'a');
-  const states = [30, 20].map((room) => {
+  const states = [46, 36].map((room) => {
     container.roomBytes = room * MEBIBYTE;
     return [engine.parts.store.isMemoryShort, engine.stats().readOnlyReason];
   });
@@ -162,10 +166,10 @@ test('keys leave room for an ordered index that has not followed them yet', () =
   const container = new Container(LIMIT);
   const engine = container.open(CONFIG);
   for (let index = 0; index < KEYS_MAX + 100; index += 1) engine.putSync(`${index}`, 'a');
-  container.roomBytes = 25 * MEBIBYTE;
+  container.roomBytes = 41 * MEBIBYTE;
   expect(engine.parts.store.isMemoryShort).toBe(true);
   expect(engine.count({ gt: '' })).toBe(KEYS_MAX + 100);
-  container.roomBytes = 27 * MEBIBYTE;
+  container.roomBytes = 43 * MEBIBYTE;
   expect(engine.parts.store.isMemoryShort).toBe(false);
 });
 

@@ -25,7 +25,7 @@ export interface RequestWriter {
   clear(deletion: RangeDeletion): Promise<number>;
 }
 
-/** Whether a commit frees space, so that the record of its request is accepted when space is short. */
-export function onlyDeletes(commands: readonly SingleInput[]): boolean {
-  return commands.every(({ type }) => type === 'delete');
+/** Whether a commit frees space, so that it and the record of its request are accepted when space is short. */
+export function isFreeing(commands: readonly SingleInput[], { freesRoom }: CommitOptions): boolean {
+  return freesRoom === true || commands.every(({ type }) => type === 'delete');
 }

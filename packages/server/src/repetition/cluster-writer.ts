@@ -16,7 +16,7 @@ import { inProgressElsewhere } from '../base/http-failure.ts';
 import { responseTo } from '../base/server-failure.ts';
 import { addToCounter } from '../data/counter-write.ts';
 import { RESPONSES } from '../data/system-keys.ts';
-import { onlyDeletes, type CounterChange, type RangeDeletion, type RequestWriter } from '../data/writer.ts';
+import { isFreeing, type CounterChange, type RangeDeletion, type RequestWriter } from '../data/writer.ts';
 import type { KeptWrite, RequestMark } from './kept-write.ts';
 import { deleteAllButLast, removedBy } from './range-deletion.ts';
 
@@ -75,7 +75,7 @@ export class ClusterWriter implements RequestWriter {
     more: Partial<KeptWrite>,
   ): Promise<Attempt> {
     const { cluster, writer, commitPlanned } = this.#target;
-    const own = { ...options, freesRoom: onlyDeletes(commands) };
+    const own = { ...options, freesRoom: isFreeing(commands, options) };
     if (commitPlanned !== undefined && commands.length > 0)
       return this.#attemptInNamespace(commitPlanned, commands, own, more);
     const mark = { system: RESPONSES, key: this.#mark.key };

@@ -1,10 +1,11 @@
 /** Writes once: the result is stored as a receipt, in the same atomic unit as the write, which is refused if the receipt is there. */
 import type { Commit, CommitOptions, KvStore, SingleInput } from '@htkv/engine';
+import type { BucketedReceipt } from '@htkv/store/internal';
 
 import { inProgressElsewhere } from '../base/http-failure.ts';
 import { addToCounter } from '../data/counter-write.ts';
 import { RESPONSES } from '../data/system-keys.ts';
-import { onlyDeletes, type CounterChange, type RangeDeletion, type RequestWriter } from '../data/writer.ts';
+import { isFreeing, type CounterChange, type RangeDeletion, type RequestWriter } from '../data/writer.ts';
 import type { KeptWrite, RequestMark } from './kept-write.ts';
 import { deleteAllButLast, removedBy } from './range-deletion.ts';
 
@@ -59,10 +60,11 @@ export class ReceiptWriter implements RequestWriter {
   ): Promise<Commit> {
     const { writer, hasReceipt } = this.#target;
     const { key, expiresAt } = this.#mark;
+    const receipt: BucketedReceipt = { system: RESPONSES, key, id: key, expiresAt, describe };
     const commit = await writer.commit(commands, {
       ...options,
-      freesRoom: onlyDeletes(commands),
-      receipt: { system: RESPONSES, key, expiresAt, describe },
+      freesRoom: isFreeing(commands, options),
+      receipt,
     });
     if (!commit.applied && (await hasReceipt(key))) throw inProgressElsewhere();
     return commit;

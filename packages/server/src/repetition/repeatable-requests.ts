@@ -2,6 +2,7 @@
  * `Idempotency-Key`: a write whose response was lost can be sent again. Its result is kept for ten minutes,
  * and every request of the same API key with the same key gets that result.
  */
+import { Buffer } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import { callbackify } from 'node:util';
 
@@ -9,6 +10,7 @@ import type { ClusterStore } from '@htkv/cluster';
 import type { Entry, KvStore } from '@htkv/engine';
 import type { Namespace } from '@htkv/namespaces';
 import { plannedCommitOf } from '@htkv/namespaces/internal';
+import { bucketOf, receiptIn } from '@htkv/store/internal';
 import type { FastifyReply, FastifyRequest, preHandlerHookHandler } from 'fastify';
 
 import { inProgressElsewhere, HttpFailure, invalidRequest, notSupported } from '../base/http-failure.ts';
@@ -25,6 +27,8 @@ const KEPT_MS = 10 * 60 * 1000;
 
 /** A mark without a result that is older than this was left by a thread that died. */
 const UNANSWERED_MS = 60_000;
+
+type ReadResponse = (key: string) => Promise<Entry | undefined> | Entry | undefined;
 
 export interface RepeatableParts {
   readonly store: KvStore;
@@ -93,8 +97,15 @@ export class RepeatableRequests {
     const digest = digestOf(isValue ? [...parts, headers['content-type'] ?? ''] : parts);
     const { namespace, writer } = targetOf(request);
     const responses = store.system(RESPONSES);
+    const findIn = async (read: ReadResponse, wanted: string): Promise<Entry | undefined> => {
+      const own = await read(wanted);
+      const bucket = own === undefined && cluster === undefined ? await read(bucketOf(wanted)) : undefined;
+      const text = receiptIn(bucket, wanted, Date.now());
+      return text === undefined ? own : { ...bucket!, value: Buffer.from(text) };
+    };
     const find = async (wanted: string): Promise<Entry | undefined> =>
-      (await namespace?.getReceipt(RESPONSES, wanted)) ?? responses.getEntry(wanted);
+      (namespace && (await findIn((each) => namespace.getReceipt(RESPONSES, each), wanted))) ??
+      findIn((each) => responses.getEntry(each), wanted);
     // Earlier versions keyed by the token, which changes with a rotation.
     const findAny = async (): Promise<Entry | undefined> =>
       (await find(key)) ?? responses.getEntry(digestOf([headers.authorization ?? '', name]));

@@ -2,14 +2,12 @@
  * Writes once in a store without receipts, such as one of several shards. A mark is durable before the write begins, and the result
  * replaces it afterwards. After a crash in between, the request is not made again.
  */
-import type { CommitOptions, KvStore } from '@htkv/engine';
+import type { KvStore } from '@htkv/engine';
 
-import { inProgressElsewhere } from '../base/http-failure.ts';
 import { responseTo } from '../base/server-failure.ts';
-import { onlyDeletes, type RequestWriter } from '../data/writer.ts';
+import { isFreeing, type RequestWriter } from '../data/writer.ts';
 import type { KeptWrite, RequestMark } from './kept-write.ts';
-
-type MarkOptions = Pick<CommitOptions, 'durability' | 'freesRoom'>;
+import { ResponseRecord, type MarkOptions } from './response-record.ts';
 
 /** Wraps `writer` so that it writes once. `answers` is the system key space of marks and results. */
 export function writerWithMark(writer: RequestWriter, responses: KvStore, mark: RequestMark): RequestWriter {
@@ -20,7 +18,7 @@ export function writerWithMark(writer: RequestWriter, responses: KvStore, mark: 
       commands.length === 0
         ? writer.commit(commands, options)
         : writeOnce(
-            { responses, mark, durability: options.durability, freesRoom: onlyDeletes(commands) },
+            { responses, mark, durability: options.durability, freesRoom: isFreeing(commands, options) },
             () => writer.commit(commands, options),
             (commit) => (commit.applied ? { commit } : undefined),
           ),
@@ -31,33 +29,23 @@ export function writerWithMark(writer: RequestWriter, responses: KvStore, mark: 
 }
 
 async function writeOnce<Result>(
-  {
-    responses,
-    mark: { key, kept, expiresAt },
-    durability,
-    freesRoom,
-  }: MarkOptions & { responses: KvStore; mark: RequestMark },
+  { responses, mark, ...options }: MarkOptions & { responses: KvStore; mark: RequestMark },
   write: () => Promise<Result>,
   keptOf: (result: Result) => Partial<KeptWrite> | undefined,
 ): Promise<Result> {
-  const mark = { type: 'set', key, value: JSON.stringify(kept), expiresAt, ifAbsent: true } as const;
-  const marked = await responses.commit([mark], { durability, freesRoom });
-  if (!marked.applied) throw inProgressElsewhere();
+  const record = new ResponseRecord(responses, mark, options);
+  const marked = await record.create(mark.kept);
   let result: Result;
   try {
     result = await write();
   } catch (error) {
     const { status } = responseTo(error);
     // A refused write leaves no mark. After any other failure the outcome is unknown, so the mark stays.
-    if (status < 500 || status === 507) await responses.delete(key, { durability });
+    if (status < 500 || status === 507) await record.replace(undefined);
     throw error;
   }
   const outcome = keptOf(result);
-  if (outcome === undefined) await responses.delete(key, { durability });
   // A numeric result has no commit; the mark's own commit is stored to show that the request is complete.
-  else {
-    const value = JSON.stringify({ ...kept, commit: marked, ...outcome });
-    await responses.commit([{ type: 'set', key, value, expiresAt }], { durability, freesRoom });
-  }
+  await record.replace(outcome && { ...mark.kept, commit: marked, ...outcome });
   return result;
 }

@@ -98,9 +98,16 @@ const BatchBody = Type.Object(
       }),
     ),
     durability: Type.Optional(DurabilitySchema),
+    freesRoom: Type.Optional(
+      Type.Boolean({
+        description:
+          'The batch is needed to free space, and may use the reserve of a full store. Its values have at most 64 KiB.',
+      }),
+    ),
   },
   { title: 'Batch', ...strict },
 );
+const FREEING_BYTES_MAX = 64 * 1024;
 const BatchQuery = Type.Object({ durability: Type.Optional(DurabilitySchema) }, strict);
 const BatchResponse = Type.Object(
   {
@@ -186,18 +193,22 @@ export function addBatchRoutes(server: HttpServer, { dataFor, clock, asyncWrites
         conditions = [],
         ranges = [],
         atomic,
+        freesRoom,
         durability = request.query.durability,
       } = request.body;
       if (durability !== (request.query.durability ?? durability)) {
         throw invalidRequest('durability differs between the query and the body; specify it only once');
       }
       const given = commands.map((command) => commandOf(command, clock));
+      if (freesRoom === true && valueBytesOf(given) > FREEING_BYTES_MAX)
+        throw invalidRequest('the values of a batch with freesRoom must not exceed 64 KiB; omit it');
       // A client's versions and timestamps are checked against the replica.
       if (request.exchange.assumed !== undefined && given.some(hasStamp)) throw new NeedsBarrier();
       const write = (): Promise<Commit> =>
         dataFor(request).commit(given, {
           atomic,
           durability,
+          ...(freesRoom === true && { freesRoom }),
           conditions: conditions.map(({ key, encoding, version }) => ({
             key: bytesOfText(key, encoding),
             version,
@@ -305,4 +316,8 @@ function boundsOf(
   return Object.fromEntries(
     Object.entries(texts).map(([name, text]) => [name, bytesOfText(text, encoding, name)]),
   );
+}
+
+function valueBytesOf(commands: readonly KeyCommand[]): number {
+  return commands.reduce((sum, command) => sum + (command.type === 'set' ? command.value.length : 0), 0);
 }

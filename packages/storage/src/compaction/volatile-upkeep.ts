@@ -39,11 +39,11 @@ interface Passes {
 export class VolatileUpkeep {
   /** Frees what it can before a write is refused. */
   onShortage: (() => void) | undefined;
+  readers: OpenReaders | undefined;
   readonly #context: LogContext;
   readonly #ledger: LogLedger;
   readonly #passes: Passes;
   readonly #options: VolatileOptions;
-  #readers: OpenReaders | undefined;
   /** The bytes of all separate values so far. */
   #valueBytes = 0;
   /** The size of the store after the last writes for which the process had room. */
@@ -71,11 +71,6 @@ export class VolatileUpkeep {
     if (refused === undefined || space.hasRoomFor(refused.roomBytes)) return false;
     const freeable = Math.max(0, space.shortage.garbageBytes - refused.garbageBytes);
     return this.#bytes - freeable + refused.bytes > this.#ceiling;
-  }
-
-  follow(readers: OpenReaders): void {
-    this.#readers = readers;
-    this.#ledger.firstUnread = (compacted) => readers.firstUnread(compacted);
   }
 
   /** Makes room for writes, or throws `STORAGE_NO_SPACE` unless they are freeing. O(segments), unless memory is short. */
@@ -145,7 +140,7 @@ export class VolatileUpkeep {
     const { graceBytes } = this.#options;
     this.#markedAt = written;
     this.fitSegments();
-    this.#readers?.noteGrowth(written);
+    this.readers?.noteGrowth(written);
     const { account, warn } = this.#context.memoryTerms;
     if (account.limitBytes === Infinity) account.warnIfShort(warn, 0);
     if (graceBytes === Infinity) return;

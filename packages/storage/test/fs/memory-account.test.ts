@@ -34,7 +34,7 @@ test('caches stop first, then work that can wait, then keys, and opening last', 
     return state.room;
   };
   expect((['cache', 'budget', 'deferrable', 'keys', 'writes', 'opening'] as const).map(roomNeeded)).toEqual([
-    65, 33, 25, 17, 9, 9,
+    65, 49, 41, 33, 9, 9,
   ]);
 });
 

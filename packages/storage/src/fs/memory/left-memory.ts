@@ -116,24 +116,31 @@ function promptCollection(): ArrayBuffer | undefined {
   }
 }
 
-let collectGarbage: ((options?: { type: 'minor' }) => void) | undefined;
+type Collect = (options?: { type: 'minor' | 'major'; flavor?: 'last-resort' }) => void;
+
+let gc: Collect | undefined;
+
+/** Collects garbage, shrinks the heap, and returns its free pages to the system. */
+export function returnGarbage(): void {
+  collectNow({ type: 'major', flavor: 'last-resort' });
+}
 
 /**
  * V8 provides its `gc` function to contexts that are created while the option is set, whatever the command
  * line says. Other runtimes do not, and collect when they see fit.
  */
-function collectNow(): void {
-  if (collectGarbage === undefined) {
+function collectNow(...options: Parameters<Collect>): void {
+  if (gc === undefined) {
     // Loaded here, since most programs never need them.
     const { setFlagsFromString } = process.getBuiltinModule('node:v8');
     const { runInNewContext } = process.getBuiltinModule('node:vm');
     setFlagsFromString('--expose-gc');
-    collectGarbage = runInNewContext('globalThis.gc ?? (() => undefined)') as () => void;
+    gc = runInNewContext('globalThis.gc ?? (() => undefined)') as Collect;
     setFlagsFromString('--no-expose-gc');
   }
-  collectGarbage();
+  gc(...options);
   // V8 frees buffers on a background thread. The next collection waits for that, even a minor one.
-  collectGarbage({ type: 'minor' });
+  gc({ type: 'minor' });
 }
 
 /** The counter of this thread. */

@@ -5,7 +5,7 @@
 import { CodedError } from '@htkv/base';
 
 import { monotonicMs } from '../../base/diagnostics.ts';
-import { leftMemory } from './left-memory.ts';
+import { leftMemory, returnGarbage } from './left-memory.ts';
 import { inMebibytes, MachineMemory, nodeMachine, type MachineMeter } from './machine-memory.ts';
 import { addressSpaceLeft, fatalLimit, mappableBytes, memoryLimit } from './node-memory-limits.ts';
 
@@ -43,6 +43,9 @@ const PAGES_SHARE = 1 / 8;
 const STORE_BYTES = MEBIBYTE;
 /** What a store takes after its keys were refused: for deletes, background work, and the garbage of its calls. */
 const FURTHER_STORE_BYTES = 512 * 1024;
+/** What deleting and compacting all keys takes for a while, as a multiple of their indexes, and at most. */
+const FREEING_FACTOR = 2;
+const FREEING_BYTES_MAX = 16 * MEBIBYTE;
 /** Recovery reads a segment at once, so new ones take at most this share of the limit. */
 const SEGMENT_SHARE = 1 / 16;
 /** Stores that have less than this together are not why the process lacks memory, so their work may take all but the last of it. */
@@ -55,6 +58,10 @@ const TAKEN_MS = 2000;
 /** While so much memory is free, a measurement is used again for a while. */
 const AMPLE_BYTES = 128 * MEBIBYTE;
 const MEASUREMENT_MS = 100;
+/** Work that is never refused measures at most so often, and within this share of the limit lets its garbage take that share of the room. */
+const STEP_MEASUREMENT_MS = 5;
+const NEAR_SHARE = 1 / 8;
+const GARBAGE_SHARE = 1 / 4;
 /** A container can be resized while it runs. */
 const LIMIT_MS = 10_000;
 /** The pause after a garbage collection that precedes a refusal, as a multiple of its duration. */
@@ -67,6 +74,8 @@ export interface MemoryMeter extends MachineMeter {
   readonly addressSpaceLeft: () => number;
   readonly mappableBytes: () => number;
   readonly collectGarbage: () => void;
+  /** Also gives the pages that V8 keeps for later garbage back to the system, which takes longer. */
+  readonly returnGarbage: () => void;
   /** Monotonic, in milliseconds. */
   readonly now: () => number;
 }
@@ -86,7 +95,7 @@ export interface MemoryUse {
   indexBytes: number;
   /** The next table of its hash index. */
   nextTableBytes: number;
-  /** What its ordered index will take at the next range, whatever the room. */
+  /** What its ordered index will take at the next range, and a shared hash index to drop keys, whatever the room. */
   owedBytes: number;
 }
 
@@ -103,6 +112,8 @@ export class MemoryAccount {
   #measuredAt = -Infinity;
   /** The room after the last garbage collection, and when the next may begin. */
   #collected = { roomBytes: 0, restsUntil: -Infinity };
+  /** The most room since {@link collectIfDue} has last collected. */
+  #mostRoomBytes = 0;
   #warnedAtRoom = -Infinity;
   #taken: { readonly bytes: number; readonly until: number }[] = [];
 
@@ -177,7 +188,8 @@ export class MemoryAccount {
     if (limitBytes === Infinity) return true;
     const [share, most] = SPARED[purpose];
     const isOptional = purpose === 'cache' || purpose === 'budget' || purpose === 'thread';
-    const storeBytes = this.#uses.size * STORE_BYTES + this.#sum('indexBytes') + bytes;
+    const indexBytes = this.#sum('indexBytes');
+    const storeBytes = this.#uses.size * STORE_BYTES + indexBytes + bytes;
     const isBlameless = !isOptional && storeBytes < BLAMELESS_BYTES;
     const isLast = isBlameless || purpose === 'writes' || purpose === 'opening';
     const owed = (isLast ? 0 : this.#sum('owedBytes')) + (isOptional ? this.#takenBytes : 0);
@@ -187,7 +199,12 @@ export class MemoryAccount {
       Math.max(0, this.#uses.size - 1) * FURTHER_STORE_BYTES,
       limitBytes * PROGRAM_SHARE,
     );
-    const needed = bytes + owed + (isLast ? others / 2 : others) + spared;
+    const isFreed = !isLast && purpose !== 'cache' && purpose !== 'thread';
+    // A new hash table frees the old one, of half its size.
+    const freeing = isFreed
+      ? Math.max(0, Math.min(FREEING_BYTES_MAX, FREEING_FACTOR * indexBytes) - bytes / 2)
+      : 0;
+    const needed = bytes + owed + freeing + (isLast ? others / 2 : others) + spared;
     const room = this.#room(needed);
     if (purpose === 'cache' || purpose === 'budget') return room - this.#nextTableBytes(room) >= needed;
     if (room >= needed || purpose === 'thread') return room >= needed;
@@ -195,6 +212,21 @@ export class MemoryAccount {
     const isInDoubt = this.#collected.roomBytes >= needed && room < needed - spared / 4;
     if (purpose === 'opening' || isInDoubt || this.meter.now() >= this.#collected.restsUntil) this.#collect();
     return this.#collected.roomBytes >= needed;
+  }
+
+  /**
+   * For each step of work that is never refused, such as deleting and compacting. V8 does not know how little room there is, so
+   * near the limit garbage is collected whenever it may have taken a part of that.
+   */
+  collectIfDue(): void {
+    const { limitBytes } = this;
+    if (limitBytes === Infinity || this.meter.now() - this.#measuredAt < STEP_MEASUREMENT_MS) return;
+    const room = this.#room();
+    this.#mostRoomBytes = Math.max(this.#mostRoomBytes, room);
+    const isNear = room < Math.min(limitBytes * NEAR_SHARE, AMPLE_BYTES / 2);
+    if (!isNear || room >= this.#mostRoomBytes - Math.max(MEBIBYTE, room * GARBAGE_SHARE)) return;
+    this.meter.returnGarbage();
+    this.#mostRoomBytes = this.#room(Infinity);
   }
 
   /** Throws `STORAGE_NO_MEMORY` unless there is room for one more store. */
@@ -302,5 +334,6 @@ export const processMemory: MemoryAccount = new MemoryAccount({
   addressSpaceLeft,
   mappableBytes,
   collectGarbage: () => leftMemory.collect(),
+  returnGarbage,
   now: monotonicMs,
 });

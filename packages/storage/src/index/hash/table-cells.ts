@@ -89,3 +89,26 @@ export function markIn(
   }
   return count;
 }
+
+/** Empties the cells of removed keys, moves the others up, and returns their number. No other thread may read the table. */
+export function purgeCells(cells: Int32Array, capacity: number): number {
+  const mask = capacity - 1;
+  // No probe crosses an empty cell, so from there on each key comes after the beginning of its probe.
+  let start = 0;
+  while (cells[start * 2] !== EMPTY) start += 1;
+  let used = 0;
+  for (let step = 1; step < capacity; step += 1) {
+    const word = ((start + step) & mask) * 2;
+    const hash = cells[word]!;
+    const address = cells[word + 1]!;
+    cells[word] = EMPTY;
+    cells[word + 1] = PENDING;
+    if (address === PENDING) continue;
+    let cell = hash & mask;
+    while (cells[cell * 2] !== EMPTY) cell = (cell + 1) & mask;
+    cells[cell * 2] = hash;
+    cells[cell * 2 + 1] = address;
+    used += 1;
+  }
+  return used;
+}

@@ -1,0 +1,137 @@
+/** Proves that the reserve of a store at its memory limit lasts for any number of writes that add no live keys. */
+import { freshDirectory } from '@htkv/development/fresh-directory';
+import { codeOf } from '@htkv/development/results';
+import { until } from '@htkv/development/real-time';
+import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
+import { expect, test } from 'vitest';
+
+import { Container, MEBIBYTE } from './container.ts';
+
+const RESERVE = 24_576;
+const BATCH = 100;
+
+interface Full {
+  readonly container: Container;
+  readonly engine: SingleNodeEngine;
+  readonly count: number;
+}
+
+/** The next table does not fit, nor another of the same size. */
+function full(config: StoreConfig = {}): Full {
+  const container = new Container(256 * MEBIBYTE);
+  container.roomBytes = 40 * MEBIBYTE;
+  const engine = container.open({ indexLoadFactor: 0.1, ...config });
+  let count = 0;
+  while (codeOf(() => engine.putSync(`0/${count}`, 'a')) === undefined) count += 1;
+  container.roomBytes = 20 * MEBIBYTE;
+  return { container, engine, count };
+}
+
+/** Renames the keys from `first` on into the next generation, as a worker does that claims jobs. */
+function rename(engine: SingleNodeEngine, generation: number, first: number, freesRoom: boolean): void {
+  const commands = Array.from({ length: BATCH }, (_, at) => [
+    { type: 'delete', key: `${generation}/${first + at}` } as const,
+    { type: 'set', key: `${generation + 1}/${first + at}`, value: 'a' } as const,
+  ]);
+  engine.commitSync(commands.flat(), { freesRoom, durability: 'memory' });
+}
+
+test.for([false, true])(
+  'twice the reserve is renamed without another table; freesRoom: %s',
+  async (freesRoom) => {
+    const dataDir = freshDirectory();
+    const { container, engine, count } = full({ dataDir });
+    const { indexBytes } = engine.stats();
+    const renamed = 500 * BATCH;
+    for (let first = 0; first < renamed; first += BATCH) rename(engine, 0, first, freesRoom);
+    expect([engine.stats().indexBytes <= indexBytes, codeOf(() => engine.putSync('new', ''))]).toEqual([
+      true,
+      'STORAGE_FULL',
+    ]);
+    const misplaced = (store: SingleNodeEngine): number[] =>
+      Array.from({ length: count }, (_, at) => at).filter(
+        (at) => store.has(`0/${at}`) !== at >= renamed || store.has(`1/${at}`) !== at < renamed,
+      );
+    expect([misplaced(engine), engine.count({ prefix: '1/' })]).toEqual([[], renamed]);
+    await engine.close();
+    expect(misplaced(container.open({ indexLoadFactor: 0.1, dataDir }))).toEqual([]);
+  },
+);
+
+test('an engine that threads share rebuilds its table in the same size', () => {
+  const { engine } = full();
+  engine.share();
+  for (let first = 0; first < 700 * BATCH; first += BATCH) rename(engine, 0, first, true);
+  expect([engine.count({ prefix: '1/' }), engine.stats().indexBytes < 17 * MEBIBYTE]).toEqual([
+    700 * BATCH,
+    true,
+  ]);
+});
+
+test('writes that add keys cannot take the cells of those that free space', () => {
+  const { engine } = full();
+  let added = 0;
+  const add = (): unknown =>
+    engine.putManySync(
+      [
+        ['0/0', 'b'],
+        [`added/${(added += 1)}`, 'a'],
+      ],
+      { durability: 'memory' },
+    );
+  while (codeOf(add) === undefined);
+  expect(added).toBeLessThanOrEqual(RESERVE / 2 + 1);
+  for (let first = 0; first < RESERVE; first += BATCH) rename(engine, 0, first, true);
+});
+
+test('a watch that keeps up outlasts the compactions', async () => {
+  const { engine } = full();
+  let seen = 0;
+  const watching = (async () => {
+    for await (const changes of engine.watch().batches()) if ((seen += changes.length) === 800 * BATCH) break;
+  })();
+  for (let first = 0; first < 400 * BATCH; first += BATCH) {
+    rename(engine, 0, first, true);
+    if (first % 1000 === 0) await engine.flush();
+  }
+  await engine.flush();
+  await watching;
+  expect(engine.stats().compaction.keysDropped).toBeGreaterThan(RESERVE / 2);
+});
+
+test('after a deletion was dropped early, an older write is refused until its grace period is over', async () => {
+  const { container, engine } = full();
+  const { version } = engine.getEntry('0/7')!;
+  const late = (): unknown => engine.submitSync({ type: 'set', key: '0/7', value: 'late', version });
+  await engine.clear();
+  expect(late()).toBe('ignoredStale');
+  await engine.runCompactionNow();
+  expect([engine.putSync('new', ''), codeOf(late), engine.has('0/7')]).toEqual([
+    'applied',
+    'STORAGE_FULL',
+    false,
+  ]);
+  container.laterMs += 300_000;
+  expect(late()).toBe('applied');
+});
+
+test('a grace period that is set is kept, and then keys are accepted without a call', async () => {
+  const { container, engine } = full({ tombstoneGraceMs: 60_000 });
+  await engine.clear({ limit: 10_000 });
+  await engine.runCompactionNow();
+  expect([engine.stats().compaction.keysDropped, codeOf(() => engine.putSync('new', ''))]).toEqual([
+    0,
+    'STORAGE_FULL',
+  ]);
+  container.laterMs += 70_000;
+  await until(() => codeOf(() => engine.putSync('new', '')) === undefined);
+});
+
+test('a large clear takes no more memory at once than there is', async () => {
+  const { engine, count } = full();
+  const sizes: number[] = [];
+  const clearing = engine.clear();
+  sizes.push(engine.size);
+  await clearing;
+  expect([sizes[0]! > count / 2, engine.size]).toEqual([true, 0]);
+});

@@ -28,7 +28,7 @@ test('new keys are refused shortly before a table that does not fit, and accepte
   const container = new Container(LIMIT);
   const dataDir = freshDirectory();
   // Enough for a table of 8 MiB, beside the 16 that are spared and what deleting takes.
-  container.roomBytes = 40 * MEBIBYTE;
+  container.roomBytes = 36 * MEBIBYTE;
   let engine = container.open({ ...CONFIG, dataDir });
   const { count, error } = fill(engine);
   expect(error).toMatchObject({ code: 'STORAGE_FULL', details: { limit: LIMIT } });
@@ -75,7 +75,7 @@ test('between two tables, keys are refused only when the process has no room at 
   const container = new Container(LIMIT);
   const engine = container.open(CONFIG);
   for (let index = 0; index < KEYS_MAX + 100; index += 1) engine.putSync(`first ${index}`, 'a');
-  const states = [46, 36].map((room) => {
+  const states = [42, 32].map((room) => {
     container.roomBytes = room * MEBIBYTE;
     return [engine.parts.store.isMemoryShort, engine.stats().readOnlyReason];
   });
@@ -166,10 +166,10 @@ test('keys leave room for an ordered index that has not followed them yet', () =
   const container = new Container(LIMIT);
   const engine = container.open(CONFIG);
   for (let index = 0; index < KEYS_MAX + 100; index += 1) engine.putSync(`${index}`, 'a');
-  container.roomBytes = 41 * MEBIBYTE;
+  container.roomBytes = 37 * MEBIBYTE;
   expect(engine.parts.store.isMemoryShort).toBe(true);
   expect(engine.count({ gt: '' })).toBe(KEYS_MAX + 100);
-  container.roomBytes = 43 * MEBIBYTE;
+  container.roomBytes = 39 * MEBIBYTE;
   expect(engine.parts.store.isMemoryShort).toBe(false);
 });
 

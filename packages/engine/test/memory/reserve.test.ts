@@ -19,8 +19,8 @@ interface Full {
 /** The next table does not fit, nor another of the same size. */
 function full(config: StoreConfig = {}): Full {
   const container = new Container(256 * MEBIBYTE);
-  container.roomBytes = 40 * MEBIBYTE;
   const engine = container.open({ indexLoadFactor: 0.1, ...config });
+  container.roomBytes = 36 * MEBIBYTE;
   let count = 0;
   while (codeOf(() => engine.putSync(`0/${count}`, 'a')) === undefined) count += 1;
   container.roomBytes = 20 * MEBIBYTE;
@@ -66,6 +66,23 @@ test('an engine that threads share rebuilds its table in the same size', () => {
     700 * BATCH,
     true,
   ]);
+});
+
+test('tombstones that are not written yet count too', () => {
+  const { engine } = full({ workerThreads: 0 });
+  let added = 0;
+  const add = (): unknown =>
+    engine.commitSync([{ type: 'set', key: `added/${(added += 1)}`, value: '' }], {
+      freesRoom: true,
+      durability: 'memory',
+    });
+  while (codeOf(add) === undefined);
+  engine.commitSync([], { durability: 'disk' });
+  engine.submitBatchSync(
+    Array.from({ length: 4200 }, (_, at) => ({ type: 'delete', key: `0/${at}` })),
+    { durability: 'memory' },
+  );
+  expect(codeOf(add)).toBeUndefined();
 });
 
 test('writes that add keys cannot take the cells of those that free space', () => {
@@ -125,6 +142,16 @@ test('a grace period that is set is kept, and then keys are accepted without a c
   ]);
   container.laterMs += 70_000;
   await until(() => codeOf(() => engine.putSync('new', '')) === undefined);
+});
+
+test('one compaction after a restart makes room for new keys', async () => {
+  const config = { indexLoadFactor: 0.1, dataDir: freshDirectory() };
+  const { container, engine } = full(config);
+  await engine.clear({ limit: 10_000 });
+  await engine.close();
+  const reopened = container.open(config);
+  await reopened.runCompactionNow();
+  expect(reopened.putSync('new', '')).toBe('applied');
 });
 
 test('a large clear takes no more memory at once than there is', async () => {

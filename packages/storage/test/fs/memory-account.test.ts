@@ -34,7 +34,7 @@ test('caches stop first, then work that can wait, then keys, and opening last', 
     return state.room;
   };
   expect((['cache', 'budget', 'deferrable', 'keys', 'writes', 'opening'] as const).map(roomNeeded)).toEqual([
-    65, 49, 41, 33, 9, 9,
+    65, 45, 37, 29, 9, 9,
   ]);
 });
 

@@ -45,7 +45,7 @@ const STORE_BYTES = MEBIBYTE;
 const FURTHER_STORE_BYTES = 512 * 1024;
 /** What deleting and compacting all keys takes for a while, as a multiple of their indexes, and at most. */
 const FREEING_FACTOR = 2;
-const FREEING_BYTES_MAX = 16 * MEBIBYTE;
+const FREEING_BYTES_MAX = 12 * MEBIBYTE;
 /** Recovery reads a segment at once, so new ones take at most this share of the limit. */
 const SEGMENT_SHARE = 1 / 16;
 /** Stores that have less than this together are not why the process lacks memory, so their work may take all but the last of it. */
@@ -58,9 +58,8 @@ const TAKEN_MS = 2000;
 /** While so much memory is free, a measurement is used again for a while. */
 const AMPLE_BYTES = 128 * MEBIBYTE;
 const MEASUREMENT_MS = 100;
-/** Work that is never refused measures at most so often, and within this share of the limit lets its garbage take that share of the room. */
+/** Work that is never refused measures at most so often, and lets its garbage take this share of the room. */
 const STEP_MEASUREMENT_MS = 5;
-const NEAR_SHARE = 1 / 8;
 const GARBAGE_SHARE = 1 / 4;
 /** A container can be resized while it runs. */
 const LIMIT_MS = 10_000;
@@ -215,7 +214,7 @@ export class MemoryAccount {
   }
 
   /**
-   * For each step of work that is never refused, such as deleting and compacting. V8 does not know how little room there is, so
+   * For each step of the work that goes on while keys are refused, such as deleting and compacting. V8 does not know how little room there is, so
    * near the limit garbage is collected whenever it may have taken a part of that.
    */
   collectIfDue(): void {
@@ -223,7 +222,7 @@ export class MemoryAccount {
     if (limitBytes === Infinity || this.meter.now() - this.#measuredAt < STEP_MEASUREMENT_MS) return;
     const room = this.#room();
     this.#mostRoomBytes = Math.max(this.#mostRoomBytes, room);
-    const isNear = room < Math.min(limitBytes * NEAR_SHARE, AMPLE_BYTES / 2);
+    const isNear = room < Math.min(limitBytes * PROGRAM_SHARE, AMPLE_BYTES);
     if (!isNear || room >= this.#mostRoomBytes - Math.max(MEBIBYTE, room * GARBAGE_SHARE)) return;
     this.meter.returnGarbage();
     this.#mostRoomBytes = this.#room(Infinity);

@@ -10,6 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type * as Namespaces from '../packages/namespaces/src/index.ts';
 import type * as Open from '../packages/open/src/index.ts';
 import type * as Server from '../packages/server/src/index.ts';
+import type { SharedStore } from '../packages/shared-store/src/index.ts';
 
 interface Way {
   /** Writes what {@link free} removes. The rest of the memory is then filled with plain values. */
@@ -110,7 +111,7 @@ async function own(): Promise<void> {
     signal('full', server?.url ?? directory);
     await signalled('freed');
   }
-  await db.store.runCompactionNow!();
+  await (db.store as SharedStore).runCompactionNow();
   const added = (await fill(db, count)) - count;
   console.log(`new keys are refused after ${count}, and then after another ${added}`);
   assert(added >= (way === 'clear' ? count : COUNT) / 2);

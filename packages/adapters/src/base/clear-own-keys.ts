@@ -40,9 +40,9 @@ function* clearSynchronous(
   submit: SubmitDeletes,
   whole: StoreHooks,
 ): Steps<number> {
-  return (
-    (yield* clearAtOnce(keys(), submit, (step) => step(), whole)) ?? (yield* clearInBatches(keys(), submit))
-  );
+  const spareBytes = (): number | undefined => whole.spareMemoryBytes;
+  const count = yield* clearAtOnce(keys(), submit, (step) => step(), spareBytes);
+  return count ?? (yield* clearInBatches(keys(), submit));
 }
 
 function* selectNow(keys: Iterable<Uint8Array>, own: OwnKeys, limit: number): Generator<Uint8Array> {

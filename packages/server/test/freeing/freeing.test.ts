@@ -3,6 +3,7 @@ import { Resources } from '@htkv/development/resources';
 import { resultOf } from '@htkv/development/results';
 import { forSeeds } from '@htkv/development/trials';
 import type { Database } from '@htkv/open';
+import type { SharedStore } from '@htkv/shared-store';
 import { SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test } from 'vitest';
 
@@ -123,7 +124,7 @@ async function prepare({ db, storage, deleteNamespace }: Site, limit: Limit, ran
         ids.filter((id) => cities.get(id) === city),
       );
     expect(await jobs.counts()).toEqual({ waiting: 0, delayed: 0, running: 0, dead: 0 });
-    expect(await storage.listNamespaces()).not.toContain('old');
+    expect(storage.listNamespaces()).not.toContain('old');
     expect(await users.clear()).toBe(cities.size);
   };
   return { steps: [first, ...random.shuffle([...steps, ...once])], check };
@@ -146,7 +147,7 @@ describe.for(Object.entries(LIMITS))('at the limit of %s', ([name, limit]) => {
             expect([step.name, await resultOf(step())]).toEqual([step.name, undefined]);
           await check();
           await db.clear();
-          await owner.store.runCompactionNow!();
+          await (owner.store as SharedStore).runCompactionNow();
           expect([await add(), await db.count()]).toEqual([undefined, 1]);
         }),
       );

@@ -110,7 +110,7 @@ export const LIMITS: Readonly<Record<string, Limit>> = {
     run: (use) =>
       use(freshDirectory(), async ({ db, storage }) => {
         await fill(db, 100, 100);
-        const namespace = await storage.namespace('app');
+        const namespace = storage.namespace('app');
         const { keyCount, totalSize } = await namespace.stats();
         await namespace.updateConfig({ maxKeys: keyCount, maxTotalSize: totalSize });
       }),

@@ -29,20 +29,20 @@ export type SubmitDeletes = (deletes: readonly DeleteCommand[]) => Awaitable<rea
 
 /**
  * Reads `keys` and deletes them as one unit, under one hold of the writer lock, and returns the number of removed ones.
- * Undefined, with nothing done, if they are too many for one unit, or for the memory that `engine` can spare.
+ * Undefined, with nothing done, if they are too many for one unit, or for the `spareBytes` of memory.
  */
 export function* clearAtOnce(
   keys: Iterable<Uint8Array>,
   submit: SubmitDeletes,
   withLock: <Result>(step: () => Result) => Result,
-  engine: { spareMemoryBytes?(): number },
+  spareBytes: () => number | undefined,
 ): Steps<number | undefined> {
   const submitAll = (): ReturnType<SubmitDeletes> | undefined => {
     const deletes: DeleteCommand[] = [];
     let keysMax = KEYS_AT_ONCE;
     for (const key of keys) {
       if (deletes.length === KEYS_AT_ONCE_MIN)
-        keysMax = Math.min(keysMax, (engine.spareMemoryBytes?.() ?? Infinity) / KEY_MEMORY_BYTES);
+        keysMax = Math.min(keysMax, (spareBytes() ?? Infinity) / KEY_MEMORY_BYTES);
       if (deletes.length >= keysMax) return undefined;
       deletes.push({ type: 'delete', key, ifPresent: true });
     }

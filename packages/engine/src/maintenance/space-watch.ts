@@ -82,7 +82,8 @@ export class SpaceWatch {
     this.grow();
     const store = this.#store;
     if (this.#tasks.canWrite) store.withLock(() => recheckSpace(store));
-    if (store.withLock(() => store.compactor.checkLimits())) this.#compaction.freeSpace();
+    store.withLock(() => store.compactor.reclaim?.startAtRest());
+    if (store.withLock(() => store.compactor.isAtLimit)) this.#compaction.freeSpace();
     return CHECK_MS;
   }
 

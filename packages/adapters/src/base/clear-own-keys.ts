@@ -30,7 +30,7 @@ export async function clearOwnKeys(
   const whole: KvStore & StoreHooks = isPrefixedView(store) ? store.whole.store : store;
   const steps = store.supports.synchronous
     ? clearSynchronous(() => selectNow(keys as unknown as Iterable<Uint8Array>, own, limit), submit, whole)
-    : clearInBatches(select(keys, own, limit), submit, Number.POSITIVE_INFINITY);
+    : clearInBatches(select(keys, own, limit), submit);
   await finishBeforeClose(whole, run(steps));
 }
 

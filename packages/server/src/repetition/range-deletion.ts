@@ -1,10 +1,8 @@
 /** Deletes a range in several commits, and leaves the last to the caller, who adds the record of the request to it. */
 import type { Commit, KvStore, SingleInput } from '@htkv/engine';
+import { BYTES_PER_BATCH, KEYS_PER_BATCH } from '@htkv/store/internal';
 
 import type { RangeDeletion, RequestWriter } from '../data/writer.ts';
-
-/** Keys that one commit deletes. */
-const KEYS_AT_ONCE = 1024;
 
 /** Resolves with the number of keys that it has deleted, and the commands for the rest. */
 export async function deleteAllButLast(
@@ -14,14 +12,15 @@ export async function deleteAllButLast(
 ): Promise<{ readonly removed: number; readonly deletes: readonly SingleInput[] }> {
   await prepare();
   let deletes: SingleInput[] = [];
-  let removed = 0;
+  let [removed, bytes] = [0, 0];
   for (const part of parts) {
     for await (const key of store.keys(part)) {
-      if (deletes.length === KEYS_AT_ONCE) {
+      if (deletes.length === KEYS_PER_BATCH || bytes >= BYTES_PER_BATCH) {
         removed += removedBy(await writer.commit(deletes, { durability }));
-        deletes = [];
+        [deletes, bytes] = [[], 0];
       }
       deletes.push({ type: 'delete', key });
+      bytes += key.length;
     }
   }
   return { removed, deletes };

@@ -76,8 +76,8 @@ export class KeyAdmission {
 
   /** As {@link admits}, for writes that may add no key. It repeats a recent refusal, since measuring takes longer than a write. */
   mayAdmit(count: number): boolean {
-    if (!this.isRefusing) return this.admits(count);
     this.#account.collectIfDue();
+    if (!this.isRefusing) return this.admits(count);
     return this.#account.meter.now() - this.#refusedAt >= REFUSAL_MS && this.admits(count);
   }
 
@@ -143,10 +143,9 @@ export class KeyAdmission {
       this.uncheckedBytes >= STEP_BYTES && Math.abs(tail - this.#grantedAtTail) < STEP_BYTES / 2;
     if (!this.isRefusing && isRecent && bytes <= this.#grantedBytes && tableBytes === 0) return true;
     this.#account.warnIfShort(this.#warn, this.#use.nextTableBytes);
-    const isReusing =
-      this.#isPaid(tableBytes) && this.#keys + count + this.reclaimedCells <= this.#grantedKeys;
-    if (!this.#account.hasRoomFor(isReusing ? 'writes' : 'keys', isReusing ? 0 : STEP_BYTES + tableBytes))
-      return false;
+    const isNear = !this.#account.hasRoomFor('keys', STEP_BYTES + tableBytes);
+    const isReusing = this.#isPaid(tableBytes) && this.#keys + count + this.reclaimedCells <= this.#grantedKeys;
+    if (isNear && !(isReusing && this.#account.hasRoomFor('writes', 0))) return false;
     this.#grantedBytes = bytes + STEP_BYTES;
     this.#grantedAtTail = tail;
     return true;

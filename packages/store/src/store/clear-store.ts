@@ -30,7 +30,7 @@ export async function clearStore(
     return (await trackCommit(store, deletes, store.commit(deletes, durability))).outcomes;
   };
   const keys = keysToClear(store, range);
-  const steps = clearInBatches(keys, submit, Number.POSITIVE_INFINITY, areCostly);
+  const steps = clearInBatches(keys, submit, areCostly);
   return finishBeforeClose(store, Promise.resolve(run(steps)));
 }
 

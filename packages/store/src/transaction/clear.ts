@@ -11,15 +11,16 @@ import { BatchSplitter } from './batch-splitter.ts';
 
 /** Maximum number of keys in one unit: about half a second under the writer lock. */
 const KEYS_AT_ONCE = 262_144;
-/** The memory that a key of such a unit takes until it is applied, and the keys for which there is always enough. */
+/** The memory that a key of such a unit takes until it is applied, unless its copies take more, and the memory that there always is. */
 const KEY_MEMORY_BYTES = 400;
-const KEYS_AT_ONCE_MIN = 16_384;
+const KEY_COPIES = 4;
+const MEMORY_BYTES_MIN = 16_384 * KEY_MEMORY_BYTES;
 /**
  * Size limits of one of several batches: small enough for the least memory, large enough to make a commit
  * worthwhile.
  */
 export const KEYS_PER_BATCH = 1024;
-const BYTES_PER_BATCH = 256 * 1024;
+export const BYTES_PER_BATCH = 256 * 1024;
 /** Documents that take several milliseconds to delete with their index entries, before and after that code is compiled. */
 const COSTLY_KEYS_FIRST = 16;
 const COSTLY_KEYS_MAX = 128;
@@ -39,11 +40,11 @@ export function* clearAtOnce(
 ): Steps<number | undefined> {
   const submitAll = (): ReturnType<SubmitDeletes> | undefined => {
     const deletes: DeleteCommand[] = [];
-    let keysMax = KEYS_AT_ONCE;
+    let [bytes, bytesMax] = [0, MEMORY_BYTES_MIN];
     for (const key of keys) {
-      if (deletes.length === KEYS_AT_ONCE_MIN)
-        keysMax = Math.min(keysMax, (spareBytes() ?? Infinity) / KEY_MEMORY_BYTES);
-      if (deletes.length >= keysMax) return undefined;
+      if (bytes >= bytesMax && bytesMax === MEMORY_BYTES_MIN) bytesMax = spareBytes() ?? Infinity;
+      if (bytes >= bytesMax || deletes.length >= KEYS_AT_ONCE) return undefined;
+      bytes += Math.max(KEY_MEMORY_BYTES, KEY_COPIES * key.length);
       deletes.push({ type: 'delete', key, ifPresent: true });
     }
     return deletes.length === 0 ? [] : submitPastDamage(deletes, submit);
@@ -59,13 +60,12 @@ export function* clearAtOnce(
 
 /**
  * Deletes `keys` in batches, and returns the number of removed ones. Keys may be added in the meantime, and a key that is absent
- * by then is skipped. A batch ends when its keys have `bytesMax` together. If deletes `areCostly`, only a range of one batch is
+ * by then is skipped. If deletes `areCostly`, only a range of one batch is
  * deleted in commits of that size.
  */
 export function* clearInBatches(
   keys: Iterator<Uint8Array> | AsyncIterator<Uint8Array>,
   submit: SubmitDeletes,
-  bytesMax: number = BYTES_PER_BATCH,
   areCostly = false,
 ): Steps<number> {
   let splitter: BatchSplitter | undefined;
@@ -74,7 +74,7 @@ export function* clearInBatches(
   try {
     while (!isDone) {
       const deletes: DeleteCommand[] = [];
-      for (let bytes = 0; deletes.length < KEYS_PER_BATCH && bytes < bytesMax;) {
+      for (let bytes = 0; deletes.length < KEYS_PER_BATCH && bytes < BYTES_PER_BATCH;) {
         const pending = keys.next();
         const next = isPromise(pending) ? yield* wait(pending) : pending;
         isDone = next.done === true;

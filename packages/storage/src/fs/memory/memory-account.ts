@@ -113,6 +113,8 @@ export class MemoryAccount {
   #collected = { roomBytes: 0, restsUntil: -Infinity };
   /** The most room since {@link collectIfDue} has last collected. */
   #mostRoomBytes = 0;
+  /** Whether there was no room for keys at the last check. */
+  #isFull = false;
   #warnedAtRoom = -Infinity;
   #taken: { readonly bytes: number; readonly until: number }[] = [];
 
@@ -183,6 +185,12 @@ export class MemoryAccount {
 
   /** Whether the process may take `bytes` more. Garbage is collected before anything but a cache is refused. O(stores) under a limit. */
   hasRoomFor(purpose: MemoryPurpose, bytes: number): boolean {
+    const hasRoom = this.#hasRoomFor(purpose, bytes);
+    if (purpose === 'keys') this.#isFull = !hasRoom;
+    return hasRoom;
+  }
+
+  #hasRoomFor(purpose: MemoryPurpose, bytes: number): boolean {
     const { limitBytes } = this;
     if (limitBytes === Infinity) return true;
     const [share, most] = SPARED[purpose];
@@ -218,11 +226,10 @@ export class MemoryAccount {
    * near the limit garbage is collected whenever it may have taken a part of that.
    */
   collectIfDue(): void {
-    const { limitBytes } = this;
-    if (limitBytes === Infinity || this.meter.now() - this.#measuredAt < STEP_MEASUREMENT_MS) return;
+    if (!this.#isFull || this.meter.now() - this.#measuredAt < STEP_MEASUREMENT_MS) return;
     const room = this.#room();
     this.#mostRoomBytes = Math.max(this.#mostRoomBytes, room);
-    const isNear = room < Math.min(limitBytes * PROGRAM_SHARE, AMPLE_BYTES);
+    const isNear = room < Math.min(this.limitBytes * PROGRAM_SHARE, AMPLE_BYTES);
     if (!isNear || room >= this.#mostRoomBytes - Math.max(MEBIBYTE, room * GARBAGE_SHARE)) return;
     this.meter.returnGarbage();
     this.#mostRoomBytes = this.#room(Infinity);

@@ -1,4 +1,5 @@
 /** Proves with a seeded model that every call that frees space succeeds at every limit, from every location. */
+import { until } from '@htkv/development/real-time';
 import { Resources } from '@htkv/development/resources';
 import { resultOf } from '@htkv/development/results';
 import { forSeeds } from '@htkv/development/trials';
@@ -144,10 +145,14 @@ describe.for(Object.entries(LIMITS))('at the limit of %s', ([name, limit]) => {
           const add = (): Promise<unknown> => resultOf(db.put('new', new Uint8Array(4000)));
           expect(await add()).toBe(limit.code);
           for (const step of steps)
-            expect([step.name, await resultOf(step())]).toEqual([step.name, undefined]);
+            await step().catch((cause: unknown) => {
+              throw new Error(`${step.name} has failed`, { cause });
+            });
           await check();
           await db.clear();
           await (owner.store as SharedStore).runCompactionNow();
+          // A store probes a full device only now and then.
+          if (name === 'disk') await until(async () => (await owner.stats()).isWritable);
           expect([await add(), await db.count()]).toEqual([undefined, 1]);
         }),
       );

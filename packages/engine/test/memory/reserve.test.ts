@@ -3,7 +3,7 @@ import { freshDirectory } from '@htkv/development/fresh-directory';
 import { codeOf } from '@htkv/development/results';
 import { until } from '@htkv/development/real-time';
 import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 import { Container, MEBIBYTE } from './container.ts';
 
@@ -152,6 +152,27 @@ test('one compaction after a restart makes room for new keys', async () => {
   const reopened = container.open(config);
   await reopened.runCompactionNow();
   expect(reopened.putSync('new', '')).toBe('applied');
+});
+
+test('long keys are checked and cleared in steps of bounded bytes', async () => {
+  const container = new Container(256 * MEBIBYTE);
+  const engine = container.open();
+  const keyBytes = 3000;
+  for (let first = 0; first < 4000; first += BATCH)
+    engine.putManySync(
+      Array.from({ length: BATCH }, (_, at) => [
+        `${((first + at) * 7919) % 4000} `.padEnd(keyBytes, 'a'),
+        '',
+      ]),
+    );
+  await engine.checkpoint();
+  container.roomBytes = 20 * MEBIBYTE;
+  const list = vi.spyOn(engine.parts.store.context.index.ordered, 'list');
+  await engine.verify();
+  expect(Math.max(...list.mock.calls.map(([, , limit]) => limit)) * keyBytes).toBeLessThan(MEBIBYTE / 2);
+  const clearing = engine.clear();
+  expect((4000 - engine.size) * keyBytes).toBeLessThan(MEBIBYTE / 2);
+  expect([await clearing, engine.count({ gt: '' })]).toEqual([4000, 0]);
 });
 
 test('a large clear takes no more memory at once than there is', async () => {

@@ -6,7 +6,8 @@
 import type { Steps } from '../base/steps.ts';
 import { keysSet } from '../index/expiry/key-counts.ts';
 import type { IndexContext } from '../index/index-context.ts';
-import { EVERY_KEY, rangeAfter, type KeyRange } from '../index/ordered/key-tree/key-range.ts';
+import { EVERY_KEY } from '../index/ordered/key-tree/key-range.ts';
+import { KeySteps } from '../index/ordered/key-tree/key-steps.ts';
 import type { Damage } from '../segment/checked-file.ts';
 import { Field } from '../threads/store-fields.ts';
 
@@ -54,20 +55,19 @@ function* compare(
 ): Steps<OrderMismatch | 'equal' | 'inconclusive'> {
   while (!session.run(() => index.ordered.advance(KEYS_PER_STEP))) yield;
   const [changes, expected] = session.run(() => [control.get(Field.keyChanges), keysSet(control, system)]);
-  let range: KeyRange = { ...EVERY_KEY, system };
+  const steps = new KeySteps({ ...EVERY_KEY, system }, KEYS_PER_STEP);
   let found = 0;
   let unknown = 0;
   for (;;) {
     const keys = session.run(() => {
       if (control.get(Field.keyChanges) !== changes) return undefined;
-      const listed = index.ordered.list(range, false, KEYS_PER_STEP, Number.POSITIVE_INFINITY).toArray();
+      const listed = index.ordered.list(steps.range, false, steps.limit, Number.POSITIVE_INFINITY).toArray();
       unknown += listed.length - index.countKnown(listed, system);
       return listed;
     });
     if (keys === undefined) return 'inconclusive';
     found += keys.length;
-    if (keys.length < KEYS_PER_STEP) break;
-    range = { ...rangeAfter(range, keys.at(-1)!, false), system };
+    if (!steps.pass(keys)) break;
     yield;
   }
   if (expected === found && unknown === 0) return 'equal';

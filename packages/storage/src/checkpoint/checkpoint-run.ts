@@ -116,6 +116,7 @@ export class CheckpointRun {
    * the file and throws. The store stays usable unless the commit or the manifest write failed.
    */
   step(): boolean {
+    this.#context.memoryTerms.account.collectIfDue();
     return this.#isPublished || !this.#task.step();
   }
 

@@ -144,7 +144,8 @@ export class KeyAdmission {
     if (!this.isRefusing && isRecent && bytes <= this.#grantedBytes && tableBytes === 0) return true;
     this.#account.warnIfShort(this.#warn, this.#use.nextTableBytes);
     const isNear = !this.#account.hasRoomFor('keys', STEP_BYTES + tableBytes);
-    const isReusing = this.#isPaid(tableBytes) && this.#keys + count + this.reclaimedCells <= this.#grantedKeys;
+    const isReusing =
+      this.#isPaid(tableBytes) && this.#keys + count + this.reclaimedCells <= this.#grantedKeys;
     if (isNear && !(isReusing && this.#account.hasRoomFor('writes', 0))) return false;
     this.#grantedBytes = bytes + STEP_BYTES;
     this.#grantedAtTail = tail;

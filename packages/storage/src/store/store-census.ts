@@ -3,7 +3,8 @@ import type { Steps } from '../base/steps.ts';
 import { discardOrder, repairOrder, type OrderMismatch } from '../check/check-order.ts';
 import { SLOT_BYTES, UNIT_LOG2 } from '../format/geometry.ts';
 import { keysSet } from '../index/expiry/key-counts.ts';
-import { EVERY_KEY, rangeAfter } from '../index/ordered/key-tree/key-range.ts';
+import { EVERY_KEY } from '../index/ordered/key-tree/key-range.ts';
+import { KeySteps } from '../index/ordered/key-tree/key-steps.ts';
 import type { LogStore } from './log-store.ts';
 import type { StoreContext } from './store-context.ts';
 
@@ -50,15 +51,14 @@ export class StoreCensus {
     const { control, index, session } = this.#context;
     return session.run(() => {
       let left = keysSet(control, undefined);
-      for (let range = EVERY_KEY; ;) {
-        const keys = index.ordered.list(range, false, KEYS_PER_STEP, Number.POSITIVE_INFINITY).toArray();
+      for (const steps = new KeySteps(EVERY_KEY, KEYS_PER_STEP); ;) {
+        const keys = index.ordered.list(steps.range, false, steps.limit, Number.POSITIVE_INFINITY).toArray();
         // An index that was built past damage lists the keys of damaged tombstones, which must not make up for others.
         const listed = index.ordered.hasOmitted
           ? keys.filter((key) => !index.isDeleted(key, undefined))
           : keys;
         left -= listed.length;
-        if (keys.length < KEYS_PER_STEP) return Math.max(0, left);
-        range = rangeAfter(range, keys.at(-1)!, false);
+        if (!steps.pass(keys)) return Math.max(0, left);
       }
     });
   }

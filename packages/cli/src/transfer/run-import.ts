@@ -66,7 +66,7 @@ export const runImport: Run = async (context, request, notes, signal) => {
   }
   const state: ImportState = resume === undefined ? { entries: request.skip } : readResumeFile(resume);
   const source = await openImportSource(path, context.io.stdin, { ...request, notes, signal });
-  const entries = await begun(noted(source.entries, notes));
+  const entries = await begun(noted(source.entries, request, notes));
   const progress = progressOf(context);
   const digest = resume === undefined ? undefined : new EntryDigest();
   const skip = state.entries;
@@ -170,7 +170,7 @@ async function countEntries(
     let entries = 0;
     let expired = 0;
     let existing = 0;
-    for await (const some of folders.track(store, noted(source.entries, notes))) {
+    for await (const some of folders.track(store, noted(source.entries, request, notes))) {
       if (signal.aborted) break;
       const taken = some
         .slice(Math.max(0, request.skip - read))
@@ -196,12 +196,14 @@ async function countEntries(
   }
 }
 
-/** Notes what an import puts where something else is expected. */
+/** Notes what an import puts where something else is expected, and the versions that it cannot keep. */
 async function* noted(
   source: AsyncIterable<readonly TransferEntry[]>,
+  { keepsVersions }: ImportRequest,
   notes: ImportNotes,
 ): AsyncGenerator<readonly TransferEntry[], void, undefined> {
   for await (const entries of source) {
+    if (keepsVersions) notes.addUnversioned(entries);
     for (const { key, value, isLeftOut } of entries) {
       if (isLeftOut === true) continue;
       if (isForeignAuthRecord(key, value)) {

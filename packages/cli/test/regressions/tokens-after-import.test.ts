@@ -129,6 +129,37 @@ test.for(['a server', 'a server of shards', 'a namespace'])('and by the routes o
   }
 });
 
+const UNVERSIONED =
+  'without a version, so versions and fencing tokens may go back; export as JSON or CBOR instead';
+const COLUMNS = Array.from({ length: 30 }, (_, index) => `c${index}`).join(',');
+
+test.for<[what: string, content: string]>([
+  ['CSV', 'key,value\na,1\nb,2\n'],
+  ['CSV with many other notes', `key,value,${COLUMNS}\na,1,${COLUMNS}\nb,2,${COLUMNS}\n`],
+  ['JSON', '[{"key":"a","value":"1"},{"key":"b","value":"2","version":7},{"key":"c","value":"3"}]'],
+  ['Redis commands', 'SET a 1\nSET b 2\nDEL c\n'],
+])('an import that keeps versions counts the entries of %s that have none', async ([, content]) => {
+  await using resources = new Resources();
+  const file = join(freshDirectory(), 'entries');
+  writeFileSync(file, content);
+  for (const words of [[], ['--dry-run'], ['--existing', 'fail']]) {
+    expect(
+      await runCommand(['import', '-d', freshDirectory(), '--keep-versions', ...words, file]),
+    ).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining(`\n2 entries ${UNVERSIONED}\n`),
+    });
+  }
+  const { stderr } = await runCommand(['import', '-d', freshDirectory(), file]);
+  expect(stderr).not.toContain(UNVERSIONED);
+
+  const { words } = await served(resources.use, resources.use(await openEngine()));
+  const post = async (query: string): Promise<string> =>
+    (await fetch(`${words[1]}/import${query}`, { method: 'POST', body: content })).text();
+  expect(await post('?keepVersions=true')).toContain(`"entries ${UNVERSIONED}: 2"`);
+  expect(await post('')).not.toContain(UNVERSIONED);
+});
+
 test('a prefix with long values carries the counter, also to an import that skips its entry', async () => {
   const [source, target] = [await directory(), await directory()];
   const token = await fill(source, ['app/1', 'app/2', 'other'], 2 ** 20 + 1);

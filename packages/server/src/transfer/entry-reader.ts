@@ -91,6 +91,7 @@ export async function* readEntries(
   try {
     for await (const entries of file) {
       if (entries.length === 0) continue;
+      if (keepVersions) notes.addUnversioned(entries);
       yield entries;
       bytesSinceEntry = 0;
       held.hold(0);

@@ -3,6 +3,8 @@
 /** The maximum number of distinct notes, bounded because member names may come from the data. */
 const KINDS_MAX = 20;
 const OTHERS = 'other warnings, not shown';
+const UNVERSIONED =
+  'entries without a version, so versions and fencing tokens may go back; export as JSON or CBOR instead';
 
 /** Matches names of members or columns that look as if they were meant to change the entry. */
 const MEANINGFUL_NAME = /expir|ttl|base64|encod|compress|delete/i;
@@ -29,6 +31,13 @@ export interface OptionNames {
   readonly lineBreakAdvice?: string;
 }
 
+/** The part of an entry that tells whether it needs a version. */
+interface Stamped {
+  readonly version?: number | undefined;
+  readonly isLeftOut?: boolean | undefined;
+  readonly isDeletion?: boolean | undefined;
+}
+
 export class ImportNotes {
   readonly optionNames: OptionNames;
   #reading: string | undefined;
@@ -42,10 +51,13 @@ export class ImportNotes {
    * Counts a note. `what` must read well after a number, as in `12 entries with the unknown field flags`.
    */
   add(what: string): void {
-    const count = this.#counts.get(what);
-    if (count !== undefined) this.#counts.set(what, count + 1);
-    else if (this.#counts.size < KINDS_MAX) this.#counts.set(what, 1);
-    else this.#counts.set(OTHERS, (this.#counts.get(OTHERS) ?? 0) + 1);
+    this.#count(this.#counts.size < KINDS_MAX || this.#counts.has(what) ? what : OTHERS);
+  }
+
+  /** For an import that keeps versions: counts the entries that have none. Other notes never displace this one. */
+  addUnversioned(entries: readonly Stamped[]): void {
+    for (const { version, isLeftOut, isDeletion } of entries)
+      if (version === undefined && isLeftOut !== true && isDeletion !== true) this.#count(UNVERSIONED);
   }
 
   /** Counts an entry of which a member or column is dropped. `isOwnForm` unless the file is read as another store's. */
@@ -81,5 +93,9 @@ export class ImportNotes {
   /** How often each note was added. */
   get counts(): ReadonlyMap<string, number> {
     return this.#counts;
+  }
+
+  #count(what: string): void {
+    this.#counts.set(what, (this.#counts.get(what) ?? 0) + 1);
   }
 }

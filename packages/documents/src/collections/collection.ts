@@ -109,8 +109,8 @@ export interface Collection<Document, Key = string, IndexTerms = object, Input =
   /** Deletes a document. Resolves with `false` if it did not exist. */
   delete(key: Key, options?: DurabilityOption): Promise<boolean>;
   /**
-   * Deletes the documents in a range, in commits of up to 1,024, and resolves with the number deleted.
-   * Rejects if a bound is `undefined` or has a different type than the keys.
+   * Deletes the documents in a range, in commits of up to 1,024 (or 4 MiB, with indexes), and resolves with
+   * the number deleted. Rejects if a bound is `undefined` or has a different type than the keys.
    */
   clear(range?: CollectionRange<Key>, options?: DurabilityOption): Promise<number>;
   /** A watch that also reports documents that expire. */

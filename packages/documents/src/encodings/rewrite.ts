@@ -29,10 +29,11 @@ export class Rewrites {
   }
 
   /** Returns whether it is time to {@link flush}. */
-  add(key: Uint8Array, { expiresAt, version }: Entry, converted: BytesLike): boolean {
+  add(key: Uint8Array, { expiresAt, version, value: old }: Entry, converted: BytesLike): boolean {
     const value = copyBytes(valueBytes(converted));
     this.#commands.push({ type: 'set', key, value, expiresAt, ifVersion: version });
-    this.#bytes += value.length;
+    // The commit of a document reads the one that it replaces.
+    this.#bytes += Math.max(value.length, old.length);
     return this.#commands.length === ENTRIES_PER_COMMIT || this.#bytes >= BYTES_PER_COMMIT;
   }
 

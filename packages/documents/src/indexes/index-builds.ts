@@ -18,6 +18,7 @@ import {
 } from './inspection.ts';
 import type { Index, IndexLayout } from './layout.ts';
 import { RunningBuild } from './running-build.ts';
+import { StepReader } from './step-reads.ts';
 
 /** Where a build is that has met a document which it cannot index. The stored progress stays before that document. */
 interface FailedBuild {
@@ -160,6 +161,7 @@ export class IndexBuilds {
       await deleteStaleEntries(this.#layout, name);
     const found = new IndexGaps();
     const slices = Slices.ofLongWork();
+    const reader = new StepReader(this.#layout);
     let hasInherited = false;
     for (let failure: FailedBuild | undefined; ;) {
       const earlier = failure;
@@ -167,7 +169,7 @@ export class IndexBuilds {
       const state = await this.#withRoom(name, build, async (isShort) => {
         const result = await runStep(
           this.#layout,
-          (transaction) => this.#step(name, earlier, mayComplete, isShort, transaction),
+          (transaction) => this.#step(name, earlier, mayComplete, isShort, reader, transaction),
           STEP,
         );
         if (result === 'scanned') await inheritTerms(this.#layout, name);
@@ -234,6 +236,7 @@ export class IndexBuilds {
     earlier: FailedBuild | undefined,
     hasInherited: boolean,
     isShort: boolean,
+    reader: StepReader,
     transaction: StoreTransaction,
   ): Promise<StepResult> {
     const layout = this.#layout;
@@ -245,7 +248,7 @@ export class IndexBuilds {
     const failure = earlier?.id === id ? earlier : undefined;
     const progressKey = layout.progressKey(id);
     const after = failure?.after ?? (await transaction.get(progressKey));
-    const { last, faults } = await inspectDocuments(layout, transaction, index, after, 'build');
+    const { last, faults } = await inspectDocuments(layout, transaction, index, after, 'build', reader);
     const error = failure?.error ?? faults.find((fault) => fault.error !== undefined)?.error;
     if (error !== undefined) return { id, error, after: index.unique ? last : undefined, faults };
     if (last !== undefined) {

@@ -12,6 +12,7 @@ import { STEP, warn, type IndexBuilds } from './index-builds.ts';
 import { AMONG_ENTRIES } from './index-tasks.ts';
 import { inspectDocuments, inspectEntries, runStep, type RawIndexFault } from './inspection.ts';
 import type { Index, IndexLayout } from './layout.ts';
+import { StepReader } from './step-reads.ts';
 
 interface CheckStep {
   readonly faults: readonly RawIndexFault[];
@@ -94,12 +95,17 @@ export class IndexChecks {
     const layout = this.#layout;
     const slices = Slices.ofLongWork();
     const confirmed = new ConfirmedEntries();
+    const reader = new StepReader(layout);
     const reported = new Set<string>();
     let step: CheckStep | undefined;
     do {
       await slices.afterStep();
       const failed = step?.error === undefined ? undefined : step;
-      step = await runStep(layout, (transaction) => this.#step(index, failed, confirmed, transaction), STEP);
+      step = await runStep(
+        layout,
+        (transaction) => this.#step(index, failed, reader, confirmed, transaction),
+        STEP,
+      );
       for (const { key, error } of step?.faults ?? []) {
         if (key === undefined || error !== undefined || reported.size === WARNINGS_MAX) continue;
         if (!reported.has(keyText(key))) this.#warnOfChange(index, key);
@@ -116,6 +122,7 @@ export class IndexChecks {
   async #step(
     { id }: Index,
     failed: CheckStep | undefined,
+    reader: StepReader,
     confirmed: ConfirmedEntries,
     transaction: StoreTransaction,
   ): Promise<CheckStep | undefined> {
@@ -129,11 +136,11 @@ export class IndexChecks {
     let faults: readonly RawIndexFault[];
     if (after?.[0] === AMONG_ENTRIES) {
       const entryKey = joinBytes(index.prefix, after.subarray(1));
-      const step = await inspectEntries(layout, transaction, index, entryKey, 'check', confirmed);
+      const step = await inspectEntries(layout, transaction, index, entryKey, 'check', reader, confirmed);
       position = step.last && joinBytes(after.subarray(0, 1), step.last.subarray(index.prefix.length));
       faults = step.faults;
     } else {
-      const step = await inspectDocuments(layout, transaction, index, after, 'check');
+      const step = await inspectDocuments(layout, transaction, index, after, 'check', reader);
       position =
         step.last === undefined || step.last[0] === AMONG_ENTRIES ? Uint8Array.of(AMONG_ENTRIES) : step.last;
       faults = step.faults;

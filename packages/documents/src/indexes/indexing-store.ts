@@ -1,5 +1,5 @@
 /** The documents as a store of bytes, whose commits also write their index entries. */
-import { copyBytes, type SingleCommand } from '@htkv/state';
+import { copyBytes, type ApplyOutcome, type SingleCommand } from '@htkv/state';
 import {
   BaseStore,
   commitCommand,
@@ -15,7 +15,7 @@ import {
   type StoreSupport,
   type StoreWatch,
 } from '@htkv/store';
-import { clearStore, finishBeforeClose, pooledCopy, sliceOf } from '@htkv/store/internal';
+import { clearStore, finishBeforeClose, pooledCopy, sliceOf, Slices } from '@htkv/store/internal';
 
 import { DocumentWrite, type DocumentWrites } from './document-writes.ts';
 import type { IndexLayout } from './layout.ts';
@@ -57,12 +57,22 @@ export class IndexingStore extends BaseStore {
   async close(): Promise<void> {}
 
   commit(given: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
+    return this.commitWrites(given, options, false);
+  }
+
+  /** For `isStep`, see {@link DocumentWrites.commit}. */
+  protected commitWrites(
+    given: readonly SingleInput[],
+    options: CommitOptions,
+    isStep: boolean,
+  ): Promise<Commit> {
     const commit = async (): Promise<Commit> => {
       const own = commitCommand(given, options).commands.map(withOwnCopy);
       const writes = this.#layout.keys
         .commands(own)
         .map((command, at) => new DocumentWrite(own[at]!.key, command, command));
-      return sliceOf(await this.#writes.commit(writes, options), 0, writes.length);
+      const result = await this.#writes.commit(writes, options, isStep);
+      return isStep ? result : sliceOf(result, 0, writes.length);
     };
     return finishBeforeClose(this.#layout.root, commit());
   }
@@ -70,11 +80,45 @@ export class IndexingStore extends BaseStore {
   /** Only a request makes a larger commit worthwhile. */
   override clear(range?: RangeOptions, options: DurabilityOption = {}): Promise<number> {
     const { root, hasCatalog } = this.#layout;
-    return clearStore(this, range, options, root, hasCatalog && root.freeLocalStore !== undefined);
+    const store = hasCatalog ? new ClearedStore(this.#layout, this.#writes) : this;
+    return clearStore(store, range, options, root, hasCatalog && root.freeLocalStore !== undefined);
   }
 
   protected override now(): number {
     return this.#writes.now();
+  }
+}
+
+/** The documents for one `clear`. A batch of deletes takes several commits if its documents are too large to be read at once. */
+class ClearedStore extends IndexingStore {
+  readonly #root: IndexLayout['root'];
+  /** The outcomes of the steps of an unfinished batch, which `clear` submits again after a refusal. */
+  readonly #done = new Map<SingleInput['key'], ApplyOutcome>();
+
+  constructor(layout: IndexLayout, writes: DocumentWrites) {
+    super(layout, writes);
+    this.#root = layout.root;
+  }
+
+  /** Only the `outcomes` of the result are those of all deletes. */
+  override async commit(deletes: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
+    const done = this.#done;
+    const slices = new Slices();
+    for (;;) {
+      // The last is always submitted, so that there is a result.
+      const left = deletes.filter(({ key }, at) => !done.has(key) || at === deletes.length - 1);
+      const commit = await this.commitWrites(left, options, true);
+      if (commit.outcomes.length === deletes.length && done.size === 0) return commit;
+      for (const [at, outcome] of commit.outcomes.entries())
+        if (!done.has(left[at]!.key)) done.set(left[at]!.key, outcome);
+      if (commit.outcomes.length === left.length) {
+        const outcomes = deletes.map(({ key }) => done.get(key)!);
+        for (const { key } of deletes) done.delete(key);
+        return { ...commit, outcomes };
+      }
+      await slices.afterStep();
+      await this.#root.freeLocalStore?.waitForRoom?.();
+    }
   }
 }
 

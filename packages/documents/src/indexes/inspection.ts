@@ -3,7 +3,13 @@
  * `verify` and `repair` are made of these steps.
  */
 import { compareBytes, equalBytes, errorCode, joinBytes } from '@htkv/state';
-import { prefixed, type DurabilityOption, type StoreTransaction, type TransactionEntry } from '@htkv/store';
+import {
+  prefixed,
+  type Awaitable,
+  type DurabilityOption,
+  type StoreTransaction,
+  type TransactionEntry,
+} from '@htkv/store';
 import { ByKey, mayBeTooLarge, nextAttempt, plainSet, realTime, Slices } from '@htkv/store/internal';
 
 import { ConfirmedEntries } from './confirmed-entries.ts';
@@ -11,7 +17,8 @@ import { blame } from './culprits.ts';
 import { claimOf, SAFE_KEY_BYTES } from './entry-changes.ts';
 import type { Index, IndexLayout } from './layout.ts';
 import type { LongCall } from './long-call.ts';
-import { readPastDamage } from './reads.ts';
+import { readOnePastDamage, readPastDamage } from './reads.ts';
+import { asDamaged, bytesOf, DamagedDocument, STEP_BYTES, StepReader, type StepEntry } from './step-reads.ts';
 
 /** A difference between an index and the documents. */
 export interface IndexFault<Key> {
@@ -78,9 +85,10 @@ export async function inspect(
   call: LongCall,
 ): Promise<RawIndexFault[]> {
   if (layout.pauses.has(name)) throw layout.buildPaused(name);
+  const reader = new StepReader(layout);
   return [
-    ...(await pass(layout, name, mode, inspectDocuments, call)),
-    ...(await pass(layout, name, mode, inspectEntries, call)),
+    ...(await pass(layout, name, mode, inspectDocuments, call, reader)),
+    ...(await pass(layout, name, mode, inspectEntries, call, reader)),
   ];
 }
 
@@ -117,10 +125,13 @@ async function inheritNext(
   const skipped = await prefixed(layout.root, layout.skippedPrefix(index.id)).hasMany(
     owners.map((owner) => owner?.value ?? ''),
   );
+  let bytes = 0;
   for (const [at, owner] of owners.entries()) {
+    if (bytes >= STEP_BYTES) return { last: terms[at - 1], count: at, faults: [] };
     if (owner === undefined || !skipped[at]) continue;
     const entryKey = joinBytes(index.prefix, terms[at]!);
-    const [stored] = await readDocuments(layout, transaction, [owner.value]);
+    const stored = await readDocument(layout, transaction, owner.value);
+    bytes += bytesOf(stored);
     if (stored === undefined || stored instanceof DamagedDocument) continue;
     if (isDecodable(layout, owner.value, stored) || entryKey.length > SAFE_KEY_BYTES) continue;
     if (!(await transaction.has(entryKey)))
@@ -139,13 +150,14 @@ async function pass(
   mode: Mode,
   inspectNext: typeof inspectEntries,
   call?: LongCall,
+  reader = new StepReader(layout),
 ): Promise<RawIndexFault[]> {
   const faults: RawIndexFault[] = [];
   const confirmed = new ConfirmedEntries();
   let after: Uint8Array | undefined;
   const next = async (transaction: StoreTransaction): Promise<InspectionStep> => {
     const index = layout.index(layout.read(await transaction.get(layout.catalogKey)), name);
-    return inspectNext(layout, transaction, index, after, mode, confirmed);
+    return inspectNext(layout, transaction, index, after, mode, reader, confirmed);
   };
   const slices = Slices.ofLongWork();
   for (;;) {
@@ -165,6 +177,7 @@ export async function inspectDocuments(
   index: Index,
   after: Uint8Array | undefined,
   mode: Mode,
+  reader: StepReader,
 ): Promise<InspectionStep> {
   const limit = limitOf(layout, transaction);
   const skippedPrefix = layout.skippedPrefix(index.id);
@@ -172,10 +185,11 @@ export async function inspectDocuments(
   // Not a range of the transaction: a document that is added meanwhile is indexed by its writer.
   const listed = await source.keys({ gt: after, limit }).toArray();
   const hasMore = listed.length === limit;
-  const keys = hasMore ? listed.slice(0, KEYS_ADDED * (layout.inspections += 1)) : listed;
+  const offered = hasMore ? listed.slice(0, KEYS_ADDED * (layout.inspections += 1)) : listed;
   // The first step would share its turn with the opening of the collection.
   if (hasMore && layout.inspections === 1) await Slices.ofLongWork().pause();
-  const documents = await readDocuments(layout, transaction, keys);
+  const documents = await reader.read(transaction, offered);
+  let keys = offered.slice(0, documents.length);
   const faults: RawIndexFault[] = [];
   const report = (kind: RawIndexFault['kind'], key: Uint8Array, error?: Error): void => {
     faults.push({ kind, index: index.name, key, ...(error && { error }) });
@@ -220,14 +234,21 @@ export async function inspectDocuments(
   const entryKeys = mode === 'build' && !index.unique ? [] : wanted.map(({ key }) => key);
   const entries = await readPastDamage(transaction, entryKeys, () => undefined);
   const taken = new ByKey<(typeof wanted)[number]>();
+  let ownerBytes = 0;
   for (const [at, entry] of wanted.entries()) {
     const { key: entryKey, value: key, expiresAt } = entry;
+    // The transaction also holds the owners of contested terms.
+    if (ownerBytes >= STEP_BYTES && key !== wanted[at - 1]!.value) {
+      keys = keys.slice(0, keys.indexOf(key));
+      break;
+    }
     const earlier = taken.find(entryKey);
     const owner = (earlier ?? entries[at])?.value;
     if (owner !== undefined && equalBytes(owner, key)) {
       if (earlier !== undefined || entries[at]!.expiresAt === expiresAt) continue;
     } else if (owner !== undefined && index.unique) {
-      const [other] = await readDocuments(layout, transaction, [owner]);
+      const other = await readDocument(layout, transaction, owner);
+      ownerBytes += bytesOf(other);
       const claim =
         other instanceof DamagedDocument
           ? { cause: other.error }
@@ -250,9 +271,9 @@ export async function inspectDocuments(
   if (mode === 'retry')
     for (const key of keys) if (!skipped.has(key)) transaction.delete(joinBytes(skippedPrefix, key));
   return {
-    last: hasMore ? keys.at(-1) : undefined,
+    last: hasMore || keys.length < listed.length ? keys.at(-1) : undefined,
     count: keys.length,
-    faults: mode === 'repair' ? faults : faults.filter(({ key }) => !skipped.has(key!)),
+    faults: faults.filter(({ key }) => keys.includes(key!) && (mode === 'repair' || !skipped.has(key!))),
   };
 }
 
@@ -276,21 +297,30 @@ export async function inspectEntries(
   index: Index,
   after: Uint8Array | undefined,
   mode: Mode,
+  reader: StepReader,
   confirmed: ConfirmedEntries,
 ): Promise<InspectionStep> {
   const limit = limitOf(layout, transaction);
   const listed = await layout.root.keys({ prefix: index.prefix, gt: after, limit }).toArray();
   const entries = await readPastDamage(transaction, listed, () => ({ value: undefined }));
-  const present = listed
-    .flatMap((entryKey, at) => (entries[at] ? { entryKey, key: entries[at].value } : []))
-    .filter(({ entryKey, key }) => key === undefined || !confirmed.take(entryKey, key));
-  const keys = present.map(({ key = new Uint8Array() }) => key);
-  const documents = await readDocuments(layout, transaction, keys);
+  const present = listed.flatMap((entryKey, at) => (entries[at] ? { entryKey, key: entries[at].value } : []));
+  const open = present.filter(({ entryKey, key }) => key === undefined || !confirmed.has(entryKey, key));
+  const documents = await reader.read(
+    transaction,
+    open.map(({ key = new Uint8Array() }) => key),
+  );
+  const unread = open[documents.length];
+  const count = unread === undefined ? listed.length : listed.indexOf(unread.entryKey);
   const faults: RawIndexFault[] = [];
-  for (const [at, { entryKey, key }] of present.entries()) {
-    const stored = documents[at];
+  let next = 0;
+  for (const each of present) {
+    if (each === unread) break;
+    const { entryKey, key } = each;
+    const isOpen = each === open[next];
+    const stored = isOpen ? documents[next] : undefined;
+    if (isOpen) next += 1;
     if (key !== undefined) {
-      if (stored instanceof DamagedDocument || confirmed.take(entryKey, key)) continue;
+      if (confirmed.take(entryKey, key) || !isOpen || stored instanceof DamagedDocument) continue;
       const claim = claimOf(layout, index, entryKey, key, stored);
       confirmed.add(claim?.keys?.filter((each) => compareBytes(each, entryKey) > 0) ?? [], key);
       if (
@@ -307,7 +337,11 @@ export async function inspectEntries(
     faults.push({ kind: 'stale', index: index.name, key });
     if (mode !== 'verify') transaction.delete(entryKey);
   }
-  return { last: listed.length === limit ? listed.at(-1) : undefined, count: listed.length, faults };
+  return {
+    last: listed.length === limit || unread !== undefined ? listed[count - 1] : undefined,
+    count,
+    faults,
+  };
 }
 
 /** For a document whose terms are unknown: whether a build would skip it, and would not let it inherit its unique terms. */
@@ -326,21 +360,12 @@ function isDecodable(layout: IndexLayout, key: Uint8Array, { value }: Transactio
   }
 }
 
-class DamagedDocument {
-  readonly error: Error;
-
-  constructor(error: Error) {
-    this.error = error;
-  }
-}
-
-async function readDocuments(
+function readDocument(
   layout: IndexLayout,
   transaction: StoreTransaction,
-  keys: readonly Uint8Array[],
-): Promise<(TransactionEntry | DamagedDocument | undefined)[]> {
-  const documentKeys = keys.map((key) => layout.documentKey(key));
-  return readPastDamage(transaction, documentKeys, (error) => new DamagedDocument(error));
+  key: Uint8Array,
+): Awaitable<StepEntry> {
+  return readOnePastDamage(transaction, layout.documentKey(key), asDamaged);
 }
 
 /** Fewer keys conflict less with their writers. */

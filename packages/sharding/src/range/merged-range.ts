@@ -1,20 +1,39 @@
 /** Reads a range of several shards as one, in key order. */
 import type { Awaitable, KvStore, RangeOptions } from '@htkv/engine';
-import { compareBytes, equalBytes } from '@htkv/state';
+import { compareBytes, equalBytes, type Entry } from '@htkv/state';
 import { wait, type RangePage, type Steps } from '@htkv/store/internal';
 
 import type { Shard } from '../shard/shard.ts';
 
 /** What is read of each key of a store. */
-export type ReadPairs<Content> = (
-  store: KvStore,
-  range: RangeOptions,
-) => Awaitable<[key: Uint8Array, content: Content][]>;
+export type ReadPairs<Content> = (store: KvStore, range: RangeOptions) => Awaitable<Pairs<Content>>;
+
+/** `isCut` if they end before the limit, although the range may go on. */
+type Pairs<Content> = [key: Uint8Array, content: Content][] & { isCut?: true };
 
 export const versionPairs: ReadPairs<number> = (store, range) => store.versions(range).toArray();
 
-/** Keys that are read of each shard at a time. */
+/** Keys, and bytes of values, that are read of each shard at a time. */
 const KEYS_PER_PART = 256;
+const BYTES_PER_PART = 1024 * 1024;
+
+export const fullPairs: ReadPairs<Entry> = (store, range) => {
+  const entries = store.fullEntries(range);
+  const pairs: Pairs<Entry> = [];
+  let bytes = 0;
+  const isFullWith = (pair: [Uint8Array, Entry]): boolean => {
+    pairs.push(pair);
+    if ((bytes += pair[1].value.length) >= BYTES_PER_PART) pairs.isCut = true;
+    return pairs.isCut === true;
+  };
+  const readLater = async (): Promise<Pairs<Entry>> => {
+    for await (const pair of entries) if (isFullWith(pair)) break;
+    return pairs;
+  };
+  if (!(Symbol.iterator in entries)) return readLater();
+  for (const pair of entries as Iterable<[Uint8Array, Entry]>) if (isFullWith(pair)) break;
+  return pairs;
+};
 
 export type MergedPart<Content> = RangePage<[key: Uint8Array, content: Content]>;
 
@@ -51,7 +70,7 @@ export function* readPart<Content>(
   for (const { store } of shards) {
     const pairs = yield* wait(read(store, { ...range, limit: most }));
     found.push(...pairs);
-    const end = pairs.length < most ? undefined : pairs.at(-1)?.[0];
+    const end = pairs.length < most && pairs.isCut !== true ? undefined : pairs.at(-1)?.[0];
     if (end !== undefined && (last === undefined || compareBytes(end, last) * sign < 0)) last = end;
   }
   found.sort(([left], [right]) => compareBytes(left, right) * sign);

@@ -4,8 +4,7 @@ import { DistantStore } from '@htkv/engine/testing';
 import type { Entry, KvStore } from '@htkv/store';
 import { describe, expect, test, vi } from 'vitest';
 
-import { STEP_BYTES } from '../src/indexes/step-reads.ts';
-import { trialEngine } from './trial-engine.ts';
+import { trialEngine, warningsOfTest } from './trial-engine.ts';
 
 interface File {
   readonly id: number;
@@ -15,7 +14,7 @@ interface File {
 const LARGE_BYTES = 400_000;
 const LARGE = 30;
 const FILES = 330;
-const BYTES_MAX = STEP_BYTES + 2 * LARGE_BYTES;
+const BYTES_MAX = 4 * 2 ** 20 + 2 * LARGE_BYTES;
 
 describe.for([
   ['local', 0],
@@ -90,6 +89,18 @@ describe.for([
       { repaired: 0, faults: [] },
     ]);
     expect(read.total).toBeGreaterThan(LARGE * LARGE_BYTES);
+    expect(read.most).toBeLessThan(BYTES_MAX);
+  });
+
+  test('the owners of contested terms count too', async () => {
+    const { open, read } = await filled(false);
+    warningsOfTest();
+    const isLast = (id: number): boolean => id >= FILES - LARGE;
+    const of = ({ id }: File): number => ((read.unused = 0), isLast(id) ? FILES - 1 - id : id);
+    const files = await open({ indexes: { twin: { of, unique: true } } });
+    expect((await files.verify()).map((fault) => [fault.kind, fault.key])).toEqual(
+      Array.from({ length: LARGE }, (_, at) => ['duplicate', FILES - LARGE + at]),
+    );
     expect(read.most).toBeLessThan(BYTES_MAX);
   });
 

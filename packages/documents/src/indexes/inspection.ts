@@ -313,10 +313,10 @@ export async function inspectEntries(
   const count = unread === undefined ? listed.length : listed.indexOf(unread.entryKey);
   const faults: RawIndexFault[] = [];
   let next = 0;
-  for (const each of present) {
-    if (each === unread) break;
-    const { entryKey, key } = each;
-    const isOpen = each === open[next];
+  for (const item of present) {
+    if (item === unread) break;
+    const { entryKey, key } = item;
+    const isOpen = item === open[next];
     const stored = isOpen ? documents[next] : undefined;
     if (isOpen) next += 1;
     if (key !== undefined) {

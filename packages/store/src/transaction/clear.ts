@@ -20,7 +20,7 @@ const MEMORY_BYTES_MIN = 16_384 * KEY_MEMORY_BYTES;
  * worthwhile.
  */
 export const KEYS_PER_BATCH = 1024;
-export const BYTES_PER_BATCH = 256 * 1024;
+export const BYTES_PER_BATCH: number = 256 * 1024;
 /** Documents that take several milliseconds to delete with their index entries, before and after that code is compiled. */
 const COSTLY_KEYS_FIRST = 16;
 const COSTLY_KEYS_MAX = 128;

@@ -159,7 +159,10 @@ export class ReorderingPass implements CompactionPass {
 
   /** Whether the log is at least a segment short of the size at which writes wait for compaction. */
   get #isWithinBound(): boolean {
-    return this.#ledger.bytesOver < -this.#context.identity.maxSegmentSize;
+    const { control, identity, pins } = this.#context;
+    // Values that wait for a snapshot are allowed beyond the bound, like the segments that do.
+    const waitingBytes = pins.count > 0 ? control.get(Field.valueGarbageLeft) : 0;
+    return this.#ledger.bytesOver - waitingBytes < -identity.maxSegmentSize;
   }
 
   get #hasRoom(): boolean {

@@ -187,9 +187,9 @@ export class TransactionScope implements QuerySource {
   }
 
   updateInOrder(step: Step<unknown> & { readonly documentKey: Uint8Array }): Promise<unknown> {
-    this.whole.setUpdatedKey?.(step.documentKey);
+    this.whole.beginUpdate?.(step.documentKey);
     const done = this.promiseInOrder(step);
-    this.whole.setUpdatedKey?.(undefined);
+    this.whole.endUpdate?.();
     return done;
   }
 

@@ -11,6 +11,7 @@ import type { PendingCalls } from '../base/pending-calls.ts';
 import { realTime } from '../base/real-time.ts';
 import type { UsedKey } from './footprint.ts';
 import { LostKeys } from './lost-keys.ts';
+import { WaitingSteps } from './waiting-steps.ts';
 
 /** Twice what the library's own calls take between two reads. An attempt that waits for anything else costs so many microtasks. */
 const IDLE_MICROTASKS = 32;
@@ -21,8 +22,6 @@ const MICROTASKS_MAX = 8192;
 /** A store in this thread commits without waiting, so a burst would otherwise hold the event loop until its end. */
 const STARTS_BEFORE_YIELDING = 256;
 const RESOLVED = Promise.resolve();
-
-type Step = () => unknown;
 
 const queues = new WeakMap<object, TurnQueue>();
 
@@ -36,8 +35,6 @@ export interface WaitingCalls {
 export class Turn implements WaitingCalls {
   /** Set while it is in the queue. */
   waiting: Promise<void> | undefined;
-  /** Set while an update runs that does not wait for it. */
-  isUpdating = false;
   /** Whether the attempt has ended. */
   isOver = false;
   /** The key of the latest update in its turn. */
@@ -47,13 +44,13 @@ export class Turn implements WaitingCalls {
   readonly #store: object;
   #queue: TurnQueue | undefined;
   #isTaken = false;
+  /** Set while an update runs that does not wait for it. */
+  #isUpdating = false;
   /** Set once an update has had to wait. Later ones stay behind it. */
   #hasBusyKey = false;
   #start: (() => void) | undefined;
   #endPending: (() => void) | undefined;
-  #steps: Step[] | undefined;
-  #runNextStep: Step | undefined;
-  #earlySteps = 0;
+  #steps: WaitingSteps | undefined;
 
   /** Turns with the same `store` follow each other. */
   constructor(store: object) {
@@ -62,11 +59,11 @@ export class Turn implements WaitingCalls {
 
   /** Whether a read has to {@link take} it first. */
   get isNeeded(): boolean {
-    return !this.#isTaken && !this.isUpdating;
+    return !this.#isTaken && !this.#isUpdating;
   }
 
   get waitingCalls(): WaitingCalls | undefined {
-    return this.waiting === undefined || this.isUpdating ? undefined : this;
+    return this.waiting === undefined || this.#isUpdating ? undefined : this;
   }
 
   /** For a first attempt. If it has to wait, it is among the `pending` calls until its turn is over. */
@@ -78,14 +75,12 @@ export class Turn implements WaitingCalls {
   }
 
   later<Result>(step: () => Awaitable<Result>): Promise<Result> {
-    if (this.#steps === undefined) this.#runNextStep = callerOfEach((this.#steps = []));
-    this.#steps.push(step);
-    return this.waiting!.then(this.#runNextStep) as Promise<Result>;
+    return (this.#steps ??= new WaitingSteps()).add(step, this.waiting!);
   }
 
   /**
    * Unless another attempt is updating the same key, an update does not wait, so that its callback runs while the program's variables
-   * still have their values. The caller resets {@link isUpdating} after it.
+   * still have their values. Call {@link endUpdate} when the update returns.
    */
   beginUpdate(key: Uint8Array, pending: PendingCalls | undefined): void {
     const queue = (this.#queue ??= queueOf(this.#store));
@@ -101,8 +96,12 @@ export class Turn implements WaitingCalls {
     if (this.#hasBusyKey) return;
     // Further updates of the key are likely, and must queue behind this one.
     if (lost !== undefined && !this.#isTaken) this.take(pending);
-    this.isUpdating = true;
-    this.#runStepsEarly();
+    this.#isUpdating = true;
+    this.#steps?.runEarly();
+  }
+
+  endUpdate(): void {
+    this.#isUpdating = false;
   }
 
   /** For a retry, which counts towards the next yield even if no other is waiting. Others wait for one that `isUrgent`. */
@@ -146,30 +145,7 @@ export class Turn implements WaitingCalls {
   onEnd(): void {
     this.#endPending?.();
   }
-
-  /** Replaces each step that waits by one that returns its outcome. */
-  #runStepsEarly(): void {
-    const steps = this.#steps;
-    while (steps !== undefined && this.#earlySteps < steps.length) {
-      const at = this.#earlySteps++;
-      const outcome = new Promise((resolve) => resolve(steps[at]!()));
-      outcome.catch(doNothing);
-      steps[at] = () => outcome;
-    }
-  }
 }
-
-/** Lets go of each step, since V8 may have allocated the array in its old generation. */
-function callerOfEach(steps: Step[]): Step {
-  let next = 0;
-  return () => {
-    const step = steps[next]!;
-    steps[next++] = doNothing;
-    return step();
-  };
-}
-
-function doNothing(): void {}
 
 function queueOf(store: object): TurnQueue {
   let queue = queues.get(store);

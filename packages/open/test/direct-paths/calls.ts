@@ -233,7 +233,7 @@ function userOf(random: Random, mayBeBad = true): User {
     tags: several(random, () => random.pick(TAGS)),
     visits: 0,
     extra: random.pick(EXTRAS),
-    ...seldom<object>(random, mayBeBad ? BAD_PARTS : BAD_PARTS.map(() => ({}))),
+    ...(mayBeBad && seldom<object>(random, BAD_PARTS)),
   };
 }
 

@@ -49,8 +49,8 @@ export function checkWatch(options: WatchOptions, bounds: () => FeedBounds): Fee
 /** Checks the options of a read of the commit log. Throws a `TypeError` or `RangeError`. */
 export function checkRead(options: CommitLogOptions, bounds: () => FeedBounds): FeedOptions {
   checkKnownOptions(options, READ_NAMES, 'the options');
-  const { from, limit, signal, system, ...filter } = options;
-  const keys = checkFilter(filter);
+  const { from, limit, signal, system } = options;
+  const keys = checkFilter(options);
   if (system !== undefined && typeof system !== 'boolean') {
     throw new ArgumentTypeError(`system must be a boolean, received ${shown(system)}`);
   }
@@ -74,7 +74,7 @@ export function checkSource(options: SourceOptions, bounds: () => FeedBounds): C
   checkKnownOptions(filter, ['key', ...BOUND_NAMES], 'the options');
   checkSequence(since, 'since', () => bounds().last);
   const records = system === undefined ? undefined : checkRange({ prefix: system }).keys;
-  return { since, keys: checkFilter(filter), records, marksBatches: true };
+  return { since, keys: checkFilter(options), records, marksBatches: true };
 }
 
 /**

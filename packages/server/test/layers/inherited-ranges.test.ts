@@ -52,6 +52,15 @@ async function countsOf(queries: Queries, given: object): Promise<number[]> {
   ];
 }
 
+function viewsOf(store: KvStore): KvStore[] {
+  return [store, prefixed(store, 'view/'), encoded(store, { key: 'text' }) as unknown as KvStore];
+}
+
+async function firstKeyOf(changes: AsyncIterable<{ readonly key: unknown }>): Promise<unknown> {
+  for await (const { key } of changes) return key instanceof Uint8Array ? Buffer.from(key).toString() : key;
+  return undefined;
+}
+
 test.each(LOCATIONS)('in %s, queries of documents follow an inherited range', async (location) => {
   const [db] = await handlesAt(location);
   const items = await db.collection('items', {
@@ -77,12 +86,35 @@ test.each([...KINDS, 'a shared store'] as const)(
   '%s and its views follow an inherited range',
   async (kind) => {
     const [, store] = await openTwo(kind);
-    const views = [store, prefixed(store, 'view/'), encoded(store, { key: 'text' }) as unknown as KvStore];
-    for (const view of views)
+    for (const view of viewsOf(store))
       for (const range of [new Below('2'), Object.create({ limit: 2 }) as object]) {
         await Promise.all(ITEMS.map(({ id }) => view.put(String(id), '')));
         expect(await countsOf(view, range)).toEqual([2, 2, 2, 2, 3]);
         await store.clear();
       }
+  },
+);
+
+test.each(LOCATIONS)('in %s, a watch of documents follows inherited options', async (location) => {
+  const [db] = await handlesAt(location);
+  const items = await db.collection('items', { key: (item: Item) => item.id });
+  for (const item of ITEMS) await Promise.all([items.put(item), db.put(item.id, item)]);
+  const options = Object.create({ gt: 2, since: 0 }) as object;
+  const keys = [items.watch(options), db.watch(options)].map(firstKeyOf);
+  await Promise.all([items.put({ id: 9 }), db.put(9, { id: 9 })]);
+  expect(await Promise.all(keys)).toEqual([3, 3]);
+});
+
+test.each([...KINDS, 'a shared store'] as const)(
+  'a watch of %s or its views follows inherited options',
+  async (kind) => {
+    const [, store] = await openTwo(kind);
+    const options = Object.create({ gt: '2', lt: 'a', since: 0 }) as object;
+    for (const view of viewsOf(store)) {
+      for (const { id } of ITEMS) await view.put(String(id), '');
+      const key = firstKeyOf(view.watch(options));
+      await view.put('9', '');
+      expect(await key).toBe('3');
+    }
   },
 );

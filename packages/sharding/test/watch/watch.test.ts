@@ -135,3 +135,13 @@ test.for([0b0001, 0b0011, 0b0101, 0b1110])(
 async function versionOf(store: ShardedStore, key: string): Promise<number | undefined> {
   return (await store.getEntry(key))?.version;
 }
+
+test('a watch follows the bounds that its options inherit', async () => {
+  const store = await storeOf(freshDirectory(), 2);
+  const changes = store.watch(Object.create({ prefix: 'b' }) as object)[Symbol.asyncIterator]();
+  const first = changes.next();
+  for (const key of ['a1', 'a2', 'a3', 'a4', 'b']) await store.put(key, '');
+  expect(await first).toMatchObject({ value: { key: new TextEncoder().encode('b') } });
+  await changes.return?.();
+  await store.close();
+});

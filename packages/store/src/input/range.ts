@@ -84,23 +84,25 @@ function checkRangeNames(range: unknown, names: readonly string[] = RANGE_NAMES)
   throw new ArgumentTypeError(`the range must be a plain object with bounds, received an instance of ${tag}`);
 }
 
-/**
- * Checks like {@link checkRangeNames}, and returns a range that can be spread. The methods and getters of a class are inherited, and
- * a copy without them would select more keys.
- */
+/** Checks like {@link checkRangeNames}, and returns a range that can be spread. */
 export function plainRange<Range extends object>(
   range: Range,
   names: readonly string[] = RANGE_NAMES,
 ): Range {
   checkRangeNames(range, names);
-  if (Object.getPrototypeOf(range) === Object.prototype) return range;
-  const own: Record<string, unknown> = {};
+  return withInherited(range, names);
+}
+
+/** Options that can be spread. The methods and getters of a class are inherited, and a copy without them would select more keys. */
+export function withInherited<Options extends object>(given: Options, names: readonly string[]): Options {
+  if (Object.getPrototypeOf(given) === Object.prototype) return given;
+  const own = { ...given } as Record<string, unknown>;
   for (const name of names) {
-    if (!(name in range)) continue;
-    const value: unknown = Reflect.get(range, name);
-    own[name] = typeof value === 'function' && !Object.hasOwn(range, name) ? value.bind(range) : value;
+    if (!(name in Object(given)) || Object.hasOwn(own, name)) continue;
+    const value: unknown = given[name as keyof Options];
+    own[name] = typeof value === 'function' ? value.bind(given) : value;
   }
-  return own as Range;
+  return own as Options;
 }
 
 /** Throws a `TypeError` or `RangeError` for an invalid range. Bounds that exclude each other are valid. */

@@ -18,7 +18,7 @@ import type { ConditionInput, SingleInput } from '../input/command-input.ts';
 import { keyBytes, valueBytes } from '../input/key-bytes.ts';
 import { definedBounds, warnOfUndefinedBounds } from '../input/likely-mistakes.ts';
 import type { EntryInput } from '../input/many-input.ts';
-import { firstOf } from '../input/range.ts';
+import { firstOf, withInherited } from '../input/range.ts';
 import {
   checkSubmitOptions,
   type BatchOptions,
@@ -221,7 +221,7 @@ export class EncodedStore<
   ): ChangeStream<EncodedExpiryChange<KeyRead, ValueRead>, Position> {
     checkKnownOptions(options, WATCH_NAMES, 'options');
     const { codec } = this;
-    const { key, ...others } = options;
+    const { key, ...others } = withInherited(options, WATCH_NAMES);
     const filter = {
       ...codec.bounds(others as EncodedBounds<Key>),
       key: key === undefined ? undefined : codec.key(key),

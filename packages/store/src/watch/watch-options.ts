@@ -7,7 +7,14 @@ import { checkRange, type KeyRange } from '../input/range.ts';
 import type { ChangeFilter, ExpiryWatchOptions, WatchOptions } from './change.ts';
 
 export const BOUND_NAMES = ['prefix', 'gt', 'gte', 'lt', 'lte'] as const;
-const WATCH_NAMES = ['key', ...BOUND_NAMES, 'since', 'signal', 'persistent', 'expiry'];
+export const WATCH_NAMES: readonly string[] = [
+  'key',
+  ...BOUND_NAMES,
+  'since',
+  'signal',
+  'persistent',
+  'expiry',
+];
 
 /**
  * Validates all watch options except the position, which only the store can check. Returns the selected key
@@ -26,7 +33,8 @@ export function checkFollow(options: WatchOptions<number | string>): KeyRange | 
 }
 
 /** The keys that a filter selects; undefined for all. Throws a `TypeError` or `RangeError`. */
-export function checkFilter({ key, ...options }: ChangeFilter): KeyRange | undefined {
+export function checkFilter(options: ChangeFilter): KeyRange | undefined {
+  const { key } = options;
   const given = BOUND_NAMES.filter((name) => options[name] !== undefined);
   if (key === undefined) {
     const { prefix, gt, gte, lt, lte } = options;

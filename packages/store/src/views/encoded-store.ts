@@ -38,6 +38,7 @@ import type {
   WatchOptions,
 } from '../watch/change.ts';
 import { MappedWatch } from '../watch/mapped-watch.ts';
+import { watchNames } from '../watch/watch-options.ts';
 import {
   eachOf,
   EncodedReader,
@@ -54,20 +55,7 @@ import {
   type EncodedTransaction,
 } from './encoded-transaction.ts';
 
-const WATCH_NAMES = [
-  'key',
-  'gt',
-  'gte',
-  'lt',
-  'lte',
-  'prefix',
-  'through',
-  'startsWith',
-  'since',
-  'signal',
-  'persistent',
-  'expiry',
-];
+const WATCH_NAMES = watchNames(['gt', 'gte', 'lt', 'lte', 'prefix', 'through', 'startsWith']);
 const COMMAND_NAMES = ['type', 'key', 'value', 'ifVersion', 'ifPresent', 'ifAbsent', 'expiresAt'];
 
 type EncodingName = keyof Encodings;

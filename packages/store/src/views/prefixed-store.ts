@@ -12,7 +12,7 @@ import type { CommitOptions } from '../input/commit-input.ts';
 import { decodeText, type BytesLike } from '../input/key-bytes.ts';
 import { definedBounds, warnOfUndefinedBounds } from '../input/likely-mistakes.ts';
 import { allKeyBytes, type EntryInput } from '../input/many-input.ts';
-import { withInherited, type RangeOptions } from '../input/range.ts';
+import type { RangeOptions } from '../input/range.ts';
 import type {
   BatchOptions,
   DeleteOptions,
@@ -34,7 +34,6 @@ import { trackCommit, trackSet } from '../transaction/outside-writes.ts';
 import type { TransactionEntry } from '../transaction/own-writes.ts';
 import type { ExpiryWatch, ExpiryWatchOptions, WatchOptions } from '../watch/change.ts';
 import { MappedWatch } from '../watch/mapped-watch.ts';
-import { WATCH_NAMES } from '../watch/watch-options.ts';
 import type { KeyPrefix } from './key-prefix.ts';
 
 /** A prefixed view, also of another copy of this package. The system keys of one name are one too, over all system keys of the store. */
@@ -180,7 +179,7 @@ export class PrefixedStore implements KvStore {
   watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
   watch(options?: WatchOptions<Position>): StoreWatch;
   watch(options: WatchOptions<Position> = {}): ExpiryWatch<Position> {
-    const watch = this.#store.watch(this.#keys.filter(withInherited(options, WATCH_NAMES)));
+    const watch = this.#store.watch(this.#keys.filter(options));
     return new MappedWatch(watch, (change) => ({ ...change, key: this.#keys.strip(change.key) }));
   }
 

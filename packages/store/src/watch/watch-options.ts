@@ -7,14 +7,12 @@ import { checkRange, type KeyRange } from '../input/range.ts';
 import type { ChangeFilter, ExpiryWatchOptions, WatchOptions } from './change.ts';
 
 export const BOUND_NAMES = ['prefix', 'gt', 'gte', 'lt', 'lte'] as const;
-export const WATCH_NAMES: readonly string[] = [
-  'key',
-  ...BOUND_NAMES,
-  'since',
-  'signal',
-  'persistent',
-  'expiry',
-];
+export const WATCH_NAMES: readonly string[] = watchNames(BOUND_NAMES);
+
+/** The options of a watch whose range has these bounds. */
+export function watchNames(bounds: readonly string[]): readonly string[] {
+  return ['key', ...bounds, 'since', 'signal', 'persistent', 'expiry'];
+}
 
 /**
  * Validates all watch options except the position, which only the store can check. Returns the selected key

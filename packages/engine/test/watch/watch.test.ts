@@ -458,6 +458,12 @@ describe('compaction', () => {
 });
 
 describe('the commit log', () => {
+  test('follows the bounds that its options inherit', async () => {
+    const engine = new SimulatedMachine().open();
+    for (const key of ['a', 'b']) await engine.put(key, '1');
+    expect(await all(engine.commitLog.read(Object.create({ prefix: 'b' }) as object))).toHaveLength(1);
+  });
+
   test('ends at the end, counts to a limit, and says where batches end', async () => {
     const engine = new SimulatedMachine().open();
     await engine.put('a', '1');

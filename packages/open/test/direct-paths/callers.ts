@@ -58,12 +58,22 @@ export class Callers implements Disposable {
     const record: CallResult = { call: `${this.#step}: ${name}` };
     this.results.push(record);
     try {
-      record.result = await this.#begin(name, () => call(() => this.#pause(ticket)));
+      record.result = await this.begin(name, () => call(() => this.#pause(ticket)));
     } catch (error) {
       const { name: type, code, message, key, index, details } = error as Record<string, unknown>;
       record.error = { type, code, message, key, index, details };
     }
     record.endedIn = this.#step;
+  }
+
+  /** Makes a call under its name, also one that is part of another. */
+  begin(name: string, call: () => Promise<unknown>): Promise<unknown> {
+    this.starting = name;
+    try {
+      return call();
+    } finally {
+      this.starting = undefined;
+    }
   }
 
   resumeOne(random: Random): void {
@@ -99,15 +109,6 @@ export class Callers implements Disposable {
 
   [Symbol.dispose](): void {
     vi.restoreAllMocks();
-  }
-
-  #begin(name: string, call: () => Promise<unknown>): Promise<unknown> {
-    this.starting = name;
-    try {
-      return call();
-    } finally {
-      this.starting = undefined;
-    }
   }
 
   #pause(ticket: number): Promise<void> {

@@ -2,6 +2,7 @@
 import type { Random } from '@htkv/development/damage';
 import { KEY_BYTES_MAX } from '@htkv/state';
 
+import type { Callers } from './callers.ts';
 import { NOTES, type Scene, type User } from './scene.ts';
 
 /** `pause` resolves when the program lets this caller continue. */
@@ -90,7 +91,7 @@ export const SEARCHING_WRITES: Calls = {
   'delete a note': (random) => (scene) => scene.notes.delete(random.below(NOTES)),
 };
 
-export function pausingCalls(hasRaces: boolean): Calls {
+export function pausingCalls(callers: Callers, hasRaces: boolean): Calls {
   // With few attempts, a transaction makes no claim, whose end would start several writes at once.
   const attempts = hasRaces ? undefined : 2;
   return {
@@ -178,7 +179,11 @@ export function pausingCalls(hasRaces: boolean): Calls {
         random.pick(['db', 'users', 'email', 'group'] as const),
         random.below(2) === 0,
       ];
-      const writes = IDS.map(() => random.pick(Object.values(WRITES))(random));
+      const writes = IDS.map((): Call => {
+        const [kind, make] = random.pick(Object.entries(WRITES));
+        const write = make(random);
+        return (scene, pause) => callers.begin(kind, async () => write(scene, pause));
+      });
       return async (scene, pause) => {
         const { db, users } = scene;
         const source = { db, users, email: users.by.email, group: users.by.group }[name];

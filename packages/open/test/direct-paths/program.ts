@@ -141,7 +141,7 @@ async function takeStep(random: Random, stage: Stage): Promise<void> {
   const kind = random.below(mayOverlap ? 30 : 22);
   if (kind < 8) void start(WRITES, random, stage);
   else if (kind < 12) void start(READS, random, stage);
-  else if (kind < 16) void start(pausingCalls(hasRaces), random, stage);
+  else if (kind < 16) void start(pausingCalls(callers, hasRaces), random, stage);
   else if (kind < 17) callers.pass(random.pick([1, 60, 300, 600]));
   else if (kind < 18) void start(SEARCHING_WRITES, random, stage);
   else if (kind < 21) for (let count = 0; count < 3; count += 1) await start(READS, random, stage, guest);

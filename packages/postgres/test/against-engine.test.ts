@@ -14,6 +14,12 @@ const SYSTEM = 'test';
 const MINUTE = 60_000;
 /** Far from the present, so that the two clocks agree on what has expired. */
 const [PAST, FUTURE] = [1_000_000_000_000, 9_000_000_000_000];
+/** Maintenance would remove what has expired by the time of the commands, although it is still readable by the clock. */
+const REFERENCE = {
+  tombstoneGraceBy: 'commands',
+  expirySweepIntervalMs: 0,
+  compactionIntervalMs: 0,
+} as const;
 
 /**
  * With `given` versions and timestamps, all results must be equal. With `assigned` ones they differ, so a command takes its
@@ -99,7 +105,7 @@ test.runIf(HAS_POSTGRES).for<Mode>(['given', 'assigned'])(
   'with %s versions, groups of commits have the outcomes that an engine gives',
   async (mode) => {
     await forSeeds(mode, 2, async (seed) => {
-      await using engine = openInMemory({ tombstoneGraceBy: 'commands' });
+      await using engine = openInMemory(REFERENCE);
       const stores = [await (await newPlace()).openStore(), engine];
       for (let round = 0; round < scaled(200, 60); round += 1) {
         const [found, expected] = await Promise.all(

@@ -10,6 +10,7 @@ import { expect, test } from 'vitest';
 import { trialEngine } from './trial-engine.ts';
 
 const [OLD, NEW] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)];
+const FLOAT16_TAG = 84;
 const runs = { seed: numberOf(RUN_SEED), numRuns: scaled(3_000) };
 
 const { value: anything } = fc.letrec((tie) => ({
@@ -70,10 +71,12 @@ test('any bytes decode or are refused with a code', () => {
         } catch (error) {
           code = errorCode(error);
         }
-        expect(code).toBe('ENGINE_NOT_DECODABLE');
+        const meetsMissingClass =
+          !('Float16Array' in globalThis) && bytes.includes(FLOAT16_TAG) && code === 'ENGINE_UNSUPPORTED';
+        expect(code).toBe(meetsMissingClass ? 'ENGINE_UNSUPPORTED' : 'ENGINE_NOT_DECODABLE');
       },
     ),
-    runs,
+    { ...runs, examples: [[Uint8Array.of(0xd8, FLOAT16_TAG, 0x42, 0, 0), structured()]] },
   );
   expect(structured().decode(structured().encode({ a: new Map() }) as Uint8Array)).toEqual({ a: new Map() });
 });

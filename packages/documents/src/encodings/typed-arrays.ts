@@ -52,18 +52,23 @@ export function copyOfTaggedBytes(array: TaggedBytes): TaggedBytes {
 
 /** Copies the bytes. Throws a `TypeError` for any other content of the tag. */
 export function arrayBufferOf(bytes: unknown): ArrayBuffer {
-  if (!types.isUint8Array(bytes)) throw new TypeError('expected a byte string');
+  requireByteString(bytes);
   return new Uint8Array(bytes).buffer;
 }
 
-/** Throws `ENGINE_UNSUPPORTED` in a runtime without this class. */
-export function float16ArrayOf(bytes: Uint8Array): NodeJS.TypedArray {
+/** Like `arrayBufferOf`, but throws `ENGINE_UNSUPPORTED` for bytes in a runtime without this class. */
+export function float16ArrayOf(bytes: unknown): NodeJS.TypedArray {
+  requireByteString(bytes);
   if (Reflect.get(globalThis, 'Float16Array') === undefined)
     throw new CodedError(
       'ENGINE_UNSUPPORTED',
       'the stored value contains a Float16Array, which this runtime lacks; read it with Node 24 or later',
     );
   return arrayOf('Float16Array', littleEndian(bytes, 2));
+}
+
+function requireByteString(content: unknown): asserts content is Uint8Array {
+  if (!types.isUint8Array(content)) throw new TypeError('expected a byte string');
 }
 
 function viewOf(array: TaggedBytes): Uint8Array {

@@ -37,6 +37,14 @@ test('a runtime without Float16Array is not blamed on the value', () => {
   expect(codeOfReading(Uint8Array.of(0xd8, 84, 0x42, 0, 0))).toBe('ENGINE_UNSUPPORTED');
 });
 
+test('the tag of a Float16Array without a byte string is undecodable in every runtime', () => {
+  const tagOnNumber = Uint8Array.of(0xd8, 84, 2);
+  expect(codeOfReading(tagOnNumber)).toBe('ENGINE_NOT_DECODABLE');
+  onTestFinished(() => void vi.unstubAllGlobals());
+  vi.stubGlobal('Float16Array', undefined);
+  expect(codeOfReading(tagOnNumber)).toBe('ENGINE_NOT_DECODABLE');
+});
+
 test('bytes that nest without end are undecodable', () => {
   expect(codeOfReading(new Uint8Array(100_000).fill(0x81))).toBe('ENGINE_NOT_DECODABLE');
 });

@@ -47,3 +47,26 @@ test('it names each member that it waits for, once, and does not wait for remove
     [],
   ]);
 });
+
+test.for([
+  [
+    'CLUSTER_UNAVAILABLE',
+    503,
+    0,
+    'waiting for the log servers (unreachable from this node)\nall members run and have their values\n',
+  ],
+  ['SERVER_NOT_FOUND', 404, 1, 'refused'],
+] as const)('after %s (%i), it ends with %i', async ([errorCode, status, code, said]) => {
+  let requests = 0;
+  const url = await urlOf((_request, response) => {
+    requests += 1;
+    const isRefused = requests <= 2;
+    response.writeHead(isRefused ? status : 200, { 'content-type': 'application/json' });
+    response.end(
+      JSON.stringify(isRefused ? { code: errorCode, error: 'refused' } : { nodes: [], absent: [] }),
+    );
+  });
+  const result = await htkvctl(['cluster', 'wait', '--url', url]);
+  expect(result.stderr).toContain(said);
+  expect(result.code).toBe(code);
+});

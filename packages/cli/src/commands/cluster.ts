@@ -96,12 +96,7 @@ export const addCluster: CommandDefinition = (program, context) => {
     .action(async (_words: object, command: Command) => {
       const location = nodeOf(command, context);
       for (let said = ''; ; await realTime.sleep(POLL_MS)) {
-        const { nodes, absent } = await statusOf(location);
-        const fetching = nodes.filter(({ state }) => state === 'fetching');
-        const awaited = [
-          ...fetching.map(({ node }) => `${node} (fetching)`),
-          ...absent.map((node) => `${node} (absent)`),
-        ];
+        const awaited = await awaitedAt(location);
         if (awaited.length === 0) return say(context, 'all members run and have their values');
         const text = `waiting for ${withoutControls(awaited.join(', '))}`;
         if (text !== said) await say(context, (said = text));
@@ -153,6 +148,18 @@ export const addCluster: CommandDefinition = (program, context) => {
 
 async function statusOf(location: ServerLocation): Promise<ClusterStatus> {
   return (await (await askCluster(location, 'GET', '')).json()) as ClusterStatus;
+}
+
+/** Names what `cluster wait` still waits for. */
+async function awaitedAt(location: ServerLocation): Promise<string[]> {
+  try {
+    const { nodes, absent } = await statusOf(location);
+    const fetching = nodes.filter(({ state }) => state === 'fetching');
+    return [...fetching.map(({ node }) => `${node} (fetching)`), ...absent.map((node) => `${node} (absent)`)];
+  } catch (error) {
+    if (errorCode(error) !== 'CLUSTER_UNAVAILABLE') throw error;
+    return ['the log servers (unreachable from this node)'];
+  }
 }
 
 function nodeOf(command: Command, context: CommandContext): ServerLocation {

@@ -10,7 +10,7 @@ import { expect, test } from 'vitest';
 import { trialEngine } from './trial-engine.ts';
 
 const [OLD, NEW] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)];
-const FLOAT16_TAG = 84;
+const ENCODED_FLOAT16_ARRAY = Uint8Array.of(0xd8, 0x54, 0x42, 0, 0);
 const runs = { seed: numberOf(RUN_SEED), numRuns: scaled(3_000) };
 
 const { value: anything } = fc.letrec((tie) => ({
@@ -65,18 +65,18 @@ test('any bytes decode or are refused with a code', () => {
       fc.uint8Array({ maxLength: 40 }),
       fc.constantFrom(structured(), compressed('bytes')),
       (bytes, encoding) => {
-        let code: unknown = 'ENGINE_NOT_DECODABLE';
+        let [code, message]: [unknown, string] = ['ENGINE_NOT_DECODABLE', ''];
         try {
           encoding.decode(bytes);
         } catch (error) {
-          code = errorCode(error);
+          [code, message] = [errorCode(error), String(error)];
         }
         const meetsMissingClass =
-          !('Float16Array' in globalThis) && bytes.includes(FLOAT16_TAG) && code === 'ENGINE_UNSUPPORTED';
+          !('Float16Array' in globalThis) && message.includes('a Float16Array, which this runtime lacks');
         expect(code).toBe(meetsMissingClass ? 'ENGINE_UNSUPPORTED' : 'ENGINE_NOT_DECODABLE');
       },
     ),
-    { ...runs, examples: [[Uint8Array.of(0xd8, FLOAT16_TAG, 0x42, 0, 0), structured()]] },
+    { ...runs, examples: [[ENCODED_FLOAT16_ARRAY, structured()]] },
   );
   expect(structured().decode(structured().encode({ a: new Map() }) as Uint8Array)).toEqual({ a: new Map() });
 });

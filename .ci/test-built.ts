@@ -51,20 +51,23 @@ function runTests(
   });
 }
 
-await runScript(() => {
+function runAllTests(runtime: NodeRuntime): void {
+  // The counts of the simulations do not depend on the version, so one version tries them in full.
+  const sample = runtime.version === process.version ? '1' : '0.1';
+  runTests(runtime, ['--mode=all'], {
+    ...process.env,
+    HTKV_SCALE: '1',
+    HTKV_SAMPLE: sample,
+    HTKV_SKIP_NOTHING: '1',
+  });
+}
+
+await runScript(async () => {
   // The tests are TypeScript, which the very oldest does not run.
   const runtimes = nodeRuntimes().slice(1);
   if (process.argv[2] === 'everywhere') {
-    // The counts of the simulations do not depend on the version, so one version tries them in full.
-    for (const runtime of runtimes) {
-      const sample = runtime.version === process.version ? '1' : '0.1';
-      runTests(runtime, ['--mode=all'], {
-        ...process.env,
-        HTKV_SCALE: '1',
-        HTKV_SAMPLE: sample,
-        HTKV_SKIP_NOTHING: '1',
-      });
-    }
+    // Each is a script of its own, so that a failure does not skip the rest. The newest is the likeliest to fail.
+    for (const runtime of runtimes.toReversed()) await runScript(() => runAllTests(runtime));
     return;
   }
   runTests(runtimes[0]!, ['--mode=built', ...BREAKABLE.flatMap(testFilesOf)], environment);

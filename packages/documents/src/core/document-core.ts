@@ -219,7 +219,7 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
   ): Promise<unknown> {
     const { writes, layout } = this;
     const inQueue = (): Promise<unknown> =>
-      queueUpdate({ registry: this.#registry, key, revise, expiry, durability });
+      queueUpdate({ registry: this.#registry, key, revise, expiry, durability }, writes.endOfWrites(key));
     const local = writes.localFor([{ key }]);
     if (local === undefined) return this.beforeClose(inQueue());
     const { stamp } = local;

@@ -171,6 +171,11 @@ export class DocumentWrites {
     return this.#turns.hasAny(documents) ? undefined : this.#layout.root.freeLocalStore;
   }
 
+  /** Resolves when the writes of this document that are waiting or reading have ended. Undefined if there are none. */
+  endOfWrites(key: Uint8Array): Promise<void> | undefined {
+    return this.#turns.endOf(key);
+  }
+
   /**
    * Applies all writes in a local store, and resolves with `result`. Otherwise it returns `undefined`, and leaves them to {@link commit}. `readAt` is the stamp
    * at which the caller has set `before` of its only write.

@@ -33,6 +33,8 @@ export interface WaitingUpdate extends Update, Abandonable {
   /** The asynchronous context of the call. */
   readonly context: AsyncResource;
   readonly done: PromiseWithResolvers<unknown>;
+  /** The end of the other writes of its document that it must follow. */
+  readonly earlier: Promise<void> | undefined;
   /** The size of the largest group that it may lead. */
   groupSizeMax: number;
   /** Set if that commit had its write. */

@@ -22,17 +22,23 @@ interface Queue {
 /** By store, so that all objects of a collection share them. Handles do not, because their options and rights differ. */
 const queuesOfStores = new WeakMap<object, Map<string, Queue>>();
 
-export async function queueUpdate(update: Update): Promise<unknown> {
+/** `earlier` resolves when the writes of the document that were made before the update have ended. */
+export async function queueUpdate(update: Update, earlier: Promise<void> | undefined): Promise<unknown> {
   const { layout } = update.registry;
   try {
-    // An engine's own transactions take turns, and wait for the disk together.
-    return await (layout.isSynchronous ? updateAlone(update) : enqueue(update));
+    // The transactions of engines and their shards take turns, and wait for the disk together. Programs rely on their
+    // first attempt being made in the call.
+    const isAlone = earlier === undefined && (layout.isSynchronous || layout.root.readsKeysAtOnce === true);
+    return await (isAlone ? updateAlone(update) : enqueue(update, earlier));
   } catch (error) {
     throw layout.errors.forCaller(error);
   }
 }
 
-function enqueue({ registry, key, revise, expiry, durability }: Update): Promise<unknown> {
+function enqueue(
+  { registry, key, revise, expiry, durability }: Update,
+  earlier: Promise<void> | undefined,
+): Promise<unknown> {
   const { layout } = registry;
   let queues = queuesOfStores.get(layout.root);
   if (queues === undefined) queuesOfStores.set(layout.root, (queues = new Map()));
@@ -52,6 +58,7 @@ function enqueue({ registry, key, revise, expiry, durability }: Update): Promise
     durability,
     context: new AsyncResource('htkv.update'),
     done: Promise.withResolvers(),
+    earlier,
     groupSizeMax: GROUP_SIZE_MAX,
     abandoned: undefined,
     doubt: undefined,
@@ -82,6 +89,8 @@ async function runQueue(queues: Map<string, Queue>, name: string, queue: Queue):
       .filter(({ abandoned }) => abandoned === undefined);
     const [first] = group;
     if (first === undefined) continue;
+    // A write that reads first is sent later than it was called.
+    for (const { earlier } of group) if (earlier !== undefined) await earlier;
     if (group.length === 1 && first.doubt === undefined)
       await first.context.runInAsyncScope(runAlone, undefined, first);
     else updates.unshift(...(await first.context.runInAsyncScope(updateTogether, undefined, group)));

@@ -16,10 +16,14 @@ export class KeyQueues {
     return this.#last.size > 0 && keys.some(({ key }) => this.#last.has(keyText(key)));
   }
 
+  /** Resolves when the calls on `key` that have joined so far have ended. Undefined if the caller need not wait. */
+  endOf(key: Uint8Array): Promise<void> | undefined {
+    return this.#last.size === 0 || holdsReservation() ? undefined : this.#last.get(keyText(key));
+  }
+
   /** Resolves when it is the caller's turn, with the function that ends it. All queues are joined at once, so there is no deadlock. */
   async join(keys: readonly UsedKey[]): Promise<() => void> {
-    // The commits of those ahead may be waiting for the caller's reservation.
-    if (holders.isInUse && holders.enclosing().length > 0) return () => undefined;
+    if (holdsReservation()) return () => undefined;
     const names = keys.map(({ key }) => keyText(key));
     const { promise: ended, resolve } = Promise.withResolvers<void>();
     const before = names.map((name) => this.#last.get(name)).filter((call) => call !== undefined);
@@ -33,4 +37,9 @@ export class KeyQueues {
     const stopTimer = realTime.later(TURN_MS, end);
     return end;
   }
+}
+
+/** The commits of those ahead may then be waiting for the caller. */
+function holdsReservation(): boolean {
+  return holders.isInUse && holders.enclosing().length > 0;
 }

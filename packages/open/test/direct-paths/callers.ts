@@ -58,7 +58,7 @@ export class Callers implements Disposable {
     const record: CallResult = { call: `${this.#step}: ${name}` };
     this.results.push(record);
     try {
-      record.result = await this.begin(name, () => call(() => this.#pause(ticket)));
+      record.result = await this.#begin(name, () => call(() => this.#pause(ticket)));
     } catch (error) {
       const { name: type, code, message, key, index, details } = error as Record<string, unknown>;
       record.error = { type, code, message, key, index, details };
@@ -66,13 +66,13 @@ export class Callers implements Disposable {
     record.endedIn = this.#step;
   }
 
-  /** Makes a call under its name, also one that is part of another. */
-  begin(name: string, call: () => Promise<unknown>): Promise<unknown> {
-    this.starting = name;
+  /** Makes a call that is part of another. If it had to wait, the updates queued behind it go first, instead of racing with its caller. */
+  async makePart(name: string, call: () => Promise<unknown>): Promise<unknown> {
+    const step = this.#step;
     try {
-      return call();
+      return await this.#begin(name, call);
     } finally {
-      this.starting = undefined;
+      if (this.#step !== step) await realTime.nextTurn();
     }
   }
 
@@ -109,6 +109,15 @@ export class Callers implements Disposable {
 
   [Symbol.dispose](): void {
     vi.restoreAllMocks();
+  }
+
+  #begin(name: string, call: () => Promise<unknown>): Promise<unknown> {
+    this.starting = name;
+    try {
+      return call();
+    } finally {
+      this.starting = undefined;
+    }
   }
 
   #pause(ticket: number): Promise<void> {

@@ -182,7 +182,7 @@ export function pausingCalls(callers: Callers, hasRaces: boolean): Calls {
       const writes = IDS.map((): Call => {
         const [kind, make] = random.pick(Object.entries(WRITES));
         const write = make(random);
-        return (scene, pause) => callers.begin(kind, async () => write(scene, pause));
+        return (scene, pause) => callers.makePart(kind, async () => write(scene, pause));
       });
       return async (scene, pause) => {
         const { db, users } = scene;

@@ -28,7 +28,7 @@ export async function queueUpdate(update: Update, earlier: Promise<void> | undef
   try {
     // The transactions of engines and their shards take turns, and wait for the disk together. Programs rely on their
     // first attempt being made in the call.
-    const isAlone = earlier === undefined && (layout.isSynchronous || layout.root.readsKeysAtOnce === true);
+    const isAlone = layout.isSynchronous || layout.root.readsKeysAtOnce === true;
     return await (isAlone ? updateAlone(update) : enqueue(update, earlier));
   } catch (error) {
     throw layout.errors.forCaller(error);

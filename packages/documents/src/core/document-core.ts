@@ -231,6 +231,7 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
         layout.errors.after(turn, () => urgently(() => this.update(key, revise, expiry, durability, true))),
       );
     const before = local.readEntry(documentKey);
+    const revised = revise(before?.value);
     const commit = ({
       value,
       result,
@@ -247,12 +248,11 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
         writes.commitLocally([write], durability, result, stamp) ??
         this.beforeClose(
           writes
-            .commit([write], { durability })
+            .commit([write], { durability }, 'then' in revised ? 'slow update' : undefined)
             .then(({ outcomes }) => (outcomes[0] === 'applied' ? result : inQueue()), layout.errors.rethrow),
         )
       );
     };
-    const revised = revise(before?.value);
     return 'then' in revised ? this.beforeClose(layout.errors.after(revised, commit)) : commit(revised);
   }
 

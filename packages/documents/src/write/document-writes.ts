@@ -58,6 +58,8 @@ export interface WriteCondition {
   readonly ifVersion?: number | undefined;
 }
 
+type CommitKind = 'step' | 'slow update';
+
 /** The write of one document. Its bytes must not change. */
 export class DocumentWrite implements DocumentChange {
   readonly key: Uint8Array;
@@ -223,17 +225,18 @@ export class DocumentWrites {
    * On an engine it has written when it returns, as a plain write has. The result continues with that of the index entries. If only
    * its own reads were outdated, it tries again, and rejects with `ENGINE_CONFLICT` if that keeps happening.
    *
-   * With `isStep`, the writes delete the keys of a range, in its order. It then commits only as many as one step can read, and the
-   * result has exactly their outcomes.
+   * In a `step`, the writes delete the keys of a range, in its order. It then commits only as many as one step can read, and the
+   * result has exactly their outcomes. A `slow update` has waited for its schema since it read. After a refusal it reserves for
+   * itself, so the owner must not do that for it.
    */
-  commit(writes: readonly DocumentWrite[], options: CommitOptions, isStep = false): Promise<Commit> {
+  commit(writes: readonly DocumentWrite[], options: CommitOptions, kind?: CommitKind): Promise<Commit> {
     const { hasCatalog, keys, root } = this.#layout;
     const commands = writes.map(({ command, condition }) =>
       condition === undefined ? command : { ...command, ...condition },
     );
     const prefixed = keys.commitOptions(options);
     return hasCatalog
-      ? this.#commitIndexed(writes, commands, prefixed, isStep)
+      ? this.#commitIndexed(writes, commands, prefixed, kind)
       : root.commit(commands, prefixed);
   }
 
@@ -251,14 +254,15 @@ export class DocumentWrites {
     writes: readonly DocumentWrite[],
     asked: readonly SingleCommand[],
     options: CommitOptions,
-    isStep: boolean,
+    kind: CommitKind | undefined,
   ): Promise<Commit> {
     const layout = this.#layout;
+    const isStep = kind === 'step';
     const { root, isSynchronous } = layout;
     const hasConditions = (options.conditions?.length ?? 0) + (options.ranges?.length ?? 0) > 0;
     // A caller with conditions of its own repeats the commit itself.
     const isRetriedHere = !hasConditions && asked.every(({ ifVersion }) => ifVersion === undefined);
-    const reserver = isRetriedHere ? root.reserver : undefined;
+    const reserver = isRetriedHere || kind === 'slow update' ? root.reserver : undefined;
     const contender = reserver && new Contender(reserver);
     let endTurn: (() => void) | undefined;
     try {
@@ -287,7 +291,9 @@ export class DocumentWrites {
         const conditions = options.conditions?.concat(reads.conditions) ?? reads.conditions;
         // An engine decides calls in the order in which they were made, so it is asked before a later call can write.
         const early =
-          isAtOnce && (hasConditions || plan.effective === 0) ? this.#refusal(commands, options) : undefined;
+          isAtOnce && (hasConditions || plan.effective === 0)
+            ? this.#refusal(commands, options, contender)
+            : undefined;
         early?.catch(() => undefined);
         const submit = (given: readonly SingleInput[], expected: typeof conditions): Promise<Commit> => {
           const send = (): Promise<Commit> =>
@@ -319,7 +325,7 @@ export class DocumentWrites {
         // A failed condition of the commit makes every outcome a conflict.
         if (commit.applied || !commit.outcomes.every(isConflict)) return own(commit);
         if (hasConditions || commands.every(isConditional)) {
-          const refusal = await (early ?? this.#refusal(commands, options));
+          const refusal = await (early ?? this.#refusal(commands, options, contender));
           if (refusal !== undefined) return own(refusal);
         }
         await contender?.lose({ commands: whole, conditions: reads.conditions });
@@ -421,14 +427,20 @@ export class DocumentWrites {
    * The result of the caller's commit if its own conditions refuse all of it; writes nothing. Only the store can say that: reading
    * again would miss a key that was created and deleted meanwhile, and a change that a replica does not have yet.
    */
-  async #refusal(commands: readonly SingleInput[], options: CommitOptions): Promise<Commit | undefined> {
+  async #refusal(
+    commands: readonly SingleCommand[],
+    options: CommitOptions,
+    contender: Contender | undefined,
+  ): Promise<Commit | undefined> {
     const { root, unusedKey: key } = this.#layout;
     // The first is refused only by a condition of the commit. The second is always refused, and with it the whole trial.
     const probes = [
       { type: 'delete', key },
       { type: 'delete', key, ifPresent: true },
     ] as const;
-    const trial = await root.commit([...commands, ...probes], { ...options, atomic: 'allOrNothing' });
+    const send = (): Promise<Commit> =>
+      root.commit([...commands, ...probes], { ...options, atomic: 'allOrNothing' });
+    const trial = await (contender === undefined ? send() : contender.commit(commands, send));
     const isRefused = trial.outcomes.slice(0, Math.max(1, commands.length)).every(isConflict);
     return isRefused ? trial : undefined;
   }

@@ -71,7 +71,7 @@ export class IndexingStore extends BaseStore {
       const writes = this.#layout.keys
         .commands(own)
         .map((command, at) => new DocumentWrite(own[at]!.key, command, command));
-      const result = await this.#writes.commit(writes, options, isStep);
+      const result = await this.#writes.commit(writes, options, isStep ? 'step' : undefined);
       return isStep ? result : sliceOf(result, 0, writes.length);
     };
     return finishBeforeClose(this.#layout.root, commit());

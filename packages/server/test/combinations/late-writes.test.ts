@@ -9,7 +9,7 @@ import type { DatabaseTransaction } from '@htkv/open';
 import { addLastStep, joinTransaction, type PrefixedTransaction } from '@htkv/store/internal';
 import { expect, onTestFinished, test } from 'vitest';
 
-import { STORE_NAMES, STORES } from './stores.ts';
+import { SAME_AS_ENGINE, STORE_NAMES, STORES } from './stores.ts';
 
 interface Write {
   readonly make: (tx: DatabaseTransaction, key: string) => unknown;
@@ -18,8 +18,6 @@ interface Write {
 
 /** Microtasks after an event; beyond these, only the next macrotask differs. */
 const DELAYS = [0, 1, 2, 3, 4, 5, 6, 7, 'macrotask'] as const;
-/** These columns have the transactions of a plain engine. */
-const SAME_AS_ENGINE = new Set(['index budget', 'attached thread']);
 
 async function after(event: unknown, delay: (typeof DELAYS)[number]): Promise<void> {
   await event;

@@ -7,7 +7,7 @@ import { LogStore } from '@htkv/storage';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { served } from '../served.ts';
-import { STORE_NAMES, STORES } from './stores.ts';
+import { SAME_AS_ENGINE, STORE_NAMES, STORES } from './stores.ts';
 
 interface Row {
   readonly id: number;
@@ -16,8 +16,6 @@ interface Row {
 const IDS = Array.from({ length: 4000 }, (_, id) => id);
 const isExpired = (id: number): boolean => id % 97 === 0;
 const LIVE = IDS.filter((id) => !isExpired(id));
-/** These columns add nothing to a plain engine. */
-const SAME_AS_ENGINE = new Set(['index budget', 'attached thread']);
 
 test.for(STORE_NAMES.filter((name) => !SAME_AS_ENGINE.has(name)))('%s', async (name) => {
   const resources = new Resources();

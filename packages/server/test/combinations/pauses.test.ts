@@ -12,7 +12,7 @@ import { MemoryObjects } from '@htkv/tiering/testing';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 
 import { served } from '../served.ts';
-import { STORE_NAMES, STORES } from './stores.ts';
+import { SAME_AS_ENGINE, STORE_NAMES, STORES } from './stores.ts';
 
 interface Row {
   readonly id: number;
@@ -65,7 +65,6 @@ const REMOTE = new Set([
   'cold tier',
   "`open('postgres://…')`",
 ]);
-const SAME_AS_ENGINE = new Set(['index budget', 'attached thread']);
 const LAYERED: Record<string, () => Promise<KvStore>> = {
   'an owner with callTimeoutMs': async () =>
     (await opened(freshDirectory(), { callTimeoutMs: 2 ** 30 })).store,

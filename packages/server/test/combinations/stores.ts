@@ -195,6 +195,9 @@ export const STORES: Readonly<Record<string, Column>> = {
   },
 };
 
+/** The columns whose calls are those of a plain engine. */
+export const SAME_AS_ENGINE: ReadonlySet<string> = new Set(['index budget', 'attached thread']);
+
 /** The columns that can run on this machine. */
 export const STORE_NAMES: readonly string[] = Object.keys(STORES).filter(
   (name) => STORES[name]!.isSkipped !== true,

@@ -5,15 +5,15 @@ import { collection } from '@htkv/documents';
 import { errorCode } from '@htkv/engine';
 import { describe, expect, onTestFinished, test } from 'vitest';
 
-import { STORE_NAMES, STORES } from './stores.ts';
+import { SAME_AS_ENGINE, STORE_NAMES, STORES } from './stores.ts';
 
 interface Account {
   readonly id: string;
   readonly balance: number;
 }
 
-/** The first two add nothing to an engine. On shards, an update reads in the call, before such a write has committed. */
-const LEFT_OUT = new Set(['index budget', 'attached thread', 'shards']);
+/** On shards, an update reads in the call, before such a write has committed. */
+const LEFT_OUT = new Set([...SAME_AS_ENGINE, 'shards']);
 const READING_AT_ONCE = ["`open(':memory:')`", 'engine', 'prefixed view', 'shards', 'shared owner'];
 const BY_BALANCE = { of: ({ balance }: Account): number => balance, unique: true };
 const addOne = (account: Account): Account => ({ ...account, balance: account.balance + 1 });

@@ -144,8 +144,11 @@ export class SimulatedMachine {
   /** Lets time pass, timers included. */
   advance(milliseconds: number): void {
     this.#block(milliseconds);
+    let fired = 0;
     for (const timer of this.#timers) {
       if (timer.due > this.#elapsed) continue;
+      // No timeout of a test ends a synchronous loop.
+      if ((fired += 1) > RUN_TURNS_MAX) throw new Error('expected timers to stop starting each other');
       this.#timers.delete(timer);
       timer.task();
     }

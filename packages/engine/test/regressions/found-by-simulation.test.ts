@@ -68,6 +68,23 @@ test('the position of a watch does not pass a rolled-back sequence that a crash 
   expect([await isWaiting(watch.next()), watch.position]).toEqual([true, 1]);
 });
 
+test('a second rollback, in a new segment, counts no lost write as durable, and leaves no timer', async () => {
+  const machine = new SimulatedMachine({ isManual: true, hasLanded: () => true });
+  const engine = machine.open({ ballastBytes: 0 });
+  engine.putSync('kept', 'value', { durability: 'disk' });
+  for (const key of ['lost', 'lost too']) {
+    engine.putSync(key, 'value');
+    machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC' });
+    expect(await machine.runUntil(resultOf(engine.flush()))).toBe('STORAGE_NO_SPACE');
+    await machine.runFor(1000);
+  }
+  const { lastSequence, durableSequence, segments } = engine.stats();
+  expect([lastSequence, segments.at(-1)?.records]).toEqual([3, 0]);
+  engine.parts.committer.commitNow('disk');
+  await machine.runFor(1000);
+  expect([durableSequence, machine.timers]).toEqual([1, 0]);
+});
+
 test('a put that a failing background step has written does not share the fate of later ones', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open();

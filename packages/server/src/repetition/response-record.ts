@@ -41,13 +41,15 @@ export class ResponseRecord {
     return commit;
   }
 
-  /** Undefined removes it. */
+  /** Undefined removes it. It may use the store's reserve, since the store can have become full after {@link create}. */
   async replace(kept: KeptWrite | undefined): Promise<void> {
     const { key, expiresAt } = this.#mark;
+    const { durability } = this.#options;
     const value = JSON.stringify(kept ?? {});
     if (this.#isInBucket) await this.#putInBucket(value, kept === undefined ? 0 : expiresAt, false);
-    else if (kept === undefined) await this.#responses.delete(key, { durability: this.#options.durability });
-    else await this.#responses.commit([{ type: 'set', key, value, expiresAt }], this.#options);
+    else if (kept === undefined) await this.#responses.delete(key, { durability });
+    else
+      await this.#responses.commit([{ type: 'set', key, value, expiresAt }], { durability, freesRoom: true });
   }
 
   /** Each repetition follows the commit of another request. */

@@ -46,6 +46,8 @@ async function writeOnce<Result>(
   }
   const outcome = keptOf(result);
   // A numeric result has no commit; the mark's own commit is stored to show that the request is complete.
-  await record.replace(outcome && { ...mark.kept, commit: marked, ...outcome });
+  const kept = outcome && { ...mark.kept, commit: marked, ...outcome };
+  // The caller would take a failure for that of the write, and might make it again. The mark then stays, as after a crash.
+  await record.replace(kept).catch(() => undefined);
   return result;
 }

@@ -93,14 +93,7 @@ export const LIMITS: Readonly<Record<string, Limit>> = {
     allowsOverwrites: true,
     locations: EVERYWHERE,
     async run(use) {
-      // A table of 65,536 cells. Its tombstones would be kept for their whole grace period.
-      const environment = { ...nodeEnvironment(), storeLimits: { indexBytesMax: MEBIBYTE + 2048 } };
-      const opening = vi
-        .spyOn(SingleNodeEngine, 'open')
-        .mockImplementation(async (config) =>
-          SingleNodeEngine.openSync({ ...config, tombstoneGraceMs: 0 }, environment),
-        );
-      onTestFinished(() => opening.mockRestore());
+      limitIndex(65_536);
       await use(freshDirectory(), ({ owner }) => fill(owner));
     },
   },
@@ -118,6 +111,18 @@ export const LIMITS: Readonly<Record<string, Limit>> = {
     run: async (use) => use((await sharedPostgres()).newStoreUrl(), reachQuota),
   },
 };
+
+/** Until the test ends, engines open with a largest table of so many cells. */
+export function limitIndex(cells: number): void {
+  const environment = { ...nodeEnvironment(), storeLimits: { indexBytesMax: 16 * cells + 2048 } };
+  // Its tombstones would be kept for their whole grace period.
+  const opening = vi
+    .spyOn(SingleNodeEngine, 'open')
+    .mockImplementation(async (config) =>
+      SingleNodeEngine.openSync({ ...config, tombstoneGraceMs: 0 }, environment),
+    );
+  onTestFinished(() => opening.mockRestore());
+}
 
 /** With `isNamespace`, a client calls the namespace `app`. */
 export async function siteAt(

@@ -85,6 +85,19 @@ test('a second rollback, in a new segment, counts no lost write as durable, and 
   expect([durableSequence, machine.timers]).toEqual([1, 0]);
 });
 
+test('a refused put stays absent after a crash, although all of it has reached the file', () => {
+  const machine = new SimulatedMachine({ isManual: true });
+  const engine = machine.open({ ballastBytes: 0 });
+  engine.putSync('kept', 'value', { durability: 'disk' });
+  // As when the thread that has written the group dies, and writing it again finds no space.
+  machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', effect: 'full' });
+  expect(resultOfSync(() => engine.putSync('lost', 'value', { durability: 'disk' }))).toBe(
+    'STORAGE_NO_SPACE',
+  );
+  const restarted = machine.afterPowerLoss().open();
+  expect([restarted.has('kept'), restarted.has('lost')]).toEqual([true, false]);
+});
+
 test('a put that a failing background step has written does not share the fate of later ones', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open();

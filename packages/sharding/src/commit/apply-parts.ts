@@ -6,12 +6,12 @@ import type { Commit, Durability } from '@htkv/engine';
 import { keyText, type SingleCommand } from '@htkv/state';
 import { wait, type Steps } from '@htkv/store/internal';
 
-import { batchUnfinished } from '../base/failure.ts';
 import type { LayoutBoard } from '../placement/layout-board.ts';
 import type { Layout } from '../placement/layout.ts';
 import { encodeBatchRecord, encodePart, NO_PART, type BatchRecord } from '../records/batch-record.ts';
 import { setRecord } from '../records/records.ts';
-import type { Shard } from '../shard/shard.ts';
+import type { ApplyOptions, Shard } from '../shard/shard.ts';
+import { failureOf, type ShardWrites } from './batch-outcome.ts';
 import type { BatchSlots } from './batch-slots.ts';
 
 export interface Part {
@@ -32,13 +32,19 @@ export interface PartWriting {
   readonly layout: Layout;
 }
 
-/**
- * Returns the commit of each part, without the record of the batch. If the first part fails, nothing is written; if a later
- * one does, it throws `SHARDING_BATCH_UNFINISHED`.
- */
-export function* applyParts(writing: PartWriting, parts: readonly Part[]): Steps<readonly Commit[]> {
-  if (parts.length === 1) return [yield* wait(parts[0]!.shard.apply(parts[0]!.commands))];
-  return yield* applyAll(writing, parts, false);
+export interface AppliedPart extends ShardWrites {
+  /** Without the record of the batch. */
+  readonly commit: Commit;
+}
+
+/** If a part fails, nothing is written, or it throws `SHARDING_BATCH_UNFINISHED`. */
+export function* applyParts(writing: PartWriting, parts: readonly Part[]): Steps<readonly AppliedPart[]> {
+  return parts.length === 1 ? [yield* applyPart(parts[0]!)] : yield* applyAll(writing, parts, false);
+}
+
+function* applyPart({ shard, commands }: Part, options?: ApplyOptions): Steps<AppliedPart> {
+  const commit = yield* wait(shard.apply(commands, options));
+  return { shard, commit, pending: shard.pending() };
 }
 
 /**
@@ -46,10 +52,14 @@ export function* applyParts(writing: PartWriting, parts: readonly Part[]): Steps
  * the first; if that shard refuses a version, nothing is written.
  */
 export function* applyMove(writing: PartWriting, arriving: Part, leaving: Part): Steps<Commit> {
-  return (yield* applyAll(writing, [arriving, leaving], true))[0]!;
+  return (yield* applyAll(writing, [arriving, leaving], true))[0]!.commit;
 }
 
-function* applyAll(writing: PartWriting, parts: readonly Part[], isMove: boolean): Steps<readonly Commit[]> {
+function* applyAll(
+  writing: PartWriting,
+  parts: readonly Part[],
+  isMove: boolean,
+): Steps<readonly AppliedPart[]> {
   const { board, slots } = writing;
   const atomic = isMove ? 'allOrNothing' : undefined;
   const slot = slots.take();
@@ -57,29 +67,29 @@ function* applyAll(writing: PartWriting, parts: readonly Part[], isMove: boolean
     parts.map((part) => [part.shard.index, encodePart(part.remembered ?? remembered(part))] as const),
   );
   const batch = newBatch(writing, encoded, isMove ? parts[0]!.shard : undefined);
-  const commits: Commit[] = [];
+  const applied: AppliedPart[] = [];
   const abandon = (): void => {
     for (const { shard } of parts) board.markUnfinished(shard.index, false);
     slots.giveBack(slot);
   };
   for (const { shard } of parts) board.markUnfinished(shard.index, true);
-  for (const { shard, commands } of parts) {
-    const records = [setRecord(slot.name, encodeBatchRecord(batch, shard.index))];
+  for (const part of parts) {
+    const records = [setRecord(slot.name, encodeBatchRecord(batch, part.shard.index))];
     try {
-      commits.push(yield* wait(shard.apply(commands, { atomic, records })));
+      applied.push(yield* applyPart(part, { atomic, records }));
     } catch (error) {
-      if (commits.length > 0) throw batchUnfinished(error);
-      abandon();
-      throw error;
+      if (applied.length === 0) abandon();
+      // A write that has to move its key first is not made, whatever becomes of the move.
+      throw isMove ? error : failureOf(applied, error);
     }
-    if (isMove && !commits[0]!.applied) {
+    if (isMove && !applied[0]!.commit.applied) {
       abandon();
-      return commits;
+      return applied;
     }
   }
   for (const { shard } of parts) board.markUnfinished(shard.index, false);
-  slots.giveBack({ ...slot, ends: commits.map(({ sequence }, index) => [parts[index]!.shard, sequence]) });
-  return commits;
+  slots.giveBack({ ...slot, ends: applied.map(({ shard, commit }) => [shard, commit.sequence]) });
+  return applied;
 }
 
 /**

@@ -18,6 +18,7 @@ import { readMerged, versionPairs, type ReadPairs } from '../range/merged-range.
 import { REFUSED } from '../records/records.ts';
 import type { Shard } from '../shard/shard.ts';
 import { applyParts, type Part, type PartWriting } from './apply-parts.ts';
+import type { ShardWrites } from './batch-outcome.ts';
 
 /** The commands and conditions of a batch that concern one shard. */
 interface Share {
@@ -41,8 +42,8 @@ export interface ShardedBatch extends BatchCommand {
   readonly freesRoom?: boolean | undefined;
 }
 
-/** The result of a batch without its sequence, and the shards that wrote a part of it. */
-export type CrossShardResult = Omit<Commit, 'sequence'> & { readonly written: readonly Shard[] };
+/** The result of a batch without its sequence, and its parts. */
+export type CrossShardResult = Omit<Commit, 'sequence'> & { readonly written: readonly ShardWrites[] };
 
 interface Draft {
   readonly outcomes: ApplyOutcome[];
@@ -88,9 +89,9 @@ export function* commitAcross(
     left === undefined || (effective.length < 2 && damaged.size === 0)
       ? effective
       : withDeletions(effective, left);
-  const commits = parts.length === 0 ? [] : yield* applyParts(writing, parts);
+  const written = parts.length === 0 ? [] : yield* applyParts(writing, parts);
   for (const [index, { indexes }] of effective.entries()) {
-    const { outcomes, existed, versions } = commits[index]!;
+    const { outcomes, existed, versions } = written[index]!.commit;
     for (const [at, batchIndex] of indexes.entries()) {
       draft.outcomes[batchIndex] = outcomes[at]!;
       draft.existed[batchIndex] = existed[at]! || damaged.has(batch.commands[batchIndex]!);
@@ -98,7 +99,7 @@ export function* commitAcross(
     }
   }
   const applied = batch.commands.length === 0 || draft.outcomes.some(changesState);
-  return { ...draft, applied, written: parts.map(({ shard }) => shard) };
+  return { ...draft, applied, written };
 }
 
 function sharesOf({ commands, conditions = [] }: BatchCommand, home: (key: RoutedKey) => Shard): Share[] {

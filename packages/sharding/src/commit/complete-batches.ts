@@ -162,9 +162,24 @@ function unconditional(command: SingleCommand): SingleCommand {
  * else writes to the shards.
  */
 export function* completeIfNeeded(board: LayoutBoard, shards: readonly Shard[]): Steps<void> {
-  if (!shards.some(({ index }) => board.isUnfinished(index))) return;
+  if (!shards.some((shard) => board.isUnfinished(shard))) return;
+  // A part that is written again remembers no others, so it must not outlast the record that it comes from.
+  for (const shard of shards) settle(shard);
+  const rollbacks = shards.map((shard) => shard.rollbacks);
   yield* completeBatches(shards);
-  for (const { index } of shards) board.markUnfinished(index, false);
+  // Afterwards the slots of these batches are used again.
+  for (const shard of shards) shard.pending().flushSync();
+  for (const [at, { index }] of shards.entries()) board.markComplete(index, rollbacks[at]!);
+}
+
+/** Afterwards each write of the shard is on disk, or rolled back. */
+function settle(shard: Shard): void {
+  const { rollbacks } = shard;
+  try {
+    shard.pending().flushSync();
+  } catch (error) {
+    if (shard.rollbacks === rollbacks) throw error;
+  }
 }
 
 function decodeComplete(bytes: Uint8Array | undefined): BatchTurn {

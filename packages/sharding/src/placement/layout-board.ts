@@ -3,7 +3,7 @@
  * batches over several shards were begun.
  *
  * ```
- * 32-bit words | layout | run | batch slots | 0 | turns, 2 | ... | 16 for each shard: writers, by parity of the layout | unfinished |
+ * 32-bit words | layout | run | batch slots | 0 | turns, 2 | ... | 16 for each shard: writers, by parity of the layout | unfinished | rollbacks |
  * ```
  *
  * A write is counted in its shard from before it reads the layout until it was applied. So the thread that
@@ -22,6 +22,8 @@ const TURNS = 2;
 /** A cache line, so that threads that write to different shards do not share one. */
 const WORDS_PER_SHARD = 16;
 const UNFINISHED = 2;
+/** The rollbacks of the shard whose lost parts have been written again. */
+const ROLLBACKS = 3;
 
 /** A write lasts a minute at most: its thread waits no longer for the lock of a shard. */
 const WRITE_MS_MAX = 65_000;
@@ -107,8 +109,17 @@ export class LayoutBoard {
   }
 
   /** Whether a batch was begun in this shard and has not ended. Requires that nothing else writes to it. */
-  isUnfinished(shard: number): boolean {
-    return Atomics.load(this.#words, wordsOf(shard) + UNFINISHED) !== 0;
+  /** Whether the shard may lack its part of a batch: that was never written, or has been rolled back. */
+  isUnfinished({ index, rollbacks }: { readonly index: number; readonly rollbacks: number }): boolean {
+    const words = this.#words;
+    const at = wordsOf(index);
+    return Atomics.load(words, at + UNFINISHED) !== 0 || Atomics.load(words, at + ROLLBACKS) !== rollbacks;
+  }
+
+  /** Records that the shard has all its parts on disk, unless it has had more than so many `rollbacks`. */
+  markComplete(shard: number, rollbacks: number): void {
+    Atomics.store(this.#words, wordsOf(shard) + ROLLBACKS, rollbacks);
+    this.markUnfinished(shard, false);
   }
 
   markUnfinished(shard: number, isUnfinished: boolean): void {

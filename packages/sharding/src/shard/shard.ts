@@ -4,7 +4,6 @@ import type {
   ChangeFilter,
   Commit,
   CommitOptions,
-  Durability,
   KvSnapshot,
   KvStore,
   Position,
@@ -12,7 +11,7 @@ import type {
   SourceOptions,
   SyncStore,
 } from '@htkv/engine';
-import type { KeySpace } from '@htkv/engine/internal';
+import { pendingWritesOf, rollbacksOf, type KeySpace, type PendingWrites } from '@htkv/engine/internal';
 import { keyBytes, type KeyPrefix } from '@htkv/engine/store';
 import { systemKey } from '@htkv/state';
 import { isPrefixedView, PrefixedSnapshot } from '@htkv/store/internal';
@@ -33,8 +32,12 @@ export interface Shard {
   nextVersion(): number | undefined;
   /** The last position in its commit order; of another store than an engine, that of this object's last batch. */
   readonly position: Position;
-  /** Resolves when all writes of {@link apply} reach the given durability (default: the store's). */
-  whenCommitted(durability: Durability | undefined): Promise<unknown>;
+  /** Resolves when the writes of {@link apply} that are not rolled back yet are on disk. */
+  flush(): Promise<unknown>;
+  /** The writes so far. Requires that nothing else writes to the shard. */
+  pending(): PendingWrites;
+  /** How often a full device has rolled writes back. */
+  readonly rollbacks: number;
   /** Whether everything up to a position that {@link apply} has returned is on disk; false if the store does not know. */
   isDurable(sequence: Position): boolean;
 }
@@ -120,8 +123,16 @@ export class EngineShard implements Shard {
     return Number.isSafeInteger(version) ? version : undefined;
   }
 
-  async whenCommitted(durability: Durability | undefined): Promise<void> {
-    if (durability !== 'memory') await this.engine.commit([], { durability });
+  flush(): Promise<unknown> {
+    return this.engine.commit([], { durability: 'disk' });
+  }
+
+  pending(): PendingWrites {
+    return pendingWritesOf(this.engine);
+  }
+
+  get rollbacks(): number {
+    return rollbacksOf(this.engine);
   }
 
   isDurable(sequence: Position): boolean {
@@ -136,6 +147,7 @@ export class StoreShard implements Shard {
   readonly records: KvStore;
   readonly location: ShardLocation;
   readonly isImmediate = false;
+  readonly rollbacks = 0;
   /** The position of the last batch that this object has committed. */
   position: Position = 0;
 
@@ -153,7 +165,11 @@ export class StoreShard implements Shard {
   }
 
   /** Does nothing: the commits of such a store resolve when they are durable. */
-  async whenCommitted(): Promise<void> {}
+  async flush(): Promise<void> {}
+
+  pending(): PendingWrites {
+    return { whenDone: () => this.flush(), flushSync: () => undefined };
+  }
 
   nextVersion(): undefined {
     return undefined;

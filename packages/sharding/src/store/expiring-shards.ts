@@ -17,7 +17,7 @@ export function expiringShards(group: ShardGroup, range: RangeOptions): Expiring
     settle: async () => {
       const time = now();
       const lagging = group.all.filter((shard) => !shard.isDurable(shard.position));
-      await Promise.all(lagging.map((shard) => shard.whenCommitted('disk')));
+      await Promise.all(lagging.map((shard) => shard.flush()));
       return time;
     },
   };

@@ -20,14 +20,21 @@ const KEYS_PER_STEP = 256;
  * moved when it is opened again.
  */
 export async function moveAll(group: ShardGroup, layout: Layout, isOver: () => boolean): Promise<boolean> {
-  const names = [undefined, ...(await systemNamesIn(group.shards.at(0)))];
-  for (const shard of group.inReadingOrder(layout)) {
-    const loses = layout.to > layout.from ? shard.index < layout.from : shard.index >= layout.to;
-    if (!loses) continue;
-    for (const name of names) if (!(await moveFrom(group, shard, name, layout, isOver))) return false;
+  const { all } = group.shards;
+  const rollbacks = (): number => all.reduce((sum, shard) => sum + shard.rollbacks, 0);
+  for (;;) {
+    const before = rollbacks();
+    await group.complete();
+    const names = [undefined, ...(await systemNamesIn(group.shards.at(0)))];
+    for (const shard of group.inReadingOrder(layout)) {
+      const loses = layout.to > layout.from ? shard.index < layout.from : shard.index >= layout.to;
+      if (!loses) continue;
+      for (const name of names) if (!(await moveFrom(group, shard, name, layout, isOver))) return false;
+    }
+    await Promise.all(all.map((shard) => shard.flush()));
+    // A rollback can return keys to a place that the pass has left behind.
+    if (rollbacks() === before) return true;
   }
-  await Promise.all(group.shards.all.map((shard) => shard.whenCommitted('disk')));
-  return true;
 }
 
 /** Moves the keys of a package, or with an undefined `name` those of users. */

@@ -8,6 +8,7 @@ import { isUnreadableKey, mayBeRefused, run, runAtOnce, wait, type Steps } from 
 
 import { notSupported } from '../base/failure.ts';
 import type { PartWriting } from '../commit/apply-parts.ts';
+import { whenCommitted, type ShardWrites } from '../commit/batch-outcome.ts';
 import { BatchSlots } from '../commit/batch-slots.ts';
 import { commitAcross, type CrossShardResult, type ShardedBatch } from '../commit/commit-across.ts';
 import { completeIfNeeded } from '../commit/complete-batches.ts';
@@ -27,6 +28,9 @@ import { beginOf } from './open-shards.ts';
 const INCOMPLETE = Symbol('incomplete');
 /** Stands for a result: there is a new layout. */
 const OUTDATED = Symbol('outdated');
+
+/** `read` has the writes that its conditions have seen. */
+type AppliedBatch = Commit & CrossShardResult & { readonly read: readonly ShardWrites[] };
 
 /** A write of one key in the store below a shard. */
 export type KeyWrite<Value, Options, Result> = (
@@ -60,13 +64,13 @@ export class ShardGroup implements WatchedShards {
    * the records in other shards, at once, or before the next batch if there is no space.
    */
   repairLosses(): void {
-    for (const { index, engine } of this.all.slice(this.#stops.length)) {
-      const repair = async (): Promise<void> => {
-        this.board.markUnfinished(index, true);
-        await this.run(this.alone(this.shards.all, () => wait(undefined)));
-      };
-      this.#stops.push(engine.onWritesLost(() => void repair().catch(() => undefined)));
-    }
+    for (const { engine } of this.all.slice(this.#stops.length))
+      this.#stops.push(engine.onWritesLost(() => void this.complete().catch(() => undefined)));
+  }
+
+  /** Gives each shard the parts of batches that it lacks. */
+  async complete(): Promise<void> {
+    await this.run(this.alone(this.shards.all, () => wait(undefined)));
   }
 
   /** Ends watches. */
@@ -188,16 +192,14 @@ export class ShardGroup implements WatchedShards {
       const commit = await this.shards.write(shard, call, leave);
       return { ...commit, sequence: textAfter(before, [[shard.index, commit.sequence]]) };
     }
-    let result: Commit & CrossShardResult;
+    let result: AppliedBatch;
     try {
       result = await this.run(this.#commitAcross(batch, keys, layout, concerned, home, before));
     } finally {
       leave();
     }
-    const { written, ...commit } = result;
-    // Each shard remembers the whole batch, so one is enough. But what the batch depends on has to be as durable as itself.
-    const isBlind = conditions.length === 0 && ranges.length === 0;
-    if (commit.applied) await this.#whenCommitted(isBlind ? lowestOf(written) : concerned, durability);
+    const { written, read, ...commit } = result;
+    if (commit.applied) await whenCommitted(written, read, durability);
     return commit;
   }
 
@@ -230,7 +232,7 @@ export class ShardGroup implements WatchedShards {
     const { board } = this;
     for (;;) {
       const lone = function* (): Steps<Result | typeof INCOMPLETE> {
-        if (shards.some(({ index }) => board.isUnfinished(index))) return INCOMPLETE;
+        if (shards.some((shard) => board.isUnfinished(shard))) return INCOMPLETE;
         return yield* steps();
       };
       const result = yield* wait(this.shards.alone(shards, lone));
@@ -293,7 +295,7 @@ export class ShardGroup implements WatchedShards {
     concerned: readonly Shard[],
     home: (key: RoutedKey) => Shard,
     before: ShardPositions,
-  ): Steps<Commit & CrossShardResult> {
+  ): Steps<AppliedBatch> {
     const writing = this.writingBy(layout);
     const shards = this.inReadingOrder(layout);
     let all = concerned;
@@ -313,14 +315,16 @@ export class ShardGroup implements WatchedShards {
       left = leave;
       all = [...new Set([...concerned, ...keys.map(leave)])];
     }
+    const isBlind = (batch.conditions?.length ?? 0) === 0 && (batch.ranges?.length ?? 0) === 0;
     return yield* this.alone(all, function* () {
+      const read = isBlind ? [] : concerned.map((shard) => ({ shard, pending: shard.pending() }));
       const result = yield* commitAcross(writing, { shards, home, left, damaged }, batch);
       // Others may have written to other shards in between, which a watch from here on has to show.
       const sequence = textAfter(
         before,
         all.map(({ index, position }) => [index, position]),
       );
-      return { ...result, sequence };
+      return { ...result, sequence, read };
     });
   }
 
@@ -334,24 +338,6 @@ export class ShardGroup implements WatchedShards {
     this.shards.requireCertain();
     yield* this.alone([source, target], () => moveKeys(this.writingBy(layout), source, target, [key]));
   }
-
-  /** Resolves when everything in these shards has the durability. */
-  async #whenCommitted(shards: readonly Shard[], durability: Durability | undefined): Promise<void> {
-    const settled = await Promise.allSettled(shards.map((shard) => shard.whenCommitted(durability)));
-    const failed = settled.find(({ status }) => status === 'rejected');
-    if (failed === undefined) return;
-    // A shard may have rolled its part back, and others not.
-    for (const { index } of shards) this.board.markUnfinished(index, true);
-    throw (failed as PromiseRejectedResult).reason;
-  }
-}
-
-/**
- * The shard with the lowest index, so that concurrent batches most likely wait for the same one, and share
- * its sync.
- */
-function lowestOf(shards: readonly Shard[]): readonly Shard[] {
-  return shards.toSorted((left, right) => left.index - right.index).slice(0, 1);
 }
 
 function isMissing(found: unknown): boolean {

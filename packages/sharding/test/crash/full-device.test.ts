@@ -46,7 +46,10 @@ test('a part that a full device rolls back is written again', async () => {
   const lost = vi.fn();
   engines[1]!.onWritesLost(lost);
   isFull = true;
-  await store.putMany(KEYS.map((key) => [key, 'after']));
+  await store.putMany(
+    KEYS.map((key) => [key, 'after']),
+    { durability: 'memory' },
+  );
   expect(await valuesOf()).toEqual(new Set(['after']));
   await expect.poll(() => lost).toHaveBeenCalled();
   // A part without the rest is never shown.

@@ -1,0 +1,196 @@
+/** Proves with a seeded model that batches stay whole, and their callers are told the truth, while the devices of shards fill. */
+import { resultOf, resultOfSync } from '@htkv/development/results';
+import { forSeeds } from '@htkv/development/trials';
+import { errorCode, SingleNodeEngine, type Durability, type Environment } from '@htkv/engine';
+import { ShardedStore } from '@htkv/sharding';
+import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
+import { expect, test } from 'vitest';
+
+const STEPS = 150;
+const SHARDS_MAX = 4;
+const OLD_KEYS = 600;
+const UNFINISHED = 'SHARDING_BATCH_UNFINISHED';
+
+interface Batch {
+  readonly keys: readonly string[];
+  readonly durability: Durability;
+  /** `made`, or the code of its error. */
+  outcome?: string | undefined;
+}
+
+/** Shards on devices in memory. Their timers fire only when time is made to pass. */
+class Machine {
+  readonly disks: readonly MemoryFileSystem[];
+  readonly devices: readonly FaultyFileSystem[];
+  readonly #timers = new Set<{ readonly due: number; readonly task: () => void }>();
+  #now = 1_700_000_000_000;
+
+  constructor(disks = Array.from({ length: SHARDS_MAX }, () => new MemoryFileSystem())) {
+    this.disks = disks;
+    this.devices = disks.map((disk) => new FaultyFileSystem(disk));
+  }
+
+  open(count: number): Promise<ShardedStore> {
+    const config = { dataDir: '/shard', memoryBudget: 2 ** 21, workerThreads: 0, ballastBytes: 0 };
+    const engines = this.devices.map((device) =>
+      SingleNodeEngine.openSync(config, this.#environment(device)),
+    );
+    return ShardedStore.open(engines.slice(0, count), { open: (index) => engines[index]! });
+  }
+
+  async pass(milliseconds: number): Promise<void> {
+    this.#now += milliseconds;
+    for (const timer of [...this.#timers].filter(({ due }) => due <= this.#now))
+      if (this.#timers.delete(timer)) timer.task();
+    await new Promise(setImmediate);
+  }
+
+  #environment(fileSystem: FaultyFileSystem): Environment {
+    const later = (delayMs: number, task: () => void): (() => void) => {
+      const timer = { due: this.#now + delayMs, task };
+      this.#timers.add(timer);
+      return () => void this.#timers.delete(timer);
+    };
+    const now = (): number => this.#now;
+    const random = new SeededRandom('machine');
+    return {
+      fileSystem,
+      startCommitThread: undefined,
+      systemTime: now,
+      monotonicTime: now,
+      randomBytes: (count) => random.bytes(count),
+      soon: (task) => void setImmediate(task),
+      later,
+      whenever: later,
+    };
+  }
+}
+
+test.for([
+  ['with three shards', false],
+  ['during a resize', true],
+] as const)(
+  '%s, a batch is whole if it was accepted, and absent if it was refused',
+  async ([name, resizes]) => {
+    const outcomes = new Set<string | undefined>();
+    await forSeeds(`full devices ${name}`, 100, async (seed) => {
+      for (const { outcome } of await live(new SeededRandom(seed), resizes)) outcomes.add(outcome);
+    });
+    expect(outcomes).toEqual(new Set(['made', 'STORAGE_NO_SPACE', UNFINISHED]));
+  },
+);
+
+test('the record of a batch is kept until the part that was rolled back is written again', async () => {
+  const machine = new Machine();
+  const store = await machine.open(3);
+  await store.putMany(Array.from({ length: 30 }, (_, key) => [`{${key}}`, ''] as const));
+  const [first, second, third] = await Promise.all(
+    store.shards.map(async (shard) => new TextDecoder().decode((await shard.keys().toArray())[0])),
+  );
+  const keys = [`${first} a`, `${second} a`];
+  machine.devices[1]!.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', isSticky: true });
+  expect(await resultOf(store.putMany(keys.map((key) => [key, ''])))).toBe(UNFINISHED);
+  await machine.pass(0);
+  machine.devices[1]!.heal();
+  await machine.pass(10_000);
+  await store.put(`${second} b`, '');
+  await store.flush();
+  expect(await store.has(keys[1]!)).toBe(false);
+  for (const key of ['c', 'd'])
+    await store.putMany([
+      [`${first} ${key}`, ''],
+      [`${third} ${key}`, ''],
+    ]);
+  expect(presentIn(await store.getMany(keys))).toBe(2);
+  await resultOf(store.close());
+});
+
+async function live(random: SeededRandom, resizes: boolean): Promise<Batch[]> {
+  const machine = new Machine();
+  const store = await machine.open(3);
+  const batches: Batch[] = [];
+  const running: Promise<unknown>[] = [];
+  const count = random.pick([2, SHARDS_MAX]);
+
+  async function write(): Promise<void> {
+    const keys = Array.from({ length: random.pick([2, 2, 6]) }, (_, at) => `${batches.length}/${at}`);
+    const batch: Batch = { keys, durability: random.pick(['disk', 'disk', 'os', 'memory'] as const) };
+    batches.push(batch);
+    const commands = keys.map((key) => ({ type: 'set', key, value: key }) as const);
+    // During a resize, writing a key moves it first.
+    if (resizes) commands.push({ type: 'set', key: `old ${random.word() % OLD_KEYS}`, value: '' });
+    const conditions = random.chance(0.3) ? [{ key: keys[0]! }, { key: 'absent' }] : [];
+    const commit = store.commit(commands, { conditions, durability: batch.durability });
+    batch.outcome = await commit.then(() => 'made', errorCode);
+  }
+  const steps: (() => unknown)[] = [
+    () => running.push(write()),
+    () => running.push(write(), write(), write()),
+    () => resultOf(store.put(`single ${random.pick([1, 2, 3, 4, 5, 6])}`, '')),
+    () => machine.pass(0),
+    () => machine.pass(random.pick([1, 100, 2000])),
+    () => {
+      const fault = { at: random.pick([1, 2]), code: 'ENOSPC', isSticky: random.chance(0.5) };
+      for (const device of random.chance(0.5) ? machine.devices : [random.pick(machine.devices)])
+        device.plan({ ...fault, kinds: ['write'] });
+    },
+    () => random.pick(machine.devices).heal(),
+    async () => {
+      for (const device of machine.devices) device.heal();
+      await machine.pass(2000);
+    },
+    // A rollback then comes before the batches of this turn have begun to wait.
+    () =>
+      resultOfSync(() =>
+        (random.pick(store.shards) as SingleNodeEngine).commitSync([], { durability: 'os' }),
+      ),
+    async () => {
+      for (const { keys, durability, outcome } of batches.slice(-8)) {
+        const together = await store.getMany(keys).then(presentIn, errorCode);
+        expect([0, keys.length, 'STORAGE_NO_SPACE']).toContain(together);
+        if (outcome !== 'made' || durability === 'memory' || resizes) continue;
+        expect(presentIn(await Promise.all(keys.map(async (key) => store.get(key))))).toBe(keys.length);
+      }
+    },
+  ];
+  // Each life leaves some steps out and favours others.
+  const chosen = [
+    ...steps.slice(0, 1),
+    ...steps.flatMap((step) => Array.from({ length: random.pick([0, 1, 1, 4]) }, () => step)),
+  ];
+  if (resizes) {
+    await store.putMany(Array.from({ length: OLD_KEYS }, (_, key) => [`old ${key}`, ''] as const));
+    chosen.push(() => running.push(resultOf(store.resize(count))));
+  }
+  for (let step = 0; step < STEPS; step += 1) {
+    const result = random.pick(chosen)();
+    if (result instanceof Promise) await result;
+  }
+  for (const device of machine.devices) device.heal();
+  await Promise.all(running);
+
+  const killed = new Machine(machine.disks.map((disk) => disk.killed()));
+  await using recovered = await killed.open(3);
+  await check(recovered, batches);
+  for (let round = 0; round < 3; round += 1) await machine.pass(10_000);
+  if (resizes) await store.resize(count);
+  await check(store, batches);
+  const old = await store.keys({ prefix: 'old' }).toArray();
+  expect(presentIn(await store.getMany(old))).toBe(resizes ? OLD_KEYS : 0);
+  await resultOf(store.close());
+  return batches;
+}
+
+async function check(store: ShardedStore, batches: readonly Batch[]): Promise<void> {
+  for (const { keys, durability, outcome } of batches) {
+    const mayBeLost = outcome === 'ENGINE_COMMIT_UNKNOWN' || (outcome === 'made' && durability === 'memory');
+    const expected = mayBeLost ? [0, keys.length] : [outcome === 'STORAGE_NO_SPACE' ? 0 : keys.length];
+    expect(expected, `${keys[0]}, ${outcome} at ${durability}`).toContain(
+      presentIn(await store.getMany(keys)),
+    );
+  }
+}
+
+function presentIn(values: readonly unknown[]): number {
+  return values.filter((value) => value !== undefined).length;
+}

@@ -15,11 +15,18 @@ export interface CallResult {
   error?: Record<string, unknown>;
 }
 
+interface Stopped {
+  readonly ticket: number;
+  readonly resume: () => void;
+}
+
 export class Callers implements Disposable {
   readonly results: CallResult[] = [];
   /** The name of the call that is being made, until it first awaits. */
   starting: string | undefined;
-  readonly #paused: { readonly ticket: number; readonly resume: () => void }[] = [];
+  readonly #paused: Stopped[] = [];
+  /** Callers whose part has ended after a wait. They continue before the step ends. */
+  readonly #held: Stopped[] = [];
   readonly #timers = new Set<{ readonly at: number; readonly task: () => void }>();
   #now = START;
   #step = 0;
@@ -66,18 +73,21 @@ export class Callers implements Disposable {
     record.endedIn = this.#step;
   }
 
-  /** Makes a call that is part of another. If it had to wait, the updates queued behind it go first, instead of racing with its caller. */
+  /**
+   * Makes a call that is part of another. If it had to wait, the updates queued behind it end together with it, and may be parts too.
+   * So its caller continues only after those updates, and not at the same time as their callers.
+   */
   async makePart(name: string, call: () => Promise<unknown>): Promise<unknown> {
-    const step = this.#step;
+    const [ticket, step] = [(this.#tickets += 1), this.#step];
     try {
       return await this.#begin(name, call);
     } finally {
-      if (this.#step !== step) await realTime.nextTurn();
+      if (this.#step !== step) await new Promise<void>((resume) => void this.#held.push({ ticket, resume }));
     }
   }
 
   resumeOne(random: Random): void {
-    this.#paused.sort((one, other) => one.ticket - other.ticket);
+    this.#paused.sort(byTicket);
     this.#paused.splice(random.below(this.#paused.length), 1)[0]!.resume();
   }
 
@@ -88,12 +98,12 @@ export class Callers implements Disposable {
 
   /** Resolves when every caller has ended, pauses, or waits for one that does. */
   async endStep(): Promise<void> {
-    await settle();
+    await this.#settle();
     for (const timer of this.#timers) {
       if (timer.at > this.#now) continue;
       this.#timers.delete(timer);
       timer.task();
-      await settle();
+      await this.#settle();
     }
     this.#step += 1;
   }
@@ -120,6 +130,14 @@ export class Callers implements Disposable {
     }
   }
 
+  async #settle(): Promise<void> {
+    await settle();
+    while (this.#held.length > 0) {
+      this.#held.sort(byTicket).shift()!.resume();
+      await settle();
+    }
+  }
+
   #pause(ticket: number): Promise<void> {
     return new Promise((resume) => void this.#paused.push({ ticket, resume }));
   }
@@ -142,6 +160,10 @@ export class Callers implements Disposable {
       return wait(this, given);
     });
   }
+}
+
+function byTicket(one: Stopped, other: Stopped): number {
+  return one.ticket - other.ticket;
 }
 
 async function settle(): Promise<void> {

@@ -91,6 +91,28 @@ export const SEARCHING_WRITES: Calls = {
   'delete a note': (random) => (scene) => scene.notes.delete(random.below(NOTES)),
 };
 
+/**
+ * Writes of users, and those that may be made between their reads and their commit. An `add` that fails anyway must not have its key
+ * taken meanwhile: which of the two errors it reported would depend on the order of the calls.
+ */
+export function overlappingWrites(random: Random): [first: Calls, second: Calls] {
+  const id = random.pick(IDS);
+  if (random.below(4) > 0) {
+    const email = `only${IDS.indexOf(id)}@example.com`;
+    const [user, options] = [{ ...userOf(random, false), id, email }, random.pick(OPTIONS)];
+    return [
+      { ...only(WRITES, /user/), 'add a user': () => (scene) => scene.users.add(user, options) },
+      WRITES,
+    ];
+  }
+  const [user, options] = [{ ...userOf(random), id }, optionsOf(random)];
+  const other = { ...userOf(random), id: random.pick(IDS.filter((each) => each !== id)) };
+  return [
+    { 'add a user': () => (scene) => scene.users.add(user, options) },
+    { ...only(WRITES, /(update|delete) a user/), 'put a user': () => (scene) => scene.users.put(other) },
+  ];
+}
+
 export function pausingCalls(callers: Callers, hasRaces: boolean): Calls {
   // With few attempts, a transaction makes no claim, whose end would start several writes at once.
   const attempts = hasRaces ? undefined : 2;
@@ -197,6 +219,10 @@ export function pausingCalls(callers: Callers, hasRaces: boolean): Calls {
       };
     },
   };
+}
+
+export function only(calls: Calls, pattern: RegExp): Calls {
+  return Object.fromEntries(Object.entries(calls).filter(([name]) => pattern.test(name)));
 }
 
 interface Queried {

@@ -9,7 +9,15 @@ import type { LocalStore, StoreHooks } from '@htkv/store/internal';
 import { vi, type MockInstance } from 'vitest';
 
 import { Callers } from './callers.ts';
-import { pausingCalls, READS, SEARCHING_WRITES, WRITES, type Calls } from './calls.ts';
+import {
+  only,
+  overlappingWrites,
+  pausingCalls,
+  READS,
+  SEARCHING_WRITES,
+  WRITES,
+  type Calls,
+} from './calls.ts';
 import { sceneOf, storeOldNotes, type Scene } from './scene.ts';
 
 /**
@@ -152,8 +160,9 @@ async function takeStep(random: Random, stage: Stage): Promise<void> {
   else if (kind < 27 && guest === undefined) {
     // The second write is made, or the time passes, between the reads of the first and its commit. Beside a guest, only the
     // general path would then be refused, and get a turn.
-    interruptions.inIndex = random.pick([() => void start(WRITES, random, stage), () => callers.pass(600)]);
-    void start(only(WRITES, /user/), random, stage);
+    const [first, second] = overlappingWrites(random);
+    interruptions.inIndex = random.pick([() => void start(second, random, stage), () => callers.pass(600)]);
+    void start(first, random, stage);
     interruptions.inIndex = undefined;
   } else if (kind < 28) {
     void start(SEARCHING_WRITES, random, stage);
@@ -173,10 +182,6 @@ function start(calls: Calls, random: Random, stage: Stage, scene: Scene = stage.
   const [name, make] = random.pick(Object.entries(calls));
   const call = make(randomOf(String(random.below(2 ** 32))));
   return stage.callers.start(name, (pause) => call(scene, pause));
-}
-
-function only(calls: Calls, pattern: RegExp): Calls {
-  return Object.fromEntries(Object.entries(calls).filter(([name]) => pattern.test(name)));
 }
 
 /** One of each route to a commit. */

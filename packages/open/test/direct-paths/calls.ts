@@ -100,10 +100,15 @@ export function overlappingWrites(random: Random): [first: Calls, second: Calls]
   if (random.below(4) > 0) {
     const email = `only${IDS.indexOf(id)}@example.com`;
     const [user, options] = [{ ...userOf(random, false), id, email }, random.pick(OPTIONS)];
-    return [
-      { ...only(WRITES, /user/), 'add a user': () => (scene) => scene.users.add(user, options) },
-      WRITES,
-    ];
+    // Only the direct path calls the index functions for the first users of a batch before it finds a later one invalid.
+    const valid = (): User => ({ ...userOf(random, false), id: random.pick(IDS) });
+    const batch = [valid(), ...several(random, valid)];
+    const first: Calls = {
+      ...only(WRITES, /user/),
+      'add a user': () => (scene) => scene.users.add(user, options),
+      'put users': () => (scene) => scene.users.putMany(batch, options),
+    };
+    return [first, WRITES];
   }
   const [user, options] = [{ ...userOf(random), id }, optionsOf(random)];
   const other = { ...userOf(random), id: random.pick(IDS.filter((each) => each !== id)) };

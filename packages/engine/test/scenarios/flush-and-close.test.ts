@@ -137,6 +137,8 @@ test('every call of a closed engine says ENGINE_CLOSED', async () => {
     commitSync: () => engine.commitSync([command]),
     applyCommitsSync: () => engine.applyCommitsSync([], { now: 1 }),
     onWritesLost: () => engine.onWritesLost(() => undefined),
+    writesSoFar: () => engine.writesSoFar(),
+    rollbacks: () => engine.rollbacks,
     putManySync: () => engine.putManySync([['k', 'v']]),
     incrementSync: () => engine.incrementSync('k'),
     updateSync: () => engine.updateSync('k', 'v'),

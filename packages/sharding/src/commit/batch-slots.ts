@@ -44,6 +44,6 @@ export class BatchSlots {
 
   /** The durable sequence also passes a part that was rolled back. */
   #isOnDisk(shard: Shard, sequence: Commit['sequence']): boolean {
-    return shard.isDurable(sequence) && !this.#board.isUnfinished(shard);
+    return shard.isDurable(sequence) && !this.#board.hasLost(shard);
   }
 }

@@ -108,12 +108,14 @@ export class LayoutBoard {
     }
   }
 
-  /** Whether a batch was begun in this shard and has not ended. Requires that nothing else writes to it. */
-  /** Whether the shard may lack its part of a batch: that was never written, or has been rolled back. */
-  isUnfinished({ index, rollbacks }: { readonly index: number; readonly rollbacks: number }): boolean {
-    const words = this.#words;
-    const at = wordsOf(index);
-    return Atomics.load(words, at + UNFINISHED) !== 0 || Atomics.load(words, at + ROLLBACKS) !== rollbacks;
+  /** Whether the shard may lack its part of a batch. Requires that nothing else writes to it. */
+  isUnfinished(shard: { readonly index: number; readonly rollbacks: number }): boolean {
+    return Atomics.load(this.#words, wordsOf(shard.index) + UNFINISHED) !== 0 || this.hasLost(shard);
+  }
+
+  /** Whether the shard has rolled writes back since it was last complete. */
+  hasLost({ index, rollbacks }: { readonly index: number; readonly rollbacks: number }): boolean {
+    return Atomics.load(this.#words, wordsOf(index) + ROLLBACKS) !== rollbacks;
   }
 
   /** Records that the shard has all its parts on disk, unless it has had more than so many `rollbacks`. */

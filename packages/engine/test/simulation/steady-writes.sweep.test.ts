@@ -35,14 +35,15 @@ class SteadyWriter {
     this.engine = this.machine.open(CONFIG);
   }
 
-  async run(turns: number): Promise<void> {
-    const { engine, machine } = this;
+  /** Time passes without writes while `isHeld` returns true. */
+  async run(turns: number, isHeld = (): boolean => false): Promise<void> {
+    const { engine } = this;
     for (let turn = 0; turn < turns; turn += 1) {
+      while (isHeld()) await this.#turn();
       for (let put = 0; put < PUTS_PER_TURN; put += 1) this.#put();
       if (this.#random.chance(0.01)) this.#pending.push(engine.checkpoint().catch(errorCode));
       if (this.#random.chance(0.01)) this.#pending.push(engine.runCompactionNow().catch(errorCode));
-      await machine.turn();
-      machine.advance(1);
+      await this.#turn();
     }
   }
 
@@ -54,6 +55,11 @@ class SteadyWriter {
   entriesAfter(isMade: (number: number) => boolean): Record<string, number> {
     const made = this.keys.flatMap((key, number) => (number > 0 && isMade(number) ? [[key, number]] : []));
     return Object.fromEntries(made) as Record<string, number>;
+  }
+
+  async #turn(): Promise<void> {
+    await this.machine.turn();
+    this.machine.advance(1);
   }
 
   #put(): void {
@@ -85,7 +91,10 @@ test('no sync blocks the event loop', async () => {
       if ((kind === 'sync' || kind === 'syncDirectory') && machine.isBlocked)
         blocking.push(new Error(kind).stack!);
     };
-    await writer.run(TURNS);
+    // A write that finds the log at its limit has to compact. A series of stalled syncs can bring it there.
+    const { store } = engine.parts;
+    const isNearLimit = (): boolean => store.withLock(() => store.compactor.urgency) > 0.9;
+    await writer.run(TURNS, () => machine.syncs!.dueAt < Infinity && isNearLimit());
     await machine.runUntil(engine.checkpoint());
     await writer.end();
     expect(blocking).toEqual([]);

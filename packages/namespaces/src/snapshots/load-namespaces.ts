@@ -37,7 +37,8 @@ export async function loadNamespaces(
   let batch: SingleInput[] = [];
   let [batchOf, bytes] = [0, 0];
   const flush = async (): Promise<void> => {
-    if (batch.length > 0) await drafts.get(batchOf)!.space.store.commit(batch, { durability: 'memory' });
+    // At `memory`, a full device could roll the batch back unnoticed.
+    if (batch.length > 0) await drafts.get(batchOf)!.space.store.commit(batch, { durability: 'os' });
     [batch, bytes] = [[], 0];
   };
   try {

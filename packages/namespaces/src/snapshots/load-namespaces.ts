@@ -2,7 +2,7 @@
  * Loads a snapshot into new namespaces. They have no names until the caller writes them to the catalog, when
  * all is on disk.
  */
-import type { SingleInput } from '@htkv/engine';
+import { errorCode, type SingleInput } from '@htkv/engine';
 
 import type { Backing, Space } from '../backing/backing.ts';
 import type { CatalogEntry } from '../backing/catalog.ts';
@@ -75,7 +75,8 @@ export async function loadNamespaces(
     }
   } catch (error) {
     await discardLoaded(backing, drafts.values());
-    throw error;
+    // Its advice, not to retry, does not hold for a batch that has just been discarded.
+    throw errorCode(error) === 'SHARDING_BATCH_UNFINISHED' ? (error as Error).cause : error;
   }
   return [...drafts.values()];
 }

@@ -25,6 +25,12 @@ const OTHERS: Readonly<Record<string, string>> = {
  */
 const COUNT_BUFFERS_AS_HEAP = '--external-memory-accounted-in-global-limit';
 
+/**
+ * For tests that measure memory. While a compiler thread of V8 works, it keeps objects alive, and the pages that it has reserved
+ * count as used: two readings of an unchanged heap differ by up to a megabyte.
+ */
+const COMPILE_IN_MAIN_THREAD = '--no-concurrent-recompilation';
+
 /** Node 22 does not know `await using`. */
 const RUNS_TESTS_ITSELF = Number.parseInt(process.versions.node, 10) >= 24;
 
@@ -144,7 +150,7 @@ function project(name: string, include: string[], isBuilt: boolean): TestProject
       // Node's own loader: that of Vite turns each use of an import into a call of a getter. Only Vite's replaces modules.
       ...(RUNS_TESTS_ITSELF &&
         name !== ISOLATED && { experimental: { viteModuleRunner: false, nodeLoader: false } }),
-      ...(isBuilt && { execArgv: [BUILT] }),
+      execArgv: [...(isBuilt ? [BUILT] : []), ...(name.startsWith(ISOLATED) ? [COMPILE_IN_MAIN_THREAD] : [])],
       env: {
         ...(isBuilt && { NODE_OPTIONS: BUILT, MODE: 'built' }),
         ...(name.startsWith(SAMPLED) && sample !== undefined && { HTKV_SCALE: sample }),

@@ -68,9 +68,7 @@ test.runIf(has('linux')).for([CACHE_BYTES_MIN, 400_000])('a cache of %i bytes', 
   // The buffer for a key grows with the first long one.
   cache.readEntry(longKey);
   vi.unstubAllGlobals();
-  let used = Infinity;
-  // The compiler's thread may hold a table that was replaced.
-  for (let round = 0; round < 100 && used > bytesMax; round += 1) used = await bytesKept(buffers);
+  const used = await bytesKept(buffers);
   cache.close();
   changes.close();
   expect(used).toBeLessThanOrEqual(bytesMax);

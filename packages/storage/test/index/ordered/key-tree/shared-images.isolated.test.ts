@@ -1,4 +1,5 @@
 /** Proves that the node images, which the stores of a thread share, keep no tree in memory. */
+import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
@@ -34,10 +35,8 @@ function memoryOfUsedTree(): WeakRef<object> {
 
 test('the memory of a tree is released after its leaves were joined', async () => {
   const memory = memoryOfUsedTree();
-  const collect = (): unknown[] => {
-    collectGarbage();
-    return [memory.deref() === undefined, images.length];
-  };
-  // The compiler's thread holds the tree until it has optimised a function that used it.
-  await expect.poll(collect).toEqual([true, 2]);
+  // A weak reference keeps its target until the end of the turn.
+  await setImmediate();
+  collectGarbage();
+  expect([memory.deref() === undefined, images.length]).toEqual([true, 2]);
 });

@@ -34,14 +34,19 @@ export function tryWithSeed<Result>(seed: string, trial: () => Result): Result {
   }
 }
 
-/** Runs `trial` with `scaled(full)` seeds, and in the long run with new ones until the time is up. Returns how many. */
+/**
+ * Runs `trial` with `scaled(full)` seeds, and in the long run with new ones until the time is up. Returns how many.
+ * A few seeds may all miss a situation that the test requires, so it goes on up to `full` seeds until `isCovered`.
+ */
 export async function forSeeds(
   name: string,
   full: number,
   trial: (seed: string, index: number) => unknown,
+  isCovered: () => boolean = () => true,
 ): Promise<number> {
   const time = timeOfTest();
   let tried = 0;
+  const hasRoom = (): boolean => (time === undefined ? tried < scaled(full) : time.hasRoomFor(1, tried));
   do {
     const seed = `${name} ${RUN_SEED} ${tried}`;
     try {
@@ -50,7 +55,7 @@ export async function forSeeds(
       throw withSeed(seed, error);
     }
     tried += 1;
-  } while (time === undefined ? tried < scaled(full) : time.hasRoomFor(1, tried));
+  } while (hasRoom() || (tried < full && !isCovered()));
   noteCoverage('seeds', tried);
   return tried;
 }

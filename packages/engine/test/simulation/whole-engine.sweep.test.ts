@@ -13,7 +13,7 @@ const LIVES = 150;
 const PARTS = [1, 2, 3];
 const LIVES_WITH_EVICTIONS = 40;
 const LIVES_ON = { windows: 30, macos: 10 };
-/** What even the few lives of the default run meet. */
+/** What the lives of every run must meet. */
 const COMMON = [
   'kills',
   'power failures',
@@ -35,7 +35,8 @@ test.for(['evicts keys', 'evicts ordered keys'] as const)(
   'an engine whose index %s agrees with its model',
   async (kind) => {
     const met = new Map<string, number>();
-    await forSeeds(`life that ${kind}`, LIVES_WITH_EVICTIONS, (seed) => live(seed, met, kind));
+    const hasEvicted = (): boolean => met.has('steps with evicted keys');
+    await forSeeds(`life that ${kind}`, LIVES_WITH_EVICTIONS, (seed) => live(seed, met, kind), hasEvicted);
     expect(met.get('steps with evicted keys')).toBeGreaterThan(0);
   },
 );
@@ -51,11 +52,13 @@ test.for(['windows', 'macos'] as const)(
 
 describe('an engine agrees with its model after every step of a life', () => {
   const met = new Map<string, number>();
+  const missed = (): string[] => COMMON.filter((what) => (met.get(what) ?? 0) === 0);
 
   test.for(PARTS)('part %i', async (part) => {
-    await forSeeds(`life in part ${part}`, LIVES / PARTS.length, (seed) => live(seed, met));
+    const isCovered = (): boolean => missed().length === 0;
+    await forSeeds(`life in part ${part}`, LIVES / PARTS.length, (seed) => live(seed, met), isCovered);
     if (part < PARTS.length) return;
-    expect(COMMON.filter((what) => (met.get(what) ?? 0) === 0)).toEqual([]);
+    expect(missed()).toEqual([]);
     if (IS_FULL_SCALE) expect(met.get('steps with digests')).toBeGreaterThan(0);
   });
 });

@@ -73,10 +73,12 @@ test.for([
   '%s, a batch is whole if it was accepted, and absent if it was refused',
   async ([name, resizes]) => {
     const outcomes = new Set<string | undefined>();
-    await forSeeds(`full devices ${name}`, 100, async (seed) => {
+    const expected = new Set(['made', 'STORAGE_NO_SPACE', UNFINISHED]);
+    const trial = async (seed: string): Promise<void> => {
       for (const { outcome } of await live(new SeededRandom(seed), resizes)) outcomes.add(outcome);
-    });
-    expect(outcomes).toEqual(new Set(['made', 'STORAGE_NO_SPACE', UNFINISHED]));
+    };
+    await forSeeds(`full devices ${name}`, 100, trial, () => outcomes.size >= expected.size);
+    expect(outcomes).toEqual(expected);
   },
 );
 

@@ -55,7 +55,12 @@ test('two running servers report their own keys', async () => {
   expect(texts.map((text) => text.match(/^htkv_keys .*/gm))).toEqual([['htkv_keys 0'], ['htkv_keys 1']]);
 });
 
-const intervalHistograms = Object.getPrototypeOf(monitorEventLoopDelay()) as IntervalHistogram;
+// Every monitor of delays must be enabled once. Otherwise it counts as an active handle, and Node aborts if a scrape lists the handles
+// in the turn in which it is garbage collected.
+const monitor = monitorEventLoopDelay();
+monitor.enable();
+monitor.disable();
+const intervalHistograms = Object.getPrototypeOf(monitor) as IntervalHistogram;
 const histograms = Object.getPrototypeOf(intervalHistograms) as IntervalHistogram;
 
 test.for(['is closed', 'cannot listen'])(
@@ -96,14 +101,15 @@ test('a further server compiles no schema', async () => {
 test("the metrics of the process are the library's defaults", async () => {
   const [ours, theirs] = [new Registry(), new Registry()];
   onTestFinished(collectProcessMetrics(ours));
-  // The library cannot stop its samplers, so they must not start.
+  // The library cannot stop its samplers, so two of them must not start, and its monitor of delays is stopped here.
+  using enable = vi.spyOn(intervalHistograms, 'enable');
   const spies = [
     vi.spyOn(globalThis, 'setInterval').mockReturnValue({ unref: () => undefined } as never),
-    vi.spyOn(intervalHistograms, 'enable').mockReturnValue(true),
     vi.spyOn(PerformanceObserver.prototype, 'observe').mockReturnValue(),
   ];
   collectDefaultMetrics({ register: theirs });
   for (const spy of spies) spy.mockRestore();
+  (enable.mock.contexts[0] as IntervalHistogram).disable();
   const declared = (registry: Registry): unknown[] =>
     registry
       .getMetricsAsArray()

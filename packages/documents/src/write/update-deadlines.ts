@@ -1,8 +1,8 @@
 /**
- * Keeps the timeouts of a queue's groups from adding up. An update that waits behind others gives up, before its callback has run, once
- * the store has been silent for as long as a request may be.
+ * Keeps the timeouts of a queue's groups from adding up. From a request that has gone unanswered until the next response, an update that
+ * waits behind others gives up, before its callback has run, once it has waited for as long as a request may.
  */
-import { CodedError } from '@htkv/state';
+import { CodedError, errorCode } from '@htkv/state';
 import { realTime, TIMER_MS_MAX } from '@htkv/store/internal';
 
 export interface Abandonable {
@@ -16,6 +16,7 @@ export class UpdateDeadlines {
   /** When each began to wait, in that order. */
   readonly #waiting = new Map<Abandonable, number>();
   #heardAt = -Infinity;
+  #isSilent = false;
   #stopTimer: (() => void) | undefined;
 
   constructor(timeoutMs: number) {
@@ -24,17 +25,28 @@ export class UpdateDeadlines {
 
   add(update: Abandonable): void {
     this.#waiting.set(update, realTime.now());
-    this.#stopTimer ??= realTime.whenever(this.#timeoutMs, this.#onTimer);
+    if (this.#isSilent) this.#stopTimer ??= realTime.whenever(this.#timeoutMs, this.#onTimer);
   }
+
+  /** Call it when an update has failed. A long wait alone says nothing about the store: a transaction may have reserved the key. */
+  readonly noteFailure = (error: unknown): void => {
+    const code = errorCode(error);
+    if (this.#isSilent || (code !== 'CLIENT_UNREACHABLE' && code !== 'CLIENT_COMMIT_UNKNOWN')) return;
+    this.#isSilent = true;
+    this.#onTimer();
+  };
 
   /** Call it when the store has responded with the value for `update`, whose own requests have their timeouts from then on. */
   noteRead(update: Abandonable): void {
     this.#waiting.delete(update);
     this.#heardAt = realTime.now();
+    this.end();
   }
 
   end(): void {
+    this.#isSilent = false;
     this.#stopTimer?.();
+    this.#stopTimer = undefined;
   }
 
   readonly #onTimer = (): void => {

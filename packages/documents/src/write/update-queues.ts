@@ -89,6 +89,7 @@ async function runQueue(queues: Map<string, Queue>, name: string, queue: Queue):
       .filter(({ abandoned }) => abandoned === undefined);
     const [first] = group;
     if (first === undefined) continue;
+    if (deadlines !== undefined) for (const { done } of group) done.promise.catch(deadlines.noteFailure);
     // A write that reads first is sent later than it was called.
     for (const { earlier } of group) if (earlier !== undefined) await earlier;
     if (group.length === 1 && first.doubt === undefined)

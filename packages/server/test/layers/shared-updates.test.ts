@@ -250,6 +250,23 @@ test.for([false, true])(
 );
 
 test('updates that wait behind a silent store give up after one timeout, and are not applied later', async () => {
+  const { items, commit } = await intercepted();
+  const [began, response] = [Promise.withResolvers<void>(), Promise.withResolvers<never>()];
+  commit.mockImplementationOnce(() => (began.resolve(), response.promise));
+  const sent = outcomeOf(items.update('a', raise));
+  await began.promise;
+  let now = realTime.now();
+  using _ = vi.spyOn(realTime, 'now').mockImplementation(() => now);
+  const early = times(600, () => outcomeOf(items.update('a', raise)));
+  now += 20_000;
+  const late = items.update('a', raise);
+  now += 11_000;
+  response.reject(new CodedError('CLIENT_UNREACHABLE', 'no response'));
+  expect(new Set(await Promise.all([sent, ...early]))).toEqual(new Set(['CLIENT_UNREACHABLE']));
+  expect((await late).count).toBe(1);
+});
+
+test('updates outwait the timeout behind one that is delayed, but answered', async () => {
   const { items, commit, send } = await intercepted();
   const [began, mayEnd] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   commit.mockImplementationOnce((...given) => (began.resolve(), mayEnd.promise.then(() => send(...given))));
@@ -258,15 +275,13 @@ test('updates that wait behind a silent store give up after one timeout, and are
   let now = realTime.now();
   using _ = vi.spyOn(realTime, 'now').mockImplementation(() => now);
   const timers = vi.spyOn(realTime, 'whenever').mockReturnValue(() => undefined);
-  const early = times(600, () => outcomeOf(items.update('a', raise)));
-  now += 20_000;
-  const late = items.update('a', raise);
-  now += 11_000;
-  timers.mock.calls[0]![1]();
+  const waiting = times(600, () => items.update('a', raise));
+  now += 100_000;
+  for (const [, onTimer] of timers.mock.calls) onTimer();
   timers.mockRestore();
-  expect(new Set(await Promise.all(early))).toEqual(new Set(['CLIENT_UNREACHABLE']));
   mayEnd.resolve();
-  expect([(await sent).count, (await late).count]).toEqual([1, 2]);
+  const counts = (await Promise.all([sent, ...waiting])).map(({ count }) => count);
+  expect(counts).toEqual(times(601, (index) => index + 1));
 });
 
 test('large documents are committed a few at a time', async () => {

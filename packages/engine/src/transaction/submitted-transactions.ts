@@ -1,7 +1,13 @@
 /** Serializable transactions over any store that has snapshots: each reads one, and is submitted as one batch with conditions. */
 import { changesState, type ApplyOutcome, type BatchCommand } from '@htkv/state';
 import type { DurabilityOption, KvEngine, KvTransaction, TransactionOptions } from '@htkv/store';
-import { NO_OPTIONS, Reservations, runTransaction, type TransactionTarget } from '@htkv/store/internal';
+import {
+  NO_OPTIONS,
+  Reservations,
+  runTransaction,
+  type Clock,
+  type TransactionTarget,
+} from '@htkv/store/internal';
 
 import { attemptOn } from './transaction.ts';
 
@@ -14,15 +20,18 @@ export type SubmitBatch = (
 export class SubmittedTransactions {
   readonly #store: Pick<KvEngine, 'snapshot'>;
   readonly #submit: SubmitBatch;
+  readonly #clock: Clock;
   readonly #reservations: Reservations;
 
   constructor(
     store: Pick<KvEngine, 'snapshot'>,
     submit: SubmitBatch,
+    clock: Clock,
     reservations: Reservations = new Reservations(),
   ) {
     this.#store = store;
     this.#submit = submit;
+    this.#clock = clock;
     this.#reservations = reservations;
   }
 
@@ -34,7 +43,7 @@ export class SubmittedTransactions {
     const target: TransactionTarget<KvTransaction, BatchCommand> = {
       store,
       reservations: this.#reservations,
-      attempt: (each, { number }) => attemptOn(store.snapshot(), each, number, store),
+      attempt: (each, { number }) => attemptOn(store.snapshot(), each, number, store, this.#clock),
       submit: async (batch, { durability }) => {
         const outcomes = await this.#submit(batch, { durability });
         return outcomes.every(changesState) ? { whenDone: Promise.resolve() } : undefined;

@@ -55,7 +55,7 @@ export class SubmittedWrites {
     this.#submitter = submitter;
     this.#now = now;
     const submit: SubmitBatch = (command, options) => submitter.submit(command, options);
-    this.#transactions = new SubmittedTransactions(reader, submit, this.#reservations);
+    this.#transactions = new SubmittedTransactions(reader, submit, { now }, this.#reservations);
   }
 
   /** Runs a serializable transaction, which is submitted as one batch with conditions. */

@@ -21,7 +21,7 @@ import {
   type PutOptions,
 } from './write-options.ts';
 
-interface Clock {
+export interface Clock {
   now(): number;
 }
 

@@ -18,7 +18,13 @@ import { isPromise, whenReady, type Awaitable } from '../base/awaitable.ts';
 import { nextAttempt } from '../base/failure.ts';
 import { kindOf } from '../base/known-options.ts';
 import { textBytes } from '../input/key-bytes.ts';
-import { changeOf, expiryOf, type ExpiryOptions, type ValueChange } from '../input/write-options.ts';
+import {
+  changeOf,
+  expiryAfter,
+  expiryOf,
+  type ExpiryOptions,
+  type ValueChange,
+} from '../input/write-options.ts';
 
 const CONFLICT = Symbol('conflict');
 
@@ -95,13 +101,16 @@ export function updateStep(
   options: ExpiryOptions,
   now: () => number,
 ): AtomicStep<Uint8Array> {
-  const expiresAt = expiryOf(options, now);
+  const given = expiryOf(options, now);
+  const { ttl } = options;
   const valueAfter = changeOf(change);
   return (key, entry) => {
     if (entry === undefined)
       throw new CodedError('ENGINE_KEY_ABSENT', 'cannot update a key that does not exist');
     const value = valueAfter(entry);
-    const set: SetCommand = { type: 'set', key, value, expiresAt: expiresAt ?? entry.expiresAt };
+    // The step may have waited for earlier ones.
+    const expiresAt = ttl === undefined ? (given ?? entry.expiresAt) : expiryAfter(now(), ttl);
+    const set: SetCommand = { type: 'set', key, value, expiresAt };
     return { command: { ...set, ...stillIs(entry) }, result: value };
   };
 }

@@ -10,6 +10,7 @@ import type { TransactionRange } from './transaction-range.ts';
 /** Options for a write in a transaction. Set either `expiresAt` or `ttl`, not both. */
 export interface TransactionPutOptions {
   readonly expiresAt?: number | undefined;
+  /** Counts from the commit, or from the transaction's first read of such a write. */
   readonly ttl?: number | undefined;
   /** Writes a system key of the named package. The transaction's reads do not see it. */
   readonly system?: string | undefined;

@@ -11,7 +11,7 @@ import { QueueBrowser } from '@htkv/coordination/internal';
 import { systemTime } from '@htkv/development/real-time';
 import { errorCode } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 
 import { fakeTime } from './fake-time.ts';
 
@@ -114,24 +114,28 @@ test('a schedule that is cancelled and added again during a run starts afresh af
   expect([runs, await queue.counts()]).toEqual([['a 1000', 'c 2200', 'c 3200'], { ...NONE, delayed: 1 }]);
 });
 
-test('only replace changes a schedule or its data', async () => {
+test('another schedule replaces one, and only replace changes its data', async () => {
   const { engine, pass } = fakeTime(START);
-  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
   const queue = openQueue<string>(engine, 'replaced');
   const add = async (data: string, options: AddOptions): Promise<boolean> =>
     (await queue.add(data, { ...EACH_SECOND, ...options })).added;
-  expect([await add('a', {}), await add('b', {}), warn.mock.calls.length]).toEqual([true, false, 0]);
-  expect(await add('b', { repeat: { everyMs: 7 } })).toBe(false);
-  expect(JSON.stringify(warn.mock.calls)).toContain('COORDINATION_SCHEDULE_IGNORED');
+  expect([await add('a', {}), await add('b', {})]).toEqual([true, false]);
   await pass(1_500);
   expect([await add('a', { replace: true }), await add('c', { replace: true })]).toEqual([false, true]);
   const runs = record(queue);
   await pass(500);
-  await add('d', { replace: true, repeat: { everyMs: 300 } });
+  expect(await add('d', { repeat: { everyMs: 300 } })).toBe(true);
   await pass(600, 2);
   await add('once', { replace: true, repeat: undefined });
   await pass(2_000, 2);
   expect([runs, await queue.counts()]).toEqual([['c 1000', 'c 2000', 'd 2300', 'd 2600', 'once'], NONE]);
+});
+
+test('a schedule does not take the id of an ordinary job', async () => {
+  const queue = openQueue<string>(fakeTime(START).engine, 'mails');
+  await queue.add('once', { id: 'tick' });
+  await expect(queue.add('a', EACH_SECOND)).rejects.toMatchObject({ code: 'COORDINATION_ID_TAKEN' });
+  expect(await queue.counts()).toEqual({ ...NONE, waiting: 1 });
 });
 
 test('a new schedule for a running job starts from its first replacement', async () => {

@@ -31,8 +31,8 @@ const ITEMS = PARTS.map((part, serial): Item => ({
 }));
 const key = (item: Item): Item['id'] => item.id;
 const indexes = {
-  serial: { of: (item: Item) => item.serial, unique: true },
-  rank: (item: Item) => item.serial,
+  serial: { of: (item: Item) => item.serial, unique: true, plaintext: true },
+  rank: { of: (item: Item) => item.serial, plaintext: true },
 };
 const PREFIX = 'collections/items/d/';
 

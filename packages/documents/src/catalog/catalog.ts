@@ -32,6 +32,8 @@ export interface IndexCatalog {
   readonly lastLossAt?: number | undefined;
   /** An index that is neither here nor in `indexes` was lost, as by a `clear` of the store. */
   readonly dropped?: readonly DroppedIndex[] | undefined;
+  /** Set once a program has opened the collection with `encryption`. */
+  readonly isEncrypted?: true | undefined;
 }
 
 /** A collection's index has one number for the versions of the documents and of its function. */
@@ -58,7 +60,14 @@ export function catalogOf(value: Uint8Array | undefined): IndexCatalog {
 }
 
 /** With its members in a fixed order and of fixed types. */
-export function catalogText({ lastId, indexes, obsolete, lastLossAt, dropped = [] }: IndexCatalog): string {
+export function catalogText({
+  lastId,
+  indexes,
+  obsolete,
+  lastLossAt,
+  dropped = [],
+  isEncrypted,
+}: IndexCatalog): string {
   const nameOf = (name: unknown): string => (typeof name === 'string' ? name : '');
   return JSON.stringify({
     lastId: Math.trunc(lastId),
@@ -74,6 +83,7 @@ export function catalogText({ lastId, indexes, obsolete, lastLossAt, dropped = [
     obsolete: obsolete.map(Math.trunc),
     lastLossAt,
     dropped: dropped.length === 0 ? undefined : dropped,
+    isEncrypted,
   });
 }
 

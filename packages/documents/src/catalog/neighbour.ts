@@ -1,7 +1,7 @@
 /** The indexes of the documents under `c/` are among the documents under `c#/`. This keeps them out of the ranges of those. */
 import { keyText } from '@htkv/state';
 import { checkRange, type Awaitable, type KvStore, type RangeOptions, type RangeReader } from '@htkv/store';
-import { JSON_WARNING, mappedReader, whenReady } from '@htkv/store/internal';
+import { NOT_JSON, mappedReader, whenReady } from '@htkv/store/internal';
 
 import { asCatalog } from './catalog.ts';
 
@@ -69,7 +69,7 @@ function filtered(
         yield item;
       }
     },
-    ...JSON_WARNING,
+    ...NOT_JSON,
     toArray: () => (Symbol.iterator in all ? [...range] : (collected(range) as never)),
     count: () => whenReady(range.toArray(), ({ length }) => length) as number,
   };

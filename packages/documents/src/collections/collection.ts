@@ -31,6 +31,7 @@ import {
   type TermsOf,
 } from './declaration.ts';
 import type { ValueEntry } from './keyed-documents.ts';
+import type { DocumentFormat } from './document-format.ts';
 import {
   CollectionCodec,
   type PartBounds,
@@ -220,10 +221,29 @@ export async function collection(store: KvStore, name: string, options: object =
     );
     // It shares the first request of the opening.
     const catalog = readCatalogToGuess(layout);
-    const core = await DocumentCore.open(layout, COLLECTION_RANGES);
+    if (format.isEncrypted) layout.encryption = 'own';
+    const [core, isForeign] = await Promise.all([
+      DocumentCore.open(layout, COLLECTION_RANGES),
+      hasForeignDocuments(layout, format),
+    ]);
+    if (isForeign) layout.encryption = 'foreign';
     await core.writes.noteCatalog(catalog);
     return new OpenCollection(core, declaration);
   } catch (error) {
     throw errors.forCaller(error);
+  }
+}
+
+/**
+ * Whether the last document needs a master key that this program lacks. The catalog does not name the key, and records the encryption
+ * only once a program has opened the collection with it.
+ */
+async function hasForeignDocuments({ documents }: IndexLayout, format: DocumentFormat): Promise<boolean> {
+  try {
+    const [last] = await documents.entries({ reverse: true, limit: 1 }).toArray();
+    return last !== undefined && format.lacksKeyOf(last[1]);
+  } catch {
+    // The document may be damaged, or the store may have no ranges.
+    return false;
   }
 }

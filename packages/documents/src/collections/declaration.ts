@@ -28,8 +28,10 @@ type Each<Document> = (document: Document) => Iterable<Term | null | undefined> 
  */
 type IndexOption<Document> =
   | Of<Document>
-  | (Pick<IndexDefinition<Document>, 'unique' | 'version' | 'standby'> &
-      (
+  | (Pick<IndexDefinition<Document>, 'unique' | 'version' | 'standby'> & {
+      /** Accepts that the terms are stored unencrypted. An index of an encrypted collection requires it. */
+      readonly plaintext?: boolean | undefined;
+    } & (
         | { readonly of: Of<Document>; readonly each?: undefined }
         | { readonly each: Each<Document>; readonly of?: undefined }
       ));
@@ -152,7 +154,7 @@ export function checkDeclaration(
   const validate = validatorOf(options.schema);
   const definitions = Object.entries(indexes).map(([each, index]) => [
     each,
-    definitionOf(each, index, version),
+    definitionOf(each, index, version, encryption !== undefined),
   ]);
   return {
     prefix,
@@ -214,11 +216,23 @@ function escaped(name: string): string {
   );
 }
 
-function definitionOf(name: string, index: IndexOption<unknown>, documentVersion: number): object {
+function definitionOf(
+  name: string,
+  index: IndexOption<unknown>,
+  documentVersion: number,
+  isEncrypted: boolean,
+): object {
   const what = `the index ${JSON.stringify(name)}`;
   const given = typeof index === 'function' ? { of: index } : index;
-  checkKnownOptions(given, ['of', 'each', 'unique', 'version', 'standby'], what);
-  const { of, each, version = 0 } = given;
+  checkKnownOptions(given, ['of', 'each', 'unique', 'version', 'standby', 'plaintext'], what);
+  const { plaintext = false, ...definition }: Exclude<IndexOption<unknown>, Of<unknown>> = given;
+  const { of, each, version = 0 } = definition;
+  if (typeof plaintext !== 'boolean')
+    throw new ArgumentTypeError(`\`plaintext\` in ${what} must be a boolean`);
+  if (isEncrypted && !plaintext)
+    throw new ArgumentTypeError(
+      `${what} would store its terms unencrypted in an encrypted collection; define it as { of, plaintext: true } to accept that, or remove it`,
+    );
   checkFunction(of ?? each, `\`of\` or \`each\` in ${what}`);
   checkInteger(`the version of ${what}`, version, 0, INDEX_VERSIONS - 1);
   const allOf = (document: unknown): Terms[] => {
@@ -233,7 +247,7 @@ function definitionOf(name: string, index: IndexOption<unknown>, documentVersion
     );
   };
   return {
-    ...given,
+    ...definition,
     version: documentVersion * INDEX_VERSIONS + version,
     of: of && ((document: unknown) => termsOf(of(document))),
     each: each && allOf,

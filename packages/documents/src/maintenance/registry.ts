@@ -59,6 +59,7 @@ export class IndexRegistry {
           for (const { id } of stored.indexes) transaction.delete(layout.progressKey(id));
           catalog = { ...inRepair(stored), lastLossAt };
         }
+        if (this.#mustMark(stored) && occasion === 'write') catalog = { ...catalog, isEncrypted: true };
         const retired = occasion === 'write' ? this.#retired(catalog) : [];
         if (retired.length > 0) catalog = without(catalog, retired);
         catalog = await this.#withDefined(
@@ -92,11 +93,18 @@ export class IndexRegistry {
 
   /**
    * The indexes that a write has to keep; undefined if it has to {@link register} first. Throws `DOCUMENTS_INDEX_UNKNOWN` if this
-   * program does not define one of them, or relies on a unique one that was dropped.
+   * program does not define one of them, or relies on a unique one that was dropped, and `CRYPTO_KEY_UNKNOWN` if it lacks the master key.
    */
   indexesToKeep(known: KnownCatalog): readonly Index[] | undefined {
     const { catalog, indexes } = known;
     if (known === this.#accepted) return indexes;
+    const { encryption } = this.layout;
+    if (encryption === 'foreign' || (encryption === 'none' && catalog.isEncrypted === true))
+      throw new CodedError(
+        'CRYPTO_KEY_UNKNOWN',
+        'the collection is encrypted, so writing requires its master key; open it with encryption: { masterKey }',
+      );
+    if (this.#mustMark(catalog)) return undefined;
     const retired = this.#retired(catalog);
     const missing = this.#missing(catalog, 'write').map(({ name }) => name);
     const unknown = unknownIndex(known, [...retired, ...missing]);
@@ -187,6 +195,9 @@ export class IndexRegistry {
     const { layout } = this;
     await this.#noteRetired(known);
     if (!layout.root.supports.writes) return;
+    // A program that may only read does without. A write tries again.
+    if (this.#mustMark(known.catalog))
+      await this.#change((stored) => ({ ...stored, isEncrypted: true })).catch(() => undefined);
     const unknown = unknownIndex(known, this.#retired(known.catalog));
     if (unknown !== undefined) warn('writes of these documents will fail', layout.cannotKeep(unknown));
   }
@@ -239,6 +250,10 @@ export class IndexRegistry {
         return indexes.some((each) => each.id === id) ? { ...catalog, indexes } : undefined;
       });
     }
+  }
+
+  #mustMark({ isEncrypted }: IndexCatalog): boolean {
+    return this.layout.encryption === 'own' && isEncrypted !== true;
   }
 
   #isAwaited(index: Index, occasion: Occasion): boolean {

@@ -13,7 +13,7 @@ export interface SubmitOptions {
 }
 
 export interface SubmitBatchOptions extends SubmitOptions {
-  /** Default: `'perItem'`. */
+  /** Default: a failed condition cancels the batch, and a command with an outdated `version` is skipped. */
   readonly atomic?: Atomicity | undefined;
 }
 

@@ -16,7 +16,7 @@ export function remove(key: string, version: number, extras: DeleteExtras = {}):
 }
 
 export function perItem(...commands: StampedSingle[]): StampedBatch {
-  return { type: 'batch', commands };
+  return { type: 'batch', commands, atomic: 'perItem' };
 }
 
 export function allOrNothing(...commands: StampedSingle[]): StampedBatch {

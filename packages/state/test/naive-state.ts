@@ -29,6 +29,7 @@ export class NaiveState {
     const outcomes = command.commands.map((item) => this.#applySingle(item));
     const refused = outcomes.includes('conflict') || outcomes.includes('ignoredStale');
     if (command.atomic === 'allOrNothing' && refused) this.records = before;
+    if (command.atomic === undefined && outcomes.includes('conflict')) this.records = before;
     return outcomes;
   }
 

@@ -15,7 +15,7 @@
  *                in one byte, item
  *
  *   kind: 1 set, 2 delete, 3 batch   further flags: 0x10 ifAbsent, only in a set; 0x20 ifPresent
- *   mode: 0 perItem, 1 allOrNothing                  0x40 a system key; the last bit of flags is 0
+ *   mode: 0 perItem, 1 allOrNothing, 2 default       0x40 a system key; the last bit of flags is 0
  *
  * A move has kind 5 (`outside`: offload the value) or 6 (`inside`: make it local), alone and as an item.
  *
@@ -25,6 +25,7 @@
  * There is no checksum; the log or protocol that carries commands frames and protects them.
  */
 
+import { atomicityOf } from '../command/atomicity.ts';
 import { checkCommand } from '../command/check-command.ts';
 import type { BatchCommand, Command, DeleteCommand, SetCommand, SingleCommand } from '../command/command.ts';
 import { isConditional, PLACE_BYTES_MAX, VALUE_BYTES_MAX } from '../command/command.ts';
@@ -45,8 +46,8 @@ const KIND_MOVE_INSIDE = 6;
 
 const KIND_OF_SET = { none: KIND_SET, outside: KIND_OFFLOAD, inside: KIND_MOVE_INSIDE } as const;
 
-const MODE_PER_ITEM = 0;
-const MODE_ALL_OR_NOTHING = 1;
+/** By the byte that stands for each. */
+const MODES = ['perItem', 'allOrNothing', undefined] as const;
 
 const FLAG_VERSION = 0x01;
 const FLAG_TIMESTAMP = 0x02;
@@ -144,7 +145,7 @@ function flagsOf(item: SingleCommand): number {
 }
 
 function writeBatch(writer: ByteWriter, batch: BatchCommand): void {
-  writer.uint8(batch.atomic === 'allOrNothing' ? MODE_ALL_OR_NOTHING : MODE_PER_ITEM);
+  writer.uint8(MODES.indexOf(atomicityOf(batch)));
   if (isConditional(batch)) writeConditions(writer, batch);
   writer.uint32(batch.commands.length);
   for (const item of batch.commands) {
@@ -184,7 +185,7 @@ function readBody(reader: ByteReader, kind: number): Command {
 function readBatch(reader: ByteReader, isWithConditions: boolean): BatchCommand {
   const modeOffset = reader.offset;
   const mode = reader.uint8('mode');
-  if (mode > MODE_ALL_OR_NOTHING) throw malformed(modeOffset, 'mode 0 or 1', String(mode));
+  if (mode >= MODES.length) throw malformed(modeOffset, 'mode 0 to 2', String(mode));
   const conditions = isWithConditions ? readConditions(reader) : {};
   const countOffset = reader.offset;
   const count = reader.uint32('number of items');
@@ -197,9 +198,10 @@ function readBatch(reader: ByteReader, isWithConditions: boolean): BatchCommand 
     if (!KINDS_OF_ITEMS.has(kind)) throw malformed(kindOffset, 'kind 1, 2, 5 or 6', String(kind));
     commands.push(kind === KIND_DELETE ? readDelete(reader) : readSet(reader, kind));
   }
-  return mode === MODE_PER_ITEM
-    ? { type: 'batch', commands, ...conditions }
-    : { type: 'batch', commands, atomic: 'allOrNothing', ...conditions };
+  const batch: BatchCommand = { type: 'batch', commands, ...conditions };
+  const atomic = MODES[mode];
+  const isImplied = atomic === undefined || (atomic === 'perItem' && atomicityOf(batch) === atomic);
+  return isImplied ? batch : { ...batch, atomic };
 }
 
 function readSet(reader: ByteReader, kind: number): SetCommand {

@@ -69,7 +69,7 @@ export type SingleCommand = SetCommand | DeleteCommand;
 
 /**
  * How a batch treats items that are stale or in conflict: `perItem` skips them and applies the rest, `allOrNothing`
- * applies nothing. In both modes, what a batch applies is one atomic unit.
+ * applies nothing. By default, a conflict applies nothing, and a stale item is skipped. What a batch applies is always one atomic unit.
  */
 export type Atomicity = 'perItem' | 'allOrNothing';
 
@@ -102,7 +102,7 @@ export interface BatchCommand {
   readonly type: 'batch';
   /** May be empty, and may name a key more than once. */
   readonly commands: readonly SingleCommand[];
-  /** Default: `'perItem'`. */
+  /** Default: a failed condition cancels the batch, and a command with an outdated `version` is skipped. */
   readonly atomic?: Atomicity | undefined;
   /** If one of these or of `ranges` does not hold, every item is a `conflict` and nothing is applied. */
   readonly conditions?: readonly KeyCondition[] | undefined;

@@ -9,6 +9,7 @@
 
 import { keyText } from '../bytes/key-text.ts';
 import type { ApplyOutcome } from '../command/apply-outcome.ts';
+import { cancelsBatch } from '../command/atomicity.ts';
 import { changesState } from '../command/apply-outcome.ts';
 import { batchConditionsHold } from '../command/batch-condition.ts';
 import type { StampedBatch, StampedCommand, StampedSingle } from '../command/command.ts';
@@ -101,11 +102,10 @@ function plan(port: StatePort, batch: StampedBatch, graceMs: number): BatchEvalu
       mutations.push(mutation);
       planned.set(text, mutation);
     } else {
-      refused = true;
+      refused ||= cancelsBatch(outcome, batch.atomic);
     }
   }
-  const hasNoEffect = refused && batch.atomic === 'allOrNothing';
-  return { outcomes, mutations: hasNoEffect ? NO_MUTATIONS : mutations };
+  return { outcomes, mutations: refused ? NO_MUTATIONS : mutations };
 }
 
 /** The mutation for a command on a key with this header. A move keeps everything but the value. */

@@ -9,6 +9,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 
 import { COMMAND_FORMAT_VERSION, decodeCommand, encodeCommand } from '../../src/codec/command-codec.ts';
+import { atomicityOf } from '../../src/command/atomicity.ts';
 import type { Command } from '../../src/command/command.ts';
 import { KEY_BYTES_MAX } from '../../src/command/command.ts';
 import { plainCommand, SEED } from '../arbitraries.ts';
@@ -93,10 +94,22 @@ describe('the layout', () => {
   });
 });
 
+test('a stored batch that is decided per item stays so', () => {
+  const commands = [1, 2].map(
+    (key) => ({ type: 'delete', key: Uint8Array.of(key), ifPresent: true }) as const,
+  );
+  const batch = { type: 'batch', commands, atomic: 'perItem' } as const;
+  expect(toHex(encodeCommand(batch)).slice(0, 6)).toBe('010300');
+  expect(decodeCommand(encodeCommand(batch))).toStrictEqual(batch);
+});
+
 test('every command survives encoding and decoding', () => {
   fc.assert(
     fc.property(plainCommand, (command) => {
-      expect(decodeCommand(encodeCommand(command))).toStrictEqual(command);
+      const isImplied = command.type === 'batch' && atomicityOf(command) === 'allOrNothing';
+      expect(decodeCommand(encodeCommand(command))).toStrictEqual(
+        isImplied ? { ...command, atomic: 'allOrNothing' } : command,
+      );
     }),
     { seed: SEED, numRuns: scaled(2000) },
   );
@@ -183,7 +196,7 @@ describe('a defect is reported at its offset', () => {
       'a larger one',
     ],
     ['a timestamp that is cut', '01 02 02 0000 00000000', 5, '8 bytes of timestamp', '4 more bytes'],
-    ['an unknown mode', '01 03 02 00000000', 2, 'mode 0 or 1', '2'],
+    ['an unknown mode', '01 03 03 00000000', 2, 'mode 0 to 2', '3'],
     ['a count beyond the bytes', '01 03 00 ffffffff 0200', 3, 'at most 0 items', '4294967295'],
     ['a count of one item too many', '01 03 00 01000000 020000', 3, 'at most 0 items', '1'],
     ['a batch in a batch', '01 03 00 01000000 03 00 00000000', 7, 'kind 1, 2, 5 or 6', '3'],

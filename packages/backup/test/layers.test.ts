@@ -45,7 +45,7 @@ test('users, namespaces and indexes are as they were, in a snapshot and in chang
   expect(await restoredAuth.authenticateApiKey(token)).toMatchObject({ ownerId: userId });
   await restoredAuth.settled();
   const restoredUsers = await collection(restored, 'users', schema);
-  expect(await restoredUsers.by.email.keys({ prefix: 'love' }).toArray()).toEqual(['ada']);
+  expect(await restoredUsers.by.email.keys({ startsWith: 'love' }).toArray()).toEqual(['ada']);
   await using restoredStorage = await StorageManager.open({ store: restored });
   expect(await restoredStorage.namespace('late').stats()).toMatchObject({ keyCount: 1 });
 });

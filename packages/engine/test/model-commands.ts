@@ -6,6 +6,7 @@
  * one of them, because recovery yields a prefix of the commit order that holds everything acknowledged.
  */
 
+import { AT_MEMORY } from '@htkv/development/durability';
 import { texts } from '@htkv/development/text';
 import type { SingleInput, SingleNodeEngine, StoreConfig } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
@@ -107,7 +108,7 @@ class Write implements ModelCommand {
     const given =
       value === undefined
         ? real.engine.deleteSync(key, options)
-        : real.engine.putSync(key, value, { ...options, ttl });
+        : real.engine.putSync(key, value, { ...AT_MEMORY, ...options, ttl });
     agree(given, outcome);
     model.advance(next, this.#durability === 'disk');
     expectSame(model, real);
@@ -138,7 +139,7 @@ class Batch implements ModelCommand {
     const outcomes = this.#items.map((item) => write(model, next, item));
     const commands = this.#items.map((item) => commandOf(item, model.now));
     const atomic = this.#isAllOrNothing ? 'allOrNothing' : 'perItem';
-    agree(real.engine.submitBatchSync(commands, { atomic }), outcomes);
+    agree(real.engine.submitBatchSync(commands, { ...AT_MEMORY, atomic }), outcomes);
     const hasNoEffect = this.#isAllOrNothing && outcomes.includes('conflict');
     model.advance(hasNoEffect ? model.state : next, false);
     expectSame(model, real);

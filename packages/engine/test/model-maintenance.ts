@@ -2,6 +2,7 @@
  * Still more commands of the model test: what an engine does to its store beside what its users do, and what users do
  * seldom. None of it changes what a reader sees, whatever it removes, copies or saves.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { text, textEntries } from '@htkv/development/text';
 import { digestState, restoreSnapshot } from '@htkv/state';
 import * as fc from 'fast-check';
@@ -50,7 +51,7 @@ const verify = command('verify', async (_, real) => {
 /** Writes what expires soon, and waits so long that its grace is over and a sweep has run. */
 const sweep = command('sweep', (model, real) => {
   const { machine, engine } = real;
-  agree(engine.putSync('swept', 's', { ttl: 5 }), 'applied');
+  agree(engine.putSync('swept', 's', { ...AT_MEMORY, ttl: 5 }), 'applied');
   const next = new Map(model.state);
   next.set('swept', { value: 's', expiresAt: model.now + 5 });
   model.advance(next, false);
@@ -100,8 +101,11 @@ function move(key: string): ModelCommand {
       held.outside === true
         ? ({ value, move: 'inside' } as const)
         : ({ value: place, move: 'outside' } as const);
-    agree(engine.submitSync({ type: 'set', key, ifVersion: held.version + 1, ...moved }), 'conflict');
-    agree(engine.submitSync({ type: 'set', key, ifVersion: held.version, ...moved }), 'applied');
+    agree(
+      engine.submitSync({ type: 'set', key, ifVersion: held.version + 1, ...moved }, AT_MEMORY),
+      'conflict',
+    );
+    agree(engine.submitSync({ type: 'set', key, ifVersion: held.version, ...moved }, AT_MEMORY), 'applied');
     agree(visibleIn(engine), model.visible());
   });
 }
@@ -122,13 +126,13 @@ function versioned(key: string): ModelCommand {
     const version = engine.getEntry(key)?.version;
     agree(version !== undefined, model.isPresent(key));
     if (version === undefined) {
-      agree(engine.putSync(key, 'v', { ifVersion: 1 }), 'conflict');
+      agree(engine.putSync(key, 'v', { ...AT_MEMORY, ifVersion: 1 }), 'conflict');
       return;
     }
-    agree(engine.submitSync({ type: 'set', key, value: 'stale', version }), 'ignoredStale');
-    agree(engine.submitSync({ type: 'delete', key, version }), 'ignoredStale');
-    agree(engine.putSync(key, 'v', { ifVersion: version + 1 }), 'conflict');
-    agree(engine.putSync(key, 'v', { ifVersion: version }), 'applied');
+    agree(engine.submitSync({ type: 'set', key, value: 'stale', version }, AT_MEMORY), 'ignoredStale');
+    agree(engine.submitSync({ type: 'delete', key, version }, AT_MEMORY), 'ignoredStale');
+    agree(engine.putSync(key, 'v', { ...AT_MEMORY, ifVersion: version + 1 }), 'conflict');
+    agree(engine.putSync(key, 'v', { ...AT_MEMORY, ifVersion: version }), 'applied');
     const next = new Map(model.state);
     next.set(key, { value: 'v', expiresAt: undefined });
     model.advance(next, false);

@@ -3,6 +3,7 @@
  * transactions that conflict with other writes, and the calls that read and write at once. A restart and a
  * crash end all snapshots.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { resultOfSync } from '@htkv/development/results';
 import { text, textEntries } from '@htkv/development/text';
 import type { KvSnapshot } from '@htkv/engine';
@@ -83,7 +84,7 @@ function transact(from: string, to: string, target: string, other: string, isDel
       const range = textEntries(tx.entries({ gte: from, lt: to }));
       expect(range).toEqual(shownIn(model).filter(([key]) => key >= from && key < to));
       if (tx.attempt === 1) {
-        engine.putSync(other, 'beside');
+        engine.putSync(other, 'beside', AT_MEMORY);
         put(model, other, 'beside');
         // The transaction keeps reading from its snapshot.
         expect(text(tx.get(from)) ?? '-').toBe(one);
@@ -91,7 +92,7 @@ function transact(from: string, to: string, target: string, other: string, isDel
       tx.put(target, `${one} ${range.length}`);
       if (isDelete) tx.delete(to);
       return tx.attempt;
-    });
+    }, AT_MEMORY);
     // The other write conflicts exactly if it changed something that was read.
     expect(attempts).toBe(other === from || (other >= from && other < to) ? 2 : 1);
     const next = new Map(model.state);
@@ -108,7 +109,9 @@ function increment(key: string): ModelCommand {
     const before = model.isPresent(key) ? model.state.get(key)! : undefined;
     const isCounter = before === undefined || /^(0|-?[1-9]\d{0,14})$/.test(before.value);
     const sum = Number(before?.value ?? 0) + 1;
-    expect(resultOfSync(() => engine.incrementSync(key))).toBe(isCounter ? sum : 'ENGINE_NOT_A_COUNTER');
+    expect(resultOfSync(() => engine.incrementSync(key, 1, AT_MEMORY))).toBe(
+      isCounter ? sum : 'ENGINE_NOT_A_COUNTER',
+    );
     if (isCounter) put(model, key, String(sum), before?.expiresAt);
   });
 }
@@ -118,7 +121,7 @@ function update(key: string): ModelCommand {
     const before = model.isPresent(key) ? model.state.get(key)! : undefined;
     const value = before === undefined ? '' : String(before.value.length);
     const given = resultOfSync(() =>
-      text(engine.updateSync(key, (entry) => String(text(entry.value).length))),
+      text(engine.updateSync(key, (entry) => String(text(entry.value).length), AT_MEMORY)),
     );
     expect(given).toBe(before === undefined ? 'ENGINE_KEY_ABSENT' : value);
     if (before !== undefined) put(model, key, value, before.expiresAt);
@@ -128,7 +131,7 @@ function update(key: string): ModelCommand {
 function consume(key: string): ModelCommand {
   return command(`consume(${key})`, (model, { engine }) => {
     const before = model.isPresent(key) ? model.state.get(key)!.value : undefined;
-    expect(text(engine.consumeSync(key)?.value)).toBe(before);
+    expect(text(engine.consumeSync(key, AT_MEMORY)?.value)).toBe(before);
     if (before !== undefined) put(model, key, undefined);
   });
 }
@@ -137,7 +140,7 @@ function clear(from: string, to: string): ModelCommand {
   return command(`clear(${from}..${to})`, (model, { engine }) => {
     const keys = model.visible().map(([key]) => key);
     const gone = keys.filter((key) => key >= from && key < to);
-    expect(engine.clearSync({ gte: from, lt: to })).toBe(gone.length);
+    expect(engine.clearSync({ gte: from, lt: to }, AT_MEMORY)).toBe(gone.length);
     if (gone.length === 0) return;
     const next = new Map(model.state);
     for (const key of gone) next.delete(key);
@@ -148,7 +151,10 @@ function clear(from: string, to: string): ModelCommand {
 function many(keys: readonly string[]): ModelCommand {
   return command(`many(${keys.join()})`, (model, { engine }) => {
     if (keys.length === 0) return;
-    engine.putManySync(keys.map((key, index) => [key, `many ${index}`] as const));
+    engine.putManySync(
+      keys.map((key, index) => [key, `many ${index}`] as const),
+      AT_MEMORY,
+    );
     const next = new Map(model.state);
     keys.forEach((key, index) => next.set(key, { value: `many ${index}`, expiresAt: undefined }));
     model.advance(next, false);

@@ -1,7 +1,7 @@
 /** Proves that a namespace honours or refuses options, and does not share its state with callers. */
 import { writeFileSync } from 'node:fs';
 
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 
 import { freshDirectory } from './fresh-directory.ts';
 import { storageOf, text } from './storage-of.ts';
@@ -50,17 +50,15 @@ test('a name that would come back as another is refused', async () => {
   await expect((await storageOf()).createNamespace('😀'.slice(0, 1))).rejects.toThrow(RangeError);
 });
 
-test('a number or text instead of options gives a warning, and the index of `map` none', async () => {
+test('a number or text instead of options is refused, as is an unknown option, but not the index of `map`', async () => {
   const app = await (await storageOf()).createNamespace('app', { shardCount: 1 });
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
-  await app.set('k', 'v', 60_000 as never);
-  await Reflect.apply(app.update.bind(app), undefined, ['k', 'v', 60_000]);
-  await app.listKeys('zz' as never);
-  await Promise.all(['k'].map(app.get.bind(app)));
-  expect(warn.mock.calls.map(([message]) => String(message).split(' passed instead of')[0])).toEqual([
-    'set ignores a number',
-    'update ignores a number',
-    'listKeys ignores a string',
-  ]);
+  await app.set('k', 'kept');
+  for (const call of [
+    () => app.set('k', 'v', 60_000 as never),
+    () => app.set('k', 'v', { ifNotExists: true } as never),
+    () => Reflect.apply(app.update.bind(app), undefined, ['k', 'v', 60_000]) as Promise<unknown>,
+    () => app.listKeys('zz' as never),
+  ])
+    await expect(call()).rejects.toThrow(TypeError);
+  expect(await Promise.all(['k'].map(app.get.bind(app)))).toEqual([new TextEncoder().encode('kept')]);
 });

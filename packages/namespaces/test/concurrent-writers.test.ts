@@ -104,10 +104,13 @@ test('a full namespace takes a commit that deletes as many keys as it adds', asy
     transaction.put('b', 'v');
     transaction.delete('a');
   });
-  const uncertain = app.store.commit([
-    { type: 'delete', key: 'b', ifVersion: 1_000_000 },
-    { type: 'set', key: 'c', value: 'v' },
-  ]);
+  const uncertain = app.store.commit(
+    [
+      { type: 'delete', key: 'b', ifVersion: 1_000_000 },
+      { type: 'set', key: 'c', value: 'v' },
+    ],
+    { atomic: 'perItem' },
+  );
   await expect(uncertain).rejects.toMatchObject({ code: 'NAMESPACES_FULL' });
   expect((await app.listKeys()).map(text)).toEqual(['b']);
 });

@@ -67,8 +67,6 @@ export { keyBytes, valueBytes } from './input/key-bytes.ts';
 export { allKeyBytes } from './input/many-input.ts';
 export { boundsOf, checkRange } from './input/range.ts';
 export type { CheckedRange, KeyRange } from './input/range.ts';
-export { checkReleasedOptions } from './input/warnings.ts';
-export type { OptionRules } from './input/warnings.ts';
 export type { KeyPrefix } from './views/key-prefix.ts';
 export { PrefixedStore as PartOfStore } from './views/prefixed-store.ts';
 export { checkFollow } from './watch/watch-options.ts';

@@ -26,7 +26,7 @@ export async function clearOwnKeys(
   const keys = listing.keys({ ...bounds, reverse: reverse === true && Number.isFinite(limit) });
   if (limit === 0) return;
   const own = new OwnKeys(store);
-  const submit: SubmitDeletes = (deletes) => store.submitBatch(deletes, options);
+  const submit: SubmitDeletes = (deletes) => store.submitBatch(deletes, { ...options, atomic: 'perItem' });
   const whole: KvStore & StoreHooks = isPrefixedView(store) ? store.whole.store : store;
   const steps = store.supports.synchronous
     ? clearSynchronous(() => selectNow(keys as unknown as Iterable<Uint8Array>, own, limit), submit, whole)

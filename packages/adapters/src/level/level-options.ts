@@ -1,5 +1,5 @@
 /** Checks the options that `abstract-level` passes on: its own, and whatever else the caller has given. */
-import { checkReleasedOptions, type OptionRules } from '@htkv/engine/store';
+import { checkPassedOptions, type OptionRules } from '../base/passed-options.ts';
 
 const ENCODINGS = ['keyEncoding', 'valueEncoding'];
 const RANGE = ['gt', 'gte', 'lt', 'lte', 'limit', 'reverse'];
@@ -40,7 +40,7 @@ let checkedLast: object | undefined;
 /** Throws a `TypeError` for an option that `call` refuses. */
 export function checkCallOptions(options: object, call: Call): void {
   if (options === checkedLast) return;
-  checkReleasedOptions(options, `an HtkvLevel ${call} call`, RULES[call]);
+  checkPassedOptions(options, `an HtkvLevel ${call} call`, RULES[call]);
   checkedLast = options;
 }
 
@@ -57,7 +57,7 @@ export interface Conditions {
  */
 export function checkUnconditional({ ifAbsent, ifPresent, ifVersion }: Conditions): void {
   if (ifAbsent === undefined && ifPresent === undefined && ifVersion === undefined) return;
-  checkReleasedOptions({ ifAbsent, ifPresent, ifVersion }, 'an HtkvLevel batch operation');
+  checkPassedOptions({ ifAbsent, ifPresent, ifVersion }, 'an HtkvLevel batch operation');
 }
 
 /** Throws a `TypeError` for an option that the constructor or `open` refuses. */
@@ -72,5 +72,5 @@ export function checkDatabaseOptions(options: object, isPath: boolean): void {
     errorIfExists: 'pass a path instead of an open store',
     ...(readOnly === true && { readOnly: 'pass an engine that was opened with readOnly' }),
   };
-  checkReleasedOptions(options, 'HtkvLevel', { known, refused });
+  checkPassedOptions(options, 'HtkvLevel', { known, refused });
 }

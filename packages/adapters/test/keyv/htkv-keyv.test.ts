@@ -147,9 +147,14 @@ test('a value that was stored without a prefix is read, replaced and deleted', a
   expect([await cache.get('a'), await cache.delete('b'), engine.size]).toEqual(['later', true, 1]);
 });
 
-test('instances of Keyv 5 that share one adapter keep their keys where they were', async () => {
+test('instances of Keyv 5 that share one adapter keep their keys, and cannot clear', async () => {
   const store = new HtkvKeyv(engine);
-  for (const cache of ['a', 'b'].map((namespace) => new Keyv5({ store, namespace }))) await cache.set('k', 1);
+  const caches = ['a', 'b'].map((namespace) => new Keyv5({ store, namespace }));
+  const errors: unknown[] = [];
+  for (const cache of caches) await cache.set('k', 1);
+  caches[0]!.on('error', (error) => void errors.push(error));
+  await caches[0]!.clear();
+  expect(errors).toMatchObject([{ code: 'VALIDATION_TYPE' }]);
   expect([engine.has('a:k'), engine.has('b:k')]).toEqual([true, true]);
 });
 

@@ -69,11 +69,12 @@ test('a write has the durability of the database, and that of the disk with `syn
   };
   for (const [name, write] of [...Object.entries(writes), ['submitBatch', clear] as const]) {
     const call = vi.spyOn(engine, name as keyof typeof writes);
+    const mode = write === clear ? { atomic: 'perItem' } : {};
     await write();
-    expect(call.mock.calls[0]!.at(-1)).toEqual({ durability: 'os' });
+    expect(call.mock.calls[0]!.at(-1)).toEqual({ durability: 'os', ...mode });
     call.mockClear();
     await write(true);
-    expect(call.mock.calls[0]!.at(-1)).toEqual({ durability: 'disk' });
+    expect(call.mock.calls[0]!.at(-1)).toEqual({ durability: 'disk', ...mode });
     call.mockRestore();
   }
 });

@@ -1,6 +1,7 @@
 /** The events of the simulation, and what has to hold after them. */
 import assert from 'node:assert/strict';
 
+import { AT_MEMORY } from '@htkv/development/durability';
 import { continuousBackup, listBackups, type ContinuousBackup, type RestorePoint } from '@htkv/backup';
 import { noteCoverage } from '@htkv/development/long-run';
 import { collection } from '@htkv/documents';
@@ -381,7 +382,7 @@ export class World implements Surroundings {
     const { line, commit } = await this.#flushSurely(store);
     machine.clockStepMs = 365 * 24 * HOUR_MS;
     for (let round = 0; round < 4; round += 1) {
-      engine.putSync('during the step', '');
+      engine.putSync('during the step', '', AT_MEMORY);
       await store.backup!.flush();
       await this.#pass(130_000);
     }

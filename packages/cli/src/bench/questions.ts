@@ -62,7 +62,7 @@ export function storeQuestions(engine: SingleNodeEngine, { keys, valueBytes }: W
     {
       name: 'putSync (memory, on disk soon)',
       step: () => {
-        engine.putSync(newKey(), value);
+        engine.putSync(newKey(), value, { durability: 'memory' });
         return 1;
       },
     },

@@ -32,7 +32,8 @@ import {
   skipKeys,
   type SkippedRange,
   followLinks,
-  JSON_WARNING,
+  inMilliseconds,
+  NOT_JSON,
   optionsOf,
   wholeOf,
   type Clocked,
@@ -182,7 +183,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     );
     const { requestId, ...others } = options;
     if (requestId !== undefined) checkRequestId(requestId);
-    const { freesRoom = false, ...batch } = commitCommand(commands, others);
+    const { freesRoom = false, ...batch } = inMilliseconds(commitCommand(commands, others), this);
     return this.#submit(batch, requestId, freesRoom);
   }
 
@@ -205,7 +206,8 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
         "a batch cannot have a timestamp in a cluster, because conditions use the log's time",
       );
     }
-    return (await this.#submit(commandFrom(command) as BatchCommand, undefined, false)).outcomes;
+    return (await this.#submit(inMilliseconds(commandFrom(command), this) as BatchCommand, undefined, false))
+      .outcomes;
   }
 
   /** Positions are the same on every node. Call `reach` before using a position from another node. */
@@ -346,7 +348,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     }
     return {
       [Symbol.asyncIterator]: items,
-      ...JSON_WARNING,
+      ...NOT_JSON,
       async toArray() {
         const all: Item[] = [];
         for await (const item of items()) all.push(item);

@@ -13,6 +13,8 @@ export const HANDLE_KIND = 'htkv engine';
 export interface EngineHandle {
   readonly kind: typeof HANDLE_KIND;
   readonly config: CheckedConfig;
+  /** The default level of `*Sync` calls. */
+  readonly syncDurability: CheckedConfig['durability'];
   /** Whether the engine uses a custom clock, which other threads cannot call. */
   readonly hasClock: boolean;
   readonly store: StoreHandle;

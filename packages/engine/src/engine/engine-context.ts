@@ -15,6 +15,8 @@ import type { Writes } from '../write/writes.ts';
 /** @internal */
 export interface EngineContext {
   readonly config: CheckedConfig;
+  /** The default level of `*Sync` calls. */
+  readonly syncDurability: CheckedConfig['durability'];
   readonly environment: Environment;
   readonly store: LogStore;
   readonly clock: Clock;

@@ -41,9 +41,47 @@ export const commitChecks: Record<string, StoreCheck> = {
     equal(await store.has('b'), false);
   },
 
-  async 'another commit skips what is refused'(store) {
+  async 'by default, any failed condition cancels the commit'(store) {
     await store.put('a', '1');
-    const commit = await store.commit([{ ...set('a'), ifAbsent: true }, set('b')]);
+    for (const failing of [
+      { ...set('a'), ifAbsent: true },
+      { ...set('a'), ifVersion: Number.MAX_SAFE_INTEGER },
+      { ...remove('absent'), ifPresent: true },
+    ]) {
+      const commit = await store.commit([set('b'), failing, set('c')]);
+      deepEqual([commit.applied, commit.outcomes[1]], [false, 'conflict']);
+      deepEqual(commit.versions, [undefined, undefined, undefined]);
+      equal((await store.submitBatch([set('b'), failing]))[1], 'conflict');
+      deepEqual(await store.hasMany(['b', 'c']), [false, false]);
+    }
+  },
+
+  async 'by default, a command with an outdated version is skipped alone'(store) {
+    await store.put('a', '1');
+    const stale = { ...set('a'), version: (await store.getEntry('a'))!.version };
+    const free = { ...set('b'), ifAbsent: true };
+    const commit = await store.commit([stale, free, set('c')]);
+    deepEqual([commit.applied, commit.outcomes], [true, ['ignoredStale', 'applied', 'applied']]);
+    deepEqual(commit.versions.slice(0, 2), [undefined, (await store.getEntry('b'))!.version]);
+    equal((await store.commit([stale, free, set('d')])).applied, false);
+    deepEqual(await store.submitBatch([stale, set('e')]), ['ignoredStale', 'applied']);
+    deepEqual(await store.hasMany(['c', 'd', 'e']), [true, false, true]);
+    equal(text(await store.get('a')), '1');
+  },
+
+  async 'a time in seconds is refused'(store) {
+    const expiresAt = 1_800_000_000;
+    await failsWith('VALIDATION_RANGE', () => store.put('a', '1', { expiresAt }));
+    await failsWith('VALIDATION_RANGE', () => store.putMany([['a', '1', { expiresAt }]]));
+    await failsWith('VALIDATION_RANGE', () => store.commit([set('b'), { ...set('a'), expiresAt }]));
+    await failsWith('VALIDATION_RANGE', () => store.submitBatch([set('b'), { ...set('a'), expiresAt }]));
+    await failsWith('VALIDATION_RANGE', () => store.transaction((tx) => tx.put('a', '1', { expiresAt })));
+    deepEqual(await store.hasMany(['a', 'b']), [false, false]);
+  },
+
+  async 'a commit per item skips what is refused'(store) {
+    await store.put('a', '1');
+    const commit = await store.commit([{ ...set('a'), ifAbsent: true }, set('b')], { atomic: 'perItem' });
     deepEqual([commit.applied, commit.outcomes], [true, ['conflict', 'applied']]);
     deepEqual(await store.hasMany(['a', 'b']), [true, true]);
     equal(text(await store.get('a')), '1');

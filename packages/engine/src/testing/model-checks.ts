@@ -30,7 +30,7 @@ export const modelChecks: Record<string, StoreCheck> = {
         else if (!isRefused) model.set(key, command.value as string);
         return wasThere;
       });
-      deepEqual((await store.commit(commands)).existed, existed);
+      deepEqual((await store.commit(commands, { atomic: 'perItem' })).existed, existed);
       if (step % 10 === 0) deepEqual(await contentOf(store), sorted(model));
     }
     deepEqual(await contentOf(store), sorted(model));

@@ -153,5 +153,8 @@ export const rangeChecks: Record<string, StoreCheck> = {
     await failsWith('VALIDATION_TYPE', () => store.entries({ gt: 5 } as never).toArray());
     await failsWith('VALIDATION_RANGE', () => store.count({ limit: -1 }));
     await failsWith('VALIDATION_TYPE', () => store.clear({ prefix: {} } as never));
+    for (const name of ['prefix', 'gt', 'gte', 'lt', 'lte'])
+      await failsWith('VALIDATION_TYPE', () => store.clear({ [name]: undefined }));
+    await failsWith('VALIDATION_TYPE', () => store.clear({ prefix: '\ud83d' }));
   },
 };

@@ -22,7 +22,12 @@ export const systemChecks: Record<string, StoreCheck> = {
 
   async 'each package has its own, and so has each part'(store) {
     const part = prefixed(store, 'part/');
-    const stores = [store.system('one'), store.system('two'), part.system('one'), prefixed(store, 'pa')];
+    const stores = [
+      store.system('one'),
+      store.system('two'),
+      part.system('one'),
+      prefixed(store, new TextEncoder().encode('pa')),
+    ];
     for (const [index, each] of stores.entries()) await each.put('rt/k', String(index));
     for (const [index, each] of stores.entries()) deepEqual(await contentOf(each), { 'rt/k': String(index) });
     await part.clear();

@@ -30,7 +30,7 @@ import {
   run,
   runStep,
   updateStep,
-  warnOfUndefinedBounds,
+  checkDefinedBounds,
   type AtomicStep,
   type StepTarget,
   type SubmitDeletes,
@@ -92,10 +92,11 @@ export class SubmittedWrites {
    * memory, and a batch that only one replica refuses would make that replica differ.
    */
   async clear(range?: RangeOptions, options: DurabilityOption = NO_OPTIONS): Promise<number> {
-    warnOfUndefinedBounds(range);
+    checkDefinedBounds(range);
     checkSubmitOptions(options);
     const durability = durabilityOf(options);
-    const submit: SubmitDeletes = (deletes) => this.#submitter.submitBatch(deletes, durability);
+    const submit: SubmitDeletes = (deletes) =>
+      this.#submitter.submitBatch(deletes, { ...durability, atomic: 'perItem' });
     return run(clearInBatches(this.#reader.keys(range)[Symbol.iterator](), submit));
   }
 

@@ -1,5 +1,6 @@
 /** The entries of a replicated log: each is decided as a whole, and then applied as one atomic unit. */
 import {
+  isCancelled,
   ArgumentTypeError,
   batchConditionsHold,
   changesState,
@@ -185,7 +186,7 @@ class CommitPlan {
       existed.push(isPresent(header, now));
       versions.push(isWritten ? version : undefined);
     }
-    const isRefused = !holds || (batch.atomic === 'allOrNothing' && !outcomes.every(changesState));
+    const isRefused = !holds || isCancelled(outcomes, batch.atomic);
     if (isRefused) versions.fill(undefined);
     else {
       this.state.commit(own.mutations);

@@ -1,4 +1,5 @@
 /** Proves that a batch has the same result as the first write of a millisecond and as a repeat, with and without a report. */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { resultOf } from '@htkv/development/results';
 import { scaled } from '@htkv/development/trials';
 import type { SingleNodeEngine } from '@htkv/engine';
@@ -47,9 +48,14 @@ test.for(['one', 'two'])('seed %s: repeats and full writes agree', (seed) => {
       commandOf(random, full, machines[0]!.now),
     );
     const conditions = Array.from({ length: random.below(3) }, () => conditionOf(random, full));
-    const expected = full.commitSync(commands, { atomic: 'allOrNothing', conditions });
-    expect(reported.commitSync(commands, { atomic: 'allOrNothing', conditions })).toEqual(expected);
-    const outcomes = direct.submitSync({ type: 'batch', commands, atomic: 'allOrNothing', conditions });
+    const expected = full.commitSync(commands, { ...AT_MEMORY, atomic: 'allOrNothing', conditions });
+    expect(reported.commitSync(commands, { ...AT_MEMORY, atomic: 'allOrNothing', conditions })).toEqual(
+      expected,
+    );
+    const outcomes = direct.submitSync(
+      { type: 'batch', commands, atomic: 'allOrNothing', conditions },
+      AT_MEMORY,
+    );
     expect(outcomes).toEqual(expected.outcomes);
     results.add(expected.applied);
     if (random.chance(0.1)) for (const machine of machines) machine.now += 1;
@@ -72,10 +78,10 @@ const set = (key: string): SingleInput => ({ type: 'set', key, value: 'v' });
 test('a repeat takes a key for absent from the moment that it expires', () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open();
-  engine.putSync('key', 'v', { ttl: 1 });
+  engine.putSync('key', 'v', { ...AT_MEMORY, ttl: 1 });
   const isAbsent = (): boolean => {
-    engine.putSync('first of its millisecond', '');
-    return engine.commitSync([set('other')], { conditions: [{ key: 'key' }] }).applied;
+    engine.putSync('first of its millisecond', '', AT_MEMORY);
+    return engine.commitSync([set('other')], { ...AT_MEMORY, conditions: [{ key: 'key' }] }).applied;
   };
   expect(isAbsent()).toBe(false);
   machine.now += 1;
@@ -86,11 +92,14 @@ test('the first system keys are announced by a manifest, also in a repeat', () =
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open();
   const manifests = (): string[] => machine.disk.list(DIRECTORY).filter((name) => /manifest/i.test(name));
-  engine.submitBatchSync([set('a'), set('b')]);
+  engine.submitBatchSync([set('a'), set('b')], AT_MEMORY);
   const before = manifests();
-  engine.submitBatchSync([set('a'), set('b')]);
+  engine.submitBatchSync([set('a'), set('b')], AT_MEMORY);
   expect(manifests()).toEqual(before);
-  engine.submitBatchSync(['a', 'b'].map((key) => ({ ...set(key), system: 'test' })));
+  engine.submitBatchSync(
+    ['a', 'b'].map((key) => ({ ...set(key), system: 'test' })),
+    AT_MEMORY,
+  );
   expect(manifests()).not.toEqual(before);
 });
 
@@ -99,7 +108,7 @@ test('a repeat continues after the versions of other threads', () => {
   const main = threads.open({}).engine;
   const engines = [main, threads.attach(main.share()).engine];
   const versions = [0, 1, 0, 1, 0, 1].flatMap(
-    (thread, round) => engines[thread]!.commitSync([set(`a${round}`), set(`b${round}`)]).versions,
+    (thread, round) => engines[thread]!.commitSync([set(`a${round}`), set(`b${round}`)], AT_MEMORY).versions,
   );
   expect(versions).toEqual(versions.map((_, index) => versions[0]! + index));
 });
@@ -108,7 +117,7 @@ test('flush reports a lost write that only a refused repeat has waited for', asy
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open();
   for (const key of ['a', 'b', 'c']) engine.putSync(key, 'written', { durability: 'os' });
-  engine.putSync('lost', 'v');
+  engine.putSync('lost', 'v', AT_MEMORY);
   expect(engine.parts.committer.hasUnwatched).toBe(true);
   machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', effect: 'prefix' });
   const refused = engine.commit([set('other')], { conditions: [{ key: 'lost' }], durability: 'os' });

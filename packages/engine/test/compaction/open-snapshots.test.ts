@@ -1,4 +1,5 @@
 /** Proves that compaction copies nothing for space that an open snapshot keeps, and frees that space afterwards. */
+import { AT_MEMORY } from '@htkv/development/durability';
 import type { KvSnapshot, SingleNodeEngine, StoreConfig } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
@@ -15,9 +16,10 @@ const KEYS = Array.from({ length: 500 }, (_, key) => `job ${key}`);
 
 /** A snapshot that shows keys which were deleted or have expired since. */
 function snapshotBefore(end: 'deleted' | 'expired', engine: SingleNodeEngine): KvSnapshot {
-  for (const key of KEYS) engine.putSync(key, 'payload', end === 'expired' ? { ttl: 1000 } : {});
+  for (const key of KEYS)
+    engine.putSync(key, 'payload', { ...AT_MEMORY, ...(end === 'expired' && { ttl: 1000 }) });
   const snapshot = engine.snapshot();
-  if (end === 'deleted') for (const key of KEYS) engine.deleteSync(key);
+  if (end === 'deleted') for (const key of KEYS) engine.deleteSync(key, AT_MEMORY);
   return snapshot;
 }
 
@@ -30,7 +32,7 @@ test.for(['deleted', 'expired'] as const)(
     await machine.runUntil(engine.runCompactionNow());
     const { bytesRelocated } = engine.stats().compaction;
     for (let round = 0; round < 3; round += 1) {
-      engine.putSync(`heartbeat ${round}`, '');
+      engine.putSync(`heartbeat ${round}`, '', AT_MEMORY);
       await comeToRest(machine);
       await machine.runUntil(engine.runCompactionNow());
     }
@@ -45,10 +47,11 @@ test.for(['deleted', 'expired'] as const)(
 test('beside a long-lived snapshot, the background copies nothing for garbage that it has to keep', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open(CONFIG);
-  for (const key of KEYS) engine.putSync(key, 'first');
+  for (const key of KEYS) engine.putSync(key, 'first', AT_MEMORY);
   using snapshot = engine.snapshot();
   await comeToRest(machine);
-  const overwrite = (): void => KEYS.forEach((key, index) => index % 3 === 0 || engine.putSync(key, 'later'));
+  const overwrite = (): void =>
+    KEYS.forEach((key, index) => index % 3 === 0 || engine.putSync(key, 'later', AT_MEMORY));
   overwrite();
   await comeToRest(machine);
   expect(engine.stats().compaction.bytesRelocated).toBe(0);
@@ -57,7 +60,7 @@ test('beside a long-lived snapshot, the background copies nothing for garbage th
   const emptied = (): number => engine.stats().segments.filter(({ isCondemned }) => isCondemned).length;
   const before = emptied();
   expect(before).toBeGreaterThan(0);
-  KEYS.forEach((key, index) => index % 5 === 0 || engine.putSync(key, 'last'));
+  KEYS.forEach((key, index) => index % 5 === 0 || engine.putSync(key, 'last', AT_MEMORY));
   await comeToRest(machine);
   expect([emptied(), snapshot.count()]).toEqual([before, KEYS.length]);
 });
@@ -67,7 +70,8 @@ test('writes do not outrun a slow pass, although one of its segments always wait
   const engine = machine.open({ ...CONFIG, compactionIntervalMs: 1 });
   const [lifetime, writesPerRound] = [8, 50];
   const open: KvSnapshot[] = [];
-  const write = (index: number): void => void engine.putSync(KEYS[index % KEYS.length]!, 'payload');
+  const write = (index: number): void =>
+    void engine.putSync(KEYS[index % KEYS.length]!, 'payload', AT_MEMORY);
   KEYS.forEach((_, index) => write(index));
   const liveBytes = engine.stats().logBytes;
   let peakBytes = 0;
@@ -101,7 +105,7 @@ test('replaced values are removed when the snapshot ends, although nothing more 
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open({ ...CONFIG, maxSegmentSize: 2 ** 16 });
   const snapshot = engine.snapshot();
-  for (let write = 0; write < 20; write += 1) engine.putSync('document', new Uint8Array(50_000));
+  for (let write = 0; write < 20; write += 1) engine.putSync('document', new Uint8Array(50_000), AT_MEMORY);
   await comeToRest(machine);
   snapshot[Symbol.dispose]();
   await comeToRest(machine);

@@ -2,6 +2,7 @@
  * Proves that the default budgets together leave the program enough memory in a small container and under
  * `ulimit -v`, by what the system says of its limits.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { DEFAULT_CONFIG } from '@htkv/engine';
 import { budgetsFor } from '@htkv/storage/internal';
 import { expect, test, vi } from 'vitest';
@@ -52,7 +53,7 @@ test('the statistics name a budget that holds the log, until the engine has it',
   const machine = new SimulatedMachine();
   const small = machine.open({ memoryBudget: MEBIBYTE });
   expect(small.stats().memoryBudgetWanted).toBeUndefined();
-  for (let key = 0; key < 300; key += 1) small.putSync(`${key}`, new Uint8Array(10_000));
+  for (let key = 0; key < 300; key += 1) small.putSync(`${key}`, new Uint8Array(10_000), AT_MEMORY);
   small.commitSync([], { durability: 'disk' });
   const { memoryBudgetWanted } = small.stats();
   small.closeSync();

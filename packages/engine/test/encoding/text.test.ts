@@ -68,7 +68,9 @@ test('what any call writes as text, every call reads', async () => {
     );
     agree([texts.getMany(keys), texts.values().toArray(), texts.keys().toArray()], [values, values, keys]);
     agree(
-      encoded(prefixed(engine, 'p'), TEXT).entries().toArray(),
+      encoded(prefixed(engine, Buffer.from('p')), TEXT)
+        .entries()
+        .toArray(),
       all.map(([key, value]) => [key.slice(1), value]),
     );
     // Another range in between uses the same memory, and a write makes the iteration look its next key up again.

@@ -5,6 +5,7 @@
 import { writeSync } from 'node:fs';
 import { argv, exit, getActiveResourcesInfo, kill, pid } from 'node:process';
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
+import { AT_MEMORY } from '@htkv/development/durability';
 import { jitterSync, until } from '@htkv/development/real-time';
 import { SingleNodeEngine, type EngineHandle } from '@htkv/engine';
 
@@ -36,7 +37,7 @@ async function putMany(engine: SingleNodeEngine, count = 9): Promise<void> {
 }
 
 function putSync(engine: SingleNodeEngine): void {
-  for (let index = 0; index < 9; index += 1) engine.putSync(`${index}`, 'v');
+  for (let index = 0; index < 9; index += 1) engine.putSync(`${index}`, 'v', AT_MEMORY);
 }
 
 const endings: Record<string, () => Promise<void>> = {
@@ -85,7 +86,7 @@ const endings: Record<string, () => Promise<void>> = {
   },
   async 'killed while it computes'() {
     const engine = await SingleNodeEngine.open({ dataDir });
-    engine.putSync('0', 'v');
+    engine.putSync('0', 'v', AT_MEMORY);
     await until(() => engine.stats().commitThread.state === 'running');
     putSync(engine);
     // The event loop never turns again.

@@ -4,6 +4,7 @@
  *
  * A row is seven numbers: key, kind, value, condition, invocation, return, and two of the result.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
 
@@ -132,10 +133,12 @@ function write(
 ): WriteResult {
   // One in fifty is long, so that pages fill and leave.
   const text = String(value).padEnd(random.chance(0.02) ? 20_000 : random.below(300));
-  if (kind === 'put') return engine.putSync(key, text);
-  if (kind === 'putAbsent') return engine.putSync(key, text, { ifAbsent: true });
-  if (kind === 'putVersion') return engine.putSync(key, text, { ifVersion });
-  return kind === 'delete' ? engine.deleteSync(key) : engine.deleteSync(key, { ifPresent: true });
+  if (kind === 'put') return engine.putSync(key, text, AT_MEMORY);
+  if (kind === 'putAbsent') return engine.putSync(key, text, { ...AT_MEMORY, ifAbsent: true });
+  if (kind === 'putVersion') return engine.putSync(key, text, { ...AT_MEMORY, ifVersion });
+  return kind === 'delete'
+    ? engine.deleteSync(key, AT_MEMORY)
+    : engine.deleteSync(key, { ...AT_MEMORY, ifPresent: true });
 }
 
 function numberOf(value: Uint8Array | undefined): number {

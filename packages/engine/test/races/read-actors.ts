@@ -2,6 +2,7 @@
  * What other threads can do between two steps of a read. None may call `getString` or `getInto`, whose scratch memory
  * the simulated threads share.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { beginForcedPass } from '@htkv/storage/internal';
 import { strict as assert } from 'node:assert';
@@ -34,7 +35,7 @@ export const ACTORS: readonly Actor[] = [
       const { engine } = newThread();
       const { ring } = engine.parts.store.context;
       for (const end = ring.evictions + ring.frames; ring.evictions < end;)
-        engine.putSync('noise', FILLER_VALUE);
+        engine.putSync('noise', FILLER_VALUE, AT_MEMORY);
     },
   },
   {
@@ -61,7 +62,7 @@ export const ACTORS: readonly Actor[] = [
       const { table } = engine.parts.store.context.index;
       const end = table.rebuilds + 2;
       for (let index = 0; table.rebuilds < end || table.onlyTable === 0; index += 1)
-        engine.putSync(`new ${index}`, '');
+        engine.putSync(`new ${index}`, '', AT_MEMORY);
     },
   },
   { name: 'the slots are reused', removesFiles: true, act: (scene) => void reuseSlots(scene) },
@@ -74,7 +75,10 @@ export const ACTORS: readonly Actor[] = [
     name: 'a batch replaces the key, and compaction frees the slots',
     act: (scene) => {
       const { engine } = scene.newThread();
-      engine.putManySync([scene.key, 'other'].map((key) => [key, 'new']));
+      engine.putManySync(
+        [scene.key, 'other'].map((key) => [key, 'new']),
+        AT_MEMORY,
+      );
       compact(scene);
     },
   },
@@ -86,8 +90,11 @@ export const ACTORS: readonly Actor[] = [
       const { engine } = scene.newThread();
       const { version, value } = engine.getEntry(scene.key)!;
       const command = { type: 'set', key: scene.key, ifVersion: version } as const;
-      assert.equal(engine.submitSync({ ...command, value: 'pointer', move: 'outside' }), 'applied');
-      assert.equal(engine.submitSync({ ...command, value, move: 'inside' }), 'applied');
+      assert.equal(
+        engine.submitSync({ ...command, value: 'pointer', move: 'outside' }, AT_MEMORY),
+        'applied',
+      );
+      assert.equal(engine.submitSync({ ...command, value, move: 'inside' }, AT_MEMORY), 'applied');
       compact(scene);
     },
   },
@@ -99,7 +106,7 @@ export const ACTORS: readonly Actor[] = [
       machine.faults.plan({ at: 1, kinds: ['open'], code: 'EMFILE', isSticky: true });
       assert.throws(() => engine.parts.store.commit(true), { code: 'STORAGE_IO' });
       machine.faults.heal();
-      engine.putSync('n', NOISE);
+      engine.putSync('n', NOISE, AT_MEMORY);
     },
   },
 ];

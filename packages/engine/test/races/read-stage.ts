@@ -1,4 +1,5 @@
 /** A shared store that has a key in each state that a read can meet, and that can be reset to that moment. */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { copySparse } from '@htkv/development/sparse-copy';
 import type { EngineHandle, SingleNodeEngine } from '@htkv/engine';
 import type { MemoryFileSystem } from '@htkv/storage/testing';
@@ -76,9 +77,9 @@ export class ReadStage {
   #fill(engine: SingleNodeEngine, evictsKeys: boolean): void {
     const { store } = engine.parts;
     const put = (state: KeyState, ttl?: number): void =>
-      void engine.putSync(this.keyOf(state), this.valueOf(state) ?? '', { ttl });
+      void engine.putSync(this.keyOf(state), this.valueOf(state) ?? '', { ...AT_MEMORY, ttl });
     const seal = (): void => store.withLock(() => store.log.seal());
-    for (const key of FILLERS) engine.putSync(key, FILLER_VALUE);
+    for (const key of FILLERS) engine.putSync(key, FILLER_VALUE, AT_MEMORY);
     seal();
     const onDisk = [
       'on disk',
@@ -87,10 +88,10 @@ export class ReadStage {
       'evicted from the index',
     ] as const;
     for (const state of onDisk) put(state);
-    engine.putSync(this.#colliding[0], 'another key');
+    engine.putSync(this.#colliding[0], 'another key', AT_MEMORY);
     seal();
     for (let index = 1; evictsKeys && index <= 300; index += 1) {
-      engine.putSync(`pushes out ${index}`, '');
+      engine.putSync(`pushes out ${index}`, '', AT_MEMORY);
       if (index % 100 === 0) seal();
     }
     // Leaves frames free: an eviction would make readers notice a reused slot by chance.

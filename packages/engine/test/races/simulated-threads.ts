@@ -55,7 +55,12 @@ export class SimulatedThreads {
       { fileSystem, now, randomBytes },
       { startRunner: (onDone) => this.#runner({ ...memory, pageLog2, directory, store: name }, onDone) },
     );
-    const engine: SingleNodeEngine = Reflect.construct(SingleNodeEngine, [handle.config, store, environment]);
+    const engine: SingleNodeEngine = Reflect.construct(SingleNodeEngine, [
+      handle.config,
+      handle.syncDurability,
+      store,
+      environment,
+    ]);
     engine.parts.writes.isShared = true;
     return { engine, machine };
   }

@@ -1,4 +1,5 @@
 /** Every writing call of an engine. Each changes the entry of {@link KEY}, whose value is `1` before. */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { CodedError, type DurabilityOption, type SingleNodeEngine } from '@htkv/engine';
 import { localStoreOf } from '@htkv/engine/internal';
 import { utf8 } from '@htkv/state';
@@ -59,16 +60,16 @@ export const WRITE_CALLS: Readonly<Record<string, WriteCall>> = {
 /** Calls that make a write at level `memory`, and then wait for level `disk`. */
 export const WAITING_CALLS: Readonly<Record<string, WriteCall>> = {
   flush: (engine) => {
-    engine.putSync(KEY, '2');
+    engine.putSync(KEY, '2', AT_MEMORY);
     return engine.flush();
   },
-  durable: (engine) => engine.durable(engine.commitSync([SET]).sequence),
+  durable: (engine) => engine.durable(engine.commitSync([SET], AT_MEMORY).sequence),
   applyCommitsSync: (engine) => {
     const [commit] = engine.applyCommitsSync([{ type: 'batch', commands: [SET] }], { now: 1 });
     return engine.durable(commit!.sequence);
   },
   closeSync: (engine) => {
-    engine.putSync(KEY, '2');
+    engine.putSync(KEY, '2', AT_MEMORY);
     engine.closeSync();
   },
 };
@@ -86,7 +87,7 @@ function commitAfterRead(
   hasConditions: boolean,
 ): Promise<void> {
   const direct = localStoreOf(engine)!;
-  engine.putSync(SOURCE, '');
+  engine.putSync(SOURCE, '', AT_MEMORY);
   const { stamp } = direct;
   const version = engine.getEntry(SOURCE)?.version;
   const reads = hasConditions ? { conditions: [{ key: utf8(SOURCE), version }] } : undefined;

@@ -3,6 +3,7 @@
  * order, with the time and the count of that moment, whatever is written meanwhile; and what it says when it
  * is used too late.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { errorOf, resultOfSync } from '@htkv/development/results';
 import { text, textEntries, texts } from '@htkv/development/text';
 import { errorCode, type KvSnapshot, type SingleNodeEngine } from '@htkv/engine';
@@ -196,7 +197,7 @@ test('stats say how many are open, and how old the oldest is', () => {
 test('writes that a full device rolled back are not read in a snapshot of them', () => {
   engine.putSync('a', '1', { durability: 'disk' });
   using before = engine.snapshot();
-  engine.putSync('a', 'lost');
+  engine.putSync('a', 'lost', AT_MEMORY);
   using view = engine.snapshot();
   expect(text(view.get('a'))).toBe('lost');
   machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', effect: 'prefix' });
@@ -216,7 +217,7 @@ test('writes that a full device rolled back are not read in a snapshot of them',
 test('where a full device has left no key of a snapshot, its ranges are not empty but an error', () => {
   machine = new SimulatedMachine();
   engine = machine.open();
-  engine.putSync('lost', '1');
+  engine.putSync('lost', '1', AT_MEMORY);
   using view = engine.snapshot();
   machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', effect: 'prefix' });
   expect(resultOfSync(() => engine.putSync('b', '2', { durability: 'disk' }))).toBe('STORAGE_NO_SPACE');

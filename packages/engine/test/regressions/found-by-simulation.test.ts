@@ -1,4 +1,5 @@
 /** Faults that the simulations found, as constructed scenarios. Each asserts that it has reached the state that caused the fault. */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { resultOf, resultOfSync } from '@htkv/development/results';
 import type { StoreConfig } from '@htkv/engine';
 import { checkStore } from '@htkv/storage';
@@ -46,7 +47,7 @@ test('check reports those leftovers as notes', async () => {
 
 test('the position of a watch passes a write that became durable after the watch began', async () => {
   const engine = new SimulatedMachine().open();
-  engine.putSync('key', 'value');
+  engine.putSync('key', 'value', AT_MEMORY);
   const watch = engine.watch({ prefix: 'other' });
   expect([await isWaiting(watch.next()), watch.position]).toEqual([true, 0]);
   await engine.flush();
@@ -62,7 +63,7 @@ test('the position of a watch does not pass a rolled-back sequence that a crash 
     'STORAGE_NO_SPACE',
   );
   await machine.runFor(1000);
-  engine.putSync('undurable', 'value');
+  engine.putSync('undurable', 'value', AT_MEMORY);
   expect([engine.latestSequence(), engine.stats().segments.at(-1)?.records]).toEqual([3, 0]);
   const watch = engine.watch({ since: 1 });
   expect([await isWaiting(watch.next()), watch.position]).toEqual([true, 1]);
@@ -73,7 +74,7 @@ test('a second rollback, in a new segment, counts no lost write as durable, and 
   const engine = machine.open({ ballastBytes: 0 });
   engine.putSync('kept', 'value', { durability: 'disk' });
   for (const key of ['lost', 'lost too']) {
-    engine.putSync(key, 'value');
+    engine.putSync(key, 'value', AT_MEMORY);
     machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC' });
     expect(await machine.runUntil(resultOf(engine.flush()))).toBe('STORAGE_NO_SPACE');
     await machine.runFor(1000);

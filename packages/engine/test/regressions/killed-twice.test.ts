@@ -2,6 +2,7 @@
  * Proves that the leftovers of one crash do no harm in the next, and that a store still opens whose only valid manifest
  * an earlier version has removed in favour of an unfinished one.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { expect, test } from 'vitest';
 
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
@@ -16,13 +17,13 @@ function manifestsOf({ disk }: SimulatedMachine): string[] {
 function closedStore(): SimulatedMachine {
   const machine = new SimulatedMachine({ isManual: true, hasLanded: () => false });
   const engine = machine.open();
-  engine.putSync('user:1', 'Ada');
+  engine.putSync('user:1', 'Ada', AT_MEMORY);
   engine.closeSync();
   return machine;
 }
 
 function killedAfterFirstWrite(machine: SimulatedMachine): SimulatedMachine {
-  machine.open().putSync('started', 'yes');
+  machine.open().putSync('started', 'yes', AT_MEMORY);
   return machine.afterKill();
 }
 
@@ -52,7 +53,7 @@ test('a clean manifest whose writer was killed before its sync does not replace 
   engine.putSync('user:1', 'Ada', { durability: 'disk' });
   isClosing = true;
   engine.closeSync();
-  killed!.open().putSync('started', 'yes');
+  killed!.open().putSync('started', 'yes', AT_MEMORY);
   const again = killed!.afterPowerLoss({ keep: ({ kind }) => kind === 'remove' }).open();
   expect(again.getString('user:1')).toBe('Ada');
   again.closeSync();

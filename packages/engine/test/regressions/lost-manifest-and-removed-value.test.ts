@@ -2,6 +2,7 @@
  * Proves that a value that compaction has removed costs no commit if the manifest that permitted the removal is
  * lost, and that a commit without a value that it needs is still torn.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test } from 'vitest';
@@ -46,7 +47,7 @@ describe.each([{}, { readOnly: true }, { tolerateDamage: true }])('an older mani
   ])('keeps the last commit if it replaces a removed value of %s', async (_, durability) => {
     const machine = withOlderManifest((engine) => {
       engine.putSync('large', LARGE, durability);
-      engine.putSync('large', 'replaced');
+      engine.putSync('large', 'replaced', AT_MEMORY);
       engine.deleteSync('deleted', DURABLY);
     });
     for (const config of [{ ...CONFIG, ...options }, CONFIG]) {
@@ -60,9 +61,9 @@ describe.each([{}, { readOnly: true }, { tolerateDamage: true }])('an older mani
 
   test('drops the last commit if it needs a missing value', async () => {
     const machine = withOlderManifest((engine) => {
-      engine.putSync('large', LARGE);
-      engine.putSync('large', 'replaced');
-      engine.putSync('needed', LARGE);
+      engine.putSync('large', LARGE, AT_MEMORY);
+      engine.putSync('large', 'replaced', AT_MEMORY);
+      engine.putSync('needed', LARGE, AT_MEMORY);
       engine.deleteSync('deleted', DURABLY);
     });
     await using engine = machine.open({ ...CONFIG, ...options });
@@ -77,12 +78,12 @@ test('without a manifest, a later segment may replace a removed value', async ()
   const runs: ((engine: SingleNodeEngine) => unknown)[] = [
     (engine) => {
       engine.putSync('kept', 'old', DURABLY);
-      engine.putSync('large', LARGE);
+      engine.putSync('large', LARGE, AT_MEMORY);
       engine.putSync('kept', 'new', DURABLY);
       engine.closeSync();
     },
     // The crash loses this write, so the first segment ends without a footer.
-    (engine) => engine.putSync('kept', 'lost'),
+    (engine) => engine.putSync('kept', 'lost', AT_MEMORY),
     (engine) => engine.putSync('large', 'obsolete', DURABLY),
     // Opening rewrites the last commit into a segment of its own.
     () => {},

@@ -2,6 +2,7 @@
  * Proves that an engine uses the clock that it is given, in all threads, and reports when a full device has
  * rolled writes back.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { errorOf, resultOf } from '@htkv/development/results';
 import { expect, test } from 'vitest';
 
@@ -57,8 +58,8 @@ test('a listener is notified once of what a full device rolled back', async () =
   const told: unknown[] = [];
   const stop = engine.onWritesLost((lost) => told.push(lost));
   const lose = async (): Promise<void> => {
-    engine.putSync('a', '1');
-    engine.putSync('b', '2');
+    engine.putSync('a', '1', AT_MEMORY);
+    engine.putSync('b', '2', AT_MEMORY);
     machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', effect: 'prefix' });
     machine.advance(25);
     await machine.turn();

@@ -68,7 +68,10 @@ test('a move takes no version and no sequence, and keeps the header of its entry
   const move = { type: 'set', key: 'k', value: 'pointer', move: 'outside', ifVersion: 1 } as const;
   const set = batch({ type: 'set', key: 'k', value: 'v', expiresAt: 10 });
   const other = batch({ type: 'set', key: 'other', value: 'v' });
-  const commits = engine.applyCommitsSync([set, batch(move, { ...move, ifVersion: 2 }), other], { now: 1 });
+  const commits = engine.applyCommitsSync(
+    [set, { ...batch(move, { ...move, ifVersion: 2 }), atomic: 'perItem' }, other],
+    { now: 1 },
+  );
   expect(commits.map(({ outcomes, versions, sequence }) => [outcomes, versions, sequence])).toEqual([
     [['applied'], [1], 1],
     [['applied', 'conflict'], [1, undefined], 1],

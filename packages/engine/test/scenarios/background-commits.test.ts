@@ -5,6 +5,7 @@
  * test wants.
  */
 
+import { AT_MEMORY } from '@htkv/development/durability';
 import { resultOf, resultOfSync } from '@htkv/development/results';
 import { texts } from '@htkv/development/text';
 import type { SingleNodeEngine } from '@htkv/engine';
@@ -40,7 +41,7 @@ test('a promise resolves when its group is committed, and writes continue meanwh
   expect(machine.runner?.isRunning).toBe(true);
   expect(await isSettled(first)).toBe(false);
   const second = engine.put('second', '2');
-  expect(engine.putSync('memory', '3')).toBe('applied');
+  expect(engine.putSync('memory', '3', AT_MEMORY)).toBe('applied');
   await machine.turn();
   expect(durableKeys()).toEqual(['old']);
 
@@ -55,10 +56,10 @@ test('a promise resolves when its group is committed, and writes continue meanwh
 });
 
 test('a group that is not awaited is as bounded in time as without a thread', async () => {
-  engine.putSync('first', '');
+  engine.putSync('first', '', AT_MEMORY);
   machine.advance(25);
   expect(machine.runner?.isRunning).toBe(true);
-  engine.putSync('second', '');
+  engine.putSync('second', '', AT_MEMORY);
   machine.runner!.land();
   expect(durableKeys()).toEqual(['first', 'old']);
   machine.advance(25);
@@ -104,7 +105,7 @@ describe('a group whose commit fails', () => {
     const first = resultOf(engine.put('first', ''));
     await machine.turn();
     const second = resultOf(engine.put('second', ''));
-    engine.putSync('memory', '');
+    engine.putSync('memory', '', AT_MEMORY);
     machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC' });
     machine.runner!.land();
     expect([await first, await second]).toEqual(['STORAGE_NO_SPACE', 'STORAGE_NO_SPACE']);

@@ -38,7 +38,7 @@ test('a batch applies its items in order, skips stale and conflicting ones, and 
     set('b', 'again', { ifAbsent: true }),
   ];
   const outcomes = ['ignoredStale', 'applied', 'conflict', 'applied', 'applied', 'removed', 'applied'];
-  expect(await engine.submitBatch(batch)).toEqual(outcomes);
+  expect(await engine.submitBatch(batch, { atomic: 'perItem' })).toEqual(outcomes);
   const entries = [
     ['a', 'new'],
     ['b', 'again'],

@@ -67,7 +67,7 @@ test('a refused all-or-nothing batch says that nothing was applied', async () =>
 test('a batch that skips a command was applied, unless it skips all', () => {
   engine.putSync('a', '1');
   const conflict = { ...set('a'), ifAbsent: true } as const;
-  expect(engine.commitSync([conflict, set('b')])).toMatchObject({
+  expect(engine.commitSync([conflict, set('b')], { atomic: 'perItem' })).toMatchObject({
     applied: true,
     outcomes: ['conflict', 'applied'],
     versions: [undefined, expect.any(Number)],

@@ -3,6 +3,7 @@
  * the file and the offset, every other key is read and written, commits continue. A range gives what comes
  * before the damaged entry and fails when it gets there; it never leaves an entry out.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { text } from '@htkv/development/text';
 import { CodedError, type SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
@@ -32,7 +33,7 @@ beforeEach(async () => {
   machine = new SimulatedMachine();
   engine = machine.open({ maxSegmentSize: MEBIBYTE, memoryBudget: MEBIBYTE });
   for (let index = 0; index < ENTRIES; index += 1) {
-    engine.putSync(nameOf(index), new Uint8Array(8_000).fill(index));
+    engine.putSync(nameOf(index), new Uint8Array(8_000).fill(index), AT_MEMORY);
   }
   await engine.flush();
 });
@@ -62,7 +63,7 @@ test('writes and commits of other keys continue, and survive', async () => {
   damage(7);
   expect(await engine.put(nameOf(8), 'new')).toBe('applied');
   expect(await engine.delete(nameOf(9))).toBe('removed');
-  expect(engine.putSync('another', 'value')).toBe('applied');
+  expect(engine.putSync('another', 'value', AT_MEMORY)).toBe('applied');
   await engine.flush();
   expect(text(engine.get(nameOf(8)))).toBe('new');
   expect(engine.has(nameOf(9))).toBe(false);
@@ -72,7 +73,7 @@ test('a damaged key is overwritten and deleted, but no condition or version is d
   for (const index of [7, 8]) damage(index);
   for (const given of [{ ifAbsent: true }, { ifPresent: true }, { ifVersion: 8 }, { version: 9 }]) {
     const command = { type: 'set', key: nameOf(7), value: 'new', ...given } as const;
-    expect(failureOf(() => engine.submitSync(command)).code).toBe('STORAGE_CORRUPT');
+    expect(failureOf(() => engine.submitSync(command, AT_MEMORY)).code).toBe('STORAGE_CORRUPT');
   }
   expect([await engine.put(nameOf(7), 'new'), await engine.delete(nameOf(8))]).toEqual([
     'applied',
@@ -102,7 +103,7 @@ test('a range fails where it meets the entry, and gives everything before it', (
 });
 
 test.for([false, true])('its key is listed, also beside a writer; keys that expire: %s', (mayExpire) => {
-  if (mayExpire) engine.putSync('session', 'value', { ttl: 3_600_000 });
+  if (mayExpire) engine.putSync('session', 'value', { ...AT_MEMORY, ttl: 3_600_000 });
   const expected = engine.keys().toArray();
   for (const index of [0, 7, 8]) damage(index);
   using snapshot = engine.snapshot();
@@ -110,7 +111,7 @@ test.for([false, true])('its key is listed, also beside a writer; keys that expi
   const seen: Uint8Array[] = [];
   for (const key of engine.keys()) {
     seen.push(key);
-    engine.putSync(nameOf(ENTRIES - 1), 'new');
+    engine.putSync(nameOf(ENTRIES - 1), 'new', AT_MEMORY);
   }
   expect([seen, snapshot.keys().toArray()]).toEqual([expected, expected]);
   expect(failureOf(() => engine.versions().toArray()).code).toBe('STORAGE_CORRUPT');

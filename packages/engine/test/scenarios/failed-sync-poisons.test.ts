@@ -4,6 +4,7 @@
  * a store that works. The disk fails on request.
  */
 
+import { AT_MEMORY } from '@htkv/development/durability';
 import { resultOf, resultOfSync } from '@htkv/development/results';
 import { text } from '@htkv/development/text';
 import { beforeEach, describe, expect, test } from 'vitest';
@@ -30,9 +31,9 @@ describe.for(['write', 'sync'] as const)('a %s that fails', (kind) => {
     machine.faults.heal();
 
     expect(await resultOf(engine.put('c', '3'))).toBe('ENGINE_POISONED');
-    expect(resultOfSync(() => engine.putSync('c', '3'))).toBe('ENGINE_POISONED');
-    expect(resultOfSync(() => engine.deleteSync('a'))).toBe('ENGINE_POISONED');
-    expect(resultOfSync(() => engine.submitBatchSync([]))).toBe('ENGINE_POISONED');
+    expect(resultOfSync(() => engine.putSync('c', '3', AT_MEMORY))).toBe('ENGINE_POISONED');
+    expect(resultOfSync(() => engine.deleteSync('a', AT_MEMORY))).toBe('ENGINE_POISONED');
+    expect(resultOfSync(() => engine.submitBatchSync([], AT_MEMORY))).toBe('ENGINE_POISONED');
     expect(await resultOf(engine.checkpoint())).toBe('ENGINE_POISONED');
     expect(await resultOf(engine.runCompactionNow())).toBe('ENGINE_POISONED');
     expect(engine.has('c')).toBe(false);
@@ -50,7 +51,7 @@ describe.for(['write', 'sync'] as const)('a %s that fails', (kind) => {
   });
 
   test('is not retried: flush and durable keep failing, and close releases the directory', async () => {
-    engine.putSync('a', '1');
+    engine.putSync('a', '1', AT_MEMORY);
     const sequence = engine.latestSequence();
     machine.faults.plan({ at: 1, kinds: [kind] });
     expect(await resultOf(afterTurn(engine.flush()))).toBe('ENGINE_COMMIT_UNKNOWN');
@@ -123,7 +124,7 @@ test('a group that fails without a waiting caller leaves no rejection unhandled'
   process.on('unhandledRejection', note);
   const put = resultOf(engine.put('a', '1'));
   const flushed = resultOf(engine.flush());
-  engine.putSync('b', '2');
+  engine.putSync('b', '2', AT_MEMORY);
   machine.faults.plan({ at: 1, kinds: ['sync'] });
   await machine.turn();
   await Promise.all([put, flushed]);
@@ -156,8 +157,8 @@ test('a record that cannot be read fails the write that needed it and poisons no
   await engine.close();
   engine = machine.open();
   machine.faults.plan({ at: 1, kinds: ['open', 'read'] });
-  expect(resultOfSync(() => engine.putSync('old', 'other'))).toBe('STORAGE_IO');
-  expect(engine.putSync('old', 'other')).toBe('applied');
+  expect(resultOfSync(() => engine.putSync('old', 'other', AT_MEMORY))).toBe('STORAGE_IO');
+  expect(engine.putSync('old', 'other', AT_MEMORY)).toBe('applied');
   await engine.close();
 });
 

@@ -119,17 +119,37 @@ describe('levels of durability', () => {
     expect(afterPowerLoss()).toHaveLength(5);
   });
 
+  test('without a configured level, each call that returns survives a kill', () => {
+    const other = new SimulatedMachine({ isManual: true });
+    const plain = other.open();
+    for (const write of [
+      () => plain.putSync('a', '1'),
+      () => plain.putManySync([['b', '1']]),
+      () => plain.incrementSync('a'),
+      () => plain.updateSync('b', '2'),
+      () => plain.commitSync([{ type: 'set', key: 'c', value: '' }]),
+      () => plain.transactionSync((tx) => tx.put('d', '')),
+      () => plain.deleteSync('a'),
+      () => plain.consumeFirstSync(),
+      () => plain.clearSync(),
+    ]) {
+      write();
+      expect(other.afterKill().open().entries().toArray(), String(write)).toEqual(plain.entries().toArray());
+    }
+  });
+
   test.for([
     ['memory', []],
     ['os', ['k']],
     ['disk', ['k']],
   ] as const)(
-    'the configured level %s is that of promises, and not that of calls that return',
+    'the configured level %s is that of promises, and of calls that return',
     async ([level, kept]) => {
       const other = new SimulatedMachine({ isManual: true });
       const configured = other.open({ durability: level });
       configured.putSync('sync', '');
-      expect(texts(other.afterKill().open().keys())).toEqual([]);
+      expect(other.afterKill().open().size).toBe(kept.length);
+      expect(other.afterPowerLoss().open().size).toBe(level === 'disk' ? 1 : 0);
       await other.turn();
       const fresh = new SimulatedMachine({ isManual: true });
       const put = fresh.open({ durability: level }).put('k', '');

@@ -4,6 +4,7 @@
  * disk is full on request.
  */
 
+import { AT_MEMORY } from '@htkv/development/durability';
 import { resultOf, resultOfSync } from '@htkv/development/results';
 import { text, texts } from '@htkv/development/text';
 import { beforeEach, describe, expect, test } from 'vitest';
@@ -57,7 +58,7 @@ test('a device that stays full refuses every write, and reads continue', async (
 });
 
 test('a flush that fails has reported the loss: the next one, and close, report nothing', async () => {
-  engine.putSync('lost', '1');
+  engine.putSync('lost', '1', AT_MEMORY);
   fillOnce();
   const flushed = resultOf(engine.flush());
   await machine.turn();
@@ -67,7 +68,7 @@ test('a flush that fails has reported the loss: the next one, and close, report 
 });
 
 test('flush reports a lost write that was not awaited, though others of its group were reported', async () => {
-  engine.putSync('a', '1');
+  engine.putSync('a', '1', AT_MEMORY);
   const put = resultOf(engine.put('b', '2'));
   fillOnce();
   await machine.turn();
@@ -86,10 +87,10 @@ test('flush and close report nothing if every loss was already reported', async 
 });
 
 test('a flush that reports a loss has made the rest durable', async () => {
-  engine.putSync('lost', '1');
+  engine.putSync('lost', '1', AT_MEMORY);
   fillOnce();
   machine.advance(25);
-  engine.putSync('kept', '2');
+  engine.putSync('kept', '2', AT_MEMORY);
   const flushed = resultOf(engine.flush());
   await machine.turn();
   expect(await flushed).toBe('STORAGE_NO_SPACE');
@@ -97,7 +98,7 @@ test('a flush that reports a loss has made the rest durable', async () => {
 });
 
 test('close reports a loss that no call has reported', async () => {
-  engine.putSync('lost', '1');
+  engine.putSync('lost', '1', AT_MEMORY);
   fillOnce();
   machine.advance(25);
   expect(await resultOf(engine.close())).toBe('STORAGE_NO_SPACE');
@@ -105,7 +106,7 @@ test('close reports a loss that no call has reported', async () => {
 });
 
 test('durable never resolves for a write that was rolled back, whatever is written later', async () => {
-  engine.putSync('a', '1');
+  engine.putSync('a', '1', AT_MEMORY);
   const lost = engine.latestSequence();
   fillOnce();
   expect(resultOfSync(() => engine.putSync('b', '2', { durability: 'disk' }))).toBe('STORAGE_NO_SPACE');
@@ -156,7 +157,7 @@ test('no space for the next segment refuses the write that needed it and rolls b
 
 test('keys whose only write was rolled back leave no trace in ranges, sizes and snapshots', () => {
   expect(texts(engine.keys())).toEqual(['old']);
-  engine.putSync('a', '1', { ttl: 10 });
+  engine.putSync('a', '1', { ...AT_MEMORY, ttl: 10 });
   fillOnce();
   expect(resultOfSync(() => engine.putSync('b', '2', { durability: 'disk' }))).toBe('STORAGE_NO_SPACE');
   machine.advance(20);

@@ -129,7 +129,7 @@ test.for([Promise.resolve({ prefix: 'job' }), new Map(), new URLSearchParams(), 
   async (range) => {
     const engine = new SimulatedMachine().open({ durability: 'memory' });
     engine.putSync('account', '');
-    for (const store of [engine, prefixed(engine, 'a'), encoded(engine, TEXT)]) {
+    for (const store of [engine, prefixed(engine, Buffer.from('a')), encoded(engine, TEXT)]) {
       await expect(store.consumeFirst(range as never)).rejects.toThrow(TypeError);
       await expect(store.clear(range as never)).rejects.toThrow(TypeError);
     }

@@ -21,7 +21,7 @@ test.each(['engine', 'prefixed view', 'system keys'])(
       { type: 'delete', key: 'never' },
       { type: 'set', key: 'b', value: '3', version: 500 },
     ];
-    const first = await store.commit(commands, { receipt: receiptAt('r') });
+    const first = await store.commit(commands, { atomic: 'perItem', receipt: receiptAt('r') });
     expect(first.outcomes).toEqual(['applied', 'conflict', 'removed', 'applied']);
     expect(parsed(store.system('receipts').get('r'))).toEqual(asJson(first));
     await store.delete('a');

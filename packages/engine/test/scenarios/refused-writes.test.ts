@@ -29,11 +29,14 @@ function position(): unknown {
 }
 
 test('an item that is refused leaves no file of its value, and the others do', () => {
-  const outcomes = engine.submitBatchSync([
-    { type: 'set', key: 'there', value: LARGE, ifAbsent: true },
-    { type: 'set', key: 'new', value: LARGE },
-    { type: 'set', key: 'there', value: LARGE, version: 1 },
-  ]);
+  const outcomes = engine.submitBatchSync(
+    [
+      { type: 'set', key: 'there', value: LARGE, ifAbsent: true },
+      { type: 'set', key: 'new', value: LARGE },
+      { type: 'set', key: 'there', value: LARGE, version: 1 },
+    ],
+    { atomic: 'perItem' },
+  );
   expect(outcomes).toEqual(['conflict', 'applied', 'ignoredStale']);
   expect(valueFiles()).toHaveLength(1);
   expect(engine.get('new')).toEqual(LARGE);

@@ -1,7 +1,6 @@
-/** Proves that calls which an earlier release accepted are accepted, with one warning where they are probably a mistake. */
+/** Proves that an engine refuses ambiguous keys, and takes the calls that programs pass around as functions. */
 import { textEntries, texts } from '@htkv/development/text';
 import { prefixed, type SingleNodeEngine } from '@htkv/engine';
-import { checkReleasedOptions } from '@htkv/engine/store';
 import { afterEach, beforeEach, expect, test, vi, type MockInstance } from 'vitest';
 
 import { SimulatedMachine } from '../simulated-machine.ts';
@@ -19,18 +18,24 @@ afterEach(() => {
   engine.closeSync();
 });
 
-test('text that was cut inside an emoji is the key with U+FFFD in every call', async () => {
+test('text that was cut inside an emoji is no key in any call', async () => {
   const key = 'title:a\u{1f600}'.slice(0, 8);
-  await engine.put(key, 'stored');
-  expect([engine.getString(key), engine.has(key.toWellFormed()), engine.count({ prefix: key })]).toEqual([
-    'stored',
-    true,
-    1,
-  ]);
-  expect(await engine.submitBatch([{ type: 'delete', key }])).toEqual(['removed']);
+  for (const call of [
+    () => engine.putSync(key, 'stored'),
+    () => engine.getString(key),
+    () => engine.has(key),
+    () => engine.getMany([key]),
+    () => engine.putManySync([[key, '']]),
+    () => engine.count({ prefix: key }),
+    () => engine.deleteSync(key.repeat(100)),
+    () => engine.submitBatchSync([{ type: 'delete', key }]),
+    () => engine.transactionSync((tx) => tx.put(key, '')),
+  ])
+    expect(call, String(call)).toThrow('toWellFormed()');
+  expect(await engine.put(key.toWellFormed(), key)).toBe('applied');
 });
 
-test('a call can be handed to forEach and then', async () => {
+test('a call can be handed to forEach', async () => {
   engine.putManySync([
     ['a', '1'],
     ['b', '2'],
@@ -40,19 +45,7 @@ test('a call can be handed to forEach and then', async () => {
   await engine.transaction(remove);
   await prefixed(engine, 'part/').transaction(remove);
   expect(engine.size).toBe(0);
-  await Promise.resolve('applied' as never).then(engine.runCompactionNow.bind(engine));
   expect(warnings).not.toHaveBeenCalled();
-});
-
-test('an unknown option warns once, and one that would change the result is refused', () => {
-  const rules = { known: ['ttl'], refused: { base: 'use prefixed' } };
-  for (let call = 0; call < 3; call += 1)
-    checkReleasedOptions({ ttl: 1, colour: 'red', base: undefined }, 'paint', rules);
-  expect(warnings.mock.calls).toEqual([
-    ['paint ignores the option "colour"; valid options: ttl', { code: 'HTKV_UNKNOWN_OPTION' }],
-  ]);
-  expect(() => checkReleasedOptions({ base: 'a' }, 'paint', rules)).toThrow('use prefixed');
-  expect(() => checkReleasedOptions({ ifAbsent: true }, 'paint', rules)).toThrow(TypeError);
 });
 
 test('a prefixed engine writes synchronously and has snapshots, inside of its prefix', () => {

@@ -92,10 +92,9 @@ test('a move applies only to the version that it names', () => {
 test('a move of a key that was never there, or is forgotten, is a conflict', () => {
   const move: SingleInput = { type: 'set', key: 'a', value: 'place', move: 'outside', ifVersion: 3 };
   expect(engine.submitSync(move)).toBe('conflict');
-  expect(engine.submitBatchSync([move, { type: 'set', key: 'b', value: 'two' }])).toEqual([
-    'conflict',
-    'applied',
-  ]);
+  expect(
+    engine.submitBatchSync([move, { type: 'set', key: 'b', value: 'two' }], { atomic: 'perItem' }),
+  ).toEqual(['conflict', 'applied']);
   expect(texts(engine.keys())).toEqual(['b']);
 });
 

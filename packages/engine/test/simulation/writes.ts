@@ -1,4 +1,5 @@
 /** What the program of a life writes: lasting data, a queue, sessions, hot keys, system keys and large values. */
+import { AT_MEMORY } from '@htkv/development/durability';
 import type { SingleInput } from '@htkv/engine';
 import { errorCode } from '@htkv/state';
 
@@ -55,7 +56,7 @@ export async function write(life: Life, changes: readonly Change[]): Promise<str
       if (commands.length > 1) engine.submitBatchSync(commands, { durability });
       else if (first.type === 'delete') engine.deleteSync(first.key, { durability });
       else if (first.expiresAt === undefined && durability === 'memory')
-        engine.putSync(first.key, first.value);
+        engine.putSync(first.key, first.value, AT_MEMORY);
       else engine.submitSync(first, { durability });
       if (durability === 'memory') life.unawaited.push(made);
       else ledger.acknowledge(made.id, durability);
@@ -115,8 +116,8 @@ export function clear(life: Life, prefix: string): void {
     deletes.flatMap(({ undo }) => undo),
   );
   try {
-    if (!life.engine.supports.ranges) for (const key of keys) life.engine.deleteSync(key);
-    else life.engine.clearSync({ prefix });
+    if (!life.engine.supports.ranges) for (const key of keys) life.engine.deleteSync(key, AT_MEMORY);
+    else life.engine.clearSync({ prefix }, AT_MEMORY);
   } catch (error) {
     if (errorCode(error) === 'STORAGE_FULL') throw error;
     life.expectRefusal(error);

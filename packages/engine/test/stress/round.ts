@@ -11,6 +11,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { AT_MEMORY } from '@htkv/development/durability';
 import { SingleNodeEngine, type StoreConfig, type VerifyFinding } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
 
@@ -228,7 +229,7 @@ class Round {
     const chosen = this.#random.below(7);
     if (chosen === 0) engine.putSync('main', `${Date.now()}`, { durability: 'disk' });
     else if (chosen === 1) void engine.put('main', `${Date.now()}`).catch((error) => this.#fail(error));
-    else if (chosen === 2) engine.deleteSync('main');
+    else if (chosen === 2) engine.deleteSync('main', AT_MEMORY);
     else if (chosen === 3) void engine.checkpoint().catch((error) => this.#fail(error));
     else if (chosen === 4) void engine.runCompactionNow().catch((error) => this.#fail(error));
     else if (chosen === 5) this.#requireWhole(engine.stats().scrub.lastPass?.findings);

@@ -3,6 +3,7 @@
  * disk, counts up what others count up too, moves amounts between accounts, claims keys, adds new ones, and
  * now and then asks for a pass of compaction. Each step updates the ledger before and after.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
 
@@ -89,8 +90,12 @@ class OwnKeys {
     );
     const sets = writes.filter((write) => write.type === 'set');
     // Puts alone take the fast path.
-    if (sets.length === writes.length) this.#engine.putManySync(sets.map(({ key, value }) => [key, value]));
-    else this.#engine.submitBatchSync(writes);
+    if (sets.length === writes.length)
+      this.#engine.putManySync(
+        sets.map(({ key, value }) => [key, value]),
+        AT_MEMORY,
+      );
+    else this.#engine.submitBatchSync(writes, AT_MEMORY);
     for (const [index, counter] of counters) Atomics.store(this.#ledger.visible, index, counter);
   }
 
@@ -172,7 +177,7 @@ function move(engine: SingleNodeEngine, ledger: Ledger, random: SeededRandom): v
         ifVersion: right.version,
       },
     ],
-    { atomic: 'allOrNothing' },
+    { ...AT_MEMORY, atomic: 'allOrNothing' },
   );
   if (outcomes.every((outcome) => outcome === 'applied')) Atomics.add(ledger.tally, Tally.moves, 1);
 }
@@ -183,7 +188,7 @@ function claim(engine: SingleNodeEngine, { tally, claims }: Ledger, writer: numb
   const number = Math.min(last + 1, CLAIMS_MAX - 1);
   Atomics.compareExchange(tally, Tally.claimsBegun, last, number);
   for (const each of [last, number]) {
-    const outcome = engine.putSync(`claim ${each}`, `${writer}`, { ifAbsent: true });
+    const outcome = engine.putSync(`claim ${each}`, `${writer}`, { ...AT_MEMORY, ifAbsent: true });
     if (outcome !== 'applied') continue;
     if (Atomics.exchange(claims, each, writer + 1) !== 0) Atomics.add(tally, Tally.claimsDoubled, 1);
   }
@@ -193,7 +198,7 @@ function addBulk(engine: SingleNodeEngine, { tally, bulk }: Ledger, count: numbe
   for (let added = 0; added < count; added += 1) {
     const number = Atomics.add(tally, Tally.bulkBegun, 1);
     if (number >= BULK_MAX) return;
-    engine.putSync(`bulk ${number}`, `${number}`);
+    engine.putSync(`bulk ${number}`, `${number}`, AT_MEMORY);
     Atomics.store(bulk, number, 1);
   }
 }

@@ -1,6 +1,7 @@
 /**
  * Proves that a thread hears of writes of its own that were rolled back when another thread found no space.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { resultOf } from '@htkv/development/results';
 import { afterEach, expect, test } from 'vitest';
 
@@ -28,7 +29,7 @@ test('flush and durable report a write that was rolled back when another thread 
   shared = await SharedEngine.start(1, { fsyncIntervalMs: 60_000 });
   const { engine } = shared;
   engine.putSync('old', '1', { durability: 'disk' });
-  engine.putSync('lost', '1');
+  engine.putSync('lost', '1', AT_MEMORY);
   const lost = engine.latestSequence();
   expect(await writeWithoutRoom(shared)).toBe('STORAGE_NO_SPACE');
   expect([engine.has('old'), engine.has('lost')]).toEqual([true, false]);
@@ -41,7 +42,7 @@ test('flush and durable report a write that was rolled back when another thread 
 test('a flush that comes first reports it, too', async () => {
   shared = await SharedEngine.start(1, { fsyncIntervalMs: 60_000 });
   const { engine } = shared;
-  engine.putSync('lost', '1');
+  engine.putSync('lost', '1', AT_MEMORY);
   expect(await writeWithoutRoom(shared)).toBe('STORAGE_NO_SPACE');
   expect(await resultOf(engine.flush())).toBe('STORAGE_NO_SPACE');
 });

@@ -3,6 +3,7 @@
  * writes over them, everything it has read is still so when it takes effect, it begins again where it is not, and
  * what is used too late says so.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { errorOf, resultOf, resultOfSync } from '@htkv/development/results';
 import { text, textEntries } from '@htkv/development/text';
 import { SubmittedWrites, type KvTransaction, type SingleNodeEngine } from '@htkv/engine';
@@ -305,7 +306,7 @@ test('one with more keys than are compared one by one finds each of them, and th
 
 test('writes that a full device rolled back while they were read are as good as changed', async () => {
   engine.putSync('n', '1', { durability: 'disk' });
-  engine.putSync('n', 'lost');
+  engine.putSync('n', 'lost', AT_MEMORY);
   const seen: (string | undefined)[] = [];
   engine.transactionSync((tx) => {
     seen.push(text(tx.get('n')));
@@ -314,7 +315,7 @@ test('writes that a full device rolled back while they were read are as good as 
       expect(resultOfSync(() => engine.putSync('x', '', { durability: 'disk' }))).toBe('STORAGE_NO_SPACE');
     }
     tx.put('copy', text(tx.get('n'))!);
-  });
+  }, AT_MEMORY);
   expect([seen, text(engine.get('copy'))]).toEqual([['lost', '1'], '1']);
 });
 

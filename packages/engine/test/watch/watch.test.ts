@@ -3,6 +3,7 @@
  * resumable, with a position that says how far it has come; bounded, ended by close, abort and return, and
  * ended by an error when compaction overtakes it.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { resultOf } from '@htkv/development/results';
 import { describe, expect, test } from 'vitest';
 
@@ -213,7 +214,7 @@ describe('when', () => {
     await engine.put('kept', '1');
     const watch = engine.watch({ since: 0 });
     expect(await take(watch, 1)).toEqual(['1 set kept = 1']);
-    engine.putSync('lost', '1');
+    engine.putSync('lost', '1', AT_MEMORY);
     machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', effect: 'prefix' });
     expect(await resultOf(engine.put('lost too', '1'))).toBe('STORAGE_NO_SPACE');
     await engine.put('later', '1');

@@ -1,7 +1,7 @@
 /** The options of the calls of a namespace and of its storage. */
-import { checkReleasedOptions, type RangeOptions } from '@htkv/engine/store';
+import { checkKnownOptions, type RangeOptions } from '@htkv/engine/store';
 import { ArgumentRangeError, ArgumentTypeError, checkTimestamp } from '@htkv/state';
-import { RANGE_NAMES, warnOfExpiryInSeconds } from '@htkv/store/internal';
+import { checkMilliseconds, plainRange } from '@htkv/store/internal';
 
 export interface SetOptions {
   /** Keeps an existing value instead of replacing it. */
@@ -25,7 +25,7 @@ const NO_EXPIRY = 'use set() with { ttl }';
 const MEDIA_TYPE = /^[\x21-\x7e][\x20-\x7e]{0,254}$/;
 const ON_THE_STORE = 'use namespace.store';
 
-const REFUSED = {
+const ADVICE = {
   ttl: NO_EXPIRY,
   expiresAt: NO_EXPIRY,
   ifAbsent: 'use set()',
@@ -41,7 +41,8 @@ const REFUSED = {
  * declared parameter would keep `keys.map(namespace.get, namespace)` from compiling.
  */
 export function checkNoOptions(options: unknown, call: string): void {
-  if (options !== undefined) checkReleasedOptions(options, call, { refused: REFUSED });
+  if (options !== undefined && typeof options !== 'number')
+    checkKnownOptions(options, [], `the options of ${call}`, ADVICE);
 }
 
 /**
@@ -49,22 +50,22 @@ export function checkNoOptions(options: unknown, call: string): void {
  * that `map` passes.
  */
 export function checkUpdateOptions(options: unknown): void {
-  if (options === undefined) return;
-  checkReleasedOptions(options, 'update', { refused: REFUSED, insteadOfValue: NO_EXPIRY });
+  if (typeof options === 'number') throw new ArgumentTypeError(`update takes no time to live; ${NO_EXPIRY}`);
+  checkNoOptions(options, 'update');
 }
 
 /** Checks the options of `set`, and returns them with `ttl` as `expiresAt`. */
 export function checkSetOptions(options: SetOptions | undefined, now: () => number): Omit<SetOptions, 'ttl'> {
   if (options === undefined) return {};
   const known = ['ifAbsent', 'ttl', 'expiresAt', 'contentType'];
-  checkReleasedOptions(options, 'set', { known, refused: REFUSED, insteadOfValue: 'pass { ttl }' });
+  checkKnownOptions(options, known, 'the options of set', ADVICE);
   const { ifAbsent, ttl, expiresAt: given, contentType } = { ...options };
   if (ttl !== undefined) checkTimestamp(ttl, 'ttl');
   if (ttl !== undefined && given !== undefined)
     throw new ArgumentTypeError('ttl cannot be used with expiresAt');
   const expiresAt = ttl === undefined ? given : now() + ttl;
   if (expiresAt !== undefined) checkTimestamp(expiresAt, 'expiresAt');
-  warnOfExpiryInSeconds(expiresAt);
+  checkMilliseconds(given, { now });
   if (contentType !== undefined && typeof contentType !== 'string')
     throw new ArgumentTypeError(`contentType must be a string, received ${typeof contentType}`);
   if (contentType !== undefined && !MEDIA_TYPE.test(contentType))
@@ -72,20 +73,13 @@ export function checkSetOptions(options: SetOptions | undefined, now: () => numb
   return { ifAbsent: checkFlag(ifAbsent, 'ifAbsent'), expiresAt, contentType };
 }
 
-/** Returns the options that a store knows, and leaves their values for the store to check. */
-export function checkListOptions(range: RangeOptions | undefined): RangeOptions {
-  checkReleasedOptions(range, 'listKeys', {
-    known: RANGE_NAMES,
-    insteadOfValue: 'pass { prefix } or { limit }',
-  });
-  return Object.fromEntries(RANGE_NAMES.map((name) => [name, range?.[name as keyof RangeOptions]]));
+/** Leaves the values of the options for the store to check. */
+export function checkListOptions(range: RangeOptions = {}): RangeOptions {
+  return { ...plainRange(range) };
 }
 
 export function checkLoadOptions(options: LoadOptions | undefined): LoadOptions {
-  checkReleasedOptions(options, 'loadNamespace', {
-    known: ['from', 'replace'],
-    insteadOfValue: 'pass { from }',
-  });
+  if (options !== undefined) checkKnownOptions(options, ['from', 'replace'], 'the options of loadNamespace');
   const from: unknown = options?.from;
   if (from !== undefined && typeof from !== 'string') {
     throw new ArgumentTypeError(`\`from\` must be a namespace name, received ${typeof from}`);

@@ -17,6 +17,7 @@ import type {
 } from '@htkv/engine';
 import { BaseStore, commitCommand, keyBytes } from '@htkv/engine/store';
 import {
+  isCancelled,
   changesState,
   equalBytes,
   keyText,
@@ -237,7 +238,7 @@ function decide(
   }
   const isEffective = all.map((_, index) => trial === undefined || changesState(trial.outcomes[index]!));
   const commands = all.filter((_, index) => isEffective[index]);
-  if (commands.length < (atomic === 'allOrNothing' ? all.length : 1))
+  if (commands.length === 0 || (trial !== undefined && isCancelled(trial.outcomes, atomic)))
     return { commands: [], finish: () => trial! };
   const growth = new Tally();
   addCommands(growth, commands, current);

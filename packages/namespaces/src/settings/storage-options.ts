@@ -1,5 +1,5 @@
 /** The options of a storage. */
-import { checkKnownOptions, checkReleasedOptions } from '@htkv/engine/store';
+import { checkKnownOptions } from '@htkv/engine/store';
 import type { KvStore } from '@htkv/engine';
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
 import { checkStore, TIMER_MS_MAX } from '@htkv/store/internal';
@@ -81,13 +81,9 @@ export function checkStorageOptions(options: StorageOptions): void {
   if (engine !== undefined && store !== undefined) {
     throw new ArgumentTypeError('the engine and store options cannot be used together');
   }
-  if (isInMemory(options) && 'dataDir' in { ...engine })
+  // The engines check their other options.
+  if ('dataDir' in { ...engine })
     throw new ArgumentTypeError('dataDir is a top-level option of StorageManager; move it out of engine');
-  // The engines check their other options; each has a folder of its own in the `dataDir` of the storage.
-  checkReleasedOptions(
-    { dataDir: (engine as StorageOptions | undefined)?.dataDir },
-    'the engine configuration of StorageManager',
-  );
   for (const [name, path] of Object.entries({ dataDir, snapshotDir })) {
     if (path !== undefined && typeof path !== 'string')
       throw new ArgumentTypeError(`${name} must be a path, received ${typeof path}`);

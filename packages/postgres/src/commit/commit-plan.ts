@@ -1,15 +1,14 @@
 /** Checks a commit, and turns it into the items that the database takes. */
 import { createHash } from 'node:crypto';
 
-import { ArgumentRangeError, CodedError, type SingleCommand } from '@htkv/state';
 import {
-  checkRange,
-  commitCommand,
-  keyBytes,
-  type CommitOptions,
-  type RangeContent,
-  type SingleInput,
-} from '@htkv/store';
+  atomicityOf,
+  type BatchCommand,
+  ArgumentRangeError,
+  CodedError,
+  type SingleCommand,
+} from '@htkv/state';
+import { checkRange, keyBytes, type CommitOptions, type RangeContent } from '@htkv/store';
 import { unsupported } from '@htkv/store/internal';
 
 import { COMMIT_BYTES_MAX, ITEM_BYTES, KEY_BYTES_MAX, VALUE_BYTES_MAX, VERSION_MAX } from '../base/limits.ts';
@@ -61,11 +60,10 @@ export const EMPTY_PLAN: CommitPlan = {
 /** `ttl` replaces the expiry times of the commands. Throws whatever would make the database refuse a whole group. */
 export function planCommit(
   space: Space,
-  inputs: readonly SingleInput[],
+  batch: BatchCommand,
   options: CommitOptions,
   ttl?: number,
 ): CommitPlan {
-  const batch = commitCommand(inputs, options);
   const ranges = (options.ranges ?? []).map((range) => rangeItem(space, range));
   const commands = batch.commands.map((command) => commandItem(space, command, ttl));
   const conditions = (batch.conditions ?? []).map(({ key, version, system }) => ({
@@ -83,7 +81,7 @@ export function planCommit(
       `in PostgreSQL, a commit is limited to ${COMMIT_BYTES_MAX} bytes, counting ${ITEM_BYTES} more for each key ` +
         `that it reads or writes; this one has ${bytes}. Split it into smaller commits`,
     );
-  return { conditions, ranges, commands, isAllOrNothing: batch.atomic === 'allOrNothing', bytes };
+  return { conditions, ranges, commands, isAllOrNothing: atomicityOf(batch) === 'allOrNothing', bytes };
 }
 
 function commandItem(space: Space, command: SingleCommand, ttl: number | undefined): KeyItem {

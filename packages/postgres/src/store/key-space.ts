@@ -1,6 +1,7 @@
 /** One handle of a store in a schema of a PostgreSQL database. Any number of processes on any number of machines may have one. */
-import { CodedError, copyBytes, type ApplyOutcome, type Entry } from '@htkv/state';
+import { atomicityOf, CodedError, copyBytes, type ApplyOutcome, type Entry } from '@htkv/state';
 import {
+  commitCommand,
   allKeyBytes,
   BaseStore,
   checkFollow,
@@ -24,6 +25,8 @@ import {
   type WatchOptions,
 } from '@htkv/store';
 import {
+  commitWithoutStale,
+  inMilliseconds,
   durabilityOf,
   GatheredReads,
   MappedRange,
@@ -166,7 +169,9 @@ export class KeySpace extends BaseStore implements PostgresStore {
   }
 
   async #commit(commands: readonly SingleInput[], options: CommitOptions, ttl?: number): Promise<Commit> {
-    const plan = planCommit(this.#space, commands, options, ttl);
+    const batch = inMilliseconds(commitCommand(commands, options), this.handle.session);
+    if (atomicityOf(batch) === undefined) return commitWithoutStale(this, batch.commands, options);
+    const plan = planCommit(this.#space, batch, options, ttl);
     const { handle } = this;
     handle.requireOpen();
     // With 'disk', an empty commit waits until all that it has seen is durable.

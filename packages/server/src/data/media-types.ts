@@ -80,7 +80,7 @@ export class MediaTypes {
       if (record === undefined || record.version > (versions[index] ?? 0)) continue;
       deletes.push({ type: 'delete', key, ifVersion: record.version });
     }
-    if (deletes.length > 0) await this.#records.commit(deletes, { durability: 'memory' });
+    if (deletes.length > 0) await this.#records.commit(deletes, { durability: 'memory', atomic: 'perItem' });
   }
 
   /** Removes the types of ranges whose values are deleted next. */

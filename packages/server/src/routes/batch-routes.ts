@@ -79,8 +79,8 @@ const BatchBody = Type.Object(
         type: 'string',
         enum: ['perItem', 'allOrNothing'],
         description:
-          'What happens if a command is rejected: `perItem` (default) applies ' +
-          'the others, and `allOrNothing` applies none.',
+          'What happens if a command is rejected: `perItem` applies the others, and `allOrNothing` applies none. ' +
+          'By default, a failed condition applies none, and a command with an outdated `version` is skipped.',
       }),
     ),
     conditions: Type.Optional(

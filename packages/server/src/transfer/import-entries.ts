@@ -40,7 +40,7 @@ export async function importEntries(
   const commit = async (): Promise<void> => {
     if (batch.length === 0) return;
     await options.recheck();
-    const { outcomes } = await data.commit(batch, {}, types);
+    const { outcomes } = await data.commit(batch, { atomic: 'perItem' }, types);
     for (const outcome of outcomes) {
       if (outcome === 'conflict') notes.add('entries skipped because of If-Match or If-None-Match');
       else imported += 1;

@@ -82,7 +82,7 @@ describe.for(['an engine', 'open()'])('on %s', (kind) => {
     const kept = await fill(store);
     await store.putMany(ownKeys.map((key) => [key, CACHED]));
     for (const prefix of ['c', 'collections/users/d/', 'queues/mails/data/', 'locks/'])
-      await clear(prefixed(store, prefix));
+      await clear(prefixed(store, Buffer.from(prefix)));
     await clear(store);
     expect(await keysOf(store)).toEqual(kept);
   });

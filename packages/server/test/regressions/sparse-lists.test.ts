@@ -36,7 +36,7 @@ test('every list of a store is refused, also in a view and over HTTP', async () 
     (store) => store.commit(SET, { ranges: sparse() }),
     (store) => store.commit(SET, { ranges: [{ prefix: 'a', versions: sparse() }] }),
   ];
-  for (const store of [engine, prefixed(engine, 'p'), remote.store])
+  for (const store of [engine, prefixed(engine, Buffer.from('p')), remote.store])
     for (const call of calls) await expect(async () => call(store)).rejects.toMatchObject(REFUSED);
   await expect(async () => engine.applyEntry(sparse())).rejects.toMatchObject(REFUSED);
 });

@@ -67,7 +67,7 @@ test('a batch removes the types of the keys that it deletes, and no others', asy
     { type: 'delete', key: 'typed gone' },
     { type: 'delete', key: 'typed kept', ifVersion: 1 },
   ];
-  expect((await sendJson(`${server.url}/batch`, { commands })).json).toMatchObject({
+  expect((await sendJson(`${server.url}/batch`, { commands, atomic: 'perItem' })).json).toMatchObject({
     outcomes: ['removed', 'conflict'],
   });
   expect(server.engine.system('http/type').hasMany(['typed gone', 'typed kept'])).toEqual([false, true]);

@@ -61,7 +61,7 @@ function* applyAll(
   isMove: boolean,
 ): Steps<readonly AppliedPart[]> {
   const { board, slots } = writing;
-  const atomic = isMove ? 'allOrNothing' : undefined;
+  const atomic = isMove ? 'allOrNothing' : 'perItem';
   const slot = slots.take();
   const encoded = new Map(
     parts.map((part) => [part.shard.index, encodePart(part.remembered ?? remembered(part))] as const),

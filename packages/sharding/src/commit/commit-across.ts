@@ -4,6 +4,7 @@
  */
 import type { ApplyOutcome, Commit } from '@htkv/engine';
 import {
+  isCancelled,
   changesState,
   digestVersions,
   type BatchCommand,
@@ -78,7 +79,7 @@ export function* commitAcross(
   const isTried = needsTrial(batch);
   if (isTried) {
     for (const share of shares) yield* tryShare(share, draft);
-    if (batch.atomic === 'allOrNothing' && !draft.outcomes.every(changesState)) {
+    if (isCancelled(draft.outcomes, batch.atomic)) {
       return { ...draft, applied: false, written: [] };
     }
   }

@@ -60,7 +60,9 @@ export function* completeBatches(shards: readonly Shard[]): Steps<{ slots: Set<s
       const commands = yield* forUndamaged(other.shard, decodePart(part));
       if (batch.isMove) lost.push(...(yield* lostBy(other.shard, commands)));
       const renewed = yield* withVersion(other.shard, commands, batch.targetVersion);
-      yield* wait(other.shard.apply([...commands.map(unconditional), ...renewed], { records }));
+      yield* wait(
+        other.shard.apply([...commands.map(unconditional), ...renewed], { atomic: 'perItem', records }),
+      );
       other.batches.set(name, record);
     }
   }

@@ -48,7 +48,7 @@ test('a store that a resize refuses is left alone, and the next resize opens ano
   const directory = freshDirectory();
   const [foreign] = await enginesOf(`${directory}/foreign`, 1);
   await foreign!.put('own', 'v');
-  const offered = [prefixed(foreign!, 'o')];
+  const offered = [prefixed(foreign!, Buffer.from('o'))];
   const open = (index: number) => offered.pop() ?? opener(directory)(index);
   const store = await ShardedStore.open(await enginesOf(directory, 1), { open });
   await store.put('k', 'v');

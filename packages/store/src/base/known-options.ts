@@ -3,21 +3,22 @@ import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
 
 /**
  * Throws a `TypeError` unless `options` is an object with no other properties than `known`. `name` describes it
- * in messages.
+ * in messages. `advice` says what to use instead of a property that other calls take.
  */
 export function checkKnownOptions(
   options: unknown,
   known: readonly string[],
   name: string,
+  advice?: Readonly<Record<string, string>>,
 ): asserts options is object {
   if (typeof options !== 'object' || options === null || Array.isArray(options)) {
     throw new ArgumentTypeError(`${name} must be an object, received ${kindOf(options)}`);
   }
   for (const property of Object.keys(options)) {
     if (known.includes(property)) continue;
-    throw new ArgumentTypeError(
-      `unknown property ${JSON.stringify(property)} in ${name}; valid properties: ${known.join(', ')}`,
-    );
+    const valid = known.length === 0 ? 'omit it' : `valid properties: ${known.join(', ')}`;
+    const remedy = advice !== undefined && Object.hasOwn(advice, property) ? advice[property] : valid;
+    throw new ArgumentTypeError(`unknown property ${JSON.stringify(property)} in ${name}; ${remedy}`);
   }
 }
 

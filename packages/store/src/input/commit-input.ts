@@ -43,7 +43,10 @@ export interface Receipt {
 }
 
 export interface CommitOptions extends DurabilityOption {
-  /** Whether a rejected command rejects the whole batch. Default: `'perItem'`. */
+  /**
+   * Whether a rejected command cancels the whole batch. By default, a failed condition does, and a command with an outdated
+   * `version` is skipped.
+   */
   readonly atomic?: Atomicity | undefined;
   /**
    * Expected versions of keys, including keys that the commit does not write. If any differs, nothing is

@@ -1,44 +1,57 @@
-/** Warnings about valid calls that rarely do what the caller meant. */
-import { warnOnce } from './warnings.ts';
+/** Refuses arguments that have the right type, but would not do what the caller means. */
+import { ArgumentRangeError, ArgumentTypeError, type Command } from '@htkv/state';
 
-const BOUNDS = new Set(['prefix', 'startsWith', 'gt', 'gte', 'lt', 'lte', 'through']);
+import type { Clock } from './write-commands.ts';
 
-/** For `clear`, where an undefined bound widens the range that is deleted. */
-export function warnOfUndefinedBounds(range: unknown): void {
+const BOUNDS = ['prefix', 'startsWith', 'gt', 'gte', 'lt', 'lte', 'through'];
+/** As seconds, these times are in the years 2001 to 2286; as milliseconds, in early 1970. */
+const [SECONDS_MIN, SECONDS_END] = [1e9, 1e10];
+
+/** For `clear`, where an undefined bound would widen the range that is deleted. */
+export function checkDefinedBounds(range: unknown): void {
   if (typeof range !== 'object' || range === null) return;
-  for (const [name, bound] of Object.entries(range)) {
-    if (bound !== undefined || !BOUNDS.has(name)) continue;
-    warnOnce(
-      'HTKV_UNDEFINED_BOUND',
-      `clear() ignores "${name}" because it is undefined, and may delete every key; pass a value or omit the property`,
+  for (const name of BOUNDS) {
+    if (!(name in range) || Reflect.get(range, name) !== undefined) continue;
+    throw new ArgumentTypeError(
+      `${name} must not be undefined in clear(); pass a value, or omit the property`,
     );
   }
 }
 
-/** A computed range without its undefined bounds, so that `clear` does not warn about them. */
+/** A computed range without its undefined bounds, which `clear` refuses. */
 export function definedBounds<Range extends object>(range: Range): Partial<Range> {
   return Object.fromEntries(
     Object.entries(range).filter(([, bound]) => bound !== undefined),
   ) as Partial<Range>;
 }
 
-/** As seconds, these times are in the years 2001 to 2286; as milliseconds, in early 1970. */
-export function warnOfExpiryInSeconds(expiresAt: number | undefined): void {
-  if (expiresAt === undefined || expiresAt < 1e9 || expiresAt >= 1e10) return;
-  warnOnce(
-    'HTKV_EXPIRY_IN_SECONDS',
-    'expiresAt is in 1970, so the entry has probably expired already; pass milliseconds instead of seconds, or use ttl',
+/** Throws a `RangeError` for a time in seconds. The clock of a test may really be in 1970. */
+export function checkMilliseconds(expiresAt: number | undefined, clock: Clock): void {
+  if (expiresAt === undefined || expiresAt >= SECONDS_END || expiresAt < SECONDS_MIN) return;
+  if (clock.now() < SECONDS_END) return;
+  throw new ArgumentRangeError(
+    'expiresAt must be in milliseconds since the epoch, but looks like seconds; multiply it by 1000, or use ttl',
   );
 }
 
-/** The `toJSON` of ranges. They are lazy, so `JSON.stringify` finds no items. */
-export const JSON_WARNING: { toJSON(): object } = {
+/** Returns `command` after {@link checkMilliseconds}. One with a timestamp repeats an earlier write, and is accepted. */
+export function inMilliseconds<Checked extends Command>(command: Checked, clock: Clock): Checked {
+  if (command.timestamp !== undefined) return command;
+  if (command.type === 'set') checkMilliseconds(command.expiresAt, clock);
+  else if (command.type === 'batch') for (const each of command.commands) inMilliseconds(each, clock);
+  return command;
+}
+
+/** Whether `prefix` is a string that is likely to be the start of longer names, as `'u1'` is of `'u10'`. */
+export function endsInWord(prefix: unknown): boolean {
+  return typeof prefix === 'string' && /[\p{L}\p{M}\p{N}]$/u.test(prefix.slice(-2));
+}
+
+/** The `toJSON` of ranges. They are lazy, so `JSON.stringify` would find no items. */
+export const NOT_JSON: { toJSON(): never } = {
   toJSON() {
-    warnOnce(
-      'HTKV_RANGE_AS_JSON',
-      'JSON.stringify() of a range returns {}, because ranges are read lazily; ' +
-        'use JSON.stringify(await range.toArray())',
+    throw new ArgumentTypeError(
+      'a range cannot be converted to JSON, because it is read lazily; use JSON.stringify(await range.toArray())',
     );
-    return {};
   },
 };

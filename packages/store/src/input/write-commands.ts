@@ -6,6 +6,7 @@ import type { BatchCommand, SingleCommand } from '@htkv/state';
 
 import { pooledText } from './byte-pool.ts';
 import { encodeInput, type SingleInput } from './command-input.ts';
+import { checkMilliseconds } from './likely-mistakes.ts';
 import { allSetCommands, type EntryInput } from './many-input.ts';
 import { plainSet } from './plain-set.ts';
 import {
@@ -35,6 +36,7 @@ export function setCommand(
   // V8 reads a property quickly from at most four shapes. The commands of other layers have those of this file.
   if (options === NO_OPTIONS) return plainSet(key, value, undefined);
   checkPutOptions(options);
+  checkMilliseconds(options.expiresAt, clock);
   const { ifVersion, ifAbsent, ifPresent, ttl } = options;
   const expiresAt = ttl === undefined ? options.expiresAt : expiryAfter(clock.now(), ttl);
   return { type: 'set', key, value, ifVersion, ifAbsent, ifPresent, expiresAt };

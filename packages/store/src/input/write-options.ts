@@ -13,11 +13,11 @@ import {
 
 import { checkKnownOptions, shown } from '../base/known-options.ts';
 import { valueBytes, type BytesLike } from './key-bytes.ts';
-import { warnOfExpiryInSeconds } from './likely-mistakes.ts';
+import { checkMilliseconds } from './likely-mistakes.ts';
 
 /** When a write counts as complete. */
 export interface DurabilityOption {
-  /** Default: the store's configured durability, or `'memory'` for `*Sync` methods. */
+  /** Default: the store's configured durability. Without one, `*Sync` methods use `'os'`. */
   readonly durability?: Durability | undefined;
 }
 
@@ -52,7 +52,10 @@ export interface ExpiryOptions extends DurabilityOption {
 export type ValueChange = BytesLike | ((entry: Entry) => BytesLike);
 
 export interface BatchOptions extends DurabilityOption {
-  /** Whether a rejected command rejects the whole batch. Default: `'perItem'`. */
+  /**
+   * Whether a rejected command cancels the whole batch. By default, a failed condition does, and a command with an outdated
+   * `version` is skipped.
+   */
   readonly atomic?: Atomicity | undefined;
 }
 
@@ -73,7 +76,6 @@ export function checkPutOptions(options: PutOptions): void {
 
 export function checkExpiry({ expiresAt, ttl }: Pick<PutOptions, 'expiresAt' | 'ttl'>): void {
   if (expiresAt !== undefined) checkTimestamp(expiresAt, 'expiresAt');
-  warnOfExpiryInSeconds(expiresAt);
   if (ttl === undefined) return;
   checkTimestamp(ttl, 'ttl');
   if (expiresAt !== undefined) throw new ArgumentTypeError('ttl cannot be used with expiresAt');
@@ -127,6 +129,7 @@ export function expiryOf(options: ExpiryOptions, now: () => number): number | un
   const { durability, expiresAt, ttl } = options;
   if (durability !== undefined) checkDurability(durability);
   checkExpiry(options);
+  if (expiresAt !== undefined) checkMilliseconds(expiresAt, { now });
   return ttl === undefined ? expiresAt : expiryAfter(now(), ttl);
 }
 

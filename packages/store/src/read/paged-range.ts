@@ -1,7 +1,7 @@
 /** A range of a store that is read a page at a time. It owns the bounds, the limit, the signal and the pauses. */
 import type { Awaitable } from '../base/awaitable.ts';
 import { ReadSlices } from '../base/read-slices.ts';
-import { JSON_WARNING } from '../input/likely-mistakes.ts';
+import { NOT_JSON } from '../input/likely-mistakes.ts';
 import { checkRange, optionsOf, type CheckedRange, type RangeOptions } from '../input/range.ts';
 import type { StoreRange } from './ranges.ts';
 
@@ -63,7 +63,7 @@ export class PagedRange<Item> implements StoreRange<Item> {
   }
 
   toJSON(): object {
-    return JSON_WARNING.toJSON();
+    return NOT_JSON.toJSON();
   }
 
   async *pages(pace: Pace = new ReadSlices()): AsyncGenerator<readonly Item[], void, undefined> {

@@ -1,7 +1,7 @@
 /** The ranges that reads return, and ranges whose items are converted as they are read. */
 import { isPromise, type Awaitable } from '../base/awaitable.ts';
 import { visitInSlices } from '../base/read-slices.ts';
-import { JSON_WARNING } from '../input/likely-mistakes.ts';
+import { NOT_JSON } from '../input/likely-mistakes.ts';
 
 /**
  * A lazy iterable over a range, in key order. Each iteration starts from the beginning, reads items in
@@ -67,7 +67,7 @@ export class MappedRange<Source, Item> implements StoreRange<Item> {
   }
 
   toJSON(): object {
-    return JSON_WARNING.toJSON();
+    return NOT_JSON.toJSON();
   }
 }
 

@@ -3,7 +3,7 @@ import { compareBytes, withOwnBytes } from '@htkv/state';
 
 import { run } from '../base/awaitable.ts';
 import { Slices } from '../base/slices.ts';
-import { warnOfUndefinedBounds } from '../input/likely-mistakes.ts';
+import { checkDefinedBounds } from '../input/likely-mistakes.ts';
 import type { RangeOptions } from '../input/range.ts';
 import { checkSubmitOptions, durabilityOf, type DurabilityOption } from '../input/write-options.ts';
 import { clearInBatches, KEYS_PER_BATCH, type SubmitDeletes } from '../transaction/clear.ts';
@@ -19,15 +19,15 @@ export async function clearStore(
   root: StoreHooks = store as StoreHooks,
   areCostly = false,
 ): Promise<number> {
-  warnOfUndefinedBounds(range);
+  checkDefinedBounds(range);
   checkSubmitOptions(options);
-  const durability = durabilityOf(options);
+  const perItem = { ...durabilityOf(options), atomic: 'perItem' } as const;
   const slices = new Slices();
   const submit: SubmitDeletes = async (deletes) => {
     if (slices.isOver) await slices.pause();
     const waiting = root.freeLocalStore?.waitForRoom?.();
     if (waiting !== undefined) await waiting;
-    return (await trackCommit(store, deletes, store.commit(deletes, durability))).outcomes;
+    return (await trackCommit(store, deletes, store.commit(deletes, perItem))).outcomes;
   };
   const keys = keysToClear(store, range);
   const steps = clearInBatches(keys, submit, areCostly);

@@ -3,7 +3,7 @@
  * that an iteration has passed counts as read.
  */
 import { ReadSlices } from '../base/read-slices.ts';
-import { JSON_WARNING } from '../input/likely-mistakes.ts';
+import { NOT_JSON } from '../input/likely-mistakes.ts';
 import { optionsOf, type CheckedRange } from '../input/range.ts';
 import type { KvSnapshot } from '../read/kv-reader.ts';
 import { MergedWrites, type Item, type OwnWrites } from './own-writes.ts';
@@ -51,7 +51,7 @@ export class TransactionRange implements Iterable<Item>, AsyncIterable<Item> {
   }
 
   toJSON(): object {
-    return JSON_WARNING.toJSON();
+    return NOT_JSON.toJSON();
   }
 
   *#merged(): Generator<Item, void, undefined> {

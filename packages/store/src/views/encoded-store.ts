@@ -16,7 +16,7 @@ import { encodingOf, type Encoding, type Encodings } from '../encoding/encoding.
 import { EntryCodec, type EncodedBounds, type EncodedRange } from '../encoding/entry-codec.ts';
 import type { ConditionInput, SingleInput } from '../input/command-input.ts';
 import { keyBytes, valueBytes } from '../input/key-bytes.ts';
-import { definedBounds, warnOfUndefinedBounds } from '../input/likely-mistakes.ts';
+import { definedBounds, checkDefinedBounds } from '../input/likely-mistakes.ts';
 import type { EntryInput } from '../input/many-input.ts';
 import { firstOf, withInherited } from '../input/range.ts';
 import {
@@ -345,7 +345,7 @@ export class EncodedStore<
   }
 
   async clear(range?: KeyRangeOf<Key>, options?: DurabilityOption): Promise<number> {
-    warnOfUndefinedBounds(range);
+    checkDefinedBounds(range);
     return this.#store.clear(definedBounds(this.codec.range(range as EncodedRange<Key>)), options);
   }
 

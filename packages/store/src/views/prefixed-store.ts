@@ -10,7 +10,7 @@ import { checkFunction } from '../base/known-options.ts';
 import type { BatchInput, CommandInput, SingleInput } from '../input/command-input.ts';
 import type { CommitOptions } from '../input/commit-input.ts';
 import { decodeText, type BytesLike } from '../input/key-bytes.ts';
-import { definedBounds, warnOfUndefinedBounds } from '../input/likely-mistakes.ts';
+import { definedBounds, checkDefinedBounds } from '../input/likely-mistakes.ts';
 import { allKeyBytes, type EntryInput } from '../input/many-input.ts';
 import type { RangeOptions } from '../input/range.ts';
 import type {
@@ -164,7 +164,7 @@ export class PrefixedStore implements KvStore {
   }
 
   async clear(range?: RangeOptions, options?: DurabilityOption): Promise<number> {
-    warnOfUndefinedBounds(range);
+    checkDefinedBounds(range);
     return this.#store.clear(definedBounds(this.#keys.range(range)), options);
   }
 

@@ -1,9 +1,9 @@
 /** Makes prefixed views of stores. A view of an engine also has its synchronous writes and its snapshots. */
-import type { ApplyOutcome, Entry } from '@htkv/state';
+import { ArgumentTypeError, type ApplyOutcome, type Entry } from '@htkv/state';
 
 import type { BatchInput, CommandInput, SingleInput } from '../input/command-input.ts';
 import type { BytesLike } from '../input/key-bytes.ts';
-import { definedBounds, warnOfUndefinedBounds } from '../input/likely-mistakes.ts';
+import { definedBounds, checkDefinedBounds, endsInWord } from '../input/likely-mistakes.ts';
 import type { EntryInput } from '../input/many-input.ts';
 import type { RangeOptions } from '../input/range.ts';
 import type {
@@ -25,13 +25,18 @@ import { PrefixedSyncStore } from './prefixed-sync-store.ts';
 /**
  * Returns a view of the keys in `store` that start with `prefix`. The view is itself a store: it adds and
  * strips the prefix, and cannot access other keys. Views can be nested. A view of an engine also supports
- * synchronous methods and snapshots. O(1).
+ * synchronous methods and snapshots. A string `prefix` must not end in a letter or digit. O(1).
  */
 export function prefixed(store: EngineView, prefix: BytesLike): EngineView;
 export function prefixed(store: SyncStore, prefix: BytesLike): SyncStore;
 export function prefixed(store: KvStore, prefix: BytesLike): KvStore;
 export function prefixed(store: KvStore, prefix: BytesLike): KvStore {
   checkStore(store);
+  if (endsInWord(prefix))
+    throw new ArgumentTypeError(
+      "a string prefix must not end in a letter or digit, because a view of 'u1' would contain the keys of 'u10'; " +
+        "end it with a separator, as in 'u1/', or pass a Uint8Array to reach existing data",
+    );
   if (isPrefixedView(store)) return store.part(prefix);
   const keys = new KeyPrefix(prefix);
   if (!isSync(store)) return new PrefixedStore(store, keys);
@@ -120,7 +125,7 @@ export class PrefixedEngine extends PrefixedSyncStore implements EngineView {
   }
 
   clearSync(range?: RangeOptions, options?: DurabilityOption): number {
-    warnOfUndefinedBounds(range);
+    checkDefinedBounds(range);
     return this.#engine.clearSync(definedBounds(this.#keys.range(range)), options);
   }
 

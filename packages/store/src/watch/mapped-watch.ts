@@ -4,8 +4,16 @@ import type { ChangeStream } from './change.ts';
 export class MappedWatch<Source, Item, Place> implements ChangeStream<Item, Place> {
   readonly #watch: ChangeStream<Source, Place>;
   readonly #convert: (change: Source) => Item | undefined;
+  #checked: Promise<void> | undefined;
 
-  constructor(watch: ChangeStream<Source, Place>, convert: (change: Source) => Item | undefined) {
+  /** Reads wait for `checked`. If that rejects, the watch ends, and one read rejects. */
+  constructor(
+    watch: ChangeStream<Source, Place>,
+    convert: (change: Source) => Item | undefined,
+    checked?: Promise<void>,
+  ) {
+    this.#checked = checked;
+    checked?.catch(() => this.return()).catch(() => undefined);
     this.#watch = watch;
     this.#convert = convert;
   }
@@ -15,6 +23,7 @@ export class MappedWatch<Source, Item, Place> implements ChangeStream<Item, Plac
   }
 
   async next(): Promise<IteratorResult<Item, undefined>> {
+    if (this.#checked !== undefined) await this.#afterCheck();
     for (;;) {
       const next = await this.#watch.next();
       if (next.done === true) return next;
@@ -31,6 +40,7 @@ export class MappedWatch<Source, Item, Place> implements ChangeStream<Item, Plac
     const batches = this.#watch.batches();
     const iterator: AsyncIterableIterator<readonly Item[], undefined> = {
       next: async () => {
+        if (this.#checked !== undefined) await this.#afterCheck();
         for (;;) {
           const next = await batches.next();
           if (next.done === true) return next;
@@ -50,6 +60,14 @@ export class MappedWatch<Source, Item, Place> implements ChangeStream<Item, Plac
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#watch[Symbol.asyncDispose]();
+  }
+
+  async #afterCheck(): Promise<void> {
+    try {
+      await this.#checked;
+    } finally {
+      this.#checked = undefined;
+    }
   }
 
   /** `for await` does not end an iterator that has thrown. */

@@ -34,7 +34,10 @@ describe.for<[string, () => KvStore]>([
           ['key', '1'],
         ]),
     ],
-    ['commit of a view', (store) => prefixed(store, 'k').commit([{ type: 'set', key: 'ey', value: '1' }])],
+    [
+      'commit of a view',
+      (store) => prefixed(store, Buffer.from('k')).commit([{ type: 'set', key: 'ey', value: '1' }]),
+    ],
     ['transaction', (store) => store.transaction((tx) => tx.put('key', '1'))],
   ])('stops early after an outside %s', async ([, write]) => {
     for (const isRange of [false, true]) {

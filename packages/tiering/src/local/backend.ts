@@ -68,7 +68,7 @@ export class EngineBackend implements Backend {
   }
 
   async move({ space }: Holder, moves: readonly SetCommand[]): Promise<readonly ApplyOutcome[]> {
-    return space.submitBatchSync(moves);
+    return space.submitBatchSync(moves, { atomic: 'perItem', durability: 'memory' });
   }
 
   sync(): Promise<void> {

@@ -112,9 +112,12 @@ export class ClusterBackend implements Backend {
 
   /** Outside of a job, only settings are written and values brought back, which any node may do. */
   async #commit(commands: readonly SingleInput[]): Promise<readonly ApplyOutcome[]> {
-    if (this.#fence === undefined) return (await this.#port.commit(commands, {})).outcomes;
+    if (this.#fence === undefined) return (await this.#port.commit(commands, { atomic: 'perItem' })).outcomes;
     const conditions = [{ system: LEASE, key: MOVER, version: this.#fence }];
-    const { applied, outcomes } = await this.#port.commit([...commands, this.#renewal()], { conditions });
+    const { applied, outcomes } = await this.#port.commit([...commands, this.#renewal()], {
+      conditions,
+      atomic: 'perItem',
+    });
     if (!applied) throw otherMover(TAKEN_OVER);
     return outcomes.slice(0, -1);
   }

@@ -4,7 +4,7 @@
  */
 import type { Entry } from '@htkv/state';
 import type { StoreRange } from '@htkv/engine';
-import { JSON_WARNING, ReadSlices } from '@htkv/store/internal';
+import { NOT_JSON, ReadSlices } from '@htkv/store/internal';
 
 import { valueBytesOf } from '../format/pointer.ts';
 
@@ -49,7 +49,7 @@ export class TieredRange<Item> implements StoreRange<Item> {
   }
 
   toJSON(): object {
-    return JSON_WARNING.toJSON();
+    return NOT_JSON.toJSON();
   }
 
   async *#resolved(): AsyncGenerator<Item[], void, undefined> {

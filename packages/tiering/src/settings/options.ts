@@ -1,5 +1,5 @@
 /** The settings of a tier, with their defaults. */
-import { checkReleasedOptions } from '@htkv/engine/store';
+import { checkKnownOptions } from '@htkv/engine/store';
 import { S3_OPTION_NAMES, type ObjectStore, type S3Options } from '@htkv/object-store/internal';
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
 import { AUTH_KEYS } from '@htkv/store/internal';
@@ -93,11 +93,10 @@ const DEFAULTS: CheckedSettings = {
 
 const SETTING_NAMES = [...Object.keys(DEFAULTS), 'namespaces', 'onFailure', 'now', 'onStep'];
 
-/** Warns of unknown options, which beside `objects` are also those of a bucket. */
+/** Throws a `TypeError` for unknown options, which beside `objects` are also those of a bucket. */
 export function checkOptionNames(options: TieringOptions): void {
   const known = [...SETTING_NAMES, ...('objects' in options ? ['objects'] : S3_OPTION_NAMES)];
-  // The objects that a store has written so far have no prefix, and it must still read them.
-  checkReleasedOptions(options, 'TieredStore.open', { known, tolerated: ['prefix'] });
+  checkKnownOptions(options, known, 'the options of the cold tier');
 }
 
 /** Throws a `TypeError` or `RangeError` for a setting that is not as described. */

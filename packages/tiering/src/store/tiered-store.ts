@@ -9,7 +9,7 @@ import {
   type SkipDamagedOption,
 } from '@htkv/engine';
 import { tierPortOf, type TierPort } from '@htkv/engine/internal';
-import { checkReleasedOptions, PartOfStore } from '@htkv/engine/store';
+import { checkKnownOptions, PartOfStore } from '@htkv/engine/store';
 import { openS3, Requests, tierClosed } from '@htkv/object-store/internal';
 import { ArgumentTypeError, isExpired } from '@htkv/state';
 import { emitWarning, NAMESPACE_KEYS, type OffloadingStore } from '@htkv/store/internal';
@@ -128,10 +128,10 @@ export class TieredStore extends TieredView {
    * Reading rejects with a `TIERING_*` code if a value cannot be fetched. With an engine, the error's `keys`
    * property identifies the lost value, and `skipDamaged` skips it.
    */
-  async takeFullSnapshot(options?: SkipDamagedOption): Promise<PortableSnapshot> {
+  async takeFullSnapshot(options: SkipDamagedOption = {}): Promise<PortableSnapshot> {
     this.#requireOpen();
-    checkReleasedOptions(options, 'takeFullSnapshot', { known: ['skipDamaged'] });
-    const skipDamaged = options?.skipDamaged;
+    checkKnownOptions(options, ['skipDamaged'], 'options');
+    const { skipDamaged } = options;
     if (this.#port !== undefined && skipDamaged === true)
       throw new ArgumentTypeError('skipDamaged is not supported on a cluster');
     if (this.#port !== undefined) return this.#port.takeFullSnapshot();

@@ -3,7 +3,7 @@ import { collection, indexed } from '@htkv/documents';
 import { encoded, json, prefixed } from '@htkv/engine';
 import { expect, test, vi } from 'vitest';
 
-import { codeOf, trialEngine, warningsOfTest } from './trial-engine.ts';
+import { codeOf, trialEngine } from './trial-engine.ts';
 
 const numbers = (length: number): number[] => Array.from({ length }, (_, at) => at);
 
@@ -90,30 +90,24 @@ test('a transaction counts, lists and clears, and toArray works with and without
   ]).toEqual(['0', [0], [0]]);
 });
 
-test('a string as the prefix of compound keys warns, and never clears those of another owner', async () => {
-  const [engine, warnings] = [trialEngine(), warningsOfTest()];
+test('a string as the prefix of compound keys never clears those of another owner', async () => {
+  const engine = trialEngine();
   const texts = await collection(engine, 'texts', { key: (text: string) => text });
-  await texts.putMany(['u1', 'u10', 'u2']);
-  expect([await texts.clear({ prefix: 'u1' }), warnings]).toEqual([2, []]);
-  const notes = await collection(engine, 'notes', {
-    key: (note: [string, number]) => note,
-    indexes: { same: (note) => note },
-  });
+  await texts.putMany(['u-', 'u-1', 'v-']);
+  expect(await texts.clear({ prefix: 'u-' })).toBe(2);
+  const notes = await collection(engine, 'notes', { key: (note: [string, number]) => note });
   await notes.putMany([
-    ['u1', 1],
-    ['u10', 1],
-    ['u2', 1],
+    ['u-', 1],
+    ['u-1', 1],
+    ['v-', 1],
   ]);
-  const range = { prefix: 'u1' as never };
+  const range = { prefix: 'u-' as never };
   expect([
-    await notes.count(range),
-    await notes.by.same.count(range),
     await codeOf(notes.clear(range)),
     await codeOf(notes.transaction((tx) => tx.clear(range))),
-    await notes.clear({ prefix: 'u2' as never }),
-    await notes.clear({ startsWith: ['u1'] }),
-    warnings,
-  ]).toEqual([2, 2, 'VALIDATION_TYPE', 'VALIDATION_TYPE', 1, 2, ['HTKV_TEXT_PREFIX', 'HTKV_TEXT_PREFIX']]);
+    await notes.clear({ prefix: 'v-' as never }),
+    await notes.clear({ startsWith: ['u-'] }),
+  ]).toEqual(['VALIDATION_TYPE', 'VALIDATION_TYPE', 1, 2]);
 });
 
 test('the terms of a document are computed once for a pass, not once for each entry', async () => {

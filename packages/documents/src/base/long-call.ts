@@ -1,5 +1,5 @@
 /** The `signal` and `onProgress` of a call that passes over all documents, or waits for work that does. */
-import { checkRange, checkReleasedOptions } from '@htkv/store';
+import { checkKnownOptions, checkRange } from '@htkv/store';
 import { checkFunction, isPromise, realTime, untilAborted } from '@htkv/store/internal';
 
 /** Counts documents and index entries. `total` is their number when the work began. */
@@ -29,7 +29,8 @@ export class LongCall {
 
   /** Throws a `TypeError`, or the signal's reason. `others` are the names of the call's own options. */
   constructor(options: ProgressOptions | undefined, name: string, others: readonly string[] = []) {
-    checkReleasedOptions(options, name, { known: [...others, 'signal', 'onProgress'] });
+    if (options !== undefined)
+      checkKnownOptions(options, [...others, 'signal', 'onProgress'], `the options of ${name}`);
     const { signal, onProgress } = options ?? {};
     this.#signal = checkRange({ signal }).signal;
     if (onProgress !== undefined) checkFunction(onProgress, 'onProgress');

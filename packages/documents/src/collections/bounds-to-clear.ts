@@ -5,9 +5,8 @@ import { encodeTuple } from '@htkv/store/internal';
 
 import { restOf } from '../base/cursor.ts';
 import { copyOf } from '../encodings/structured.ts';
-import { TEXT_PREFIX_ADVICE, textPrefixOf } from '../read/text-prefixes.ts';
 import { typeOf } from '../read/tuple-shapes.ts';
-import { BOUNDS, partsOf, SELECTORS, undefinedBound } from './keys.ts';
+import { BOUNDS, partsOf, SELECTORS, TEXT_PREFIX_ADVICE, textPrefixOf, undefinedBound } from './keys.ts';
 
 export interface KeyLister {
   keys(range: RangeOptions): AsyncIterable<Uint8Array>;
@@ -36,7 +35,7 @@ export async function boundsToClear(
     if (isCompound(key))
       throw new ArgumentTypeError(
         'clear() refuses a string prefix on compound (array) keys, ' +
-          "because a prefix such as 'u1' would also delete ['u10', ...]; " +
+          "because a prefix such as 'u-' would also delete ['u-2', ...]; " +
           TEXT_PREFIX_ADVICE,
       );
   }

@@ -18,11 +18,10 @@ import { copyOf } from '../encodings/structured.ts';
 import type { IndexQueries, RangeSyntax } from '../read/document-index.ts';
 import { checkFilter, matches, type Filter } from '../read/filter.ts';
 import { completeIndex, type QuerySource } from '../read/index-scan.ts';
-import { textPrefixOf } from '../read/text-prefixes.ts';
 import type { Condition } from '../write/conditional-deletes.ts';
 import { TransactionScope } from '../write/transaction-scope.ts';
 import { boundsToClear, type KeyLister } from './bounds-to-clear.ts';
-import { KEY_NAMES, TERM_RANGES, undefinedBound } from './keys.ts';
+import { KEY_NAMES, TERM_RANGES, textPrefixOf, undefinedBound } from './keys.ts';
 
 interface Queries {
   page(range: CursorOptions & ClearRange): Promise<DocumentPage<unknown, unknown>>;

@@ -198,10 +198,10 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
     }
     try {
       if ((await this.writes.commit(writes, options)).existed[0]!) return true;
+      await onAbsent?.(key);
     } catch (error) {
       throw this.layout.errors.forCaller(error);
     }
-    await onAbsent?.(key);
     return false;
   }
 

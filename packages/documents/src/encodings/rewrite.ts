@@ -46,7 +46,7 @@ export class Rewrites {
 
   readonly #commit = async (part: readonly SetCommand[]): Promise<readonly ApplyOutcome[]> => {
     try {
-      return (await this.#store.commit(part)).outcomes;
+      return (await this.#store.commit(part, { atomic: 'perItem' })).outcomes;
     } catch (error) {
       if (this.#faults?.concerns(error) !== true) throw error;
       const outcomes: ApplyOutcome[] = [];

@@ -1,16 +1,15 @@
 /**
- * Warns of queries whose bounds do not have the shape of an index's terms. A `Date` is compared as text where the index has dates as
+ * Refuses queries whose bounds do not have the shape of an index's terms. A `Date` is compared as text where the index has dates as
  * text, as JSON makes them.
  */
 import { types } from 'node:util';
 import { joinBytes } from '@htkv/state';
 import { encodings, type KvStore } from '@htkv/store';
-import { encodeTuple } from '@htkv/store/internal';
+import { run } from '@htkv/store/internal';
 
 import type { Terms } from '../catalog/definitions.ts';
 import { termBytesOf, type Index } from '../catalog/layout.ts';
-import { TextPrefixes } from './text-prefixes.ts';
-import { compareShape, ISO_DATE, ShapeWarnings, typeOf } from './tuple-shapes.ts';
+import { compareShape, ISO_DATE, shapeError, typeOf } from './tuple-shapes.ts';
 
 /** Bounds by name, and other options of a range. */
 export type TermRange = Readonly<Record<string, unknown>>;
@@ -19,14 +18,11 @@ export class BoundTypes {
   readonly #root: KvStore;
   /** By the name of a bound: the lists of types that need no further check. */
   readonly #confirmed = new Map<string, Set<string>>();
-  readonly #prefixes = new TextPrefixes();
   readonly #subject: string;
-  readonly #warnings: ShapeWarnings;
 
   constructor(root: KvStore, name: string) {
     this.#root = root;
     this.#subject = `the values in the index ${JSON.stringify(name)}`;
-    this.#warnings = new ShapeWarnings(this.#subject);
   }
 
   /** Whether the types of all bounds have been compared with the index. */
@@ -39,16 +35,7 @@ export class BoundTypes {
     return true;
   }
 
-  /** Warns, in the background, of a string as the prefix of compound terms. */
-  checkPrefix(index: Index, range: object): void {
-    void this.#prefixes.check(
-      range,
-      this.#subject,
-      async (prefix) => (await this.#lastTerms(index, encodeTuple([prefix]).subarray(0, -1), 1))[0],
-    );
-  }
-
-  /** The range that the program has meant. Reads one entry for a bound that fits, and a few for each part of another. */
+  /** The range that the program has meant, or a `TypeError`. Reads one entry for a bound that fits, and a few for each part of another. */
   async adapted(index: Index, range: TermRange): Promise<TermRange> {
     const adapted = { ...range };
     for (const [name, bound] of Object.entries(range))
@@ -58,20 +45,15 @@ export class BoundTypes {
   }
 
   async #adaptedBound(index: Index, name: string, bound: Terms): Promise<Terms> {
-    const shape = await compareShape(name, bound, (start, limit) => this.#lastTerms(index, start, limit));
+    const shape = await run(
+      compareShape(name, bound, (start, limit) => this.#lastTerms(index, start, limit)),
+    );
     if (shape === 'unknown') return bound;
     if (shape !== 'fits') {
       const [part, stored] = [bound[shape.at], shape.stored[shape.at]];
-      if (types.isDate(part) && typeof stored === 'string' && ISO_DATE.test(stored)) {
-        const message =
-          `a query bound is a Date, but ${this.#subject} are strings, so the bound was converted ` +
-          'to an ISO date string; pass date.toISOString() to avoid this warning';
-        this.#warnings.emit('HTKV_BOUND_TYPE', message);
+      if (types.isDate(part) && typeof stored === 'string' && ISO_DATE.test(stored))
         return this.#adaptedBound(index, name, bound.with(shape.at, part.toISOString()));
-      }
-      this.#warnings.report('HTKV_BOUND_TYPE', name, bound, shape);
-      // Another query may find dates as text.
-      if (bound.some(types.isDate)) return bound;
+      throw shapeError(this.#subject, name, bound, shape);
     }
     this.#confirmed.set(name, (this.#confirmed.get(name) ?? new Set<string>()).add(typesOf(bound)));
     return bound;

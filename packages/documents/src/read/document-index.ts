@@ -15,7 +15,7 @@ import {
   EntryCodec,
   isInside,
   isPromise,
-  JSON_WARNING,
+  NOT_JSON,
   plainRange,
   shown,
   ReadSlices,
@@ -41,7 +41,6 @@ import {
   type Query,
   type QuerySource,
 } from './index-scan.ts';
-import { textPrefixOf } from './text-prefixes.ts';
 
 /** A range of index terms. Documents with equal terms are sorted by key. */
 export type IndexRange = EncodedRange<Terms>;
@@ -267,7 +266,7 @@ export class IndexQueries {
           throw errors.forCaller(error);
         }
       },
-      ...JSON_WARNING,
+      ...NOT_JSON,
       toArray: async () => {
         try {
           const prepared = query();
@@ -286,8 +285,6 @@ export class IndexQueries {
 
   #queryOf(source: QuerySource, given: object): () => Awaitable<Query> {
     const terms = this.#syntax.terms(given);
-    const index = textPrefixOf(given) && this.#layout.latest.indexes.find(({ name }) => name === this.name);
-    if (index) this.#types.checkPrefix(index, given);
     return this.#prepare(source, terms, ({ distinct = false, offset, filter, ...range }) => {
       if (typeof distinct !== 'boolean')
         throw new ArgumentTypeError(`distinct must be a boolean, received ${shown(distinct)}`);

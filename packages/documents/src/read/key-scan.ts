@@ -94,9 +94,10 @@ export class KeyScan<Item> {
     return readBeforeClose(this.#source.layout.root, all);
   }
 
-  iterate(): AsyncGenerator<Item, void, undefined> {
+  /** It begins once `checked` has resolved. */
+  iterate(checked?: Promise<void>): AsyncGenerator<Item, void, undefined> {
     const { joined } = this.#source.reader;
-    return joined === undefined ? this.#iterateStore() : this.#iterateTransaction(joined);
+    return joined === undefined ? this.#iterateStore(checked) : this.#iterateTransaction(joined, checked);
   }
 
   /** An engine's range itself leaves out what has expired. */
@@ -159,7 +160,8 @@ export class KeyScan<Item> {
     return this.#left > 0 && this.#expected === 0;
   }
 
-  async *#iterateStore(): AsyncGenerator<Item, void, undefined> {
+  async *#iterateStore(checked: Promise<void> | undefined): AsyncGenerator<Item, void, undefined> {
+    if (checked !== undefined) await checked.catch(this.#source.layout.errors.rethrow);
     if (this.#mayJump) await this.#jump();
     const { documents } = this.#source.layout;
     const [{ items }, isOfKeys] = [this.#results, this.#isOfKeys];
@@ -195,7 +197,11 @@ export class KeyScan<Item> {
   }
 
   /** A range of a transaction does not show later writes, but `get` does, without a request. */
-  async *#iterateTransaction(joined: PrefixedTransaction): AsyncGenerator<Item, void, undefined> {
+  async *#iterateTransaction(
+    joined: PrefixedTransaction,
+    checked: Promise<void> | undefined,
+  ): AsyncGenerator<Item, void, undefined> {
+    if (checked !== undefined) await checked.catch(this.#source.layout.errors.rethrow);
     for (const most of this.#reads()) {
       for await (const listed of this.#list(most)) {
         const key = keyOf(listed);

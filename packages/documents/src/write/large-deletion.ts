@@ -57,7 +57,7 @@ async function removeEntries(
 ): Promise<void> {
   const splitter = new BatchSplitter();
   const commit = async (deletes: readonly SingleInput[]): Promise<Commit['outcomes']> =>
-    (await trackCommit(root, deletes, root.commit(deletes, { durability }))).outcomes;
+    (await trackCommit(root, deletes, root.commit(deletes, { durability, atomic: 'perItem' }))).outcomes;
   try {
     for (const part of parts) await run(splitter.submit(part, commit));
   } catch (error) {

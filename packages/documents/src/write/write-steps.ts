@@ -146,9 +146,13 @@ export class PutManyStep implements Step<unknown[]> {
 export class DeleteStep implements Step<boolean> {
   readonly #scope: TransactionScope;
   readonly #key: Uint8Array;
-  readonly #onAbsent: (key: Uint8Array) => unknown;
+  readonly #onAbsent: (key: Uint8Array) => Promise<void> | undefined;
 
-  constructor(scope: TransactionScope, key: Uint8Array, onAbsent: (key: Uint8Array) => unknown) {
+  constructor(
+    scope: TransactionScope,
+    key: Uint8Array,
+    onAbsent: (key: Uint8Array) => Promise<void> | undefined,
+  ) {
     this.#scope = scope;
     this.#key = key;
     this.#onAbsent = onAbsent;
@@ -156,10 +160,9 @@ export class DeleteStep implements Step<boolean> {
 
   run(): Awaitable<boolean> {
     return whenReady(this.#scope.getEntryToWrite(this.#key), (entry) =>
-      whenReady(this.#scope.write(this.#key), () => {
-        if (entry === undefined) this.#onAbsent(this.#key);
-        return entry !== undefined;
-      }),
+      whenReady(entry === undefined ? this.#onAbsent(this.#key) : undefined, () =>
+        this.#scope.write(this.#key, undefined, undefined, undefined, entry !== undefined),
+      ),
     );
   }
 

@@ -41,18 +41,12 @@ test('quoted names and paths are escaped further than JSON does', async () => {
   }
 });
 
-test('warnings are escaped, with their codes', async () => {
+test('warnings are escaped, with their codes', () => {
   const spy = vi.spyOn(process, 'emitWarning').mockReturnValue();
   onTestFinished(() => spy.mockRestore());
-  const notes = await collection(trialEngine(), TEXT, { key });
-  await notes.put({ id: 'a' });
-  await notes.get(1 as never);
   emitWarning('COORDINATION_QUEUE_FAILURE', TEXT);
   warn('an index failed', Object.assign(new Error(TEXT), { code: TEXT }));
   expect(spy.mock.calls).toEqual(
-    ['HTKV_KEY_TYPE', 'COORDINATION_QUEUE_FAILURE', ESCAPED].map((code) => [
-      expect.stringContaining(ESCAPED),
-      { code },
-    ]),
+    ['COORDINATION_QUEUE_FAILURE', ESCAPED].map((code) => [expect.stringContaining(ESCAPED), { code }]),
   );
 });

@@ -227,9 +227,9 @@ test('a bound of another type than the terms gives a warning, and a Date is comp
   expect([
     await orders.by.text.count({ gte: ['shop', bound] }),
     await orders.by.text.keys({ lt: ['shop', bound] }).toArray(),
-    await orders.by.date.count({ gte: [2025] }),
+    await codeOf(orders.by.date.count({ gte: [2025] })),
     warnings,
-  ]).toEqual([1, ['2020', '2024'], 3, ['HTKV_BOUND_TYPE', 'HTKV_BOUND_TYPE']]);
+  ]).toEqual([1, ['2020', '2024'], 'VALIDATION_TYPE', []]);
 });
 
 test('values, keys and definitions of another realm are accepted, and its instances of classes are not', async () => {

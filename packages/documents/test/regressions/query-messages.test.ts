@@ -1,8 +1,8 @@
 /** Proves that the messages about a wrong key, bound or option describe the actual mistake. */
 import { collection } from '@htkv/documents';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 
-import { trialEngine, warningsOfTest } from '../trial-engine.ts';
+import { trialEngine } from '../trial-engine.ts';
 
 const ADA = { id: 1, name: 'Ada' };
 const OPTIONS = {
@@ -28,12 +28,10 @@ test('a key with too few parts is reported with its length', async () => {
 });
 
 test.for([
-  [[0, 0], 'gt matches everything or nothing'],
-  [['Ada', '0'], 'gt matches all or none of the entries with the same leading parts'],
-] as const)('the bound %j warns that %s', async ([gt, message]) => {
+  [[0, 0], 'gt has the type number in part 1, but the values in the index "name" have the type string'],
+  [['Ada', '0'], 'gt has the type string in part 2'],
+] as const)('the bound %j is refused: %s', async ([gt, message]) => {
   const users = await collection(trialEngine(), 'users', OPTIONS);
   await users.put(ADA);
-  warningsOfTest();
-  await users.by.name.count({ gt } as never);
-  expect(String(vi.mocked(process).emitWarning.mock.lastCall?.[0])).toContain(message);
+  await expect(users.by.name.count({ gt } as never)).rejects.toThrow(message);
 });

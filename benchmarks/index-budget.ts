@@ -40,7 +40,7 @@ export async function measureIndexBudget(dataDir: string, keys = 5_000_000, roun
 
 async function measure(config: StoreConfig, keys: number): Promise<Figures> {
   const loadMs = await timed(async () => {
-    await using loading = await SingleNodeEngine.open(config);
+    await using loading = await SingleNodeEngine.open({ ...config, durability: 'memory' });
     const value = new Uint8Array(32);
     for (let key = 0; key < keys; key += 1) {
       loading.putSync(keyOf(key, 'text'), value);

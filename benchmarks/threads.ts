@@ -23,7 +23,7 @@ const OPERATIONS_PER_TURN = 10_000;
 const PASSES: Readonly<Record<Work, number>> = { gets: 10, puts: 3 };
 
 export async function measureThreads(dataDir: string, keys = 300_000, rounds = 3): Promise<Table> {
-  await using engine = await SingleNodeEngine.open({ dataDir });
+  await using engine = await SingleNodeEngine.open({ dataDir, durability: 'memory' });
   const values = makeValues('text');
   for (let key = 0; key < keys; key += 1) engine.putSync(keyOf(key, 'text'), values[key % VALUE_COUNT]!);
   const workers = [1, 2].map((seed) => {

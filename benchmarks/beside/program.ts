@@ -105,7 +105,10 @@ function backupOf(engine: SingleNodeEngine, name: string) {
 function fill(engine: SingleNodeEngine, count: number): void {
   const valueOf = (id: number): string => JSON.stringify([userOf(id, records), userOf(id + 1, records)]);
   for (const ids of batchesOf(rangeOf(0, Math.ceil(count))))
-    engine.putManySync(ids.map((id) => [String(id), valueOf(id)]));
+    engine.putManySync(
+      ids.map((id) => [String(id), valueOf(id)]),
+      { durability: 'memory' },
+    );
 }
 
 async function measureCalls(): Promise<void> {

@@ -27,7 +27,7 @@ export const HIGHTOWER: readonly Scenario[] = [
           engine = await SingleNodeEngine.open({ dataDir: `${dataDir}/${crypto.randomUUID()}` });
           const keys = randomKeys(20_000, 16);
           await putAll(engine, keys, randomBytes(256));
-          for (const key of keys.slice(0, 4000)) engine.deleteSync(key);
+          for (const key of keys.slice(0, 4000)) engine.deleteSync(key, { durability: 'memory' });
           await engine.flush();
         },
         run: async () => assert.ok((await engine!.runCompactionNow({ whole: true })).segmentsRemoved > 0),

@@ -22,7 +22,7 @@ export function putAll(
   keys: readonly Uint8Array[],
   value: Uint8Array,
 ): Promise<void> {
-  for (const key of keys) engine.putSync(key, value);
+  for (const key of keys) engine.putSync(key, value, { durability: 'memory' });
   return engine.flush();
 }
 

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { continuousBackup } from '@htkv/backup';
 import { SingleNodeEngine } from '@htkv/engine';
 
-import { storeOf } from './htkv.ts';
+import { LEVEL, storeOf } from './htkv.ts';
 import type { Encoding, Store } from './store.ts';
 
 export async function open(directory: string, encoding: Encoding): Promise<Store> {
-  const engine = await SingleNodeEngine.open({ dataDir: join(directory, 'store') });
+  const engine = await SingleNodeEngine.open({ ...LEVEL, dataDir: join(directory, 'store') });
   const backup = await continuousBackup(engine, { to: join(directory, 'backup') });
   const store = storeOf(engine, encoding);
   return {

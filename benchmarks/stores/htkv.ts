@@ -3,14 +3,19 @@ import { encoded, SingleNodeEngine } from '@htkv/engine';
 
 import type { Encoding, EngineOptions, Store } from './store.ts';
 
+/** The peers also commit only every 25 ms. */
+export const LEVEL = { durability: 'memory' } as const;
+const DURABLE = { durability: 'disk' } as const;
+
 export async function open(
   dataDir: string,
   encoding: Encoding,
   { historyMs, memoryBudget }: EngineOptions = {},
 ): Promise<Store> {
-  return storeOf(await SingleNodeEngine.open({ dataDir, historyMs, memoryBudget }), encoding);
+  return storeOf(await SingleNodeEngine.open({ ...LEVEL, dataDir, historyMs, memoryBudget }), encoding);
 }
 
+/** Requires an engine that was opened with {@link LEVEL}. */
 export function storeOf(engine: SingleNodeEngine, encoding: Encoding): Store {
   const texts = encoded(engine, { key: 'text', value: 'text' });
   const borrowed = new Uint8Array(1024);
@@ -43,8 +48,8 @@ export function storeOf(engine: SingleNodeEngine, encoding: Encoding): Store {
         engine.deleteSync(key);
       }
     },
-    writeBatch: (entries) => engine.putMany(entries),
-    writeEach: (entries) => Promise.all(entries.map(([key, value]) => engine.put(key, value))),
+    writeBatch: (entries) => engine.putMany(entries, DURABLE),
+    writeEach: (entries) => Promise.all(entries.map(([key, value]) => engine.put(key, value, DURABLE))),
     close: () => engine.close(),
   };
 }

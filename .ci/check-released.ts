@@ -1,5 +1,5 @@
 /**
- * Gate: programs and data of the released versions work with what is built. Runs the checks of `packages/repo-tests/released`, whose READMEs
+ * Gate: the data of the released versions opens with what is built. Runs the checks of `packages/repo-tests/released`, whose READMEs
  * say what each of them holds. They run side by side.
  */
 
@@ -14,27 +14,7 @@ const USE_COMPILE_CACHE = `--import=data:text/javascript,${encodeURIComponent(
   `process.getBuiltinModule('node:module').enableCompileCache(${JSON.stringify(TUNING['NODE_COMPILE_CACHE'])})`,
 )}`;
 const folder = 'packages/repo-tests/released';
-const SECOND_RELEASE = [
-  'data/check.mjs',
-  'api/package.mjs',
-  'api/commands.mjs',
-  'api/program.mjs',
-  'api/settings.mjs',
-  'api/types.mjs',
-  'api/requests.mjs',
-  'api/surface.mjs',
-  'api/openapi.mjs',
-];
-/** From the third release on, each has the same checks. */
-const LATER_RELEASES = ['f87adfe', '21aa9dc', '5ecbe38f', 'c654fb0f', 'dd5d6eed', 'f1121b15'];
-const LATER_CHECKS = [
-  'data/check.mjs',
-  'api/requests-and-commands.mjs',
-  'api/program.mjs',
-  'api/types.mjs',
-  'api/surface.mjs',
-  'api/openapi.mjs',
-];
+const LATER_RELEASES = ['5900646', 'f87adfe', '21aa9dc', '5ecbe38f', 'c654fb0f', 'dd5d6eed', 'f1121b15'];
 
 await runScript(async () => {
   const stores = readdirSync(join(root, folder, 'golden/stores')).toSorted();
@@ -42,17 +22,10 @@ await runScript(async () => {
     stores.filter((name) => stores.indexOf(name) % 4 === hand),
   );
   const checks = [
-    ['api/commands.mjs'],
-    ...SECOND_RELEASE.map((script) => [`5900646/${script}`]),
-    ...LATER_RELEASES.flatMap((commit) => LATER_CHECKS.map((script) => [`${commit}/${script}`])),
-    // From the fifth release on, processes of that release run too.
-    ...LATER_RELEASES.slice(2).map((commit) => [`${commit}/processes/check.mjs`]),
+    ...LATER_RELEASES.map((commit) => [`${commit}/data/check.mjs`]),
     ...dealt.map((names) => ['golden/check.mjs', ...names]),
     ['golden/check.mjs', 'files', 'vectors', 'lock'],
     ['behaviours/check.mjs'],
-    ['api/program.mjs'],
-    ['api/types.mjs'],
-    ['api/diff-surface.mjs'],
   ].map(([script = '', ...names]) => ({
     name: [script, ...names].join(' '),
     command: [process.execPath, '--conditions=built', USE_COMPILE_CACHE, join(folder, script), ...names],

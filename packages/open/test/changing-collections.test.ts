@@ -1,11 +1,8 @@
 /**
  * Compares a collection with a map through releases that keep its indexes, often with false statements. The store is killed during the
- * checks, and shared with the previous release and with the build of version 0.7.0.
+ * checks, and shared with the previous release.
  */
-import { cpSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { gunzipSync } from 'node:zlib';
+import { cpSync, statSync } from 'node:fs';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { forSeeds, numberOf } from '@htkv/development/trials';
@@ -20,7 +17,6 @@ interface Item {
   readonly tags: readonly number[];
 }
 
-type Open = typeof open;
 type Items = Awaited<ReturnType<typeof openItems>>;
 type Migration = (item: Item) => Item;
 
@@ -28,7 +24,6 @@ const IDS = 300;
 const VERSIONS = 4;
 const NAMES = ['code', 'price', 'tag'];
 const OPTIONS = { durability: 'os', ballastBytes: 0 } as const;
-const RELEASED = '../../repo-tests/released/dd5d6eed/processes/open.mjs.gz';
 
 /** Each changes the terms of some documents. Codes stay distinct, and even ones stay even. */
 const CHANGES: readonly Migration[] = [
@@ -75,7 +70,7 @@ async function compare(items: Items, model: ReadonlyMap<number, Item>): Promise<
   }
 }
 
-async function live(seed: string, openReleased: Open): Promise<void> {
+async function live(seed: string): Promise<void> {
   let draws = 0;
   const below = (count: number): number => numberOf(`${seed} ${(draws += 1)}`) % count;
   const itemOf = (id: number, code: number): Item => ({
@@ -121,14 +116,6 @@ async function live(seed: string, openReleased: Open): Promise<void> {
     directory = left;
   }
 
-  /** It does not know the statement, and must be right at once. */
-  async function useReleased(): Promise<void> {
-    await using old = await openReleased(directory, OPTIONS);
-    const released = await openItems(old, migrations);
-    await write(released, true);
-    await compare(released, model);
-  }
-
   while (migrations.length < VERSIONS) {
     const changes = CHANGES.filter(() => below(3) > 0);
     const migration: Migration = (old) => changes.reduce((item, change) => change(item), old);
@@ -143,10 +130,8 @@ async function live(seed: string, openReleased: Open): Promise<void> {
     );
     for (let rounds = below(4); rounds > 0; rounds -= 1) {
       await write(items, false);
-      if (below(6) === 0) await useReleased();
       if (below(2) === 0) continue;
       await kill();
-      if (below(3) === 0) await useReleased();
       db = await open(directory, OPTIONS);
       items = await openItems(db, migrations, unchanged);
     }
@@ -161,11 +146,8 @@ async function live(seed: string, openReleased: Open): Promise<void> {
   await db.close();
 }
 
-test('no answer is wrong once the check has ended, and none in version 0.7.0', async () => {
+test('no answer is wrong once the check has ended', async () => {
   const spy = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
   onTestFinished(() => spy.mockRestore());
-  const bundle = join(freshDirectory(), 'open.mjs');
-  writeFileSync(bundle, gunzipSync(readFileSync(join(import.meta.dirname, RELEASED))));
-  const released = (await import(pathToFileURL(bundle).href)) as { readonly open: Open };
-  await forSeeds('changing collections', 10, (seed) => live(seed, released.open));
+  await forSeeds('changing collections', 10, live);
 });

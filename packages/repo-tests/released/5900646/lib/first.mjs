@@ -1,8 +1,6 @@
-/** What is used of the checks of the first release. Only this file and `api/parts/harness.ts` know where those lie. */
+/** What is used of the checks of the first release. */
 export { binaryOfHtkvctl, isBuilt, packages, source } from '../../lib/source.mjs';
 
-export { entryPoints } from '../../lib/declarations.mjs';
-export { declarationsOfCheckout, layOut } from '../../lib/frozen-types.mjs';
 export { describeEngine, FAR, sha256, shownKey } from '../../golden/describe.mjs';
 export { pack, unpack } from '../../golden/pack.mjs';
 

@@ -38,10 +38,7 @@ function besidesReexports(text: string): string {
 }
 
 test('TypeScript files and their folders have names of their own, in kebab-case', () => {
-  // The checks of a release are never changed.
-  const paths = listFiles(
-    (path) => path.endsWith('.ts') && !path.startsWith('packages/repo-tests/released/5900646/lib/'),
-  );
+  const paths = listFiles((path) => path.endsWith('.ts'));
   expect(paths.length).toBeGreaterThan(10);
   expect(paths.flatMap((path) => objection(path) ?? [])).toEqual([]);
 });

@@ -37,9 +37,7 @@ test('no file names a registry, a machine, or work left for later', () => {
     const text = read(path);
     return text.includes('\0') ? [] : objections(path, text);
   });
-  // The checks of a release are never changed, and these start a bucket on a free port.
-  const frozen = /^packages\/repo-tests\/released\/5900646\/.*: a local server$/;
-  expect(found.filter((each) => !frozen.test(each))).toEqual([]);
+  expect(found).toEqual([]);
 });
 
 test('each of these is noticed', () => {

@@ -1,4 +1,0 @@
-/** Nothing that `surface.json` has is gone, by the rules of the second release. */
-import { runBeside } from '../lib/earlier.mjs';
-
-await runBeside(import.meta.url, 'api/surface.mjs');

@@ -19,7 +19,10 @@ await runScript(async () => {
   const checks = [
     ['last/check-examples.mjs', 'shell'],
     ['last/check-examples.mjs', 'programs'],
-    ...releases.toSorted().toReversed().map((release) => ['check-data.mjs', release]),
+    ...releases
+      .toSorted()
+      .toReversed()
+      .map((release) => ['check-data.mjs', release]),
     ['last/check-processes.mjs'],
     ['last/check-interfaces.mjs'],
   ].map(([script = '', ...names]) => ({

@@ -8,7 +8,7 @@ import { TieredStore } from 'hightower-kv/tiering';
 
 import { assertContents, openEngine } from '../../lib/contents.mjs';
 import { FAR } from '../../lib/describe.mjs';
-import { FolderObjects } from '../../lib/folder-objects.ts';
+import { FolderObjects } from '../../lib/folder-objects.mjs';
 import { htkvctl } from '../../lib/htkvctl.mjs';
 import { openShards } from '../../sets/sharding.mjs';
 

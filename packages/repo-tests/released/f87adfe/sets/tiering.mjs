@@ -8,7 +8,7 @@ import { TieredStore } from 'hightower-kv/tiering';
 
 import { includes } from '../../lib/checks.mjs';
 import { assertContents, openEngine, text } from '../../lib/contents.mjs';
-import { FolderObjects } from '../../lib/folder-objects.ts';
+import { FolderObjects } from '../../lib/folder-objects.mjs';
 import { htkvctl } from '../../lib/htkvctl.mjs';
 
 const LONG = 'long '.repeat(200);

@@ -14,7 +14,7 @@ const YEARLY = { id: 'yearly', repeat: { cron: '30 2 1 1 *', timeZone: 'Europe/B
 const key = ({ id }) => id;
 const email = { of: ({ email }) => email, unique: true };
 const usersOf = (db) => db.collection('users', { key, indexes: { email } });
-const patientsOf = (db) => db.collection('patients', { key, indexes: { email }, encryption: { masterKey: new Uint8Array(32).fill(9) } });
+const patientsOf = (db) => db.collection('patients', { key, indexes: { email: { ...email, plaintext: true } }, encryption: { masterKey: new Uint8Array(32).fill(9) } });
 
 export async function writeApplication(db) {
   await db.putMany(ENTRIES);

@@ -12,7 +12,11 @@ const IDS = Array.from({ length: 40 }, (_, id) => id);
 const oldUser = (id) => ({ id, email: `${id}@example.com`, team: `team ${id % 2}`, joined: new Date(id), tags: id % 10 === 0 ? ['all', 'rare'] : ['all'], about: 'long '.repeat(50) });
 const user = (id) => ({ ...oldUser(id), plan: id < 20 ? 'migrated from 0' : 'paid' });
 
-const indexes = { email: { of: ({ email }) => email, unique: true }, team: ({ team, joined }) => [team, joined], tag: { each: ({ tags }) => tags, version: 2 } };
+const indexes = {
+  email: { of: ({ email }) => email, unique: true, plaintext: true },
+  team: { of: ({ team, joined }) => [team, joined], plaintext: true },
+  tag: { each: ({ tags }) => tags, version: 2, plaintext: true },
+};
 const VERSION_1 = { version: 1, migrate: (old, version) => ({ ...old, plan: `migrated from ${version}` }), compression: true };
 const CURRENT = { ...VERSION_1, encryption: { masterKey: { writing: NEW_KEY, reading: [OLD_KEY] } } };
 const key = ({ id }) => id;

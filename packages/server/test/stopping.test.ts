@@ -68,7 +68,7 @@ test('a connection that has sent nothing, as browsers open some in advance, dela
 test('a stalled request and a stalled handshake are cut off after five seconds', async () => {
   const file = (name: string): Uint8Array =>
     readFileSync(new URL(`fixtures/localhost.${name}`, import.meta.url));
-  const server = await served({ tls: { cert: file('crt'), key: file('key') } });
+  const server = await served({ tls: { cert: file('crt'), key: file('key') }, trustsLocal: true });
   const address = { host: '127.0.0.1', port: Number(new URL(server.url).port) };
   const handshake = connect(address);
   await once(handshake, 'connect');

@@ -23,7 +23,7 @@ async function served(prepare?: (engine: SingleNodeEngine) => Promise<AuthServic
   const dataDir = await mkdtemp(join(tmpdir(), 'htkv-server-'));
   const engine = await SingleNodeEngine.open({ dataDir });
   const auth = await prepare?.(engine);
-  const server = await serveStore({ store: engine, auth, port: 0, logLevel: 'silent' });
+  const server = await serveStore({ store: engine, auth, trustsLocal: true, port: 0, logLevel: 'silent' });
   const end = async (): Promise<void> => {
     await server.close();
     await engine.close();

@@ -3,7 +3,7 @@
  * batches. Any `KvEngine` has it; so does a reader combined with a `CommandSubmitter`, whose `submitBatch`
  * may go through a replicated log.
  */
-import type { ApplyOutcome, BatchOptions, KvEngine, KvStore, SingleInput } from '@htkv/engine';
+import type { ApplyOutcome, BatchOptions, KvEngine, KvStore, SingleInput, SyncStore } from '@htkv/engine';
 import { hasMembers, type ReplicatedStore } from '@htkv/store/internal';
 
 import { wrongType } from './failure.ts';
@@ -33,6 +33,8 @@ export function submitFreeing(
 }
 
 interface NodeAuthStore extends AuthStore {
+  readonly supports?: { readonly systemKeys: boolean };
+  readonly system?: SyncStore['system'] | undefined;
   readonly commitToCluster?: KvStore['commit'] | undefined;
 }
 
@@ -40,7 +42,10 @@ interface NodeAuthStore extends AuthStore {
 export function authStoreOf(store: AuthStore | ReplicatedAuthStore): AuthStore {
   if (isReplicated(store)) {
     const { replica } = store;
+    const { supports, system } = replica as Partial<SyncStore>;
     const node: NodeAuthStore = {
+      supports: { systemKeys: supports?.systemKeys === true },
+      system: system?.bind(replica),
       get: (key) => replica.get(key),
       getEntry: (key) => replica.getEntry(key),
       getPrefix: (prefix) => replica.getPrefix(prefix),

@@ -1,2 +1,3 @@
 export { keysOfRevocation, keysOfValidity } from '../api-keys/key-epoch.ts';
-export { endDoubtfulAccess, mayHaveHadUsers } from '../service/after-loss.ts';
+export { hasHadUsers, markIfHasUsers, mayHaveHadUsers } from '../records/had-users.ts';
+export { endDoubtfulAccess } from '../service/after-loss.ts';

@@ -6,9 +6,11 @@ import type { EncryptionContext, EnvelopeEncryptor } from '@htkv/crypto';
 import { errorCode } from '@htkv/engine';
 
 import type { AuthStore } from '../base/auth-store.ts';
+import type { BestEffortWrites } from '../base/best-effort-writes.ts';
 import { change } from '../base/change.ts';
 import { recordCorrupt } from '../base/failure.ts';
 import type { RandomBytes } from '../base/identifier.ts';
+import { markingWrites } from './had-users.ts';
 import { HashingKeys, SECRET_BYTES } from './hashing-keys.ts';
 import { SECRET_RECORD, secretKey } from './key-space.ts';
 import { decodeSecret, encodeSecret } from './secret-record.ts';
@@ -19,9 +21,17 @@ export class StoredSecret {
   readonly #store: AuthStore;
   readonly #encryptor: EnvelopeEncryptor;
   readonly #randomBytes: RandomBytes;
+  readonly #bestEffort: BestEffortWrites;
   #keys: HashingKeys | undefined;
+  #marking: Promise<unknown> | undefined;
 
-  constructor(store: AuthStore, encryptor: EnvelopeEncryptor, randomBytes: RandomBytes) {
+  constructor(
+    store: AuthStore,
+    encryptor: EnvelopeEncryptor,
+    randomBytes: RandomBytes,
+    bestEffort: BestEffortWrites,
+  ) {
+    this.#bestEffort = bestEffort;
     this.#store = store;
     this.#encryptor = encryptor;
     this.#randomBytes = randomBytes;
@@ -29,9 +39,14 @@ export class StoredSecret {
 
   /** The keys; creates the secret if there is none. Rejects as the store and the encryptor do. */
   async keys(): Promise<HashingKeys> {
-    if (this.existingKeys() === undefined) await this.#create();
+    // `clear()` may have deleted the secret. Tokens made with the cached one would not survive a restart.
+    if (this.#store.get(secretKey()) === undefined) await this.#create();
     const keys = this.existingKeys();
     if (keys === undefined) throw recordCorrupt('the secret', 'missing after it was written');
+    // Earlier releases wrote the secret without the mark.
+    await (this.#marking ??= this.#bestEffort.attempt(() =>
+      change(this.#store, () => ({ writes: markingWrites(this.#store), result: undefined })),
+    ));
     return keys;
   }
 
@@ -90,11 +105,15 @@ export class StoredSecret {
   }
 
   async #create(): Promise<void> {
+    this.#keys = undefined;
     const value = this.#newSecret();
     await change(this.#store, () => {
       const key = secretKey();
       if (this.#store.get(key) !== undefined) return { writes: [], result: undefined };
-      return { writes: [{ type: 'set', key, value, ifAbsent: true }], result: undefined };
+      return {
+        writes: [{ type: 'set', key, value, ifAbsent: true }, ...markingWrites(this.#store)],
+        result: undefined,
+      };
     });
   }
 

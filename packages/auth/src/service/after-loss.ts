@@ -2,9 +2,10 @@
  * Keeps a loss of records from letting anyone in. A lost write may have been a revocation, and a store that has lost all of
  * its users looks like one that never had any.
  */
-import { errorCode, type KvStore, type SkippedKeys, type SyncStore } from '@htkv/engine';
+import { errorCode, type SkippedKeys, type SyncStore } from '@htkv/engine';
 
 import { decodeApiKey } from '../records/api-key-record.ts';
+import { HAD_USERS, hasRecords, mayHaveHadUsers, type Likelihood } from '../records/had-users.ts';
 import {
   API_KEY_PREFIX,
   apiKeyMetadataKey,
@@ -16,11 +17,6 @@ import {
   userKey,
 } from '../records/key-space.ts';
 import { AUTH_RANGES } from '../rules/record-ranges.ts';
-
-/** The system key that stands in for a lost secret, which otherwise shows that a store has had users. */
-const MARK = { system: 'auth', key: 'had users' } as const;
-
-export type Likelihood = 'certainly' | 'perhaps';
 
 export interface EndedAccess {
   /** The API keys that were deleted. */
@@ -46,10 +42,10 @@ export async function endDoubtfulAccess(store: SyncStore, losses: SkippedKeys): 
   if (!hasSecret) {
     const isRecord = (key: string): boolean => AUTH_RANGES.some(({ gte, lt }) => key >= gte && key < lt);
     const hasLostRecord =
-      [...named].some(isRecord) || losses.keys.some(({ system }) => system === MARK.system);
+      [...named].some(isRecord) || losses.keys.some(({ system }) => system === HAD_USERS.system);
     if (hasLostRecord || (await hasRecords(store))) hadUsers = 'certainly';
     else if (doubtedUpTo > 0) hadUsers = (await mayHaveHadUsers(store)) ?? 'perhaps';
-    if (hadUsers !== undefined) await store.system(MARK.system).put(MARK.key, hadUsers);
+    if (hadUsers !== undefined) await store.system(HAD_USERS.system).put(HAD_USERS.key, hadUsers);
   }
 
   const keyIds: string[] = [];
@@ -71,20 +67,6 @@ export async function endDoubtfulAccess(store: SyncStore, losses: SkippedKeys): 
     ([key, version]) => isNamed(key) || version <= (losses.uncertainUpToVersion ?? 0),
   );
   return { keyIds, userIds: doubted.map(([key]) => idIn(key)), hadUsers };
-}
-
-/** For a store without a secret: whether damage has taken it, or may have. */
-export async function mayHaveHadUsers(store: KvStore): Promise<Likelihood | undefined> {
-  const { systemKeys, uncertainUpToVersion } = store.supports;
-  const mark = systemKeys ? await store.system(MARK.system).get(MARK.key) : undefined;
-  const marked = mark && (decoder.decode(mark) as Likelihood);
-  if (uncertainUpToVersion === undefined) return marked;
-  return (await hasRecords(store)) ? 'certainly' : (marked ?? 'perhaps');
-}
-
-async function hasRecords(store: KvStore): Promise<boolean> {
-  for (const range of AUTH_RANGES) if ((await store.count({ ...range, limit: 1 })) > 0) return true;
-  return false;
 }
 
 /** Undefined for a record that has expired, or with which no token is accepted anyway. */

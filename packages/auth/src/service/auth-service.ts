@@ -73,7 +73,7 @@ export class AuthService {
       hasher,
       encryptor,
       options: checked,
-      secret: new StoredSecret(store, encryptor, checked.randomBytes),
+      secret: new StoredSecret(store, encryptor, checked.randomBytes, bestEffort),
       throttle: new Throttle(store, checked.throttle, checked.now),
       bestEffort,
       emit: createEmitter(checked.onEvent, checked.now, bestEffort),

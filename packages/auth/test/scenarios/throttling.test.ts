@@ -7,6 +7,7 @@
 import { AesGcmEncryptor } from '@htkv/crypto';
 import { expect, test } from 'vitest';
 
+import { BestEffortWrites } from '../../src/base/best-effort-writes.ts';
 import { Throttle } from '../../src/login/throttle.ts';
 import { StoredSecret } from '../../src/records/stored-secret.ts';
 import { rejection } from '../rejection.ts';
@@ -227,6 +228,7 @@ function nextWaitMs(trial: TrialAuth, name: string): number {
     trial.engine,
     new AesGcmEncryptor(masterKey(7)),
     () => new Uint8Array(),
+    new BestEffortWrites(() => undefined),
   ).existingKeys();
   return new Throttle(trial.engine, throttle, () => trial.now).waitMs(keys!.nameTag(name));
 }

@@ -1,14 +1,13 @@
 /**
  * Authenticates requests, and notices when a long request loses its permission. Without a token there are
- * three cases: the store has never had API keys, and this machine may do everything; the server was opened to
- * everyone, who may read and write; or a token is needed.
+ * three cases: this machine is trusted, and may do everything; the server was opened to everyone, who may read
+ * and write; or a token is needed.
  */
 import { hash, timingSafeEqual } from 'node:crypto';
 
 import type { AuthService } from '@htkv/auth';
-import { mayHaveHadUsers } from '@htkv/auth/internal';
+import { hasHadUsers } from '@htkv/auth/internal';
 import type { ClusterStore } from '@htkv/cluster';
-import { isDamage } from '@htkv/engine/internal';
 import { AUTH_KEYS } from '@htkv/store/internal';
 import type { FastifyRequest } from 'fastify';
 
@@ -25,6 +24,8 @@ export interface AccessOptions {
   readonly cluster: ClusterStore | undefined;
   readonly auth: AuthService | undefined;
   readonly isOpen: boolean;
+  /** Whether this machine is trusted until there is an API key, instead of until there is a user. */
+  readonly trustsLocal: boolean;
   /** The origins of other sites whose pages may send requests. */
   readonly origins: readonly string[];
   readonly counts: SharedCounts;
@@ -61,30 +62,6 @@ export class AccessControl {
   async hasKeys(): Promise<boolean> {
     const first = await this.#options.store.keys({ prefix: AUTH_KEYS.apiKeys, limit: 1 }).toArray();
     return first.length > 0;
-  }
-
-  /**
-   * Whether a user was ever created. The auth secret remains after all keys are revoked and all users
-   * deleted.
-   */
-  async hasSecret(): Promise<boolean> {
-    return this.#options.store.has(AUTH_KEYS.secret);
-  }
-
-  /**
-   * Whether the store has had users, even if damage has taken their records. Where nothing shows that, the master key does:
-   * a server with API keys does not start without one.
-   */
-  async hasHadUsers(): Promise<boolean> {
-    const { store, auth } = this.#options;
-    try {
-      if (await this.hasSecret()) return true;
-      const likelihood = await mayHaveHadUsers(store);
-      return likelihood === 'certainly' || (likelihood === 'perhaps' && auth !== undefined);
-    } catch (error) {
-      if (!isDamage(error)) throw error;
-      return true;
-    }
   }
 
   /** Whether this thread knows that requests need a token. */
@@ -185,12 +162,9 @@ export class AccessControl {
 
   async #withoutToken(request: GuardedRequest): Promise<Caller> {
     const { isOpen, origins, counts } = this.#options;
-    if (!isOpen) {
-      // The secret is created before the first key, and is cheaper to look up, so it is tested first.
-      if (counts.sum('closed') > 0 || ((await this.hasSecret()) && (await this.hasKeys()))) {
-        this.close();
-        throw tokenNeeded();
-      }
+    if (!isOpen && (counts.sum('closed') > 0 || (await this.#hasTrustEnded()))) {
+      this.close();
+      throw tokenNeeded();
     }
     if (isOwnPage(request.headers.origin, request.host, origins)) {
       if (isOpen) return EVERYONE;
@@ -198,6 +172,12 @@ export class AccessControl {
     }
     const reason = 'requests through a proxy, from another site or to another host name require an API token';
     throw new HttpFailure(403, 'SERVER_FOREIGN_REQUEST', reason);
+  }
+
+  async #hasTrustEnded(): Promise<boolean> {
+    const { store, trustsLocal } = this.#options;
+    // A user is created before the first key, and is cheaper to look up, so it is tested first.
+    return (await hasHadUsers(store)) && (!trustsLocal || this.hasKeys());
   }
 }
 

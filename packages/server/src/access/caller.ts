@@ -71,7 +71,9 @@ export class Caller {
 }
 
 export function tokenNeeded(): HttpFailure {
-  return unauthenticated('authentication is required; send the header "Authorization: Bearer TOKEN"');
+  return unauthenticated(
+    'authentication is required; send the header "Authorization: Bearer TOKEN" (htkv-server init creates the first token)',
+  );
 }
 
 export function unauthenticated(message: string, detail = ''): HttpFailure {

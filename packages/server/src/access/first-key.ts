@@ -1,6 +1,6 @@
 /**
- * Notices the first API key of a cluster, even if another node creates it. Otherwise a node that received no request while the
- * key existed would still give its own machine full access after the key is revoked.
+ * Notices the first API key of a cluster, even if another node creates it. Otherwise a node with `trustsLocal` that received no
+ * request while the key existed would still give its own machine full access after the key is revoked.
  */
 import { isDeepStrictEqual } from 'node:util';
 

@@ -39,13 +39,16 @@ export interface ServerOptions {
   readonly tiered?: TieredStore | undefined;
   /** A continuous backup to report in the log, `/health`, `/stats` and `/metrics`. The caller closes it. */
   readonly backup?: Pick<ContinuousBackup, 'stats'> | undefined;
-  /** Verifies API tokens. Required if the store has API keys. */
+  /** Verifies API tokens, which requests then need. Required if the store has API keys. */
   readonly auth?: AuthService | undefined;
   /** Namespaces to serve under `/ns/`. Other routes never expose their keys. */
   readonly namespaces?: StorageManager | undefined;
   /** Allows anyone to read and write without a token. Default: false. */
   readonly isOpen?: boolean | undefined;
-  /** If no API key is left, gives clients on this machine full access without a token until one is created. Default: false. */
+  /**
+   * Gives clients on this machine full access without a token while the store has no API key. Default: false, which gives it only
+   * without `auth`, `tls` and `trustedProxies`, and only if the store has never had a user.
+   */
   readonly trustsLocal?: boolean | undefined;
   /** Address to listen on. Default: 127.0.0.1. A non-loopback address requires an API key or `isOpen`. */
   readonly host?: string | undefined;

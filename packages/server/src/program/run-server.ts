@@ -48,8 +48,9 @@ Options:
                           example if all tokens are lost
   --open                  allow anyone to read and write without an API key;
                           administration still needs a token
-  --trust-local           if no API key is left, give clients on this machine
-                          full access without a token until you create one
+  --trust-local           while the store has no API key, give clients on this
+                          machine full access, even with a master key, TLS,
+                          trusted proxies or users
   -h, --help              print help
   -V, --version           print the version
 

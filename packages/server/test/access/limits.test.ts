@@ -102,18 +102,24 @@ test('a malformed request, or one with too long headers, gets a response too', a
   expect(await exchange(server.url, long)).toMatch(/^HTTP\/1.1 431 .+"SERVER_HEADER_TOO_LARGE"\}$/s);
 });
 
-test('with a certificate it speaks HTTPS', async () => {
-  const file = (name: string): Uint8Array =>
-    readFileSync(new URL(`../fixtures/localhost.${name}`, import.meta.url));
-  await using server = await served({ tls: { cert: file('crt'), key: file('key') } });
-  expect(server.url).toMatch(/^https:/);
-  const status = await new Promise((resolve, reject) => {
-    secureRequest(`${server.url}/count`, { ca: [Buffer.from(file('crt'))], agent: false }, (response) => {
-      response.resume();
-      resolve(response.statusCode);
-    })
-      .on('error', reject)
-      .end();
-  });
-  expect(status).toBe(200);
-});
+test.for([
+  [false, 401],
+  [true, 200],
+] as const)(
+  'with a certificate it speaks HTTPS; with trustsLocal %s, the status is %i',
+  async ([trustsLocal, expected]) => {
+    const file = (name: string): Uint8Array =>
+      readFileSync(new URL(`../fixtures/localhost.${name}`, import.meta.url));
+    await using server = await served({ tls: { cert: file('crt'), key: file('key') }, trustsLocal });
+    expect(server.url).toMatch(/^https:/);
+    const status = await new Promise((resolve, reject) => {
+      secureRequest(`${server.url}/count`, { ca: [Buffer.from(file('crt'))], agent: false }, (response) => {
+        response.resume();
+        resolve(response.statusCode);
+      })
+        .on('error', reject)
+        .end();
+    });
+    expect(status).toBe(expected);
+  },
+);

@@ -44,7 +44,15 @@ export async function servedNode(
   const auth = createArgon2AesGcmAuth(cluster, new Uint8Array(32));
   const tiered = tier && (await TieredStore.open(cluster, tier));
   const namespaces = await StorageManager.open({ store: cluster.local });
-  const server = await serveStore({ store: cluster, tiered, auth, namespaces, port: 0, logLevel: 'silent' });
+  const server = await serveStore({
+    store: cluster,
+    tiered,
+    auth,
+    namespaces,
+    trustsLocal: true,
+    port: 0,
+    logLevel: 'silent',
+  });
   const stop = async (): Promise<void> => {
     await server.close();
     await auth.settled();

@@ -17,7 +17,14 @@ async function served(): Promise<{
   const engine = await SingleNodeEngine.open({ dataDir: freshDirectory() });
   const auth = createArgon2AesGcmAuth(engine, new Uint8Array(32));
   const namespaces = await StorageManager.open({ store: engine });
-  const server = await serveStore({ store: engine, auth, namespaces, port: 0, logLevel: 'silent' });
+  const server = await serveStore({
+    store: engine,
+    auth,
+    namespaces,
+    trustsLocal: true,
+    port: 0,
+    logLevel: 'silent',
+  });
   onTestFinished(async () => {
     await server.close();
     await namespaces.close();

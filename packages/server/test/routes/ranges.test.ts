@@ -11,7 +11,7 @@ interface Page {
 
 let server: Served;
 beforeAll(async () => {
-  server = await served();
+  server = await served({ trustsLocal: true });
   await server.engine.putMany(
     Array.from({ length: 25 }, (_, index) => [`key ${String(index).padStart(2, '0')}`, `${index}`]),
   );

@@ -89,7 +89,7 @@ test('an error is reported with its position, and what came before is kept', asy
 test('a backup is the store of one moment, with its users', async () => {
   const authOf = (engine: SingleNodeEngine): ReturnType<typeof createArgon2AesGcmAuth> =>
     createArgon2AesGcmAuth(engine, new Uint8Array(32));
-  await using source = await served({}, {}, authOf);
+  await using source = await served({ trustsLocal: true }, {}, authOf);
   await authOf(source.engine).createUser('ada', 'a long password');
   await source.engine.putMany(Array.from({ length: 2000 }, (_, index) => [`key ${index}`, `${index}`]));
   const backup = await bytesOf(`${source.url}/admin/backup`);

@@ -7,7 +7,9 @@ import { request, sendJson, type ErrorResponse } from '../request.ts';
 import { served } from '../served.ts';
 
 test('users and keys are made, listed, changed and removed', async () => {
-  await using server = await served({}, {}, (engine) => createArgon2AesGcmAuth(engine, new Uint8Array(32)));
+  await using server = await served({ trustsLocal: true }, {}, (engine) =>
+    createArgon2AesGcmAuth(engine, new Uint8Array(32)),
+  );
   const users = `${server.url}/admin/users`;
   // Without any key, this machine may do everything.
   const made = await sendJson(users, { username: 'Ada', password: 'a long password' });

@@ -4,7 +4,7 @@
  */
 import { equalConstantTime } from '@htkv/crypto';
 
-import { mayBeOutdated } from '../base/auth-store.ts';
+import { catchUp, mayBeOutdated } from '../base/auth-store.ts';
 import { change } from '../base/change.ts';
 import { isDue } from '../base/coarse-time.ts';
 import { parseToken, type ParsedToken } from '../base/identifier.ts';
@@ -63,9 +63,16 @@ export class ApiKeyCheck {
   }
 
   async authenticate(presented: unknown, options: AuthenticateOptions): Promise<ApiKeyRecord | undefined> {
-    const { store, secret, options: service, emit } = this.#context;
     const scopes = checkAuthenticateOptions(options);
     const parsed = parseToken(presented);
+    const catchingUp = parsed && catchUp(this.#context.store);
+    if (catchingUp !== undefined) await catchingUp;
+    return this.authenticateNow(parsed, scopes);
+  }
+
+  /** On a node of a cluster, decides by the replica as it is. */
+  authenticateNow(parsed: ParsedToken | undefined, scopes: readonly string[]): ApiKeyRecord | undefined {
+    const { store, secret, options: service, emit } = this.#context;
     const keys = parsed === undefined ? undefined : secret.existingKeys();
     if (parsed === undefined || keys === undefined) return undefined;
     const now = service.now();

@@ -1,6 +1,7 @@
 /** Creates, changes, rotates, lists and revokes API keys. */
 import { errorCode, type Entry } from '@htkv/engine';
 
+import { catchUp } from '../base/auth-store.ts';
 import { change, type PlannedChange } from '../base/change.ts';
 import { momentAfter } from '../base/coarse-time.ts';
 import { apiKeyNotFound, userNotFound, warnOfExpiredKey } from '../base/failure.ts';
@@ -56,6 +57,7 @@ export class ApiKeys {
     const { scopes, expiresAt } = checkApiKeyOptions(options);
     const plain = metadataBytes(metadata);
     if (!isUserId(userId)) throw userNotFound();
+    await catchUp(store);
     const keys = await secret.keys();
     const issued = await change<IssuedApiKey>(store, () => {
       const owner = store.getEntry(userKey(userId));
@@ -92,6 +94,7 @@ export class ApiKeys {
     const { store, encryptor, options: service } = this.#context;
     const { metadata, ...fields } = checkApiKeyChanges(changes, service.now());
     const envelope = sealMetadata(encryptor, apiKeyRecordName(keyId), metadataBytes(metadata));
+    await catchUp(store);
     const record = await this.#change(keyId, (key, { version }) => {
       const before = apiKeyMetadata(store, key);
       const next = { ...key, ...fields, metadata: metadata === undefined ? before : envelope };
@@ -111,6 +114,7 @@ export class ApiKeys {
     const { store, options: service, secret } = this.#context;
     const overlapMs = checkRotateOptions(options, service.rotationOverlapMs);
     if (!isKeyId(keyId)) throw apiKeyNotFound();
+    await catchUp(store);
     const keys = await secret.keys();
     const issued = await this.#change<IssuedApiKey>(keyId, (key, { version, expiresAt }) => {
       const token = newToken(keyId, service.randomBytes);
@@ -133,6 +137,7 @@ export class ApiKeys {
   /** Revokes a key; false if there is no such key. */
   async revoke(keyId: string): Promise<boolean> {
     const { store, emit } = this.#context;
+    await catchUp(store);
     const isRevoked = await change(store, () => {
       const entry = isKeyId(keyId) ? store.getEntry(apiKeyKey(keyId)) : undefined;
       if (entry === undefined) return { writes: [], result: false };
@@ -147,6 +152,7 @@ export class ApiKeys {
   /** Revokes all API keys of a user; resolves with how many. */
   async revokeAll(userId: string): Promise<number> {
     const { store, emit } = this.#context;
+    await catchUp(store);
     const revoked = await change<readonly string[]>(store, () => {
       const owner = isUserId(userId) ? store.getEntry(userKey(userId)) : undefined;
       const keyIds = owner === undefined ? [] : ownedKeyIds(store, userId);
@@ -166,6 +172,7 @@ export class ApiKeys {
   async list(userId: string): Promise<ApiKeyRecord[]> {
     const { store, options } = this.#context;
     if (!isUserId(userId)) return [];
+    await catchUp(store);
     return ownedKeyIds(store, userId).flatMap((keyId) => {
       try {
         const bytes = store.get(apiKeyKey(keyId));

@@ -16,9 +16,16 @@ export function mayBeOutdated(store: AuthStore, version: number): boolean {
   return version <= (supports?.uncertainUpToVersion ?? 0);
 }
 
-/** A node of a cluster. Records are read from its replica, which may lack the latest changes made at other nodes. */
+/** A node of a cluster. Records are read from its replica, after `reach`. */
 export interface ReplicatedAuthStore extends Pick<AuthStore, 'submitBatch'> {
   readonly replica: Omit<AuthStore, 'submitBatch'>;
+  /** Resolves when the replica has every write that was acknowledged before the call. */
+  reach(): Promise<void>;
+}
+
+/** Each call awaits this before it reads, or it could miss a revocation at another node. Undefined outside a cluster. */
+export function catchUp(store: AuthStore): Promise<void> | undefined {
+  return (store as NodeAuthStore).catchUp?.();
 }
 
 /** Submits a batch that deletes more than it writes, which a cluster that is short of space still accepts. */
@@ -35,6 +42,7 @@ export function submitFreeing(
 interface NodeAuthStore extends AuthStore {
   readonly supports?: { readonly systemKeys: boolean };
   readonly system?: SyncStore['system'] | undefined;
+  readonly catchUp?: () => Promise<void>;
   readonly commitToCluster?: KvStore['commit'] | undefined;
 }
 
@@ -42,6 +50,8 @@ interface NodeAuthStore extends AuthStore {
 export function authStoreOf(store: AuthStore | ReplicatedAuthStore): AuthStore {
   if (isReplicated(store)) {
     const { replica } = store;
+    if (typeof store.reach !== 'function')
+      throw wrongType('a store with a replica must have a method reach()');
     const { supports, system } = replica as Partial<SyncStore>;
     const node: NodeAuthStore = {
       supports: { systemKeys: supports?.systemKeys === true },
@@ -50,6 +60,7 @@ export function authStoreOf(store: AuthStore | ReplicatedAuthStore): AuthStore {
       getEntry: (key) => replica.getEntry(key),
       getPrefix: (prefix) => replica.getPrefix(prefix),
       submitBatch: (commands, options) => store.submitBatch(commands, options),
+      catchUp: () => store.reach(),
       commitToCluster: (store as Partial<Pick<KvStore, 'commit'>>).commit?.bind(store),
     };
     return node;

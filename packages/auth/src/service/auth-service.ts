@@ -14,7 +14,7 @@ import { revokeDespiteFaults } from '../api-keys/revoke-despite-faults.ts';
 import { authStoreOf, type AuthStore, type ReplicatedAuthStore } from '../base/auth-store.ts';
 import { createEmitter } from '../base/event.ts';
 import { kindOf, wrongMasterKey, wrongType } from '../base/failure.ts';
-import { isKeyId, isUserId } from '../base/identifier.ts';
+import { isKeyId, isUserId, parseToken } from '../base/identifier.ts';
 import { BestEffortWrites } from '../base/best-effort-writes.ts';
 import type { ServiceContext } from '../login/service-context.ts';
 import { Throttle } from '../login/throttle.ts';
@@ -40,6 +40,7 @@ import {
 } from '../rules/password.ts';
 import { PasswordLogin } from '../users/password-login.ts';
 import { UserAccounts } from '../users/user-accounts.ts';
+import { REPLICA_CHECK, type ReplicaCheck } from './replica-check.ts';
 import { rewrapAll, type RewrapOptions, type RewrapReport } from './rewrap.ts';
 
 const NO_OPTIONS = {};
@@ -82,6 +83,8 @@ export class AuthService {
     this.#login = new PasswordLogin(this.#context);
     this.#apiKeys = new ApiKeys(this.#context);
     this.#apiKeyCheck = new ApiKeyCheck(this.#context);
+    const check: ReplicaCheck = (token) => this.#apiKeyCheck.authenticateNow(parseToken(token), []);
+    Object.defineProperty(this, REPLICA_CHECK, { value: check });
   }
 
   /**

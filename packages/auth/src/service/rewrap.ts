@@ -7,7 +7,7 @@ import type { EnvelopeEncryptor } from '@htkv/crypto';
 import { errorCode } from '@htkv/engine';
 import { checkKnownOptions } from '@htkv/engine/store';
 
-import type { AuthStore } from '../base/auth-store.ts';
+import { catchUp, type AuthStore } from '../base/auth-store.ts';
 import { change } from '../base/change.ts';
 import type { ServiceContext } from '../login/service-context.ts';
 import { decodeApiKey } from '../records/api-key-record.ts';
@@ -110,6 +110,7 @@ export async function rewrapAll(
 ): Promise<RewrapReport> {
   checkKnownOptions(options, ['discardLost'], 'options');
   const discardLost = options.discardLost === true;
+  await catchUp(store);
   const failures: RewrapFailure[] = [];
   const discardedKeys = discardLost ? await replaceLostSecret(store, secret) : 0;
   const counts = { current: 0, rewrapped: (await secret.rewrap()) ? 1 : 0, discarded: discardedKeys };

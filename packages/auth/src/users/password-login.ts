@@ -8,7 +8,7 @@ import { nextAttempt } from '@htkv/store/internal';
 
 import { ownedKeyIds, revocation } from '../api-keys/owned-keys.ts';
 import { revokeDespiteFaults } from '../api-keys/revoke-despite-faults.ts';
-import { mayBeOutdated } from '../base/auth-store.ts';
+import { catchUp, mayBeOutdated } from '../base/auth-store.ts';
 import { change } from '../base/change.ts';
 import { isDue } from '../base/coarse-time.ts';
 import { throttled } from '../base/failure.ts';
@@ -82,6 +82,7 @@ export class PasswordLogin {
     const isPossible = passwordBytes(password, 'exact') !== undefined;
     if (name === undefined || !isPossible) return undefined;
     const { store, secret, throttle, emit } = this.#context;
+    await catchUp(store);
     const keys = await secret.keys();
     const sourceTag = source === undefined ? undefined : keys.sourceTag(name, source);
     const isKnown = sourceTag !== undefined && throttle.isKnown(sourceTag);

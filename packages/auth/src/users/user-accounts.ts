@@ -7,7 +7,7 @@ import { adoptedHash, type SecretHasher } from '@htkv/crypto';
 import { errorCode, type SingleInput } from '@htkv/engine';
 
 import { ownedKeyIds, revocation } from '../api-keys/owned-keys.ts';
-import type { AuthStore } from '../base/auth-store.ts';
+import { catchUp, type AuthStore } from '../base/auth-store.ts';
 import { change } from '../base/change.ts';
 import { usernameTaken } from '../base/failure.ts';
 import { isUserId, newUserId } from '../base/identifier.ts';
@@ -44,6 +44,7 @@ export class UserAccounts {
     const bytes = newPasswordBytes(password, passwordForm);
     const plain = metadataBytes(metadata);
     await requireGoodPassword(options, password, name.shown);
+    await catchUp(store);
     // An early check that saves the hash; the condition on the write decides.
     freeName(store, name.indexed);
     await this.#context.secret.keys();
@@ -59,6 +60,7 @@ export class UserAccounts {
     const plain = metadataBytes(metadata);
     const passwordHash = adoptedHash(theirHash);
     await requireAcceptable(hasher, passwordHash);
+    await catchUp(this.#context.store);
     // Other systems take passwords as they are typed.
     const user = await this.#add(name, { passwordHash, passwordForm: 'exact' }, plain);
     emit('userImported', { userId: user.userId });
@@ -93,24 +95,28 @@ export class UserAccounts {
   }
 
   async byId(userId: string): Promise<UserRecord | undefined> {
+    await catchUp(this.#context.store);
     const user = userById(this.#context.store, userId);
     return user === undefined ? undefined : this.#recordOf(user);
   }
 
   async byName(username: string): Promise<UserRecord | undefined> {
     const name = lookUpName(username);
+    await catchUp(this.#context.store);
     const user = name === undefined ? undefined : userByName(this.#context.store, name);
     return user === undefined ? undefined : this.#recordOf(user);
   }
 
   async list(): Promise<UserRecord[]> {
     const { store, options } = this.#context;
+    await catchUp(store);
     return allUsers(store, options.onNoteFailure).map((user) => this.#recordOf(user));
   }
 
   /** Deletes the user, the name and all API keys of the user as one batch. False if there is no such user. */
   async delete(userId: string): Promise<boolean> {
     const { store, emit } = this.#context;
+    await catchUp(store);
     const isDeleted = await change(store, () => {
       const key = userKey(userId);
       const entry = isUserId(userId) ? store.getEntry(key) : undefined;
@@ -133,6 +139,7 @@ export class UserAccounts {
   async setMetadata(userId: string, metadata: unknown): Promise<boolean> {
     const { store, encryptor } = this.#context;
     const envelope = sealMetadata(encryptor, userRecordName(userId), metadataBytes(metadata));
+    await catchUp(store);
     return change(store, () => {
       const entry = isUserId(userId) ? store.getEntry(userKey(userId)) : undefined;
       if (entry === undefined) return { writes: [], result: false };
@@ -147,6 +154,7 @@ export class UserAccounts {
   async resetPassword(userId: string, password: Password, revokes: boolean): Promise<boolean> {
     const { store, hasher, options, secret, throttle, emit } = this.#context;
     const bytes = newPasswordBytes(password, options.passwordForm);
+    await catchUp(store);
     const user = userById(store, userId);
     if (user === undefined) return false;
     await requireGoodPassword(options, password, user.username);

@@ -37,7 +37,11 @@ function asEngine(engine: SingleNodeEngine): AuthStore {
 }
 
 function asClusterNode(engine: SingleNodeEngine): ReplicatedAuthStore {
-  return { replica: engine, submitBatch: engine.submitBatch.bind(engine) };
+  return {
+    reach: async () => undefined,
+    replica: engine,
+    submitBatch: engine.submitBatch.bind(engine),
+  };
 }
 
 /** Only the methods that are required. */

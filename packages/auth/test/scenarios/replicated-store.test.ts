@@ -18,7 +18,7 @@ function asynchronousOver(engine: TenLineEngine) {
 
 test('a store with a replica keeps users and API keys', async () => {
   const replica = new TenLineEngine();
-  const node: ReplicatedAuthStore = { ...asynchronousOver(replica), replica };
+  const node: ReplicatedAuthStore = { ...asynchronousOver(replica), replica, reach: async () => undefined };
   const service = new AuthService(node, new QuickHasher(), new AesGcmEncryptor(masterKey(7)));
   const { userId } = await service.createUser('ada', 'secret');
   const [{ keyId }, token] = await service.createApiKey(userId, 'key');

@@ -5,9 +5,10 @@
  */
 import { hash, timingSafeEqual } from 'node:crypto';
 
-import type { AuthService } from '@htkv/auth';
-import { hasHadUsers } from '@htkv/auth/internal';
+import type { ApiKeyRecord, AuthService } from '@htkv/auth';
+import { authenticateAtReplica, hasHadUsers } from '@htkv/auth/internal';
 import type { ClusterStore } from '@htkv/cluster';
+import type { Awaitable } from '@htkv/store';
 import { AUTH_KEYS } from '@htkv/store/internal';
 import type { FastifyRequest } from 'fastify';
 
@@ -147,7 +148,7 @@ export class AccessControl {
   async #ofToken(authorization: string): Promise<Caller> {
     const token = /^Bearer +(\S+)$/i.exec(authorization)?.[1];
     const position = this.#options.cluster?.position;
-    const record = token === undefined ? undefined : await this.#options.auth?.authenticateApiKey(token);
+    const record = token === undefined ? undefined : await this.#keyOf(token);
     if (record === undefined) {
       const problem =
         token === undefined
@@ -158,6 +159,14 @@ export class AccessControl {
     this.close();
     const { scopes, keyId, ownerId } = record;
     return new Caller(scopes, keyId, position === undefined ? undefined : { ownerId, position });
+  }
+
+  /** A node has passed the request's barrier, or makes its commit depend on the key; see `consistency.ts`. */
+  #keyOf(token: string): Awaitable<ApiKeyRecord | undefined> {
+    const { auth, cluster } = this.#options;
+    return (
+      auth && (cluster === undefined ? auth.authenticateApiKey(token) : authenticateAtReplica(auth, token))
+    );
   }
 
   async #withoutToken(request: GuardedRequest): Promise<Caller> {

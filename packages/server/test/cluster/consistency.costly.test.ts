@@ -77,6 +77,7 @@ test('only a caller with a token learns the position, also from a failure', asyn
 test.for([
   ['GET /count', undefined, {}],
   ['PUT /values/k', 'v', LOCAL],
+  ['GET /admin/users', undefined, LOCAL],
 ] as const)('a key that was revoked at another node is refused by %s', async ([line, body, more]) => {
   const { log, a, b } = await servedPair();
   const { keyId, headers } = await keyAt(a, 'write');
@@ -85,6 +86,63 @@ test.for([
   log.isolate('b');
   await a.auth.revokeApiKey(keyId);
   expect((await behindBarrier(log, b, () => b.send(line, body, { ...headers, ...more }))).status).toBe(401);
+});
+
+test('a local read with a token needs no log', async () => {
+  const { log, a, b } = await servedPair();
+  const { headers } = await keyAt(a, 'read');
+  expect((await b.send('GET /count', undefined, headers)).status).toBe(200);
+  log.isolate('b');
+  expect((await b.send('GET /count', undefined, { ...headers, ...LOCAL })).status).toBe(200);
+});
+
+test('the auth service of a lagging node misses no change that another node has made', async () => {
+  const { log, a, b } = await servedPair();
+  const lagging = async <Made, Result>(
+    change: () => Promise<Made>,
+    call: (made: Made) => Promise<Result>,
+  ): Promise<Result> => {
+    await b.auth.settled();
+    await b.cluster.reach();
+    log.isolate('b');
+    const made = await change();
+    vi.spyOn(b.cluster, 'reach').mockClear();
+    return behindBarrier(log, b, () => call(made));
+  };
+  const newKey = (): ReturnType<typeof keyAt> => keyAt(a, 'read');
+  expect(await lagging(newKey, () => b.auth.listUsers())).toHaveLength(1);
+  const { userId } = (await a.auth.findUser('ada'))!;
+  expect(await lagging(newKey, ({ keyId }) => b.auth.revokeApiKey(keyId))).toBe(true);
+  expect(await lagging(newKey, () => b.auth.listApiKeys(userId))).toHaveLength(2);
+  await a.auth.revokeApiKeys(userId);
+  expect(await lagging(newKey, () => b.auth.revokeApiKeys(userId))).toBe(1);
+
+  const { keyId, token } = await newKey();
+  expect(await b.auth.authenticateApiKey(token)).toMatchObject({ keyId });
+  expect(
+    await lagging(
+      () => a.auth.revokeApiKey(keyId),
+      () => b.auth.authenticateApiKey(token),
+    ),
+  ).toBeUndefined();
+  expect(
+    await lagging(
+      () => a.auth.resetPassword(userId, 'another password'),
+      () => b.auth.verifyPassword('ada', 'a long password'),
+    ),
+  ).toBe(false);
+  expect(
+    await lagging(
+      () => a.auth.createUser('bob', 'a long password'),
+      (bob) => b.auth.deleteUser(bob.userId),
+    ),
+  ).toBe(true);
+  expect(
+    await lagging(
+      () => a.auth.deleteUser(userId),
+      () => b.auth.getUser(userId),
+    ),
+  ).toBeUndefined();
 });
 
 test('a node that got no request while there was a key needs a token afterwards too', async () => {

@@ -1,78 +1,141 @@
 /**
  * Where the directory cannot hold a private socket: on Windows, and on file systems without Unix permissions. The owner listens
- * on a random name outside of it, which any user may connect to, and may take once the owner has ended. So a file in the directory
- * has two secrets beside the name: a guest sends the first, and the owner replies with the second. Each owner makes new ones.
+ * on a random name outside of it, which any user may connect to, and may take once the owner has ended. So each side proves that it
+ * may read and write the directory: it gets a random challenge, and writes a digest of it into the file that has the name.
+ * Overwriting that file needs no free space, and on Windows a right that creating a file does not show.
  */
-import type { Buffer } from 'node:buffer';
-import { randomBytes, timingSafeEqual } from 'node:crypto';
+import { Buffer } from 'node:buffer';
+import { hash, randomBytes } from 'node:crypto';
+import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
+import { retried } from '@htkv/engine/internal';
+import { CodedError } from '@htkv/store';
 import { realTime } from '@htkv/store/internal';
 
 const PART_BYTES = 16;
+/** The name, and a secret that binds the proofs to this owner. */
+const HEADER_BYTES = 2 * PART_BYTES;
+/** A guest whose proof is overwritten by another's connects again. */
+const SLOTS = 254;
+const FILE_BYTES = HEADER_BYTES + SLOTS * PART_BYTES;
 /** A peer that stays silent for so long is dropped. If it was only busy, the guest connects again. */
 const GREETING_MS = 2000;
+const PROVEN = Uint8Array.of(1);
+
+type Role = 'guest' | 'owner';
 
 export class NamedEndpoint {
-  /** The content of the file: the name, the guest's secret and the owner's. */
+  /** The content of the file: the header, and slots for proofs. */
   readonly bytes: Buffer;
 
-  /** A new endpoint, unless `bytes` are given. Throws if they are incomplete, as while they are written. */
-  constructor(bytes: Buffer = randomBytes(3 * PART_BYTES)) {
-    if (bytes.length !== 3 * PART_BYTES)
-      throw new Error('the process that owns the store is not accepting connections yet');
+  /** A new endpoint, unless the `bytes` of a file are given. */
+  constructor(bytes: Buffer = Buffer.concat([randomBytes(HEADER_BYTES)], FILE_BYTES)) {
+    if (bytes.length !== FILE_BYTES)
+      throw new CodedError(
+        'STORAGE_LOCKED',
+        'the process that owns the store runs a release that cannot share it with this one on this system, ' +
+          'such as 0.9.0 or earlier; upgrade or stop that process',
+      );
     this.bytes = bytes;
   }
 
   /** A named pipe, an abstract socket, or a socket in the temporary folder. */
   get path(): string {
-    const name = `htkv-${this.#part(0).toString('hex')}`;
+    const name = `htkv-${this.bytes.toString('hex', 0, PART_BYTES)}`;
     if (process.platform === 'win32') return `\\\\.\\pipe\\${name}`;
     return process.platform === 'linux' ? `\0${name}` : join(tmpdir(), name);
   }
 
-  /** The owner's side. Rejects, and closes `socket`, unless the peer has read the file. */
-  async admit(socket: Socket): Promise<void> {
-    await expectSecret(socket, this.#part(1));
-    socket.write(this.#part(2));
+  /** The owner's side. Rejects, and closes `socket`, unless the peer has written to `file`. */
+  admit(socket: Socket, file: () => string): Promise<void> {
+    return greet(socket, async () => {
+      const challenge = randomBytes(PART_BYTES);
+      socket.write(challenge);
+      const theirs = await receive(socket, PART_BYTES);
+      this.#verify(file(), 'guest', challenge);
+      this.#prove(file(), 'owner', theirs);
+      socket.write(PROVEN);
+    });
   }
 
-  /** The guest's side. Rejects unless the peer has written the file. */
-  async connect(): Promise<Socket> {
+  /** The guest's side. Rejects unless the peer has written to `file`. */
+  async connect(file: string): Promise<Socket> {
     const socket = connect(this.path);
-    socket.write(this.#part(1));
-    await expectSecret(socket, this.#part(2));
+    await greet(socket, async () => {
+      this.#prove(file, 'guest', await receive(socket, PART_BYTES));
+      const challenge = randomBytes(PART_BYTES);
+      socket.write(challenge);
+      await receive(socket, PROVEN.length);
+      this.#verify(file, 'owner', challenge);
+    });
     return socket;
   }
 
-  #part(index: number): Buffer {
-    return this.bytes.subarray(index * PART_BYTES, (index + 1) * PART_BYTES);
+  #prove(file: string, role: Role, challenge: Buffer): void {
+    const { proof, offset } = this.#proofOf(role, challenge);
+    let descriptor: number | undefined;
+    try {
+      descriptor = retried(() => openSync(file, 'r+'));
+      writeSync(descriptor, proof, 0, proof.length, offset);
+    } catch (cause) {
+      throw new CodedError(
+        'STORAGE_LOCKED',
+        `sharing the store requires write access to its directory: ${(cause as Error).message}; ` +
+          'run this process as the same user as the others, or use readOnly',
+        { cause },
+      );
+    } finally {
+      if (descriptor !== undefined) closeSync(descriptor);
+    }
+  }
+
+  #verify(file: string, role: Role, challenge: Buffer): void {
+    const { proof, offset } = this.#proofOf(role, challenge);
+    if (!proof.equals(readFileSync(file).subarray(offset, offset + PART_BYTES))) throw notProven();
+  }
+
+  /** With the role and the header, a challenge that is passed on to another process gives no proof for this connection. */
+  #proofOf(role: Role, challenge: Buffer): { readonly proof: Buffer; readonly offset: number } {
+    const header = this.bytes.subarray(0, HEADER_BYTES);
+    const digest = hash('sha256', Buffer.concat([header, Buffer.from(role), challenge]), 'buffer');
+    const slot = digest.readUInt16LE(PART_BYTES) % SLOTS;
+    return { proof: digest.subarray(0, PART_BYTES), offset: HEADER_BYTES + slot * PART_BYTES };
   }
 }
 
-function expectSecret(socket: Socket, secret: Buffer): Promise<void> {
+async function greet(socket: Socket, steps: () => Promise<void>): Promise<void> {
+  const cancelTimer = realTime.whenever(GREETING_MS, () => socket.destroy());
+  socket.on('error', () => undefined);
+  try {
+    await steps();
+  } catch (error) {
+    socket.destroy();
+    throw error;
+  } finally {
+    cancelTimer();
+  }
+}
+
+function receive(socket: Socket, length: number): Promise<Buffer> {
   return new Promise((resolve, reject) => {
-    const cancelTimer = realTime.whenever(GREETING_MS, () => socket.destroy());
-    const onClose = (): void => {
-      cancelTimer();
-      reject(
-        new Error(
-          'closed a connection to the shared store: ' +
-            'the other process did not authenticate with the secret in the data directory',
-        ),
-      );
-    };
+    if (socket.destroyed) return reject(notProven());
+    const onClose = (): void => reject(notProven());
     const onReadable = (): void => {
-      const sent = socket.read(secret.length) as Buffer | null;
+      const sent = socket.read(length) as Buffer | null;
       if (sent === null) return;
-      if (sent.length !== secret.length || !timingSafeEqual(sent, secret)) return void socket.destroy();
-      cancelTimer();
+      if (sent.length !== length) return void socket.destroy();
       socket.off('readable', onReadable).off('close', onClose);
-      resolve();
+      resolve(sent);
     };
     socket.on('readable', onReadable).on('close', onClose);
-    socket.on('error', () => undefined);
   });
+}
+
+function notProven(): Error {
+  return new Error(
+    'closed a connection to the shared store: the other process did not prove that it may write the directory',
+  );
 }

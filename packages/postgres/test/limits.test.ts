@@ -117,16 +117,38 @@ describe.runIf(HAS_POSTGRES)('in PostgreSQL', () => {
     expect(await store.count()).toBe(1);
   });
 
-  test('a parameter that was meant as the schema is refused, and other unknown ones are reported', async () => {
+  test('unknown parameters are refused, except harmless ones', async () => {
     const { server, url } = await newPlace();
     for (const name of ['shema', 'Schema', 'scheme', 'currentSchema', 'search_path'])
       await expect(open(`${server.url}?${name}=tenant`)).rejects.toThrow('write schema=NAME');
     await expect(open(url.replace('://', ':/'))).rejects.toThrow('invalid PostgreSQL URL');
-    using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-    await (await open(`${url}&application_name=shop&target_session_attrs=primary`)).close();
-    expect(warn.mock.calls.map(([message]) => message)).toEqual([
-      expect.stringContaining('"target_session_attrs"'),
-    ]);
+    for (const query of [
+      'sslMode=verify-full',
+      'ssl_mode=require',
+      'sslaccept=strict',
+      'tls=true',
+      'channel_binding=require',
+    ])
+      await expect(open(`${url}&${query}`)).rejects.toThrow('write sslmode=verify-full');
+    for (const query of [
+      'dbname=other',
+      'hostaddr=127.0.0.1',
+      'gssencmode=require',
+      'target_session_attrs=standby',
+    ])
+      await expect(open(`${url}&${query}`)).rejects.toMatchObject({
+        code: 'VALIDATION_RANGE',
+        message: expect.stringContaining(query.split('=')[0]!),
+      });
+    await (
+      await open(
+        `${url}&application_name=shop&target_session_attrs=primary&pgbouncer=true&connection_limit=1`,
+      )
+    ).close();
+    // The parameters are accepted, and the test's server has no TLS.
+    await expect(open(`${url}&sslmode=verify-full&channel_binding=require`)).rejects.toMatchObject({
+      code: 'POSTGRES_REFUSED',
+    });
   });
 
   test("the application's defaults for pg do not affect the store", async () => {

@@ -4,6 +4,7 @@ import { ArgumentRangeError } from '@htkv/state';
 import { CHANGES } from './changes.ts';
 import { COMMIT_RULES } from './commit-rules.ts';
 import { COMMIT_STEPS } from './commit-steps.ts';
+import { PROTECT_SCHEMA, PROTECT_TABLES } from './default-privileges.ts';
 import { READS } from './reads.ts';
 import { TABLES } from './tables.ts';
 import { COMMIT_LOCK } from './terms.ts';
@@ -18,8 +19,8 @@ export const DEFAULT_SCHEMA = 'htkv';
 const NAME = /^(?!pg_)[\w-]{1,63}$/;
 
 /**
- * Returns a statement that creates a store in `schema` (default: `htkv`), or upgrades it to the format of this release. It changes
- * nothing if the store is up to date. An administrator runs it for an application whose role may not create tables.
+ * Returns a statement that creates a store in `schema` (default: `htkv`), or upgrades it to the format of this release. It also revokes,
+ * once, what default privileges have granted on the store. An administrator runs it for an application whose role may not create tables.
  */
 export function schemaSql(schema: string = DEFAULT_SCHEMA): string {
   return upgradeSql(schema, FORMAT_STEPS);
@@ -46,10 +47,12 @@ declare
   store constant text := '${checkedSchema(schema)}';
   old_path constant text := current_setting('search_path');
   found_format int := 0;
+  item record;
 begin
 perform pg_advisory_xact_lock(hashtext('htkv'), hashtext(store));
 if not exists (select from pg_catalog.pg_namespace where nspname = store) then
   execute format('create schema %I', store);
+  ${PROTECT_SCHEMA}
 end if;
 perform set_config('search_path', quote_ident(store) || ', pg_temp', true);
 if exists (select from pg_catalog.pg_tables where schemaname = store and tablename = 'htkv_store') then
@@ -58,6 +61,8 @@ if exists (select from pg_catalog.pg_tables where schemaname = store and tablena
 end if;
 
 ${upgrades.join('\n\n')}
+
+${PROTECT_TABLES}
 
 perform set_config('search_path', old_path, true);
 end $htkv$;

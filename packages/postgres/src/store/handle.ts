@@ -7,6 +7,7 @@ import { storeClosed } from '../connection/failures.ts';
 import type { Library } from '../connection/library.ts';
 import { Routines } from '../connection/routines.ts';
 import type { PostgresWatch } from '../watch/postgres-watch.ts';
+import { identify, type Whereabouts } from './identity.ts';
 import { Session } from './session.ts';
 import type { Read } from './stored-entries.ts';
 
@@ -27,6 +28,10 @@ class Shared<Value extends { close(): unknown }> {
     return member.value;
   }
 
+  values(): Value[] {
+    return Array.from(this.#members.values(), ({ value }) => value);
+  }
+
   async release(name: string): Promise<void> {
     const member = this.#members.get(name)!;
     if ((member.users -= 1) > 0) return;
@@ -40,7 +45,8 @@ const sessions = new Shared<Session>();
 
 export class Handle {
   readonly session: Session;
-  readonly identity: string;
+  /** The address, until {@link identify} has made it the same for exactly the handles of this store. */
+  identity: string;
   readonly isReadOnly: boolean;
   readonly writes: PendingCalls = new PendingCalls();
   readonly watches: Set<PostgresWatch> = new Set();
@@ -57,8 +63,13 @@ export class Handle {
       () => new Database(library, connectionString, connectionsMax, timeoutMs),
     );
     this.session = sessions.use(names.session, () => new Session(new Routines(database, schema)));
-    this.identity = address.identity;
+    this.identity = address.place;
     this.isReadOnly = readOnly;
+  }
+
+  async identify({ place, serverStart }: Whereabouts): Promise<void> {
+    const own = { place: `${this.identity} ${place}`, serverStart };
+    this.identity = await identify(this.session, own, () => sessions.values());
   }
 
   requireOpen(): void {

@@ -66,7 +66,9 @@ export async function openInFormat(
   const settings = { timeoutMs: Math.min(timeoutMs, TIMER_MS_MAX), connectionsMax, readOnly };
   const handle = new Handle(await loadLibrary(options.pg), address, settings);
   try {
-    await prepareSchema(handle.session, steps, { createIfMissing, readOnly, historyMs });
+    await handle.identify(
+      await prepareSchema(handle.session, steps, { createIfMissing, readOnly, historyMs }),
+    );
     return new KeySpace(handle);
   } catch (error) {
     await handle.close(false);

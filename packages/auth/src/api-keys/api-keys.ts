@@ -4,7 +4,7 @@ import { errorCode, type Entry } from '@htkv/engine';
 import { catchUp } from '../base/auth-store.ts';
 import { change, type PlannedChange } from '../base/change.ts';
 import { momentAfter } from '../base/coarse-time.ts';
-import { apiKeyNotFound, userNotFound, warnOfExpiredKey } from '../base/failure.ts';
+import { apiKeyExpired, apiKeyNotFound, userNotFound } from '../base/failure.ts';
 import { isKeyId, isUserId, newKeyId, newToken } from '../base/identifier.ts';
 import type { ServiceContext } from '../login/service-context.ts';
 import {
@@ -54,7 +54,7 @@ export class ApiKeys {
   ): Promise<IssuedApiKey> {
     const { store, encryptor, options: service, secret, emit } = this.#context;
     checkLabel(label);
-    const { scopes, expiresAt } = checkApiKeyOptions(options);
+    const { scopes, expiresAt } = checkApiKeyOptions(options, service.now());
     const plain = metadataBytes(metadata);
     if (!isUserId(userId)) throw userNotFound();
     await catchUp(store);
@@ -84,7 +84,6 @@ export class ApiKeys {
       ];
       return { writes, result: [apiKeyRecord(key, key.metadata), token] };
     });
-    if (isExpired(expiresAt, service.now())) warnOfExpiredKey();
     emit('apiKeyCreated', { userId, keyId: issued[0].keyId });
     return issued;
   }
@@ -117,19 +116,18 @@ export class ApiKeys {
     await catchUp(store);
     const keys = await secret.keys();
     const issued = await this.#change<IssuedApiKey>(keyId, (key, { version, expiresAt }) => {
+      if (isExpired(key.expiresAt, service.now())) throw apiKeyExpired();
       const token = newToken(keyId, service.randomBytes);
       const validUntil = momentAfter(service.now(), overlapMs);
       const secrets: StoredSecret[] = [{ mac: keys.tokenMac(token) }];
       const [newest] = key.secrets;
       if (newest !== undefined && overlapMs > 0) secrets.push({ mac: newest.mac, validUntil });
-      // A key of the first version has no expiry time in the store, and gets none here: it may have expired
-      // long ago.
+      // A key of the first version has no expiry time in the store, and gets none here, like its other entries.
       const writes = [{ ...apiKeyWrite({ ...key, secrets }, { ifVersion: version }), expiresAt }];
       // That is a revocation of the old token, which `keysOfRevocation` has to show.
       if (overlapMs === 0) writes.push({ ...ownedKeyWrite(key), expiresAt });
       return { writes, result: [apiKeyRecord(key, apiKeyMetadata(store, key)), token] };
     });
-    if (isExpired(issued[0].expiresAt, service.now())) warnOfExpiredKey();
     this.#context.emit('apiKeyRotated', { userId: issued[0].ownerId, keyId });
     return issued;
   }

@@ -25,12 +25,12 @@ export function apiKeyNotFound(): CodedError {
   return new CodedError('AUTH_API_KEY_NOT_FOUND', 'no API key has this id');
 }
 
-/** Warns that a token was issued for an expired API key, and so will be refused. */
-export function warnOfExpiredKey(): void {
-  const message =
-    'a token was issued for an API key that has expired; ' +
-    'check that expiresAt is in milliseconds, and extend it with updateApiKey()';
-  process.emitWarning(message, { code: 'AUTH_API_KEY_EXPIRED' });
+/** A new token for this API key would be refused. Nothing was written. */
+export function apiKeyExpired(): CodedError {
+  return new CodedError(
+    'AUTH_API_KEY_EXPIRED',
+    'the API key has expired; extend its expiry before you rotate it, or create a new key',
+  );
 }
 
 /** The policy or the check for known-bad passwords refused the password. Nothing was written. */

@@ -46,11 +46,10 @@ export interface CheckedApiKeyOptions {
 
 const encoder = new TextEncoder();
 
-export function checkApiKeyOptions(options: ApiKeyOptions): CheckedApiKeyOptions {
+export function checkApiKeyOptions(options: ApiKeyOptions, now: number): CheckedApiKeyOptions {
   checkKnownOptions(options, ['scopes', 'expiresAt'], 'options');
   const { expiresAt } = options;
-  // A time in the past makes a key that has expired.
-  if (expiresAt !== undefined) checkWhole(expiresAt, 'expiresAt');
+  if (expiresAt !== undefined) checkExpiry(expiresAt, now);
   return { scopes: checkScopes(options.scopes ?? []), expiresAt };
 }
 

@@ -197,8 +197,7 @@ export class AuthService {
 
   /**
    * Creates an API key for a user. The token cannot be retrieved later, because only a keyed hash is stored.
-   * Rejects with `AUTH_USER_NOT_FOUND`. An `expiresAt` in the past creates an expired key and emits the
-   * warning `AUTH_API_KEY_EXPIRED`.
+   * Rejects with `AUTH_USER_NOT_FOUND`, or a `RangeError` for an `expiresAt` that is not in the future.
    */
   createApiKey(userId: string, label?: string, options?: ApiKeyOptions): Promise<IssuedApiKey> {
     return this.createApiKeyWithMetadata(userId, label, undefined, options);
@@ -250,7 +249,7 @@ export class AuthService {
 
   /**
    * Issues a new token for a key. The previous token stays valid for `overlapMs`, and older ones are
-   * invalidated immediately. An expired key stays expired. Rejects with `AUTH_API_KEY_NOT_FOUND`.
+   * invalidated immediately. Rejects with `AUTH_API_KEY_NOT_FOUND` or `AUTH_API_KEY_EXPIRED`.
    */
   async rotateApiKey(keyId: string, options: RotateOptions = NO_OPTIONS): Promise<IssuedApiKey> {
     checkId(keyId, 'keyId');

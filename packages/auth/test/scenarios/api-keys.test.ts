@@ -3,7 +3,7 @@
  * with an overlap, listed, revoked; and checked without a write for each use.
  */
 
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 
 import { rejection } from '../rejection.ts';
 import { TrialAuth } from '../trial-auth.ts';
@@ -167,27 +167,20 @@ test('a use that is recorded late does not bring a revoked key back', async () =
   expect(await service.authenticateApiKey(token)).toBeUndefined();
 });
 
-test('a token for a key that has expired is issued with a warning, and refused', async () => {
+test('no token is issued for a key that has expired', async () => {
   const trial = new TrialAuth();
   const { service } = trial;
   const { userId } = await service.createUser('captain', 'secret');
-  const warnings = vi.spyOn(process, 'emitWarning').mockReturnValue(undefined);
-  for (const expiresAt of [1, trial.now - 1, trial.now]) {
-    const [, token] = await service.createApiKey(userId, 'ci', { expiresAt });
-    expect(await service.authenticateApiKey(token)).toBeUndefined();
-  }
-  expect(await service.listApiKeys(userId)).toHaveLength(3);
+  for (const expiresAt of [1, Math.floor(trial.now / 1_000) + 3_600, trial.now - 1, trial.now])
+    await expect(service.createApiKey(userId, 'ci', { expiresAt })).rejects.toThrow('must be in the future');
+  expect(await service.listApiKeys(userId)).toEqual([]);
   const [{ keyId }] = await service.createApiKey(userId, 'ci', { expiresAt: trial.now + 1_000 });
   const seconds = Math.floor(trial.now / 1_000) + 3_600;
   expect((await rejection(service.updateApiKey(keyId, { expiresAt: seconds }))).message).toContain(
     'looks like seconds',
   );
   trial.now += 1_000;
-  expect(await service.authenticateApiKey((await service.rotateApiKey(keyId))[1])).toBeUndefined();
-  expect(warnings.mock.calls.map(([, options]) => options)).toEqual(
-    Array.from({ length: 4 }, () => ({ code: 'AUTH_API_KEY_EXPIRED' })),
-  );
-  warnings.mockRestore();
+  await expect(service.rotateApiKey(keyId)).rejects.toMatchObject({ code: 'AUTH_API_KEY_EXPIRED' });
   await service.updateApiKey(keyId, { expiresAt: 'never' });
   const [, token] = await service.rotateApiKey(keyId);
   expect(await service.authenticateApiKey(token)).toMatchObject({ keyId });

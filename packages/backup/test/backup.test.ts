@@ -202,6 +202,7 @@ test('an unrelated store, shards, views and a second backup are refused', async 
 
 test('a store and its copy that run side by side are both kept, and a restore asks which', async () => {
   await using trial = new Trial();
+  trial.hideClaims();
   const dataDir = freshDirectory();
   const copyDir = await backUpAndCopy(trial, dataDir);
   const engines = [trial.open({ dataDir }), trial.open({ dataDir: copyDir })];
@@ -219,6 +220,7 @@ test('a store and its copy that run side by side are both kept, and a restore as
 
 test('a copy that keeps less does not prune the line of its idle original', async () => {
   await using trial = new Trial();
+  trial.hideClaims();
   const dataDir = freshDirectory();
   const copyDir = await backUpAndCopy(trial, dataDir);
   const original = trial.open({ dataDir });
@@ -250,6 +252,7 @@ test('a shorter keepMs counts at once for a store that starts again where it was
 
 test('a copy that is out of date does not replace its original, until a restore chooses it', async () => {
   await using trial = new Trial();
+  trial.hideClaims();
   const dataDir = freshDirectory();
   const copyDir = await backUpAndCopy(trial, dataDir);
   const original = trial.open({ dataDir });

@@ -133,6 +133,7 @@ test.for(['latest', 'line', 'at'] as const)(
 
 test('a conflict with a parent whose clock is behind is reported by the time that the child closes', async () => {
   await using trial = new Trial();
+  trial.hideClaims();
   const parent = trial.open({ clock: () => Date.UTC(2020, 0) });
   await using old = await trial.start(parent);
   await old.flush();

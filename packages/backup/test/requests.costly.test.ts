@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 
 import { DAY_MS, Trial } from './trial.ts';
 
-test('an idle store makes no request, a busy one a listing a minute, and its objects stay few', async () => {
+test('an idle store ships nothing, a busy one lists once a minute, and its objects stay few', async () => {
   await using trial = new Trial();
   const { objects } = trial;
   const list = objects.list.bind(objects);
@@ -19,9 +19,9 @@ test('an idle store makes no request, a busy one a listing a minute, and its obj
     await engine.put('key', String(second));
     await backup.flush();
   }
-  expect(listings).toBe(26);
-  await backup.close();
   expect(listings).toBe(27);
+  await backup.close();
+  expect(listings).toBe(28);
   expect(objects.objects.size).toBeLessThan(350);
   const at = trial.now - 1400_000;
   expect((await trial.restore({ at })).get('key')).toEqual(new TextEncoder().encode('99'));

@@ -57,6 +57,13 @@ export class Trial implements AsyncDisposable {
     return refused;
   }
 
+  /** Lets stores ship side by side, as those of 0.9.0 do. */
+  hideClaims(): void {
+    const list = this.objects.list.bind(this.objects);
+    this.objects.list = async (after, signal) =>
+      (await list(after, signal)).filter(([name]) => !name.startsWith('shipping-'));
+  }
+
   names(ending: string): string[] {
     return [...this.objects.objects.keys()].filter((name) => name.endsWith(ending)).sort();
   }

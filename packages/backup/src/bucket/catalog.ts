@@ -4,13 +4,17 @@ import {
   beginOf,
   changesName,
   isOfCluster,
+  isRevocation,
   leaseTime,
   ORIGIN,
   parseAbandoned,
+  parseClaim,
   parseLink,
   parseMisdated,
   parseName,
+  RELEASED_BYTES,
   snapshotName,
+  type ClaimName,
   type Link,
   type Misdated,
   type ObjectName,
@@ -68,6 +72,9 @@ export interface Catalog {
   readonly misdated: readonly Misdated[];
   /** The dates of the leases of restores, by their names. */
   readonly leases: ReadonlyMap<string, number>;
+  /** Those that are not released. */
+  readonly claims: readonly ClaimName[];
+  readonly revocations: ReadonlySet<string>;
 }
 
 export function catalogOf(listing: Iterable<readonly [name: string, bytes: number]>): Catalog {
@@ -76,6 +83,8 @@ export function catalogOf(listing: Iterable<readonly [name: string, bytes: numbe
   const links: StoredLink[] = [];
   const abandoned = new Map<string, Span>();
   const misdated: Misdated[] = [];
+  const claims: ClaimName[] = [];
+  const revocations = new Set<string>();
   for (const [name, bytes] of listing) {
     const parsed = parseName(name);
     if (parsed !== undefined) {
@@ -88,11 +97,14 @@ export function catalogOf(listing: Iterable<readonly [name: string, bytes: numbe
     if (span !== undefined) abandoned.set(name, span);
     const dates = parseMisdated(name);
     if (dates !== undefined) misdated.push(dates);
+    const claim = parseClaim(name);
+    if (claim !== undefined && bytes !== RELEASED_BYTES) claims.push(claim);
+    if (isRevocation(name)) revocations.add(name);
   }
   const branches = [...Map.groupBy(objects, ({ line }) => line)]
     .flatMap(([line, own]) => branchesOf(line, withoutLateUploads(own, abandoned, links), abandoned))
     .sort((one, other) => beginOf(one.line) - beginOf(other.line));
-  return { objects, leases, links, abandoned, misdated, branches };
+  return { objects, leases, links, abandoned, misdated, branches, claims, revocations };
 }
 
 /** False for a location that is empty, or has only what unfinished first snapshots have left. */

@@ -72,6 +72,10 @@ export class Bucket {
     }
   }
 
+  replace(name: string, bytes: Uint8Array): Promise<void> {
+    return this.#requests.replace(name, bytes);
+  }
+
   /** Uploads an object whose name is all that it says. With a key, its contents authenticate that name. */
   async putRecord(name: string): Promise<void> {
     await this.put(name, await new PieceWriter(this.keys[0]).finish({ name, sequence: 0, version: 0 }));

@@ -10,6 +10,7 @@
  * <line>/<other>_<state>.fork         the timeline descends from that state of another one
  * <line>/<other>_<state>.superseded   the timeline replaces another one on purpose, up to that state
  * <line>/<time>_<time>.misdated       the commits with these dates were made earlier, while the clock was ahead
+ * shipping-<holder>-<run>-<n>-<life>  the claim of the store that ships
  * ```
  *
  * Every state has a random token, so two copies of a store never write different histories under one name.
@@ -67,6 +68,17 @@ export interface Misdated {
   readonly to: number;
 }
 
+export interface ClaimName {
+  readonly name: string;
+  readonly holder: string;
+  readonly run: string;
+  /** For how long it lasts without a renewal. */
+  readonly lifeMs: number;
+}
+
+/** The size of a claim that was released where it could not be deleted. */
+export const RELEASED_BYTES = 1;
+
 /** A time that is further in the future comes from a wrong clock. */
 export const CLOCK_SKEW_MS_MAX = 60_000;
 
@@ -83,6 +95,8 @@ const UNCHANGED = '000000';
 /** In place of the writer in the name of a hold. No token begins like it. */
 const HOLD = '000000000000';
 const LEASE = /^restoring-(\d+)-[0-9a-f]{12}$/;
+const CLAIM = /^shipping-([0-9a-f]{12})-([0-9a-f]{12})-[0-9a-f]{12}-(\d{1,6})$/;
+const REVOKED = '.revoked';
 
 /** Before the first snapshot of each line. */
 export const ORIGIN: State = parseState('000000000000-0-000000000000');
@@ -132,13 +146,9 @@ export function isOfCluster(line: string): boolean {
 }
 
 /**
- * A hold is a timeline that has only forks, as a store leaves it that is killed before its first upload. So pruning,
- * also by earlier releases, keeps the timelines that it forks from, until `time` has expired and is a day old.
+ * Releases up to 0.9.0 wrote holds: timelines that have only forks. Pruning keeps the timelines that a hold forks from, until
+ * its begin has expired and is a day old.
  */
-export function holdName(time: number, family: string): string {
-  return lineName({ begin: time, family, writer: HOLD });
-}
-
 export function isHold(line: string): boolean {
   return parseLine(line).writer === HOLD;
 }
@@ -190,6 +200,24 @@ export function misdatedName({ line, from, to }: Misdated): string {
 export function parseMisdated(name: string): Misdated | undefined {
   const [, line, from, to] = MISDATED.exec(name) ?? [];
   return line === undefined ? undefined : { line, from: Number(from), to: Number(to) };
+}
+
+export function claimName(holder: string, run: string, lifeMs: number): string {
+  return `shipping-${holder}-${run}-${newToken()}-${lifeMs}`;
+}
+
+export function parseClaim(name: string): ClaimName | undefined {
+  const [, holder, run = '', lifeMs] = CLAIM.exec(name) ?? [];
+  return holder === undefined ? undefined : { name, holder, run, lifeMs: Number(lifeMs) };
+}
+
+/** The object that forbids a run to ship again. */
+export function revocationName(run: string): string {
+  return `shipping-${run}${REVOKED}`;
+}
+
+export function isRevocation(name: string): boolean {
+  return name.endsWith(REVOKED);
 }
 
 /** The object by which a running restore keeps the writer from pruning. */

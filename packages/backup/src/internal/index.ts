@@ -11,6 +11,7 @@ export { copyRange } from '../restore/copy-range.ts';
 export type { CopiedEntry } from '../restore/copy-range.ts';
 export { withRestored } from '../restore/restore-directory.ts';
 export { startBackup } from '../ship/continuous-backup.ts';
+export { takeOverLocation } from '../ship/take-location.ts';
 export { awaitFirstUpload } from '../startup/first-upload.ts';
 export { openOrRestore, type RestoreReason } from '../startup/open-or-restore.ts';
 export { joinBackup } from '../startup/shared-backup.ts';

@@ -16,7 +16,7 @@ import { startRelay } from './relayed-backup.ts';
 /**
  * Starts a continuous backup of an engine, a shared store, a cluster node, or a cold tier over one of them.
  * If several processes call it for one store, one ships at a time. Resolves once the bucket is checked; the
- * first snapshot is uploaded in the background. Rejects with `BACKUP_UNRELATED`, `BACKUP_WRONG_KEY`,
+ * first snapshot is uploaded in the background. Rejects with `BACKUP_IN_USE`, `BACKUP_UNRELATED`, `BACKUP_WRONG_KEY`,
  * `BACKUP_UNSUPPORTED`, `BACKUP_RUNNING` or a `TIERING_*` code. A cluster node, or a store that was backed up
  * before, starts even if the bucket is unavailable.
  */

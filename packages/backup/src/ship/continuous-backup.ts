@@ -16,6 +16,7 @@ import {
 } from '../bucket/open-bucket.ts';
 import { OBJECT_BYTES } from '../format/piece.ts';
 import { KEEP_MS } from '../timelines/expiry.ts';
+import { Claim, holderOf, holderOfDirectory } from './claim.ts';
 import type { Job, ShipperContext } from './shipper-context.ts';
 import { Shipper } from './shipper.ts';
 
@@ -73,6 +74,8 @@ export interface ContinuousBackup extends AsyncDisposable {
 
 /** How long a store that was backed up before waits for its bucket at the start. */
 const START_WAIT_MS = 5000;
+/** How long a start waits for the upload of its claim, and an end for its removal. */
+const CLAIM_WAIT_MS = 1000;
 const RETRY_MS_MAX = 30_000;
 const WARNING_PAUSE_MS = 60_000;
 const CLOSE_TIMEOUT_MS = 10_000;
@@ -98,16 +101,10 @@ export async function startBackup(
   engine: SingleNodeEngine,
   options: ContinuousBackupOptions,
   seat?: ClusterSeat,
-): Promise<ContinuousBackup> {
+): Promise<ClaimingBackup> {
   checkBackupOptions(options);
   const { intervalMs = 1000, keepMs = KEEP_MS, prune = false, onFailure } = options;
-  const port = new ShippingPort(engine);
-  if (port.obstacle !== undefined) throw unsupported(port.obstacle);
-  if (port.isReplica !== (seat !== undefined))
-    throw unsupported(
-      "a cluster node's directory that is opened as a plain store; back up the cluster instead",
-    );
-  if (engine.system(SHARD_KEYS.system).has(SHARD_KEYS.identity)) throw unsupported('shards');
+  const port = requireShippable(engine, seat);
   if (running.has(engine))
     throw backupFailure(
       'BACKUP_RUNNING',
@@ -117,7 +114,19 @@ export async function startBackup(
   let bucket: Bucket | undefined;
   try {
     bucket = await openBucket(options.to, options, port.dataDir);
-    const backup = new RunningBackup({ engine, port, bucket, seat, keepMs, prune, intervalMs, onFailure });
+    const holder = seat === undefined ? holderOfDirectory(port.dataDir) : holderOf(seat.logId);
+    const claim = new Claim(bucket, { holder, environment: port.environment }, intervalMs);
+    const backup = new RunningBackup({
+      engine,
+      port,
+      bucket,
+      claim,
+      seat,
+      keepMs,
+      prune,
+      intervalMs,
+      onFailure,
+    });
     await backup.start();
     return backup;
   } catch (error) {
@@ -127,12 +136,30 @@ export async function startBackup(
   }
 }
 
+/** Throws `BACKUP_UNSUPPORTED`. */
+export function requireShippable(engine: SingleNodeEngine, seat: ClusterSeat | undefined): ShippingPort {
+  const port = new ShippingPort(engine);
+  if (port.obstacle !== undefined) throw unsupported(port.obstacle);
+  if (port.isReplica !== (seat !== undefined))
+    throw unsupported(
+      "a cluster node's directory that is opened as a plain store; back up the cluster instead",
+    );
+  if (engine.system(SHARD_KEYS.system).has(SHARD_KEYS.identity)) throw unsupported('shards');
+  return port;
+}
+
+/** A backup of this package, which has one call more than the public type. */
+export interface ClaimingBackup extends ContinuousBackup {
+  /** Releases the location for a process that is about to exit. If it continues, the next round claims it again. */
+  vacate(): Promise<void>;
+}
+
 interface Setup extends Omit<ShipperContext, 'onResult' | 'onNotice'> {
   readonly intervalMs: number;
   readonly onFailure: ((error: Error) => void) | undefined;
 }
 
-class RunningBackup implements ContinuousBackup {
+class RunningBackup implements ClaimingBackup {
   readonly #setup: Setup;
   readonly #shipper: Shipper;
   readonly #failing = new Map<Job, NonNullable<BackupStats['failure']>>();
@@ -149,8 +176,11 @@ class RunningBackup implements ContinuousBackup {
   /** The last request that was pending for too long. */
   #stalled: object | undefined;
   #stopTimer: (() => void) | undefined;
+  #stopGuard: (() => void) | undefined;
   #closing: Promise<void> | undefined;
   #isStopped = false;
+  /** Resolves when the bucket is closed. */
+  #ending: Promise<void> | undefined;
 
   constructor(setup: Setup) {
     this.#setup = setup;
@@ -165,13 +195,27 @@ class RunningBackup implements ContinuousBackup {
 
   async start(): Promise<void> {
     const { hasRun } = this.#shipper;
+    const { claim, port } = this.#setup;
     const patience = Promise.withResolvers<void>();
-    const stopTimer = hasRun
-      ? this.#setup.port.environment.later(START_WAIT_MS, patience.resolve)
-      : undefined;
+    let stopTimer: (() => void) | undefined;
+    // A bucket that hangs does not hold up the start, but the claim of another store does.
+    const limitWait = (delayMs: number, wasWaiting = false): void => {
+      stopTimer?.();
+      stopTimer = port.environment.later(delayMs, () =>
+        claim.isWaiting || wasWaiting ? limitWait(delayMs, claim.isWaiting) : patience.resolve(),
+      );
+    };
+    if (hasRun) limitWait(START_WAIT_MS);
     let isAwaited = true;
     const started = this.#shipper
       .start()
+      .then(() => {
+        if (isAwaited) limitWait(CLAIM_WAIT_MS);
+        // The first round reports a failed upload.
+        return claim.acquire().catch((error: unknown) => {
+          if (errorCode(error) === 'BACKUP_IN_USE') throw error;
+        });
+      })
       .catch((error: Error) => {
         const mayPass =
           hasRun && ['TIERING_UNAVAILABLE', 'BACKUP_INCOMPLETE'].includes(errorCode(error) ?? '');
@@ -186,6 +230,7 @@ class RunningBackup implements ContinuousBackup {
     await Promise.race([started, patience.promise]);
     isAwaited = false;
     this.#setup.port.onCompaction((sequence) => this.#beforeCompaction(sequence));
+    this.#guard();
     this.#tick();
   }
 
@@ -224,6 +269,10 @@ class RunningBackup implements ContinuousBackup {
     return this.close();
   }
 
+  vacate(): Promise<void> {
+    return this.#setup.claim.release();
+  }
+
   /** @internal For simulations, whose clock must not outrun it. */
   get runningUpkeep(): Promise<unknown> | undefined {
     return this.#shipper.runningUpkeep;
@@ -247,6 +296,20 @@ class RunningBackup implements ContinuousBackup {
     }
     this.#stopTimer = port.environment.whenever(intervalMs, () => this.#tick());
     if (this.#monotonic >= this.#retryAt) this.#catchUp().catch(() => undefined);
+  }
+
+  /** A lapsed claim is recorded even while a round hangs, and regained even if rounds are rare. */
+  #guard(): void {
+    const { port, claim } = this.#setup;
+    this.#stopGuard = port.environment.whenever(claim.renewalMs, () => {
+      this.#guard();
+      try {
+        this.#shipper.noteCompany();
+      } catch (error) {
+        if (errorCode(error) === 'ENGINE_CLOSED') return this.#endWithEngine(error as Error);
+      }
+      if (!claim.isHeld && this.#monotonic >= this.#retryAt) this.#catchUp().catch(() => undefined);
+    });
   }
 
   /** One round, and more while each is large: a pause would save no request then, and only add to the lag. */
@@ -351,6 +414,7 @@ class RunningBackup implements ContinuousBackup {
     if (this.#shipper.isUnsafe) failure ??= lost;
     const isLeft = failure !== undefined && !this.#isCaughtUp;
     this.#stop();
+    await this.#ending;
     if (isLeft) throw incomplete(failure as Error);
   }
 
@@ -371,9 +435,16 @@ class RunningBackup implements ContinuousBackup {
   #stop(): void {
     if (this.#isStopped) return;
     this.#isStopped = true;
+    this.#stopGuard?.();
     this.#setup.port.onCompaction(undefined);
     this.#shipper.stop();
-    this.#setup.bucket.close();
+    const { bucket, claim, port } = this.#setup;
+    const timeIsUp = Promise.withResolvers<void>();
+    const stopTimer = port.environment.later(CLAIM_WAIT_MS, timeIsUp.resolve);
+    this.#ending = Promise.race([claim.close(), timeIsUp.promise]).finally(() => {
+      stopTimer();
+      bucket.close();
+    });
     running.delete(this.#setup.engine);
   }
 

@@ -17,7 +17,6 @@ import {
   CRASHED_AFTER_MS,
   deletionOrder,
   expiredLines,
-  hasNewHold,
   isLeaseLive,
   KEEP_MS,
   linesOf,
@@ -76,8 +75,6 @@ export async function pruneBackups(options: PruneOptions): Promise<PruneReport> 
         `a restore is running; try again when it has finished. If it was killed, its lease expires at ${shownTime(Math.max(...leases) + CRASHED_AFTER_MS)}`,
       );
     await new SnapshotChecks(bucket).requireWithout(catalog, lines, line === undefined ? keptFrom : Infinity);
-    if (lines.length > 0 && hasNewHold(catalog, await bucket.catalog()))
-      throw backupFailure('BACKUP_IN_USE', 'a store has just been restored from the backup; try again');
     if (dryRun !== true) for (const { name } of objects) await bucket.remove(name);
     return {
       lines: lines.filter((each) => !isHold(each)),

@@ -20,7 +20,7 @@ import {
   startBackup,
   STARTUP_MS_MAX,
   type BackupStats,
-  type ContinuousBackup,
+  type ClaimingBackup,
   type ContinuousBackupOptions,
 } from './continuous-backup.ts';
 import { flushWithin, isPassing } from './flush-within.ts';
@@ -57,7 +57,7 @@ const NO_STATS: BackupStats = {
 export async function startRelay(
   port: BackupPort,
   options: ContinuousBackupOptions,
-): Promise<ContinuousBackup> {
+): Promise<ClaimingBackup> {
   checkBackupOptions(options);
   if (port.responder !== undefined)
     throw backupFailure(
@@ -69,7 +69,7 @@ export async function startRelay(
   return relay;
 }
 
-class RelayedBackup implements ContinuousBackup {
+class RelayedBackup implements ClaimingBackup {
   readonly #port: BackupPort;
   readonly #environment: Environment;
   readonly #report: (error: Error) => void;
@@ -77,7 +77,7 @@ class RelayedBackup implements ContinuousBackup {
   readonly #takeover: Takeover;
   #options: ContinuousBackupOptions;
   /** The backup of this process's engine, while it has the turn. */
-  #own: ContinuousBackup | undefined;
+  #own: ClaimingBackup | undefined;
   /** The last figures of the process that ships, and when it was first missed since, by the monotonic clock. */
   #known = NO_STATS;
   #missedAt: number | undefined;
@@ -139,6 +139,10 @@ class RelayedBackup implements ContinuousBackup {
     const timeoutMs = closeTimeoutOf(options);
     if (this.#closing === undefined) await (this.#closing = this.#close(timeoutMs));
     else await this.#closing.catch(() => undefined);
+  }
+
+  async vacate(): Promise<void> {
+    await this.#own?.vacate();
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -3,6 +3,7 @@ import type { SingleNodeEngine } from '@htkv/engine';
 import type { ClusterSeat, ShippingPort } from '@htkv/engine/internal';
 
 import type { Bucket } from '../bucket/open-bucket.ts';
+import type { Claim } from './claim.ts';
 
 export type Job = 'changes' | 'snapshot' | 'upkeep' | 'tier' | 'conflict';
 
@@ -10,6 +11,7 @@ export interface ShipperContext {
   readonly engine: SingleNodeEngine;
   readonly port: ShippingPort;
   readonly bucket: Bucket;
+  readonly claim: Claim;
   readonly keepMs: number;
   readonly prune: boolean;
   readonly seat: ClusterSeat | undefined;

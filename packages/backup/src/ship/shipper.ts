@@ -7,7 +7,7 @@
  *
  * | state | does | and becomes |
  * |---|---|---|
- * | `unlisted` | lists the bucket | what `reconcile` decides |
+ * | `unlisted` | lists the bucket, and claims it | what `reconcile` decides |
  * | `needsSnapshot` | uploads a snapshot, before any changes | `unlisted`: the snapshot counts once it is listed |
  * | `streaming` | uploads changes; snapshots and upkeep run in the background | `needsSnapshot` if the log has lost changes |
  *
@@ -31,17 +31,18 @@ import {
   type Span,
   type State,
 } from '../format/names.ts';
-import { hasWritingKey, PieceWriter, type PieceHeader } from '../format/piece.ts';
+import { PieceWriter, type PieceHeader } from '../format/piece.ts';
 import type { ShippingProgress } from '../format/progress.ts';
 import { classify } from '../timelines/classify.ts';
 import { abandonUploads, leftoversOf, NO_LEFTOVERS } from './abandoned-uploads.ts';
 import { ChangePacker, type PackerContext } from './change-packer.ts';
 import { ClockWatch } from './clock-watch.ts';
 import { CommitTimes } from './commit-times.ts';
-import { checkDroppedKey, isBaseReadable, requireCurrentKey, requireKey } from './current-key.ts';
+import { checkDroppedKey, isBaseReadable, requireCurrentKey } from './current-key.ts';
 import { Listings } from './listings.ts';
 import { ProgressRecord } from './progress-record.ts';
-import { linksOf, reconcile, type Placement, type Writer } from './reconcile.ts';
+import { readTip } from './read-tip.ts';
+import { familyIn, linksOf, reconcile, type Placement, type Writer } from './reconcile.ts';
 import type { ShipperContext } from './shipper-context.ts';
 import { AT_ONCE, SnapshotSchedule } from './snapshot-schedule.ts';
 import { TierWatch } from './tier-watch.ts';
@@ -145,13 +146,13 @@ export class Shipper {
     return this.isUnsafe && !this.#isStopped ? this.#snapshots.progress : undefined;
   }
 
-  /** Rejects with `BACKUP_UNSUPPORTED`, `BACKUP_UNRELATED`, `BACKUP_WRONG_KEY`, and with the errors of requests. */
+  /** Uploads nothing. Rejects with the codes that `continuousBackup` documents. */
   async start(): Promise<void> {
     this.sampleClock();
     await this.#tier.scan(this.#context.engine);
     const objection = this.#tierObjection();
     if (objection !== undefined) throw objection;
-    await this.#list();
+    await this.#list({ claims: false });
     if (this.#state.kind === 'needsSnapshot' || this.#record.progress.state === undefined)
       this.#first = await this.#takeSnapshot();
     if (this.#isStopped) this.#dropFirst();
@@ -170,6 +171,11 @@ export class Shipper {
     this.#clock.sample(this.sampledAt);
   }
 
+  /** Records whether another store may be shipping, so that the next start does not take its timeline for a successor. */
+  noteCompany(): void {
+    if (!this.#isStopped) this.#record.noteAlone(this.#context.claim.isHeld && !this.#listings.hasRival);
+  }
+
   /** From now on nothing is written to the store, so another backup of it may begin. */
   stop(): void {
     const { port } = this.#context;
@@ -185,13 +191,14 @@ export class Shipper {
 
   /** Ships all writes so far. With `isAwaited`, a snapshot that has failed is tried again at once. One round runs at a time. */
   async round(isAwaited: boolean): Promise<void> {
-    const { port } = this.#context;
+    const { port, claim } = this.#context;
     try {
       const begunAt = port.now();
+      this.noteCompany();
       const target = await port.sync();
       this.sampleClock();
       if (this.#state.kind !== 'unlisted') this.#clock.noteTip(this.#state.line, this.#state.head.time);
-      if (this.#state.kind === 'unlisted' || this.#listings.isIdleDue) await this.#list();
+      if (this.#state.kind === 'unlisted' || this.#listings.isIdleDue || !claim.isHeld) await this.#list();
       else if (this.#listings.isWatchDue) await this.#list({ willShip: false });
       if (this.#state.kind === 'streaming' && this.#first !== undefined) await this.#beginSnapshot();
       const state = await this.#shipUpTo(target);
@@ -218,23 +225,18 @@ export class Shipper {
   }
 
   /**
-   * After the last round: checks once more for a parent that still runs, waits for the background work, and checks that the uploads
+   * After the last round: checks once more for another store, waits for the background work, and checks that the uploads
    * can be restored. If they cannot, {@link isUnsafe} becomes true.
    */
   async finish(): Promise<void> {
     await this.#releaseHistory();
     if (this.#listings.isWatchingParent) await this.#list({ willShip: false }).catch(() => undefined);
     await Promise.allSettled([this.#background?.done, this.#upkeep.running]);
-    if (this.#listings.checkedUploads === this.#uploads) return;
     await this.#list({ willShip: false, startsUpkeep: false }).catch((error: Error) => {
       // A failed request is no sign of a loss, but another store's backup in place of this one is.
       if (errorCode(error) === 'BACKUP_UNRELATED') this.#state = { kind: 'unlisted', wasStreaming: false };
       else this.#context.onResult('changes', error);
     });
-  }
-
-  get #uploads(): number {
-    return this.counts.objects + this.counts.snapshots;
   }
 
   get #hasStreamed(): boolean {
@@ -258,7 +260,7 @@ export class Shipper {
 
   /** Ships one object of changes; false once all up to `target` are there. With `time`, it ends in a new state of that time. */
   async #shipChanges(state: Streaming, target: number, time?: number): Promise<boolean> {
-    const { engine, bucket } = this.#context;
+    const { engine, bucket, claim } = this.#context;
     const record = this.#record;
     const { pending } = record.progress;
     if (pending === undefined && record.position >= (time === undefined ? target : target + 1)) return false;
@@ -280,7 +282,7 @@ export class Shipper {
       await this.#releaseHistory();
       return false;
     }
-    if (this.#listings.isOlder(this.#settleMs / 2)) await this.#list();
+    if (this.#listings.isOlder(this.#settleMs / 2) || !claim.isHeld) await this.#list();
     if (this.#state !== state) return true;
     const token = isUnchanged(from) && !packer.hasData ? unchangedToken() : newToken();
     const to = repeated ?? nextState(from, hasMore ? latest : Math.max(latest, time ?? 0), token);
@@ -451,13 +453,17 @@ export class Shipper {
   }
 
   /** Lists the bucket, and starts what is due. Replaces the state unless the store is where it was thought to be. */
-  async #list({ willShip = true, startsUpkeep = true } = {}): Promise<void> {
-    const { port, bucket, onResult, onNotice } = this.#context;
+  async #list({ willShip = true, startsUpkeep = true, claims = true } = {}): Promise<void> {
+    const { port, bucket, claim, seat, onResult, onNotice } = this.#context;
     const begun = { at: port.now(), monotonic: port.environment.monotonicTime() };
     const [hasUpkeep, uploading] = [this.#upkeep.running !== undefined, this.#background?.state.id];
-    const catalog = classify(await bucket.catalog(), {
-      kept: [this.line, this.#record.progress.parent?.line],
-    });
+    let listed = await bucket.catalog();
+    if (!claim.isHeld) {
+      familyIn(listed, this.#record.progress.family, seat?.logId, bucket.location);
+      listed = await claim.awaitVacancy(listed);
+      if (claims) listed = await claim.acquire();
+    }
+    const catalog = classify(listed, { kept: [this.line, this.#record.progress.parent?.line] });
     let placement = reconcile(catalog, this.#writer, bucket.location);
     const before = this.#state;
     if (before.kind === 'unlisted' || before.line !== placement.line || before.head.id !== placement.head.id)
@@ -470,10 +476,10 @@ export class Shipper {
         : NO_LEFTOVERS;
     const isOvertaken = this.#listings.reportConflicts(catalog, placement, willShip);
     if (this.#state.kind === 'streaming') this.#state.isOvertaken = isOvertaken;
+    if (claims) this.noteCompany();
     onResult('tier', this.#tierObjection());
     if (branch?.tip.id !== placement.head.id) return;
     const isSettled = !hasUpkeep && uploading === undefined;
-    if (isSettled) this.#listings.checkedUploads = this.#uploads;
     const lost = this.#schedule.noteListing(catalog, branch, port.now(), isSettled);
     if (lost !== undefined) onNotice(objectMissing(lost));
     if (startsUpkeep && !hasUpkeep)
@@ -510,7 +516,7 @@ export class Shipper {
           'BACKUP_NOT_FOUND',
         );
     }
-    const tip = proposed.branch && (await this.#readTip(catalog, proposed.branch));
+    const tip = proposed.branch && (await readTip(this.#context, catalog, proposed.branch));
     if (tip === undefined) await requireCurrentKey(bucket, catalog, proposed.progress.family);
     const isTipLost = tip === undefined && proposed.branch !== undefined;
     const placement = isTipLost
@@ -555,23 +561,6 @@ export class Shipper {
     if (tip?.need !== undefined) this.#schedule.require(tip.need.index, tip.need.by);
     if (kind === 'streaming' && tip === undefined) this.#schedule.requireFirst(head.time);
     this.#state = { kind, line, head };
-  }
-
-  /** The header that leads to the tip; undefined if it is lost. Rejects with `BACKUP_WRONG_KEY`. */
-  async #readTip({ objects }: Catalog, { tip }: Branch): Promise<PieceHeader | undefined> {
-    const { bucket, onNotice } = this.#context;
-    const last = objects.find(({ kind, to }) => kind !== 'part' && to.id === tip.id);
-    try {
-      const piece = await bucket.lastPiece(last!);
-      requireKey(bucket, piece);
-      // After a rotation, the last state must not need the old key for long.
-      if (hasWritingKey(piece, bucket.keys)) return piece.header;
-      return { ...piece.header, need: { index: tip.index + 1, by: AT_ONCE } };
-    } catch (error) {
-      if (!isLoss(error)) throw error;
-      onNotice(error);
-      return undefined;
-    }
   }
 
   #afterUpkeep({ line, steps, snapshots }: Branch, error: Error | undefined): void {

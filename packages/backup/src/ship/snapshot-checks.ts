@@ -2,18 +2,11 @@
 import type { CodedError } from '@htkv/state';
 
 import { backupFailure, isLoss, objectDamaged } from '../base/failure.ts';
-import type { Branch, Catalog, Snapshot, Step } from '../bucket/catalog.ts';
+import type { Catalog, Snapshot, Step } from '../bucket/catalog.ts';
 import type { Bucket } from '../bucket/open-bucket.ts';
 import { parseName } from '../format/names.ts';
 import { piecesOf } from '../format/piece.ts';
-import {
-  baseOf,
-  intactPathTo,
-  isComplete,
-  stepsOf,
-  type RestorePath,
-  type Stretch,
-} from '../timelines/restore-path.ts';
+import { baseOf, intactPathTo, isComplete, type Stretch } from '../timelines/restore-path.ts';
 
 export class SnapshotChecks {
   readonly #bucket: Bucket;
@@ -61,16 +54,7 @@ export class SnapshotChecks {
     }
   }
 
-  /** Reads all that a restore of the tip of `branch` needs. Undefined if the listing lacks some of it. Rejects with `BACKUP_DAMAGED`. */
-  async requireReadable(catalog: Catalog, branch: Branch): Promise<RestorePath | undefined> {
-    const path = await this.#requirePath(catalog, { branch, end: branch.tip, until: Infinity });
-    if (path === undefined) return undefined;
-    for (const step of stepsOf(path)) await readVerified(this.#bucket, step);
-    for (const fork of path.forks) await this.#bucket.lastPiece(fork);
-    return path;
-  }
-
-  async #requirePath(catalog: Catalog, last: Stretch): Promise<RestorePath | undefined> {
+  async #requirePath(catalog: Catalog, last: Stretch): Promise<void> {
     const tried = new Set<Snapshot>();
     const isUsable = (snapshot: Snapshot): boolean => isComplete(snapshot) && !tried.has(snapshot);
     let damage: CodedError | undefined;
@@ -78,11 +62,10 @@ export class SnapshotChecks {
       const path = intactPathTo(catalog, last, isUsable);
       if (path === undefined) break;
       damage = await this.damageOf(path.snapshot);
-      if (damage === undefined) return path;
+      if (damage === undefined) return;
       tried.add(path.snapshot);
     }
     if (damage !== undefined) throw damage;
-    return undefined;
   }
 }
 

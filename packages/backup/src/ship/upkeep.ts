@@ -4,7 +4,7 @@ import { errorCode } from '@htkv/state';
 import type { Branch, Catalog } from '../bucket/catalog.ts';
 import { parseState } from '../format/names.ts';
 import type { Timelines } from '../timelines/classify.ts';
-import { deletionOrder, expiredLines, hasNewHold, isLeaseLive } from '../timelines/expiry.ts';
+import { deletionOrder, expiredLines, isLeaseLive } from '../timelines/expiry.ts';
 import { obsoleteRecords } from './abandoned-uploads.ts';
 import { mergeAndPrune } from './merge-and-prune.ts';
 import type { ProgressRecord } from './progress-record.ts';
@@ -81,7 +81,6 @@ export class Upkeep {
       if (horizon !== undefined)
         await mergeAndPrune(objects, catalog, branch, { ...terms, horizon }, this.#checks);
       await this.#checks.requireWithout(catalog, expired, terms.keptFrom);
-      if (expired.length === 0 || hasNewHold(catalog, await bucket.catalog())) return;
       for (const { name } of expired.flatMap((line) => deletionOrder(catalog, line))) await remove(name);
     };
     const end = (error?: Error): void => {

@@ -1,23 +1,24 @@
 /** How a server, and `open`, get their store when they have a backup. */
-import type { KvStore } from '@htkv/engine';
+import { nodeEnvironment, type KvStore } from '@htkv/engine';
 import { finishReplacement } from '@htkv/engine/internal';
 import { errorCode, type CodedError } from '@htkv/state';
 
 import { locationWord, shellWord } from '../base/shell-words.ts';
+import { openBucket } from '../bucket/open-bucket.ts';
 import { restoreDirectory, type RestoreOptions } from '../restore/restore-directory.ts';
 import type { RestoreReport } from '../restore/restore-run.ts';
+import { withRetries } from '../restore/retries.ts';
+import { awaitVacancy, holderOfDirectory } from '../ship/claim.ts';
 import { findLag, replaceOutdated } from './catch-up.ts';
 
-/** Why a store was restored. One that was `superseded` had writes that the latest state lacks. */
-export type RestoreReason = 'missing' | 'behind' | 'superseded';
+/** Why a store was restored. */
+export type RestoreReason = 'missing' | 'behind';
 
 export interface Opener<Store> {
   /** Opens the store with these options in addition to its own. */
   readonly open: (options: { readonly createIfMissing?: false }) => Promise<Store>;
   /** Called if the store was missing or outdated; without a report if the location has no backup either. */
   readonly onRestore: (report: RestoreReport | undefined, was: RestoreReason) => void;
-  /** Called with the warning for a superseded store, just before it is replaced. */
-  readonly onRemoval: (warning: string) => void;
   /** Replaces the restore of a directory that has no store; `error` is the failure to open it. */
   readonly onMissing?: ((error: unknown) => Promise<Store>) | undefined;
 }
@@ -28,7 +29,7 @@ export interface Opener<Store> {
  */
 export async function openOrRestore<Store extends KvStore>(
   options: RestoreOptions,
-  { open, onRestore, onRemoval, onMissing }: Opener<Store>,
+  { open, onRestore, onMissing }: Opener<Store>,
 ): Promise<Store> {
   await finishReplacement(options.dataDir);
   let store: Store;
@@ -38,6 +39,7 @@ export async function openOrRestore<Store extends KvStore>(
     // A restore that was killed leaves an incomplete store. The next one refuses any other.
     if (errorCode(error) !== 'STORAGE_NOT_FOUND' && errorCode(error) !== 'STORAGE_INCOMPLETE') throw error;
     if (onMissing !== undefined) return onMissing(error);
+    await requireVacant(options);
     onRestore(await restoreIfAny(options), 'missing');
     return open({});
   }
@@ -47,9 +49,26 @@ export async function openOrRestore<Store extends KvStore>(
   });
   if (catalog === undefined) return store;
   await store.close();
-  const replaced = await replaceOutdated(options, catalog, onRemoval);
-  if (replaced !== undefined) onRestore(replaced.report, replaced.was);
+  const report = await replaceOutdated(options, catalog);
+  if (report !== undefined) onRestore(report, 'behind');
   return open({ createIfMissing: false });
+}
+
+/** A restore beside a running store would lack its last writes, and could not ship. */
+async function requireVacant(options: RestoreOptions): Promise<void> {
+  const { from, dataDir, signal = new AbortController().signal } = options;
+  const environment = nodeEnvironment();
+  const bucket = await openBucket(from, options);
+  bucket.attempt = (request) => withRetries(request, signal, environment);
+  try {
+    await awaitVacancy(bucket, await bucket.catalog(), {
+      holder: holderOfDirectory(dataDir),
+      environment,
+      signal,
+    });
+  } finally {
+    bucket.close();
+  }
 }
 
 function restoreIfAny(options: RestoreOptions): Promise<RestoreReport | undefined> {

@@ -10,7 +10,7 @@ import {
   closeTimeoutOf,
   incomplete,
   reporterOf,
-  type ContinuousBackup,
+  type ClaimingBackup,
   type ContinuousBackupOptions,
 } from '../ship/continuous-backup.ts';
 import { flushWithin } from '../ship/flush-within.ts';
@@ -20,7 +20,7 @@ import { shipAtExit } from './ship-at-exit.ts';
 
 /** Other bundles and versions of this package use it too. If its shape changes, change the name of the symbol. */
 interface Shared {
-  readonly backup: Promise<ContinuousBackup>;
+  readonly backup: Promise<ClaimingBackup>;
   /** The location, and a digest of the key. */
   readonly target: readonly unknown[];
   handles: number;
@@ -28,7 +28,7 @@ interface Shared {
   cancelAtExit?: () => void;
 }
 
-const REGISTRY = Symbol.for('htkv.backup.shared.1');
+const REGISTRY = Symbol.for('htkv.backup.shared.2');
 
 /**
  * Starts the backup of a shared store, or joins the one that runs. Resolves with a function that ships all writes so far, and ends the
@@ -44,7 +44,7 @@ export async function joinBackup(
   bucket.close();
   const target = [bucket.id ?? options.to, hash('sha256', bucket.keys[0] ?? '')];
   while (all.get(store)?.closing !== undefined) await all.get(store)?.closing?.catch(() => undefined);
-  const start = (): Promise<ContinuousBackup> =>
+  const start = (): Promise<ClaimingBackup> =>
     startAndReport(store, options).catch((error: unknown) => {
       all.delete(store);
       throw error;
@@ -74,7 +74,7 @@ export async function joinBackup(
   };
 }
 
-async function startAndReport(store: KvStore, options: ContinuousBackupOptions): Promise<ContinuousBackup> {
+async function startAndReport(store: KvStore, options: ContinuousBackupOptions): Promise<ClaimingBackup> {
   const backup = await startRelay(backupPortOf(store)!, options);
   const unprotected = await awaitFirstUpload(backup);
   if (unprotected !== undefined) reporterOf(options.onFailure, nodeEnvironment())(unprotected);

@@ -38,7 +38,6 @@ export async function openSharedDirectory<Store extends KvStore>(
   const { to: from, s3, masterKey, onFailure } = backup;
   const { warn, systemTime } = nodeEnvironment();
   const report = reporterOf(onFailure, nodeEnvironment());
-  const onRemoval = (warning: string): void => warn?.(warning, 'BACKUP_OUTDATED');
   const onRestore: Opener<Store>['onRestore'] = (restored, was) => {
     if (restored === undefined) {
       warn?.(
@@ -58,7 +57,7 @@ export async function openSharedDirectory<Store extends KvStore>(
     () => void writeFile(join(dataDir, LOCK_FOLDER, HEARTBEAT_FILE), '.').catch(() => undefined),
   );
   try {
-    return await openOrRestore({ from, s3, masterKey, dataDir, maxLogSize }, { open, onRestore, onRemoval });
+    return await openOrRestore({ from, s3, masterKey, dataDir, maxLogSize }, { open, onRestore });
   } finally {
     stopHeartbeat();
     lock?.release();

@@ -5,7 +5,7 @@ import {
   closeTimeoutOf,
   incomplete,
   reporterOf,
-  type ContinuousBackup,
+  type ClaimingBackup,
   type ContinuousBackupOptions,
 } from '../ship/continuous-backup.ts';
 import { flushWithin } from '../ship/flush-within.ts';
@@ -17,7 +17,7 @@ const FLUSHES = 2;
 const tasks = new Set<() => Promise<void>>();
 
 /** Returns a function that cancels it. */
-export function shipAtExit(backup: ContinuousBackup, { onFailure }: ContinuousBackupOptions): () => void {
+export function shipAtExit(backup: ClaimingBackup, { onFailure }: ContinuousBackupOptions): () => void {
   let flushes = 0;
   const cancel = (): void => {
     tasks.delete(task);
@@ -29,7 +29,7 @@ export function shipAtExit(backup: ContinuousBackup, { onFailure }: ContinuousBa
     if (!tasks.has(task)) return;
     flushes += 1;
     if (failure !== undefined || flushes === FLUSHES) cancel();
-    if (failure === undefined) return;
+    if (failure === undefined) return flushes === FLUSHES ? backup.vacate() : undefined;
     reporterOf(onFailure, nodeEnvironment())(incomplete(failure));
     // A request that hangs would keep the process alive.
     await backup.close({ timeoutMs: 0 }).catch(() => undefined);

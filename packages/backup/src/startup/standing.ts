@@ -7,15 +7,18 @@ import { isOfCluster, newToken, nextState, parseLine, parseState } from '../form
 import { ProgressRecord } from '../ship/progress-record.ts';
 import { conflictsOnceShipped, fork, isUnrelated } from '../ship/reconcile.ts';
 import { classify } from '../timelines/classify.ts';
-import type { Point } from '../timelines/descent.ts';
+import { descendsFrom, type Point } from '../timelines/descent.ts';
 
 /**
- * `replaceable`: the backup can restore everything that the store has, as the state `shipped`; its latest state may lack some
- * of that. `diverged`: it cannot, so the store must not be replaced. `unrelated`: it is the backup of another store.
+ * `replaceable`: the latest state continues the store's last one, `shipped`. `diverged`: it does not, so the store must not be
+ * replaced. `unrelated`: it is the backup of another store.
  */
 export type Standing =
-  | { readonly kind: 'current' | 'diverged' | 'unrelated' }
+  | { readonly kind: 'current' | 'unrelated' }
+  | { readonly kind: 'diverged'; readonly reason: string }
   | { readonly kind: 'replaceable'; readonly shipped: Point };
+
+export const LACKS_WRITES = 'the latest state of the backup lacks writes of the directory';
 
 const CURRENT: Standing = { kind: 'current' };
 
@@ -44,7 +47,12 @@ export function standingOf(engine: SingleNodeEngine, listed: Catalog): Standing 
   const shipped = parent.base?.sequence ?? -1;
   const hasShipped = port.lastSequence <= shipped + Number(record.sequence > shipped);
   // A fork needs no snapshot exactly if the state at which it begins can be restored.
-  return hasShipped && placement.kind === 'streaming' && !isOfCluster(latest.line)
-    ? { kind: 'replaceable', shipped: { line: parent.line, state } }
-    : { kind: 'diverged' };
+  if (!hasShipped || placement.kind !== 'streaming' || isOfCluster(latest.line))
+    return { kind: 'diverged', reason: 'the backup cannot restore all data that the directory has' };
+  const point = { line: parent.line, state };
+  if (!descendsFrom(catalog, { line: latest.line, state: latest.tip }, point))
+    return { kind: 'diverged', reason: LACKS_WRITES };
+  return progress.line === undefined || progress.isAlone === true
+    ? { kind: 'replaceable', shipped: point }
+    : { kind: 'diverged', reason: 'another store may have made them while this one was open' };
 }

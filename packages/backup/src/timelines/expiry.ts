@@ -43,11 +43,6 @@ export function expiredLines(catalog: Timelines, keptFrom: number, now: number):
   ];
 }
 
-/** Whether a start has put a hold on a timeline between two listings. */
-export function hasNewHold(before: Catalog, after: Catalog): boolean {
-  return after.links.some(({ line, name }) => isHold(line) && before.links.every((old) => old.name !== name));
-}
-
 /** Also those that have nothing to restore. Oldest first. */
 export function linesOf({ objects, links }: Catalog): string[] {
   return [...new Set([...objects, ...links].map(({ line }) => line))].sort(

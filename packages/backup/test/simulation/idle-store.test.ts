@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 
 import { runRestore } from '../../src/restore/restore-run.ts';
 import { DAY_MS, Days, HOUR_MS } from './days.ts';
-import { SimulatedMachine } from './simulated-machine.ts';
+import { SimulatedMachine, turns } from './simulated-machine.ts';
 
 test.for([
   { keepMs: HOUR_MS, keptMs: 2 * DAY_MS },
@@ -48,14 +48,18 @@ test('after a trial has shipped beside an idle store, a restore asks within a da
   expect(await verifyBackup({ from, line: original.backup.stats().line })).toMatchObject({ entries: 1 });
 });
 
-test('an idle store makes one request a day, and replaces a backup that was deleted', async () => {
+test('an idle store only renews its claim, and replaces a backup that was deleted within a day', async () => {
   await using days = new Days();
   const { machine } = await days.start(7 * DAY_MS);
   const requests: string[] = [];
   machine.onRequest = (name) => requests.push(name);
-  for (let hour = 0; hour < 3 * 24; hour += 1) await days.pass(HOUR_MS);
-  // A listing ends with an empty page.
-  expect(requests).toEqual(Array.from({ length: 3 * 2 }, () => ''));
+  // A renewal without `replace` takes three requests.
+  for (let step = 0; step < 100; step += 1) {
+    days.now += 5000;
+    machine.runTimers();
+    await turns(8);
+  }
+  expect(requests).toEqual(Array.from({ length: 100 * 3 }, () => expect.stringMatching(/^shipping-/)));
   days.objects.clear();
   await days.pass(DAY_MS);
   expect(await listBackups({ from: days.from })).toHaveLength(1);

@@ -11,13 +11,9 @@ import { SeededRandom } from '@htkv/storage/testing';
 import { RECEIPT_KEYS } from '@htkv/store/internal';
 
 import { catalogOf, type Catalog } from '../../src/bucket/catalog.ts';
-import { Bucket } from '../../src/bucket/open-bucket.ts';
 import { parseName } from '../../src/format/names.ts';
 import { runRestore } from '../../src/restore/restore-run.ts';
-import { holdLostWrites } from '../../src/startup/hold-timeline.ts';
 import { standingOf, type Standing } from '../../src/startup/standing.ts';
-import { classify } from '../../src/timelines/classify.ts';
-import { expiredLines } from '../../src/timelines/expiry.ts';
 import { lineageOf, Model, type ModelCommit } from './model.ts';
 import { SimulatedMachine, turns, type Surroundings } from './simulated-machine.ts';
 
@@ -319,13 +315,13 @@ export class World implements Surroundings {
 
   /**
    * A service moves to another host, perhaps to an earlier time, and back. The first disk is served only if it lacks nothing, and
-   * replaced only if the latest state or a held timeline has its commits.
+   * replaced only if the latest state has its commits.
    */
   async #return(first: Store): Promise<void> {
     if (skips('returns', this.#mayHaveForked)) return;
     await this.#flushSurely(first);
     await this.#write(first, this.random.below(4));
-    const { line, commit: shipped } = await this.#flushSurely(first);
+    const { commit: shipped } = await this.#flushSurely(first);
     const isStopped = this.random.chance(0.5);
     if (isStopped) await this.#stop(first);
     if (this.random.chance(0.3)) this.#model.write(first.engine, this.random, (this.now += 1));
@@ -333,25 +329,16 @@ export class World implements Surroundings {
     const at = this.random.chance(0.5) ? this.#someTime(first.promise!)?.at : undefined;
     const next = await this.#successor({ at });
     await this.#write(next, this.random.below(3));
-    // Once it has its own snapshot, only a hold keeps the first timeline.
     await (this.random.chance(0.7) ? this.#stop(next) : this.#flushSurely(next));
     if (this.random.chance(0.5)) await this.#pass(this.#keepMs * 2);
-    const { line: restored, commit: latest } = next.promise!;
+    const { commit: latest } = next.promise!;
     await this.#retire(next);
 
     const store = this.#add(new SimulatedMachine(this, first.machine.copyOfDisk()));
     const [own, standing] = [this.#model.headOf(store.engine), this.#standingOf(store.engine)];
     const isCurrent = standing.kind === 'current';
     if (at === undefined) assert.equal(isCurrent, lineageOf(own).includes(latest));
-    let held: string | undefined;
-    const { now } = this;
-    if (standing.kind === 'replaceable') {
-      assert.equal(await this.#restore({ line }), own);
-      const bucket = new Bucket(store.machine, this.#masterKey ? [this.#masterKey] : [], false);
-      held = await holdLostWrites(bucket, { shipped: standing.shipped, restored, now });
-      if (!lineageOf(latest).includes(own)) assert.equal(held, line);
-      if (at === undefined) assert.equal(held, undefined);
-    }
+    if (standing.kind === 'replaceable') assert.ok(lineageOf(latest).includes(own));
     if (standing.kind === 'diverged' && at === undefined) assert.ok(own !== shipped || !isStopped);
     if (!isCurrent) await this.#retire(store);
     const served = isCurrent ? store : await this.#successor({});
@@ -359,10 +346,6 @@ export class World implements Surroundings {
     const { commit } = await this.#flushSurely(served);
     assert.ok(lineageOf(commit).includes(latest));
     assert.equal(await this.#restore({}), commit);
-    if (skips('held timelines', held === undefined)) return;
-    await this.#busy(served, 5, Math.floor((now + this.#keepMs - this.now) / 5) - 1000);
-    assert.ok(!expiredLines(classify(this.#catalog()), now - 1, this.now).includes(line));
-    assert.equal(await this.#restore({ line }), own);
   }
 
   #standingOf(engine: SingleNodeEngine): Standing {

@@ -1,10 +1,11 @@
-/** `backups`: what a continuous backup can restore, whether it does, and what it no longer needs. */
+/** `backups`: what a continuous backup can restore, whether it does, what it no longer needs, and whose it is. */
 import { TIME_OR_NEVER } from '@htkv/tiering/internal';
 import type { Command } from 'commander';
 import type { BackupLine, PruneReport } from '@htkv/backup';
 import { CodedError } from '@htkv/engine';
 
 import { addAccessOptions, findTier } from '../arguments/bucket.ts';
+import { findMasterKeys, masterKeyOption, oldMasterKeyOption } from '../arguments/master-key.ts';
 import { fromOption, pointOf, pointOptions, sourceOf } from '../arguments/restore-point.ts';
 import { REPORT_JSON, reportJson, tryState } from '../backup/restore-state.ts';
 import {
@@ -14,11 +15,13 @@ import {
   type CommandDefinition,
   type JsonOption,
 } from '../context/command-context.ts';
+import { changeStore } from '../context/open-store.ts';
 import { confirmOrRefuse } from '../context/prompts.ts';
 import { say } from '../context/say.ts';
 import { readableBytes, readableTime, tableOf, type TableColumn } from '../print/plain-table.ts';
 import { counted } from '../terminal/counted.ts';
 import { usage } from '../terminal/failure.ts';
+import { pathOf } from '../terminal/file-argument.ts';
 
 interface PruneFlags extends JsonOption {
   readonly keep?: string;
@@ -36,8 +39,8 @@ const FROM = '--from s3://backups/shop';
 
 export const addBackups: CommandDefinition = (program, context) => {
   const backups = addCommand(program, 'backups', `htkvctl backups list ${FROM}`)
-    .summary('list, verify and prune a continuous backup')
-    .description('List, verify and prune a continuous backup. To restore it, use restore --from.');
+    .summary('list, verify, prune and take over a continuous backup')
+    .description('List, verify, prune and take over a continuous backup. To restore it, use restore --from.');
   const add = (name: string): Command =>
     addCommand(backups, name, `htkvctl backups ${name} ${FROM}`).addOption(
       fromOption(' (default: BACKUP_URL)'),
@@ -121,7 +124,41 @@ export const addBackups: CommandDefinition = (program, context) => {
     .option('-y, --yes', 'do not ask for confirmation')
     .addOption(jsonOption('{"lines":["..."],"objects":9,"bytes":900,"warnings":[]}'))
     .action((_: unknown, command: Command) => prune(context, command));
+
+  addAccessOptions(add('take-over').addOption(masterKeyOption()).addOption(oldMasterKeyOption()))
+    .summary('take a location back from another store')
+    .description(
+      'Stop the backup of the store that is using the location, after confirmation. That store keeps running without a backup. ' +
+        'With a directory, also upload its state as the latest one; the other timelines remain until they expire.',
+    )
+    .argument('[directory]', 'the closed store that the location belongs to')
+    .option('-y, --yes', 'do not ask for confirmation')
+    .addOption(jsonOption('{"stopped":1,"line":"..."}'))
+    .action((directory: string | undefined, _: unknown, command: Command) =>
+      takeOver(context, directory, command),
+    );
 };
+
+async function takeOver(
+  context: CommandContext,
+  directory: string | undefined,
+  command: Command,
+): Promise<void> {
+  const { yes = false, json } = command.opts<JsonOption & { readonly yes?: boolean }>();
+  const source = { ...sourceOf(command, context), masterKey: findMasterKeys(command, context) };
+  const { takeOverLocation } = await import('@htkv/backup/internal');
+  const replacement = directory === undefined ? '' : `, and make ${directory} its latest state`;
+  await confirmOrRefuse(context, `Stop other backups to ${source.from as string}${replacement}?`, yes);
+  const report = await (directory === undefined
+    ? takeOverLocation(source, undefined)
+    : changeStore(pathOf(directory, context.io.env), false, (engine) => takeOverLocation(source, engine)));
+  if (json === true) return context.stdout.writeJson(report);
+  const latest =
+    report.line === undefined
+      ? ''
+      : `; the latest state is that of ${directory}, in the timeline ${report.line}`;
+  await say(context, `${counted(report.stopped, 'backups')} stopped${latest}`);
+}
 
 async function prune(context: CommandContext, command: Command): Promise<void> {
   const { keep, line, dryRun = false, yes = false, json } = command.opts<PruneFlags>();

@@ -1,10 +1,9 @@
-/** Proves that a start which removes writes from a directory says so, and that the backup keeps them where the warning says. */
-import { existsSync } from 'node:fs';
+/** Proves that a start removes no writes from a directory, and that the command in its error takes the location back. */
 import { join } from 'node:path';
 
 import { listBackups, pruneBackups, restoreBackup, restoreFile } from '@htkv/backup';
 import { freshDirectory } from '@htkv/development/fresh-directory';
-import { CodedError, open, type OpenOptions } from '@htkv/open';
+import { open, type OpenOptions } from '@htkv/open';
 import { MemoryObjects } from '@htkv/tiering/testing';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
@@ -20,15 +19,13 @@ const newPath = (): string => join(freshDirectory(), "Ada's data");
 const pass = (milliseconds: number): void => void vi.setSystemTime((now += milliseconds));
 let now = Date.UTC(2026, 5);
 let warnings: string[] = [];
-let onWarning: () => void;
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['Date'], now });
-  [warnings, onWarning] = [[], () => undefined];
+  warnings = [];
   vi.spyOn(process, 'emitWarning').mockImplementation((message, options) => {
     if ((options as { code?: string } | undefined)?.code !== OUTDATED.code) return;
     warnings.push(String(message));
-    onWarning();
   });
 });
 
@@ -64,13 +61,13 @@ async function work(directory: string, backup: Backup, days: number): Promise<vo
   }
 }
 
-/** Runs the command in the only warning, and resolves with the restored directory. */
-async function followWarning(): Promise<string> {
-  expect(warnings).toEqual([expect.stringMatching(/^writes were removed from /)]);
-  const words = splitWords(/`htkvctl (.*) NEW`/.exec(warnings.pop()!)![1]!);
-  const directory = newPath();
-  expect(await runCommand([...words, directory])).toMatchObject({ code: 0 });
-  return directory;
+/** Expects the start to be refused, and runs the command in its error. */
+async function takeBack(directory: string, to: string): Promise<void> {
+  const error = (await run(directory, to).catch((thrown: unknown) => thrown)) as Error;
+  expect(error).toMatchObject(OUTDATED);
+  const words = splitWords(/`htkvctl (.*)`/.exec(error.message)![1]!);
+  expect(await runCommand(words)).toMatchObject({ code: 2 });
+  expect(await runCommand([...words, '--yes'])).toMatchObject({ code: 0 });
 }
 
 test.for([
@@ -79,7 +76,7 @@ test.for([
   'to an earlier timeline',
   'to a file',
   'two deployments ago',
-])('after a rollback %s, the command in the warning recovers the removed writes', async (kind) => {
+])('after a rollback %s, the directory keeps its writes, and can take the location back', async (kind) => {
   const [to, live, copy, file] = [newPath(), newPath(), newPath(), newPath()];
   const first = kind.includes('timeline') ? newPath() : live;
   const isOneObject = kind.includes('within');
@@ -93,17 +90,10 @@ test.for([
   await run(copy, to, 'x');
   if (kind.includes('deployments'))
     for (const directory of [newPath(), newPath()]) await run(directory, to, 'x');
-  expect(await run(live, to, 'y')).toBe('axy');
-  expect(await run(await followWarning(), undefined)).toBe('abc');
-  expect([await run(newPath(), to), await run(copy, to)]).toEqual(['axy', 'axy']);
-  expect(warnings).toEqual([expect.stringContaining('has caught up')]);
-});
-
-test('a start on the recovered directory returns to its timeline', async () => {
-  const { to, live } = await rolledBack(newPath());
-  await run(live, to);
-  expect(await run(await followWarning(), to, 'd')).toBe('abcd');
-  expect(await run(newPath(), to)).toBe('abcd');
+  await takeBack(live, to);
+  expect([await run(newPath(), to), await run(live, to, 'y')]).toEqual(['abc', 'abcy']);
+  await expect(run(copy, to)).rejects.toMatchObject(OUTDATED);
+  expect([await run(copy, undefined), await run(newPath(), to), warnings]).toEqual(['ax', 'abcy', []]);
 });
 
 test('a directory loses nothing if the rollback keeps its state, or it has only started since', async () => {
@@ -118,83 +108,24 @@ test('a directory loses nothing if the rollback keeps its state, or it has only 
   expect(warnings).toEqual([old, idle].map((each) => `${each} was behind its backup, and has caught up`));
 });
 
-test.for(['the store', 'htkvctl'])(
-  'pruning by %s keeps the timeline for keepMs from the start',
-  async (by) => {
-    const { to, live, copy, line } = await rolledBack(newPath());
-    await work(copy, to, 7);
-    expect((await pruneBackups({ from: to, keepMs, dryRun: true })).lines).toEqual([line]);
-    const workAndPrune = async (days: number): Promise<void> => {
-      await work(live, { to, keepMs, prune: by === 'the store' }, days);
-      if (by === 'htkvctl') await runCommand(['backups', 'prune', '--from', to, '--keep', '4d', '--yes']);
-    };
-    await workAndPrune(4);
-    expect(await run(await followWarning(), undefined)).toBe('abc');
-    expect((await pruneBackups({ from: to, line, dryRun: true })).warnings[0]).toContain('were removed');
-    await workAndPrune(3);
-    expect((await listBackups({ from: to })).map((each) => each.line)).not.toContain(line);
-  },
-);
-
-test('the parent of a held timeline stays if that needs it, and so do the times after it', async () => {
-  const [to, live, copy] = [new MemoryObjects(), newPath(), newPath()];
-  await run(newPath(), { to }, 'a');
-  const at = now;
-  pass(1000);
-  await run(live, { to }, 'bc');
-  const { line } = (await listBackups({ from: to }))[1]!;
-  for (const name of to.objects.keys())
-    if (name.startsWith(line) && /\.(?:part|snapshot)$/.test(name)) to.objects.delete(name);
-  await restoreBackup({ from: to, at, dataDir: copy });
-  for (const directory of [copy, newPath(), newPath()]) await run(directory, { to }, 'x');
-  await work(newPath(), { to }, 7);
-  await run(live, { to }, 'y');
-  expect(await pruneBackups({ from: to, keepMs })).toMatchObject({ lines: [] });
-  const dataDir = newPath();
-  await restoreBackup({ from: to, line, dataDir });
-  expect(await run(dataDir, undefined)).toBe('abc');
-});
-
-test('pruning that has listed the backup before the start deletes nothing', async () => {
-  const { to, live, copy, line } = await rolledBack(new MemoryObjects());
+test('pruning respects a hold that 0.9.0 has written', async () => {
+  const { to, line } = await rolledBack(new MemoryObjects());
+  const copy = newPath();
+  await run(newPath(), { to }, 'x');
   await work(copy, { to }, 7);
-  const read = to.read.bind(to);
-  vi.spyOn(to, 'read').mockImplementationOnce((...request) => run(live, { to }).then(() => read(...request)));
-  await expect(pruneBackups({ from: to, keepMs })).rejects.toMatchObject({ code: 'BACKUP_IN_USE' });
-  expect((await listBackups({ from: to }))[0]).toMatchObject({ line, missing: [] });
+  const fork = [...to.objects.keys()].find((name) => name.endsWith('.fork'))!;
+  const [, state] = fork.split('_');
+  to.objects.set(`${now}-${line.split('-')[1]}-000000000000/${line}_${state}.fork`, Uint8Array.of(0));
+  expect((await pruneBackups({ from: to, keepMs })).lines).toEqual([]);
+  expect((await pruneBackups({ from: to, line, dryRun: true })).warnings[0]).toContain('were removed');
+  await work(copy, { to }, 7);
+  expect((await pruneBackups({ from: to, keepMs })).lines).toContain(line);
 });
 
-test.for(['is refused', 'comes after pruning', 'would keep damaged changes'])(
-  'if the hold %s, the start fails and the directory keeps its writes',
-  async (fate) => {
-    const [to, live, copy] = [new MemoryObjects(), newPath(), newPath()];
-    await run(live, { to }, 'a');
-    await run(live, { to }, 'bc');
-    const changes = [...to.objects.keys()].findLast((name) => name.endsWith('.changes'))!;
-    const { line } = (await listBackups({ from: to }))[0]!;
-    await restoreBackup({ from: to, at: now - 2000, dataDir: copy });
-    await run(copy, { to });
-    const put = to.put.bind(to);
-    vi.spyOn(to, 'put').mockImplementation(async (name, ...rest) => {
-      if (name.endsWith('.fork') && fate.includes('refused'))
-        throw new CodedError('TIERING_DENIED', 'denied');
-      if (name.endsWith('.fork') && fate.includes('pruning')) await pruneBackups({ from: to, line });
-      return put(name, ...rest);
-    });
-    if (fate.includes('damaged')) to.objects.get(changes)!.fill(0, 20, 30);
-    await expect(run(live, { to })).rejects.toMatchObject(OUTDATED);
-    expect([await run(live, undefined), warnings]).toEqual(['abc', []]);
-  },
-);
-
-test('the hold and the warning precede the replacement, which a start after a kill would finish silently', async () => {
-  const { to, live } = await rolledBack(new MemoryObjects());
-  const forks = (): number => [...to.objects.keys()].filter((name) => name.endsWith('.fork')).length;
-  const before = forks();
-  let seen: unknown;
-  onWarning = () => {
-    seen = [forks() - before, ...['UNFINISHED', '.replacement'].map((name) => existsSync(join(live, name)))];
-  };
-  await run(live, { to });
-  expect(seen).toEqual([1, false, true]);
+test('a store cannot take over the backup of an unrelated one', async () => {
+  const [to, other] = [newPath(), newPath()];
+  await run(newPath(), to, 'a');
+  await run(other, undefined, 'b');
+  const { stderr } = await runCommand(['backups', 'take-over', '--from', to, '--yes', other]);
+  expect([stderr, await run(newPath(), to)]).toEqual([expect.stringContaining('another store'), 'a']);
 });

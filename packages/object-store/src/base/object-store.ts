@@ -33,7 +33,10 @@ export interface ObjectStore {
   ): Promise<Uint8Array>;
   /** Deletes an object. Succeeds even if it does not exist. */
   remove(name: string, signal: AbortSignal): Promise<void>;
-  /** Writes an object, replacing any of that name, and resolves when it is durable. Only used for `owner`. */
+  /**
+   * Writes an object, replacing any of that name, and resolves when it is durable. Only used for a tier's `owner`
+   * and a backup's claim.
+   */
   replace?(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void>;
   /** Lists the next page of object names and sizes after `after`, in name order. Empty at the end. */
   list?(after: string, signal: AbortSignal): Promise<readonly (readonly [name: string, bytes: number])[]>;

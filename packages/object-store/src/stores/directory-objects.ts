@@ -13,6 +13,7 @@ const UNFINISHED = /\.[0-9a-f]{12}\.partial$/;
 /** An unfinished file of this age was left by a crash. */
 const ABANDONED_MS = 86_400_000;
 const FOLDER = /^\d{13,16}-/;
+const LOOSE = /^(?:restoring|shipping)-/;
 
 export class DirectoryObjects implements ObjectStore {
   readonly location: string;
@@ -34,6 +35,10 @@ export class DirectoryObjects implements ObjectStore {
         await write();
       }),
     );
+  }
+
+  replace(name: string, bytes: Uint8Array): Promise<void> {
+    return this.put(name, bytes);
   }
 
   read(name: string, offset: number, length: number): Promise<Uint8Array> {
@@ -58,14 +63,13 @@ export class DirectoryObjects implements ObjectStore {
     );
   }
 
-  /** One line or lease at a time; other files are passed over. */
+  /** One line, lease or claim at a time; other files are passed over. */
   list(after: string): Promise<(readonly [name: string, bytes: number])[]> {
     return this.#coded('list', 'the objects', async () => {
       const entries = (await readdir(this.location)).sort().filter((entry) => entry >= after.split('/')[0]!);
       for (const entry of entries) {
         const inside = FOLDER.test(entry) ? await namesIn(join(this.location, entry)) : undefined;
-        const names =
-          inside?.map((name) => `${entry}/${name}`).sort() ?? (entry.startsWith('restoring-') ? [entry] : []);
+        const names = inside?.map((name) => `${entry}/${name}`).sort() ?? (LOOSE.test(entry) ? [entry] : []);
         const found = await Promise.all(
           names.filter((name) => name > after).map((name) => this.#sized(name)),
         );

@@ -40,7 +40,8 @@ test('handles share one backup, and each ships its writes when it closes', async
   await handles[0]!.put('count', 1);
   await handles[0]!.close();
   const copy = new MemoryObjects();
-  for (const [name, bytes] of backup.to.objects) copy.objects.set(name, bytes);
+  for (const [name, bytes] of backup.to.objects)
+    if (!name.startsWith('shipping-')) copy.objects.set(name, bytes);
   expect(await add({ to: copy })).toBe(2);
   await handles[1]!.put('count', 5);
   await Promise.all([...handles.map((db) => db.close()), add(backup, directory)]);

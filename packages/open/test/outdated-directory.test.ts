@@ -82,13 +82,15 @@ test('a refused directory supersedes the backup once it is copied through a file
   expect([await add(backup, dataDir), await add(backup)]).toEqual([5, 6]);
 });
 
-test('a restore of an earlier time stays in effect, also against the directory that it replaces', async () => {
+test('a restore of an earlier time stays in effect, and the directory that it supersedes is refused', async () => {
   const [backup, old, dataDir] = [{ to: new MemoryObjects() }, newPath(), newPath()];
   await add(backup, old);
   const at = (await listBackups({ from: backup.to }))[0]!.ranges[0]!.to;
   for (let count = 0; count < 3; count += 1) await add(backup, old);
   await restoreBackup({ from: backup.to, at, dataDir });
-  expect([await add(backup, dataDir), await add(backup, dataDir), await add(backup, old)]).toEqual([2, 3, 4]);
+  expect([await add(backup, dataDir), await add(backup, dataDir)]).toEqual([2, 3]);
+  await expect(add(backup, old)).rejects.toMatchObject(OUTDATED);
+  expect(await add(backup)).toBe(4);
 });
 
 test('a restore of a chosen timeline stays in effect although that timeline continues', async () => {
@@ -164,6 +166,10 @@ test.for(ROLLOUTS)('a failed rollout whose guest %s causes a conflict: %s', asyn
     newPath(),
     newPath(),
   ];
+  // Only stores that do not see each other's claims overlap.
+  const list = backup.to.list.bind(backup.to);
+  backup.to.list = async (...request) =>
+    (await list(...request)).filter(([name]) => !name.startsWith('shipping-'));
   await add(backup, old);
   {
     await using running = await open(old, { ...SMALL, backup });

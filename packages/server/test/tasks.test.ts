@@ -65,7 +65,7 @@ test('a first backup advances with its parts, also for a process without the opt
   const to = new MemoryObjects();
   const [put, rest] = [to.put.bind(to), Promise.withResolvers<void>()];
   to.put = async (name, bytes, signal) => {
-    if (to.objects.size > 0) await rest.promise;
+    if (to.objects.size > 1) await rest.promise;
     return put(name, bytes, signal);
   };
   await using owner = await open(directory, { ...SMALL, backup: { to, onFailure: () => undefined } });

@@ -203,13 +203,20 @@ test('an empty or unrelated directory is refused and stays as it is, also if the
   expect(await (await (await serving).send('GET /values/key')).text()).toBe('1');
 });
 
-test('a server warns of a rival line, and a start that cannot choose one names the way out', async () => {
+test('a second server is refused, one warns of a rival line, and a start that cannot choose one names the way out', async () => {
   const env = settings(await Bucket.start());
   const original = await serve(env);
   await original.shipped();
-  const trial = await serve({ ...env, ...RESTORE, DATA_DIR: freshDirectory() });
+  const DATA_DIR = freshDirectory();
+  expect(await run([], { ...env, ...RESTORE, DATA_DIR })).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('(BACKUP_IN_USE)'),
+  });
+  const line = (await htkvctl(['backups', 'list'], { env })).stdout.trim().split('\t')[2]!;
+  await htkvctl(['restore', '--from', BACKUP_URL, '--line', line, DATA_DIR], { env });
   await original.send('PUT /values/key', 'of the original');
   await original.stop('SIGTERM');
+  const trial = await serve({ ...env, DATA_DIR });
   await trial.send('PUT /values/key', 'of the trial');
   await trial.stop('SIGTERM');
 

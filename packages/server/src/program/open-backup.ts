@@ -22,7 +22,6 @@ const NOTICES = new Set(['BACKUP_GAP', 'BACKUP_DAMAGED', 'BACKUP_AMBIGUOUS', 'BA
 const RESTORE_REASONS: Record<RestoreReason, string> = {
   missing: 'had no store',
   behind: 'was behind its backup',
-  superseded: 'was superseded',
 };
 
 /**
@@ -49,10 +48,7 @@ export async function openOrRestore(
     return open({});
   };
   const onMissing = backup.restores ? undefined : create;
-  return shared.openOrRestore(
-    { from, s3, masterKey, dataDir, signal },
-    { open, onRestore, onRemoval: warn, onMissing },
-  );
+  return shared.openOrRestore({ from, s3, masterKey, dataDir, signal }, { open, onRestore, onMissing });
 }
 
 /** Undefined without `BACKUP_URL`. Rejects as `continuousBackup` does. */

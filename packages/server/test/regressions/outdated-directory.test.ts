@@ -42,16 +42,16 @@ test('it catches up, also without BACKUP_RESTORE, and refuses a directory with u
   expect(said).not.toContain('is served at');
 });
 
-test('it says that writes were removed if the latest state has gone back', async () => {
+test('it keeps its writes if the latest state has gone back', async () => {
   const [BACKUP_URL, first, second] = [freshDirectory(), freshDirectory(), freshDirectory()];
   for (let start = 0; start < 2; start += 1) {
     await add(first);
     await serve({ BACKUP_URL, DATA_DIR: first });
   }
-  const { line, ranges } = (await listBackups({ from: BACKUP_URL }))[0]!;
+  const { ranges } = (await listBackups({ from: BACKUP_URL }))[0]!;
   await restoreBackup({ from: BACKUP_URL, at: ranges[0]!.from, dataDir: second });
   await serve({ BACKUP_URL, DATA_DIR: second });
   const said = await serve({ BACKUP_URL, DATA_DIR: first });
-  expect(said).toMatch(new RegExp(`writes were removed .* --line ${line} `));
-  expect([said.includes('behind'), await add(first)]).toEqual([false, 2]);
+  expect(said).toMatch(/lacks writes of the directory.*backups take-over/);
+  expect([said.includes('is served at'), await add(first)]).toEqual([false, 3]);
 });

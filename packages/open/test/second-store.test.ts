@@ -1,0 +1,58 @@
+/** Proves that a second store with the same backup neither ships beside the first nor replaces its directory. */
+import { execFile } from 'node:child_process';
+import { cpSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+
+import { freshDirectory } from '@htkv/development/fresh-directory';
+import { open, type Database, type OpenOptions } from '@htkv/open';
+import { MemoryObjects } from '@htkv/tiering/testing';
+import { expect, test } from 'vitest';
+
+const SMALL = { memoryBudget: 2 ** 22, ballastBytes: 0 };
+const newPath = (): string => join(freshDirectory(), 'new');
+const start = (directory: string, backup: OpenOptions['backup']): Promise<Database> =>
+  open(directory, { ...SMALL, backup });
+
+test('an empty directory and a copy are refused while the store runs, and so is the store beside its successor', async () => {
+  const [backup, production, copy] = [{ to: newPath(), intervalMs: 100 }, newPath(), newPath()];
+  {
+    await using db = await start(production, backup);
+    await db.put('order', 1);
+  }
+  cpSync(production, copy, { recursive: true });
+  {
+    await using _ = await start(production, backup);
+    const refused = { status: 'rejected', reason: { code: 'BACKUP_IN_USE' } };
+    const results = await Promise.allSettled([newPath(), copy].map((each) => start(each, backup)));
+    expect(results).toMatchObject([refused, refused]);
+  }
+  await using staging = await start(copy, backup);
+  await staging.clear();
+  await expect(start(production, backup)).rejects.toThrow('htkvctl backups take-over');
+  await using db = await start(production, undefined);
+  expect(await db.get('order')).toBe(1);
+});
+
+test('a store that has run beside one without a claim, as of 0.9.0, is not replaced by it', async () => {
+  const [to, production] = [new MemoryObjects(), newPath()];
+  const list = to.list.bind(to);
+  to.list = async (...request) => (await list(...request)).filter(([name]) => !name.startsWith('shipping-'));
+  const backup = { to, onFailure: () => undefined };
+  await (await start(production, backup)).close();
+  {
+    await using _ = await start(production, backup);
+    await using staging = await start(newPath(), backup);
+    await staging.put('test', 1);
+  }
+  await expect(start(production, backup)).rejects.toThrow('while this one was open');
+});
+
+test('a program that ends without close leaves no claim', async () => {
+  const backup = newPath();
+  const program = `const db = await (await import('@htkv/open')).open(process.argv[1], JSON.parse(process.argv[2]));
+    await db.put('key', 1);`;
+  const words = ['--input-type=module', '-e', program, newPath(), JSON.stringify({ ...SMALL, backup })];
+  await promisify(execFile)(process.execPath, words, { cwd: import.meta.dirname });
+  expect(readdirSync(backup)).toEqual([expect.stringMatching(/^\d/)]);
+});

@@ -47,7 +47,7 @@ test('a mistaken clear is undone, in a new store and in the running one, after c
 
   const report = await restorePrefix(engine, { from: to, prefix: 'order/', at: at + 5000 });
   expect(report).toMatchObject({ at: new Date(at), entries: 2002, written: 2001, deleted: 0 });
-  expect(report.warnings[0]).toMatch(/revoked after 2025-.* work again/);
+  expect(report.warnings).toEqual([]);
   expect(engine.getEntry('order/later')?.expiresAt).toBe(at + 2 * DAY_MS);
   expect(engine.size).toBe(2002);
   await restorePrefix(engine, { from: to, prefix: 'order/n', at, deleteOthers: true });

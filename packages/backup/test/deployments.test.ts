@@ -245,7 +245,7 @@ test.for(['line', 'at'] as const)(
     const from = trial.objects;
     const point = { line: { line: await run(trial, trial.open()) }, at: { at: trial.now } }[kind];
     const listed = await run(trial, await restore(trial));
-    expect((await verifyBackup({ from, ...point })).warnings[1]).toContain(`abandons the timeline ${listed}`);
+    expect((await verifyBackup({ from, ...point })).warnings[0]).toContain(`abandons the timeline ${listed}`);
     const chosen = await restore(trial, point);
     const later = await run(trial, await restore(trial));
     const line = await run(trial, chosen);
@@ -271,7 +271,7 @@ test('a time before a timeline that is dated in the future is refused', async ()
     details: { restorableAt: last },
   });
   expect(await verifyBackup({ from, at: last })).toMatchObject({ entries: 2 });
-  expect((await verifyBackup({ from })).warnings[1]).toContain('in the future');
+  expect((await verifyBackup({ from })).warnings[0]).toContain('in the future');
 });
 
 test.for(['deploys', 'restarts'])('%s after a clock step prune nothing early', async (kind) => {

@@ -39,7 +39,7 @@ test('users, namespaces and indexes are as they were, in a snapshot and in chang
   await backup.flush();
   await storage.close();
 
-  const restored = await trial.restore({ at });
+  const restored = await trial.restore({ at, restoreUsers: true });
   expect(await stateOf(restored)).toEqual(state);
   const restoredAuth = createArgon2AesGcmAuth(restored, masterKey);
   expect(await restoredAuth.authenticateApiKey(token)).toMatchObject({ ownerId: userId });

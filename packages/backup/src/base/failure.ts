@@ -15,6 +15,7 @@ export type BackupCode =
   | 'BACKUP_TARGET_TAKEN'
   | 'BACKUP_UNRELATED'
   | 'BACKUP_UNSUPPORTED'
+  | 'BACKUP_USERS_UNKNOWN'
   | 'BACKUP_WRONG_KEY';
 
 type Details = CodedError['details'];

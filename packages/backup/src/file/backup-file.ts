@@ -79,14 +79,11 @@ function startOf(path: string, length: number): string {
 }
 
 /** What the header of a portable snapshot states; undefined if it is damaged, which reading the snapshot reports. */
-export async function statedLogSize(start: SnapshotChunks): Promise<number | undefined> {
-  let maxLogSize: number | undefined;
-  const sink = {
-    begin: (position: SnapshotPosition) => void ({ maxLogSize } = position),
-    put: () => undefined,
-  };
+export async function statedPosition(start: SnapshotChunks): Promise<SnapshotPosition | undefined> {
+  let stated: SnapshotPosition | undefined;
+  const sink = { begin: (position: SnapshotPosition) => void (stated = position), put: () => undefined };
   await restoreSnapshot(start, sink).catch(() => undefined);
-  return maxLogSize;
+  return stated;
 }
 
 /** Reads the whole file once and verifies it. Throws `BACKUP_DAMAGED` or `STORAGE_IO`. */

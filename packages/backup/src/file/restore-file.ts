@@ -6,15 +6,16 @@ import { CodedError, errorCode, type BackupReport, type SingleNodeEngine } from 
 import { installBackup, type BackupContents } from '@htkv/engine/internal';
 import { ArgumentTypeError } from '@htkv/state';
 import { checkKnownOptions } from '@htkv/store';
+import { AUTH_KEYS } from '@htkv/store/internal';
 
 import { checkSignal } from '../base/check-options.ts';
 import { fillTarget } from '../base/restore-target.ts';
-import { adoptShippedState } from '../restore/own-history.ts';
+import { beginHistoryOfFile } from '../restore/own-history.ts';
 import {
   beginsSnapshot,
   isFolderBackup,
   metered,
-  statedLogSize,
+  statedPosition,
   unreadable,
   verifyDigest,
   type OnBytes,
@@ -34,6 +35,9 @@ export interface FileRestoreOptions {
 }
 
 export interface FileRestoreReport extends Omit<BackupReport, 'bytes'> {
+  /** How many users and API keys were restored. They are as they were at the time of the backup. */
+  readonly users: number;
+  readonly apiKeys: number;
   /** Warnings for the operator, such as repairs for keys that the backup skipped. */
   readonly warnings: readonly string[];
 }
@@ -41,6 +45,7 @@ export interface FileRestoreReport extends Omit<BackupReport, 'bytes'> {
 interface Run extends FileRestoreOptions {
   readonly onBytes: OnBytes;
   readonly notes: string[];
+  readonly access: { users: number; apiKeys: number };
 }
 
 const LOG_BYTES_MAX = 2 ** 40;
@@ -48,10 +53,6 @@ const LOG_BYTES_MAX = 2 ** 40;
 const SAVED_NAMESPACES =
   'the file was written by saveAll or saveNamespace, so its namespaces were restored as plain keys; ' +
   'to get the namespaces back, load the file with StorageManager.loadAll';
-
-const NO_HIGHEST_VERSION =
-  'this backup is from an older release and lacks the versions of deleted keys, ' +
-  'so the restored store may reuse version numbers and lock fencing tokens';
 
 /**
  * Restores a backup file into `dataDir`. The directory cannot be opened until it is complete and verified; a
@@ -72,8 +73,8 @@ export async function restoreFile(options: FileRestoreOptions): Promise<FileRest
 
 /** Writes directly to `dataDir`, which the caller removes after a failure. */
 export async function unpackFile(options: FileRestoreOptions, onBytes: OnBytes): Promise<FileRestoreReport> {
-  const run: Run = { ...options, onBytes, notes: [] };
-  return { ...(await restoreAnyKind(run)), warnings: run.notes };
+  const run: Run = { ...options, onBytes, notes: [], access: { users: 0, apiKeys: 0 } };
+  return { ...(await restoreAnyKind(run)), ...run.access, warnings: run.notes };
 }
 
 function restoreAnyKind(run: Run): Promise<BackupContents> {
@@ -102,7 +103,7 @@ async function restoreFolder(run: Run): Promise<BackupContents> {
 }
 
 async function restoreStore(
-  { file, dataDir, maxLogSize: given, signal, notes }: Run,
+  { file, dataDir, maxLogSize: given, signal, notes, access }: Run,
   snapshot: AsyncGenerator<Uint8Array, void, undefined>,
   logBytesMin: number,
 ): Promise<BackupContents> {
@@ -113,12 +114,14 @@ async function restoreStore(
     yield* snapshot;
   }
   try {
-    const maxLogSize = given ?? logSizeFor(Math.max(logBytesMin, (await statedLogSize(start)) ?? 0));
+    const position = await statedPosition(start);
+    const maxLogSize = given ?? logSizeFor(Math.max(logBytesMin, position?.maxLogSize ?? 0));
     return await fillStore({ dataDir, maxLogSize }, signal, async (engine) => {
       const contents = await installBackup(engine, whole());
-      if (contents.skipped === undefined) adoptShippedState(engine);
-      else notes.push(...(await repairAfterLoss(engine, contents.skipped)));
+      await beginHistoryOfFile(engine, position?.takenAt ?? 0, contents.skipped === undefined);
+      if (contents.skipped !== undefined) notes.push(...(await repairAfterLoss(engine, contents.skipped)));
       if (holdsSavedNamespaces(engine)) notes.push(SAVED_NAMESPACES);
+      countAccess(engine, access);
       return contents;
     });
   } catch (cause) {
@@ -132,12 +135,11 @@ async function restoreStore(
 
 /** The format `htkv-backup 1`, which has nothing but entries. */
 async function restoreEntries(
-  { file, dataDir, maxLogSize: given, signal, onBytes, notes }: Run,
+  { file, dataDir, maxLogSize: given, signal, onBytes, access }: Run,
   logBytesMin: number,
 ): Promise<BackupContents> {
   const { readCborEntries } = await import('./cbor-entries.ts');
   const backup = await verifyDigest(file, onBytes);
-  notes.push(NO_HIGHEST_VERSION);
   return fillStore({ dataDir, maxLogSize: given ?? logSizeFor(logBytesMin) }, signal, async (engine) => {
     let done = 0;
     for await (const entries of readCborEntries(backup.body())) {
@@ -153,11 +155,20 @@ async function restoreEntries(
       done += entries.length;
       await onBytes(done, backup.entries);
     }
+    await beginHistoryOfFile(engine, 0, false);
+    countAccess(engine, access);
     await engine.flush();
     // The digest is valid, so the file was written with a wrong number of entries.
     if (done !== backup.entries) throw storeDamaged(1);
     return { entries: done };
   });
+}
+
+function countAccess(engine: SingleNodeEngine, access: Run['access']): void {
+  // Counting builds the ordered index, which a store without users is spared.
+  if (!engine.has(AUTH_KEYS.secret)) return;
+  access.users += engine.count({ prefix: AUTH_KEYS.users });
+  access.apiKeys += engine.count({ prefix: AUTH_KEYS.apiKeys });
 }
 
 function logSizeFor(bytes: number): number | undefined {

@@ -18,6 +18,7 @@ import type { Bucket } from '../bucket/open-bucket.ts';
 import { beginOf, parseLine } from '../format/names.ts';
 import type { Parent, ShippingProgress } from '../format/progress.ts';
 import type { Timelines } from '../timelines/classify.ts';
+import type { AccessRecords } from './access-records.ts';
 
 /** The counters of a timeline at its last change. */
 export interface Used extends Counters {
@@ -30,6 +31,8 @@ export interface Origin {
   readonly until: number | undefined;
   readonly encryptedAt: string | undefined;
   readonly used: readonly Used[];
+  /** Become the first writes of the store. */
+  readonly access: AccessRecords | undefined;
 }
 
 /** Reads the ends of the timelines related to `restored`, except those that an earlier restore has already skipped past. */
@@ -64,7 +67,7 @@ export async function readUsed(bucket: Bucket, catalog: Timelines, restored: Bra
 
 export async function beginOwnHistory(
   engine: SingleNodeEngine,
-  { parent, until, encryptedAt, used }: Origin,
+  { parent, until, encryptedAt, used, access }: Origin,
   now: number,
 ): Promise<void> {
   const port = new ShippingPort(engine);
@@ -74,28 +77,50 @@ export async function beginOwnHistory(
     Math.max(0, ...used.map(({ time }) => time)),
     now,
   );
+  const markedAt = markTimeOf(engine);
+  // The first write of a replica's new history is made when it leaves its cluster, so only a snapshot can ship earlier ones.
+  const base = markedAt !== undefined && access !== undefined ? undefined : { sequence, until };
   const note: ShippingProgress = {
     family: parseLine(parent.line).family,
-    parent: { ...parent, base: { sequence, until } },
+    parent: { ...parent, base },
     encryptedAt,
   };
-  const markedAt = engine.system(REPLICA_KEYS.system).getEntry(REPLICA_KEYS.mark)?.timestamp;
-  if (markedAt !== undefined) {
+  if (markedAt === undefined) {
+    port.save(sequence, note);
+    await skipAhead(engine, sequence, version);
+  } else {
     const text = JSON.stringify({ sequence, version, note: { ...note, markedAt } } satisfies RestoredReplica);
-    return writeFile(join(port.dataDir, RESTORED_REPLICA_FILE), text, { mode: 0o600, flush: true });
+    await writeFile(join(port.dataDir, RESTORED_REPLICA_FILE), text, { mode: 0o600, flush: true });
   }
-  port.save(sequence, note);
+  access?.applyTo(engine, version, port.now());
+}
+
+/**
+ * For a store that was just filled from a backup file of the time `takenAt`: skips what its original may have used since. If the
+ * file `isComplete`, and all its writes had been shipped, records that state as its parent.
+ */
+export async function beginHistoryOfFile(
+  engine: SingleNodeEngine,
+  takenAt: number,
+  isComplete: boolean,
+): Promise<void> {
+  // A replica skips when it leaves its cluster.
+  if (markTimeOf(engine) !== undefined) return;
+  const port = new ShippingPort(engine);
+  const own = { sequence: engine.latestSequence(), version: engine.latestVersion() };
+  const { sequence, version } = countersAfter([own], takenAt, port.environment.systemTime());
+  const record = isComplete ? port.record() : undefined;
+  if (record?.heldAfter === own.sequence) {
+    const { family, line, state, settledVersion, encryptedAt } = record.note as ShippingProgress;
+    if (line !== undefined && state !== undefined && settledVersion === own.version) {
+      const parent = { line, state, isFromFile: true, base: { sequence, until: undefined } };
+      port.save(sequence, { family, parent, encryptedAt } satisfies ShippingProgress);
+    }
+  }
   await skipAhead(engine, sequence, version);
 }
 
-/** For a store that was just filled from a complete backup file: if all its writes had been shipped, records that state as its parent. */
-export function adoptShippedState(engine: SingleNodeEngine): void {
-  const port = new ShippingPort(engine);
-  const [record, sequence] = [port.record(), engine.latestSequence()];
-  if (record?.heldAfter !== sequence) return;
-  const { family, line, state, settledVersion, encryptedAt } = record.note as ShippingProgress;
-  if (line === undefined || state === undefined || settledVersion !== engine.latestVersion()) return;
-  // The record itself takes the next sequence.
-  const parent = { line, state, isFromFile: true, base: { sequence: sequence + 1, until: undefined } };
-  port.save(sequence, { family, parent, encryptedAt } satisfies ShippingProgress);
+/** Undefined unless the store is a replica of a cluster. */
+function markTimeOf(engine: SingleNodeEngine): number | undefined {
+  return engine.system(REPLICA_KEYS.system).getEntry(REPLICA_KEYS.mark)?.timestamp;
 }

@@ -1,6 +1,4 @@
-/** Applies the changes of a branch to an engine that has one of its snapshots. */
-import type { SingleNodeEngine } from '@htkv/engine';
-import { applyShipped } from '@htkv/engine/internal';
+/** Applies the changes of a branch to a state that began with one of its snapshots. */
 import type { Mutation } from '@htkv/state';
 import { Slices } from '@htkv/store/internal';
 
@@ -20,6 +18,9 @@ const READS_AHEAD_MAX = 16;
 
 /** The blocks of a piece of `object`. Throws `BACKUP_WRONG_KEY` and `BACKUP_DAMAGED`. */
 export type Decode = (object: string, piece: Piece) => AsyncIterable<Uint8Array>;
+
+/** Takes writes in their order. Their bytes are borrowed. */
+export type Apply = (writes: readonly Mutation[]) => void;
 
 export class Replay {
   /** The last state that is applied as a whole. */
@@ -46,14 +47,14 @@ export class Replay {
   }
 
   /** Applies all commits before the first that is later than `until`. Rejects with `BACKUP_DAMAGED` and `BACKUP_OUT_OF_RANGE`. */
-  async run(engine: SingleNodeEngine, { branch, end: tip, until }: Stretch): Promise<void> {
+  async run(apply: Apply, { branch, end: tip, until }: Stretch): Promise<void> {
     [this.#at, this.#isDone] = [until, false];
     let lost: unknown;
     for (let { steps } = branch; ;) {
       try {
         const ahead = steps.filter(({ from, to }) => to.index > this.state.index && from.index < tip.index);
         await this.#follow(
-          engine,
+          apply,
           ahead.filter(({ from }) => from.time <= this.#at),
           tip,
         );
@@ -77,7 +78,7 @@ export class Replay {
     }
   }
 
-  async #follow(engine: SingleNodeEngine, steps: readonly Step[], tip: State): Promise<void> {
+  async #follow(apply: Apply, steps: readonly Step[], tip: State): Promise<void> {
     for await (const [step, bytes] of this.#read(steps)) {
       for await (const piece of piecesOf(step.name, bytes)) {
         const span = parseName(piece.header.name);
@@ -87,7 +88,7 @@ export class Replay {
             ? objectMissing(`${step.line}/${this.state.id}_*`)
             : mismatch(step);
         }
-        await this.#apply(engine, step, piece, span.to);
+        await this.#apply(apply, step, piece, span.to);
         if (!this.#isDone) this.state = span.to;
         if (this.state.time > this.#at) this.nextTime = this.state.time;
         this.#isDone ||= this.state.index >= tip.index || this.state.time > this.#at;
@@ -130,7 +131,7 @@ export class Replay {
     throw backupFailure('BACKUP_OUT_OF_RANGE', message, { restorableAt: from.time });
   }
 
-  async #apply(engine: SingleNodeEngine, step: Step, piece: Piece, to: State): Promise<void> {
+  async #apply(apply: Apply, step: Step, piece: Piece, to: State): Promise<void> {
     // Nothing of a piece is applied unless all of it can be read.
     const blocks: Uint8Array[] = [];
     for await (const block of this.#decode(step.name, piece)) blocks.push(block);
@@ -148,13 +149,13 @@ export class Replay {
         writes.push(write);
         bytes += RECORD_BYTES + write.key.length + (write.type === 'set' ? write.value.length : 0);
         if (bytes < BYTES_PER_STEP) continue;
-        applyShipped(engine, writes);
+        apply(writes);
         [writes, bytes] = [[], 0];
         await this.#slices.afterStep();
         this.#signal?.throwIfAborted();
       }
     }
-    applyShipped(engine, writes);
+    apply(writes);
     if (!this.#isDone) this.partial = undefined;
     for (const block of blocks) freeBuffer(block);
     this.#signal?.throwIfAborted();

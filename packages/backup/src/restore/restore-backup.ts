@@ -35,12 +35,12 @@ export interface PrefixReport extends RestoreReport {
 /**
  * Restores the state at the time `at` into `dataDir`. The directory cannot be opened until it is complete and
  * verified; a failure leaves it empty. Rejects with `BACKUP_NOT_FOUND`, `BACKUP_OUT_OF_RANGE`,
- * `BACKUP_AMBIGUOUS`, `BACKUP_DAMAGED`, `BACKUP_WRONG_KEY`, `BACKUP_TARGET_TAKEN`, or a `TIERING_*` code if
+ * `BACKUP_AMBIGUOUS`, `BACKUP_DAMAGED`, `BACKUP_WRONG_KEY`, `BACKUP_TARGET_TAKEN`, `BACKUP_USERS_UNKNOWN`, or a `TIERING_*` code if
  * the bucket cannot be read.
  */
 export async function restoreBackup(options: RestoreOptions): Promise<RestoreReport> {
   useBundledS3();
-  checkKnownOptions(options, [...POINT_OPTION_NAMES, 'dataDir', 'maxLogSize'], 'options');
+  checkKnownOptions(options, [...POINT_OPTION_NAMES, 'dataDir', 'maxLogSize', 'restoreUsers'], 'options');
   return restoreDirectory(options);
 }
 

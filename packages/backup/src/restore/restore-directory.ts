@@ -13,6 +13,11 @@ export interface RestoreOptions extends RestorePoint {
   readonly dataDir: string;
   /** Default: the original store's limit. */
   readonly maxLogSize?: number | undefined;
+  /**
+   * Restores the users and API keys of the chosen time, including those that were removed later. Default: false, which takes
+   * them from the latest state.
+   */
+  readonly restoreUsers?: boolean | undefined;
 }
 
 /** A store that is only filled, or read once, gains nothing from a larger cache. */
@@ -33,7 +38,7 @@ export async function withRestored<Result>(
   const scratch = await mkdtemp(join(tmpdir(), 'htkv-restore-'));
   try {
     const dataDir = join(scratch, 'store');
-    const report = await build(point, dataDir);
+    const report = await build({ ...point, restoreUsers: true }, dataDir);
     const engine = await SingleNodeEngine.open({
       dataDir,
       readOnly: true,
@@ -51,7 +56,7 @@ export async function withRestored<Result>(
 }
 
 function build(
-  point: RestorePoint,
+  point: Omit<RestoreOptions, 'dataDir'>,
   dataDir: string,
   maxLogSize?: number,
   id?: string,

@@ -1,24 +1,26 @@
 /** One restore: the newest snapshot before the time, then the changes after it, in a new engine. */
 import { setMaxListeners } from 'node:events';
 import { nodeEnvironment, SingleNodeEngine, type Environment, type StoreConfig } from '@htkv/engine';
-import { ArgumentRangeError, ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
+import { applyShipped } from '@htkv/engine/internal';
+import { ArgumentRangeError, ArgumentTypeError, CodedError, errorCode, restoreSnapshot } from '@htkv/state';
 import { shown, untilAborted } from '@htkv/store/internal';
 
 import { checkBoolean, checkSignal } from '../base/check-options.ts';
 import { backupFailure, isLoss, objectDamaged, objectMissing, shownTime } from '../base/failure.ts';
 import { hasBackup, type Branch, type Catalog, type Snapshot, type StoredLink } from '../bucket/catalog.ts';
 import { BUCKET_OPTION_NAMES, openBucket, type Bucket } from '../bucket/open-bucket.ts';
-import { CLOCK_SKEW_MS_MAX, type State } from '../format/names.ts';
+import { CLOCK_SKEW_MS_MAX, parseLine, type State } from '../format/names.ts';
 import { blocksOf, piecesOf, requireKeys, type Piece } from '../format/piece.ts';
-import { classify } from '../timelines/classify.ts';
+import { classify, type Timelines } from '../timelines/classify.ts';
 import { givenUpBy } from '../timelines/conflicts.ts';
-import { baseOf, pathTo, type RestorePath } from '../timelines/restore-path.ts';
+import { baseOf, isComplete, pathTo, type RestorePath } from '../timelines/restore-path.ts';
 import { missingStart, rangesOf } from '../timelines/time-ranges.ts';
+import { AccessRecords } from './access-records.ts';
 import { chooseBranch, startOf } from './choose-branch.ts';
 import { Lease } from './lease.ts';
 import type { BackupSource } from './list-backups.ts';
 import { beginOwnHistory, readUsed, type Origin, type Used } from './own-history.ts';
-import { Replay } from './replay.ts';
+import { Replay, type Apply } from './replay.ts';
 import { withRetries } from './retries.ts';
 
 export interface RestorePoint extends BackupSource {
@@ -71,14 +73,21 @@ export const POINT_OPTION_NAMES: readonly string[] = [
 const ISO_TIME = /^(\d{4}-\d\d-(\d\d))[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:?\d\d)$/i;
 /** How long a failed or aborted restore waits for the removal of its lease. */
 const CLEANUP_MS = 1000;
+const UNREADABLE = /^BACKUP_|^STATE_MALFORMED_SNAPSHOT$|^STORAGE_VALUE_OUTSIDE$|^TIERING_ARCHIVED$/;
+const LATER_ACCESS =
+  'Users or API keys changed after the restored time, and are those of the latest state. To get the earlier ones, restore with restoreUsers (--restore-users).';
 
 /** Leaves a closed, verified store at `site`, or after a failure what the caller has to remove. */
-export async function runRestore(point: RestorePoint, site: Site): Promise<RestoreReport> {
-  const { line, allowUnencrypted = false, signal } = point;
+export async function runRestore(
+  point: RestorePoint & { readonly restoreUsers?: boolean | undefined },
+  site: Site,
+): Promise<RestoreReport> {
+  const { line, allowUnencrypted = false, restoreUsers = false, signal } = point;
   const at = timeOf(point.at);
   if (line !== undefined && typeof line !== 'string')
     throw new ArgumentTypeError(`line must be a string, received ${shown(line)}`);
   checkBoolean('allowUnencrypted', allowUnencrypted);
+  checkBoolean('restoreUsers', restoreUsers);
   checkSignal(signal);
   const bucket = await openBucket(point.from, point);
   const environment = site.environment ?? nodeEnvironment();
@@ -92,7 +101,7 @@ export async function runRestore(point: RestorePoint, site: Site): Promise<Resto
   try {
     const catalog = await bucket.catalog();
     if (hasBackup(catalog)) await untilAborted(lease.acquire(catalog), signal);
-    return await new Restore(bucket, site, { at, line, allowUnencrypted, signal, now }).run();
+    return await new Restore(bucket, site, { at, line, allowUnencrypted, restoreUsers, signal, now }).run();
   } catch (error) {
     ended.abort();
     throw error;
@@ -113,6 +122,7 @@ interface Goal {
   readonly at: number;
   readonly line: string | undefined;
   readonly allowUnencrypted: boolean;
+  readonly restoreUsers: boolean;
   readonly signal: AbortSignal | undefined;
   readonly now: number;
 }
@@ -174,15 +184,14 @@ class Restore {
 
   /** Undefined if the snapshot turns out to be unusable. */
   async #attempt(
-    catalog: Catalog,
+    catalog: Timelines,
     branch: Branch,
-    { snapshot, stretches, forks }: RestorePath,
+    path: RestorePath,
     used: readonly Used[],
   ): Promise<RestoreReport | undefined> {
     const { at, signal, now } = this.#goal;
-    const replayFrom = (start: State): Replay =>
-      new Replay(this.#bucket, this.#blocksOf.bind(this), start, signal);
-    let replay = replayFrom(snapshot.state);
+    const { snapshot } = path;
+    let replay = this.#replayFrom(snapshot.state);
     const pieces = this.#piecesOf(snapshot);
     let engine: SingleNodeEngine | undefined;
     let isInstalled = false;
@@ -199,19 +208,14 @@ class Restore {
       engine = await SingleNodeEngine.open({ ...config, ...this.#site.fresh() }, this.#site.environment);
       await engine.installSnapshot(this.#chunksOf(first, pieces));
       isInstalled = true;
-      for (const [index, stretch] of stretches.entries()) {
-        const fork = forks[index - 1];
-        if (fork !== undefined) {
-          await this.#requireFork(fork, replay);
-          replay = replayFrom(stretch.branch.root);
-        }
-        await replay.run(engine, stretch);
-      }
-      if (at === Infinity) await this.#catchUp(engine, branch, replay);
+      const apply: Apply = applyShipped.bind(undefined, engine);
+      await this.#follow(path, apply, replay, (next) => (replay = next));
+      if (at === Infinity) await this.#catchUp(apply, branch, replay);
       else requireReliableTime(replay, catalog, branch, this.#goal);
-      await beginOwnHistory(engine, { ...this.#originOf(catalog, branch, replay), used }, now);
+      const access = await this.#laterAccess(engine, catalog, branch);
+      await beginOwnHistory(engine, { ...this.#originOf(catalog, branch, replay), used, access }, now);
       await requireWhole(engine, signal);
-      const report = this.#report(engine, catalog, branch, replay.time);
+      const report = this.#report(engine, catalog, branch, replay.time, access !== undefined);
       await engine.close();
       return report;
     } catch (error) {
@@ -224,6 +228,60 @@ class Restore {
       else if (errorCode(error) !== 'STATE_MALFORMED_SNAPSHOT') throw error;
       else this.#unusable.set(snapshot.name, objectDamaged(snapshot.name, (error as Error).message));
       return undefined;
+    }
+  }
+
+  #replayFrom(start: State): Replay {
+    return new Replay(this.#bucket, this.#blocksOf.bind(this), start, this.#goal.signal);
+  }
+
+  /** Applies the changes of a path. `first` begins at its snapshot, and `onFork` gets the replay of each further timeline. */
+  async #follow(
+    { stretches, forks }: RestorePath,
+    apply: Apply,
+    first: Replay,
+    onFork?: (replay: Replay) => void,
+  ): Promise<void> {
+    let replay = first;
+    for (const [index, stretch] of stretches.entries()) {
+      const fork = forks[index - 1];
+      if (fork !== undefined) {
+        await this.#requireFork(fork, replay);
+        replay = this.#replayFrom(stretch.branch.root);
+        onFork?.(replay);
+      }
+      await replay.run(apply, stretch);
+    }
+  }
+
+  /** The users and API keys of the latest state, if they differ from those of `engine`. Rejects with `BACKUP_USERS_UNKNOWN`. */
+  async #laterAccess(
+    engine: SingleNodeEngine,
+    catalog: Timelines,
+    restored: Branch,
+  ): Promise<AccessRecords | undefined> {
+    const { at, restoreUsers } = this.#goal;
+    const branch = successorOf(catalog, restored);
+    if (restoreUsers || (branch === restored && at >= restored.tip.time)) return undefined;
+    const access = await AccessRecords.of(engine);
+    if (access === undefined) return undefined;
+    if (branch === undefined) throw usersUnknown(`the timelines ${catalog.conflicts.join(', ')} conflict`);
+    try {
+      const last = { branch, end: branch.tip, until: Infinity };
+      const path = pathTo(catalog, last, (each) => isComplete(each) && !this.#unusable.has(each.name));
+      if (path === undefined) throw objectMissing(missingStart(catalog, branch));
+      const pieces = this.#piecesOf(path.snapshot);
+      await restoreSnapshot(this.#chunksOf((await pieces.next()).value!, pieces), {
+        put: (key, record) => access.see(key, record),
+      });
+      const apply: Apply = (writes) => {
+        for (const write of writes) if (write.system !== true) access.see(write.key, write);
+      };
+      await this.#follow(path, apply, this.#replayFrom(path.snapshot.state));
+      return access.hasChanged ? access : undefined;
+    } catch (error) {
+      if (!UNREADABLE.test(errorCode(error) ?? '')) throw error;
+      throw usersUnknown((error as Error).message, error);
     }
   }
 
@@ -274,14 +332,18 @@ class Restore {
   }
 
   /** In a deployment, the previous store often ships its last writes while its successor is being restored. */
-  async #catchUp(engine: SingleNodeEngine, { line, tip }: Branch, replay: Replay): Promise<void> {
+  async #catchUp(apply: Apply, { line, tip }: Branch, replay: Replay): Promise<void> {
     const [branch, other] = (await this.#bucket.catalog()).branches.filter((each) => each.line === line);
     if (branch === undefined || other !== undefined) return;
     if (branch.steps.every(({ kind, to }) => kind === 'changes' || to.index <= tip.index))
-      await replay.run(engine, { branch, end: branch.tip, until: Infinity });
+      await replay.run(apply, { branch, end: branch.tip, until: Infinity });
   }
 
-  #originOf({ branches }: Catalog, { line }: Branch, { state, partial }: Replay): Omit<Origin, 'used'> {
+  #originOf(
+    { branches }: Catalog,
+    { line }: Branch,
+    { state, partial }: Replay,
+  ): Omit<Origin, 'used' | 'access'> {
     const { at, line: given } = this.#goal;
     const { keys, id = '' } = this.#bucket;
     const isChosen = given !== undefined || at !== Infinity;
@@ -293,7 +355,13 @@ class Restore {
     };
   }
 
-  #report(engine: SingleNodeEngine, catalog: Catalog, branch: Branch, time: number): RestoreReport {
+  #report(
+    engine: SingleNodeEngine,
+    catalog: Catalog,
+    branch: Branch,
+    time: number,
+    hasLaterAccess: boolean,
+  ): RestoreReport {
     const losses = [...this.#unusable.values()];
     return {
       at: new Date(time),
@@ -302,7 +370,7 @@ class Restore {
       hasValuesOutside: engine.stats().hasValuesOutside,
       damaged: losses.map(({ details }) => details['object'] as string),
       warnings: [
-        `API keys and tokens that were revoked after ${shownTime(time)} work again, as do the passwords of that time.`,
+        ...(hasLaterAccess ? [LATER_ACCESS] : []),
         ...losses.map(({ message }) => `An older snapshot was used, since ${message}.`),
         ...givenUpBy(catalog, branch).map(
           ({ id, tip }) =>
@@ -312,6 +380,19 @@ class Restore {
       ],
     };
   }
+}
+
+/** The history that has continued or replaced `branch`; undefined if a conflict leaves that open. */
+function successorOf({ branches, conflicts }: Timelines, branch: Branch): Branch | undefined {
+  if (conflicts.length > 0) return conflicts.includes(branch.line) ? branch : undefined;
+  return branches.findLast(({ line }) => parseLine(line).family === parseLine(branch.line).family);
+}
+
+function usersUnknown(reason: string, cause?: unknown): Error {
+  const message =
+    `cannot read the users and API keys of the latest state: ${reason}. To restore those of the chosen time, ` +
+    'pass restoreUsers (--restore-users), and then repeat later revocations and password changes';
+  return backupFailure('BACKUP_USERS_UNKNOWN', message, {}, cause);
 }
 
 /** A store's clock never goes back, so a restored store inherits a time in the future. */

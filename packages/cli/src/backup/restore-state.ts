@@ -72,7 +72,11 @@ function keyFailure(error: CodedError, { masterKey }: RestorePoint): CodedError 
 export async function restoreState(
   context: CommandContext,
   point: RestorePoint,
-  target: { readonly dataDir: string; readonly maxLogSize: number | undefined },
+  target: {
+    readonly dataDir: string;
+    readonly maxLogSize: number | undefined;
+    readonly restoreUsers: boolean | undefined;
+  },
   tier: Bucket | undefined,
 ): Promise<RestoredState> {
   const { dataDir } = target;

@@ -46,6 +46,7 @@ interface RestoreOptions extends EncodingOptions, JsonOption, LogSizeOption, Poi
   readonly s3Prefix?: string;
   readonly namespace?: string;
   readonly deleteOthers?: boolean;
+  readonly restoreUsers?: boolean;
   readonly yes?: boolean;
 }
 
@@ -71,6 +72,10 @@ export const addRestore: CommandDefinition = (program, context) => {
     .argument('[dir]', 'new or empty directory')
     .addOption(fromOption());
   for (const option of pointOptions()) restore.addOption(option);
+  restore.option(
+    '--restore-users',
+    'with --from: restore the users and API keys of that time too, instead of keeping the latest ones',
+  );
   describePrefix(
     addBucketOptions(restore),
     'alias of --key-prefix if --from is given, and of --s3-prefix otherwise',
@@ -87,7 +92,7 @@ export const addRestore: CommandDefinition = (program, context) => {
     .addOption(logSizeOption("the original's limit, or twice the size of the backup file if that is larger"))
     .addOption(
       jsonOption(
-        `{"entries":7}; with --from {${REPORT_JSON}}; if the cold tier was checked, also "objectsSound":true; ` +
+        `{"entries":7}, and "users" and "apiKeys" if there are any; with --from {${REPORT_JSON}}; if the cold tier was checked, also "objectsSound":true; ` +
           'with --key-prefix {"at":1798104600000,"line":"...","written":7,"deleted":0}',
       ),
     )
@@ -110,7 +115,11 @@ export const addRestore: CommandDefinition = (program, context) => {
       );
       refuseGiven(restore, OF_RANGE, 'requires --from and --key-prefix');
       if (options.from !== undefined) return fromContinuous(context, restore, required(first, 'dir'));
-      refuseGiven(restore, ['--key-prefix', ...pointOptions().map(({ long }) => long!)], 'requires --from');
+      refuseGiven(
+        restore,
+        ['--key-prefix', '--restore-users', ...pointOptions().map(({ long }) => long!)],
+        'requires --from',
+      );
       if (/^s3:\/\//i.test(first ?? ''))
         throw usage('to restore a continuous backup, pass its URL with --from');
       return fromFile(context, restore, required(first, 'file'), required(second, 'dir'));
@@ -137,6 +146,8 @@ async function fromFile(
     entries,
     valuesOutside = 0,
     skipped,
+    users,
+    apiKeys,
   } = await interruptible(context.io, (signal) =>
     buildDirectory(target, async (dataDir, scratch) => {
       const path = name === STANDARD_STREAM ? undefined : pathOf(name, env);
@@ -154,12 +165,18 @@ async function fromFile(
     throw new CodedError('CLI_INPUT', message, { cause: error });
   });
   await printSkipped(context.stderr, skipped);
+  if (users > 0)
+    await say(
+      context,
+      `${counted(users, 'users')} and ${apiKeys} API ${apiKeys === 1 ? 'key' : 'keys'} restored as they were; repeat any later revocations and password changes`,
+    );
   const damages =
     valuesOutside === 0 ? undefined : await checkRestoredObjects(context, target, valuesOutside, bucket);
   const isWhole = valuesOutside === 0 || damages === 0;
   if (options.json === true)
     await context.stdout.writeJson({
       entries,
+      ...(users > 0 && { users, apiKeys }),
       ...(damages !== undefined && { objectsSound: isWhole }),
       ...skippedCounts(skipped),
     });
@@ -178,7 +195,11 @@ function isPipe(path: string): boolean {
 async function fromContinuous(context: CommandContext, command: Command, directory: string): Promise<void> {
   const options = command.opts<RestoreOptions>();
   const { env } = context.io;
-  const target = { dataDir: pathOf(directory, env), maxLogSize: logSizeOf(options) };
+  const target = {
+    dataDir: pathOf(directory, env),
+    maxLogSize: logSizeOf(options),
+    restoreUsers: options.restoreUsers,
+  };
   const restored = await restoreState(context, pointOf(command, context), target, tierOf(context, command));
   const { entries, at, hasValuesOutside } = restored.report;
   const checked = !hasValuesOutside || restored.damages === 0 ? 'checked, ' : '';
@@ -198,7 +219,7 @@ async function copyBack(
 ): Promise<void> {
   const options = command.opts<RestoreOptions>();
   const { namespace, deleteOthers = false, yes = false } = options;
-  refuseGiven(command, ['--max-log-gb'], 'cannot be combined with --key-prefix');
+  refuseGiven(command, ['--max-log-gb', '--restore-users'], 'cannot be combined with --key-prefix');
   const restore = {
     point: pointOf(command, context),
     location: storeLocationOf(command, context, directory),

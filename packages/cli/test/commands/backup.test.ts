@@ -17,8 +17,9 @@ import { runCommand } from '../captured-io.ts';
 import { storeOf } from '../store-of.ts';
 import { holdStore } from '../store-holder.ts';
 
+/** Without the version counter, which a restore advances. */
 async function listed(dataDir: string): Promise<string> {
-  return (await runCommand(['export', '-d', dataDir])).stdout;
+  return (await runCommand(['export', '-d', dataDir])).stdout.replace(/,"versionCounter":\d+/, '');
 }
 
 test('a backup of a store in use is restored as it was', async () => {
@@ -151,7 +152,7 @@ test('restore makes a store for a larger log, and salvage keeps that size', asyn
 });
 
 test.for(['a store', 'a folder', 'a program'])(
-  'a restore of the backup of %s keeps the log size and the highest version',
+  'a restore of the backup of %s keeps the log size, and continues above the highest version',
   async (kind) => {
     const [source, restored, file] = [
       freshDirectory(),
@@ -161,7 +162,7 @@ test.for(['a store', 'a folder', 'a program'])(
     const config = { maxLogSize: 2 ** 38, memoryBudget: 2 ** 20, ballastBytes: 0, tombstoneGraceMs: 0 };
     const inner = kind === 'a folder' ? '0' : '';
     await using engine = await SingleNodeEngine.open({ ...config, dataDir: join(source, inner) });
-    await engine.submit({ type: 'set', key: 'lock', value: 'held', version: 50 });
+    await engine.submit({ type: 'set', key: 'lock', value: 'held', version: 2 ** 50 });
     await engine.delete('lock');
     await engine.runCompactionNow({ whole: true });
     if (kind === 'a program') await engine.backup(file);
@@ -169,6 +170,6 @@ test.for(['a store', 'a folder', 'a program'])(
     expect(await runCommand(['restore', file, restored])).toMatchObject({ code: 0 });
     await using copy = await SingleNodeEngine.open({ ...config, dataDir: join(restored, inner) });
     await copy.put('lock', 'held again');
-    expect(copy.getEntry('lock')?.version).toBe(52);
+    expect(copy.getEntry('lock')?.version).toBeGreaterThan(2 ** 50 + 2 ** 32);
   },
 );

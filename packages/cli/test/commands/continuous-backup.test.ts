@@ -54,7 +54,7 @@ async function backedUp(
 const listed = async (dataDir: string): Promise<string> => (await runCommand(['list', '-d', dataDir])).stdout;
 const newName = (): string => join(freshDirectory(), 'restored');
 
-test('a restore says which time it has reached, and that revoked tokens work again', async () => {
+test('a restore says which time it has reached', async () => {
   const { from } = await backedUp();
   const target = newName();
   const { code, stdout, stderr } = await runCommand([
@@ -66,7 +66,6 @@ test('a restore says which time it has reached, and that revoked tokens work aga
     target,
   ]);
   expect([code, stdout]).toEqual([0, '']);
-  expect(stderr).toContain(`revoked after ${SECOND} work again`);
   expect(stderr).toContain(`3 entries as of ${SECOND} in ${target}, checked, on disk\n`);
   expect(await listed(target)).toBe('a/1\tone\na/2\ttwo\n');
 

@@ -46,7 +46,12 @@ describe.for(['user', 'system'])('among %s keys', (space) => {
     });
     await using copy = await open(restored);
     expect(await keysOf(copy).count()).toBe(20);
-    expect(await runCommand(['export', '-d', dataDir])).toEqual(await runCommand(['export', '-d', restored]));
+    // A restore advances the version counter.
+    const exported = async (directory: string): Promise<unknown[]> => {
+      const { code, stdout, stderr } = await runCommand(['export', '-d', directory]);
+      return [code, stdout.replace(/,"versionCounter":\d+|.*\.waiting\/counter.*/, ''), stderr];
+    };
+    expect(await exported(dataDir)).toEqual(await exported(restored));
     await runCommand(['checkpoint', dataDir]);
     expect(await runCommand(['check', dataDir])).toMatchObject({ code: 0 });
   });

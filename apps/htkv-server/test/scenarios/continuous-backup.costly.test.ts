@@ -89,7 +89,7 @@ test('after a kill and the loss of the disk, users, namespaces, media types and 
   const wrongKey = await run([], { ...env, ...RESTORE, DATA_DIR: dataDir, HTKV_MASTER_KEY: '08'.repeat(32) });
   expect(wrongKey).toMatchObject({ code: 1, stderr: expect.stringContaining('(BACKUP_WRONG_KEY)') });
   const second = await serve({ ...env, ...RESTORE, DATA_DIR: dataDir }, token);
-  await until(() => /restored from s3:.* as of 2.*\n.*revoked after.*\n.*take-over/.test(second.log()));
+  await until(() => /restored from s3:.* as of 2.*\n.*take-over/.test(second.log()));
   expect((await fetch(`${second.url}/values/cold`)).status).toBe(401);
   expect(await second.json('/kv/cold')).toMatchObject({ value: cold, tier: 'object' });
   const secret = await second.send('GET /ns/shop/values/secret');

@@ -1,0 +1,119 @@
+/** Proves that a restore revives no access that has ended, and issues no version again. */
+import { join } from 'node:path';
+
+import { createArgon2AesGcmAuth } from '@htkv/auth';
+import { continuousBackup, listBackups, restoreBackup, restoreFile, type RestoreOptions } from '@htkv/backup';
+import { ClusterStore, leaveCluster } from '@htkv/cluster';
+import { MemoryLog } from '@htkv/cluster/testing';
+import { until } from '@htkv/development/real-time';
+import { CodedError, prefixed, SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { MemoryObjects } from '@htkv/tiering/testing';
+import { expect, test } from 'vitest';
+
+import { freshDirectory } from '../fresh-directory.ts';
+
+type Store = KvStore & Parameters<typeof createArgon2AesGcmAuth>[0];
+
+const SMALL = { memoryBudget: 2 ** 22, ballastBytes: 0 };
+const KEY = new Uint8Array(32).fill(1);
+const [OLD, NEW] = ['the first password', 'the second password'];
+const open = (dataDir = freshDirectory()): Promise<SingleNodeEngine> =>
+  SingleNodeEngine.open({ dataDir, ...SMALL });
+
+async function restored(
+  options: Omit<RestoreOptions, 'dataDir'>,
+  isCluster = false,
+): Promise<SingleNodeEngine> {
+  const dataDir = freshDirectory();
+  await restoreBackup({ ...options, dataDir });
+  if (isCluster) await leaveCluster(dataDir);
+  return open(dataDir);
+}
+
+/** Two users have an API key each. After `at`, one is deleted, and the other loses the key and the password. */
+async function history(root: KvStore, store: Store) {
+  const from = new MemoryObjects();
+  await using backup = await continuousBackup(root, { to: from });
+  const auth = createArgon2AesGcmAuth(store, KEY);
+  const [gone, kept] = [await auth.createUser('gone', OLD), await auth.createUser('kept', OLD)];
+  const keys = [await auth.createApiKey(gone.userId, 'a'), await auth.createApiKey(kept.userId, 'b')];
+  await store.put('order', 'early');
+  await backup.flush();
+  const at = Date.now();
+  await until(() => Date.now() > at + 1);
+  await auth.deleteUser(gone.userId);
+  await auth.revokeApiKey(keys[1]![0].keyId);
+  await auth.changePassword('kept', OLD, NEW);
+  await store.delete('order');
+  const accessIn = async (other: Store): Promise<unknown[]> => {
+    const service = createArgon2AesGcmAuth(other, KEY);
+    const found = await Promise.all(keys.map(([, token]) => service.authenticateApiKey(token)));
+    const logins = [await service.verifyPassword('gone', OLD), await service.verifyPassword('kept', NEW)];
+    await service.settled();
+    return [await other.has('order'), ...found.map(Boolean), ...logins];
+  };
+  return { from, at, accessIn };
+}
+
+test.for(['a store', 'a view', 'a cluster'])(
+  'a point-in-time restore of %s keeps the latest users',
+  async (kind) => {
+    const isCluster = kind === 'a cluster';
+    await using root = await (isCluster
+      ? ClusterStore.open({
+          dataDir: freshDirectory(),
+          log: new MemoryLog(),
+          node: 'a',
+          create: {},
+          copies: 1,
+          timeoutMs: 600_000,
+        })
+      : open());
+    const within = (store: SingleNodeEngine | ClusterStore): Store =>
+      kind === 'a view' ? prefixed(store as SingleNodeEngine, 'app/') : store;
+    const { from, at, accessIn } = await history(root, within(root));
+    await using asked = await restored({ from, at, restoreUsers: true }, isCluster);
+    expect(await accessIn(within(asked))).toEqual([true, true, true, true, false]);
+    await using engine = await restored({ from, at }, isCluster);
+    // Its backup must have the changes too, even before it has a snapshot.
+    const put = from.put.bind(from);
+    from.put = (name, ...rest) =>
+      name.endsWith('.part') && !isCluster
+        ? Promise.reject(new CodedError('TIERING_DENIED', ''))
+        : put(name, ...rest);
+    await (await continuousBackup(engine, { to: from, onFailure: () => undefined })).close();
+    await using next = await restored({ from });
+    for (const store of [engine, next])
+      expect(await accessIn(within(store))).toEqual([true, false, false, false, true]);
+  },
+);
+
+test('an earlier timeline gets the users of its successor, and is refused if those are unknown', async () => {
+  await using first = await open();
+  const { from, at, accessIn } = await history(first, first);
+  await using second = await restored({ from });
+  await second.clear();
+  await (await continuousBackup(second, { to: from })).close();
+  const { line } = (await listBackups({ from }))[0]!;
+  await using engine = await restored({ from, line });
+  expect(await accessIn(engine)).toEqual([false, false, false, false, false]);
+  for (const [name, bytes] of from.objects) if (!name.startsWith(line)) bytes.fill(0, 20, 30);
+  await expect(restored({ from, at })).rejects.toMatchObject({ code: 'BACKUP_USERS_UNKNOWN' });
+});
+
+test('each restore of a file continues above all earlier versions, and counts its users', async () => {
+  await using engine = await open();
+  await createArgon2AesGcmAuth(engine, KEY).createUser('kept', OLD);
+  const file = join(freshDirectory(), 'kv.backup');
+  await engine.backup(file);
+  await engine.put('lock', '');
+  let last = engine.latestVersion();
+  for (let round = 0; round < 2; round += 1) {
+    const dataDir = freshDirectory();
+    expect(await restoreFile({ file, dataDir })).toMatchObject({ users: 1, apiKeys: 0 });
+    await using store = await open(dataDir);
+    await store.put('lock', '');
+    expect(store.getEntry('lock')!.version).toBeGreaterThan(last);
+    last = store.latestVersion();
+  }
+});

@@ -1,16 +1,15 @@
-/** Proves that `restorePrefix` gives a view or a namespace its own keys, and that a scratch area gets those of the root. */
+/** Proves that `restorePrefix` gives a view or a namespace its own keys, and changes no part of a collection or queue. */
 import { restorePrefix, type PrefixOptions } from '@htkv/backup';
-import { prefixed, type KvStore } from '@htkv/engine';
+import { prefixed, type CodedError, type KvStore } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 import { TieredStore } from '@htkv/tiering';
 import { MemoryObjects } from '@htkv/tiering/testing';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 
 import { Trial } from './trial.ts';
 
 type Target = (store: KvStore) => KvStore | Promise<KvStore>;
 
-const AMBIGUOUS = { code: 'BACKUP_AMBIGUOUS' };
 const ROOT = { 'order/2': 'root', 'order/secret': 'root' };
 const OWN = { 'order/1': 'a', 'order/2': 'b' };
 const VIEWS: [string, Target][] = [
@@ -72,55 +71,26 @@ test.each(NAMESPACES)(
   },
 );
 
-test.each(VIEWS)(
-  'a restore into %s requires `source` only if the root has the range too',
-  async (_, open) => {
-    await using shop = new Shop();
-    const target = await open(shop.engine);
-    await target.putMany(Object.entries(OWN));
-    const at = await shop.backUp();
-    await shop.engine.putMany(Object.entries(ROOT));
-    await shop.backUp();
-    await target.clear();
-    await expect(shop.restoreInto(target, { deleteOthers: false })).rejects.toMatchObject(AMBIGUOUS);
-    expect(await contentsOf(target)).toEqual({});
-    expect(await shop.restoreInto(target, { at })).toEqual(OWN);
-    expect(await shop.restoreInto(target, { source: 'root' })).toEqual(ROOT);
-    expect(await shop.restoreInto(target, { source: 'own' })).toEqual(OWN);
-    await expect(shop.restoreInto(target, { source: 'all' as never })).rejects.toThrow(TypeError);
-  },
-);
-
-test('a scratch view gets the keys of the root at any time, also after it was backed up itself', async () => {
+test.each([...VIEWS, ...NAMESPACES])('%s gets the keys of the root only on request', async (_, open) => {
   await using shop = new Shop();
-  const scratch = prefixed(shop.engine, 'scratch/');
-  await shop.engine.put('order/2', 'early');
-  const at = await shop.backUp();
+  const target = await open(shop.engine);
   await shop.engine.putMany(Object.entries(ROOT));
-  for (let round = 0; round < 2; round += 1) {
-    await shop.backUp();
-    expect(await shop.restoreInto(scratch)).toEqual(ROOT);
-  }
-  expect(await shop.restoreInto(scratch, { at })).toEqual({ 'order/2': 'early' });
+  const at = await shop.backUp();
+  await target.putMany(Object.entries(OWN));
+  await shop.backUp();
+  expect(await shop.restoreInto(target, { at })).toEqual({});
+  expect(await shop.restoreInto(target, { source: 'root' })).toEqual(ROOT);
+  expect(await shop.restoreInto(target)).toEqual(OWN);
+  await expect(shop.restoreInto(target, { source: 'all' as never })).rejects.toThrow(TypeError);
 });
 
-test('a new namespace, or a view with other keys, is a scratch area only while it loses nothing', async () => {
+test('a namespace that did not exist yet is refused', async () => {
   await using shop = new Shop();
-  await shop.engine.putMany(Object.entries({ ...ROOT, 'tenant/profile': '' }));
+  await shop.engine.putMany(Object.entries(ROOT));
   await shop.backUp();
-  const late = await namespace(shop.engine);
-  await expect(shop.restoreInto(late, { source: 'own' })).rejects.toMatchObject({
+  await expect(shop.restoreInto(await namespace(shop.engine))).rejects.toMatchObject({
     code: 'NAMESPACES_NOT_FOUND',
   });
-  for (const target of [late, view(shop.engine)]) {
-    expect(await shop.restoreInto(target)).toEqual(ROOT);
-    expect(await shop.restoreInto(target)).toEqual(ROOT);
-    await target.put('order/1', 'a');
-    await expect(shop.restoreInto(target)).rejects.toMatchObject(AMBIGUOUS);
-    await target.put('order/2', 'b');
-    await expect(shop.restoreInto(target, { deleteOthers: false })).rejects.toMatchObject(AMBIGUOUS);
-    expect(await contentsOf(target)).toEqual({ ...ROOT, ...OWN });
-  }
 });
 
 test.each<[string, Target, Target]>([
@@ -152,24 +122,49 @@ test('a view neither restores nor deletes the API keys of the store below', asyn
   expect(target.hasMany(['apikey/key-revoked', 'apikey/key-new'])).toEqual([false, true]);
 });
 
-test.each<[Partial<PrefixOptions>, string[]]>([
-  [{ prefix: '' }, []],
-  [{ prefix: 'collections/users/' }, []],
-  [{ prefix: '', deleteOthers: false }, ['collections/users/', 'queues/mail/']],
-  [{ prefix: 'collections/users/d/' }, ['collections/users/']],
-  [{ prefix: 'collections/same/', deleteOthers: false }, []],
-])('%j warns about the collections and queues that it restores in part', async (options, folders) => {
-  await using shop = new Shop();
-  const keys = ['collections/same/d/1', 'collections/users/d/1', 'queues/mail/pending/1'];
-  await shop.engine.putMany(keys.map((key) => [key, ''] as const));
-  await shop.engine.put('collections/htkv.values/d/1', '');
-  await shop.backUp();
-  await shop.engine.put('collections/htkv.values/d/2', '');
-  await shop.engine.put('collections/users/i/city/Rome', '');
-  await shop.engine.put('queues/mail/pending/2', '');
-  using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  await shop.restoreInto(shop.engine, options);
-  expect(warn.mock.calls).toEqual(
-    folders.map((folder) => [expect.stringContaining(folder), { code: 'HTKV_RESTORE_PARTIAL' }]),
-  );
-});
+const OLDER = [
+  'collections/empty/catalog',
+  'collections/htkv.values/d/1',
+  'collections/users/d/1',
+  'queues/mail/pending/1',
+  'queues/own/1',
+  'tenant/collections/users/d/1',
+];
+const NEWER = [
+  'collections/empty/d/1',
+  'collections/htkv.values/d/2',
+  'collections/late/d/1',
+  'collections/users/i/city/Rome',
+  'queues/mail/pending/2',
+  'queues/own/2',
+  'tenant/collections/users/d/2',
+];
+
+test.each<[prefix: string, deleteOthers: boolean, deleted: number[] | 'refused']>([
+  ['', true, [0, 1, 2, 3, 4, 5, 6]],
+  ['collections/', false, [0, 3]],
+  ['collections/use', false, [3]],
+  ['queues/', false, [4]],
+  ['queues/own/2', true, [5]],
+  ['collections/htkv.values/d/2', true, [1]],
+  ['tenant/', true, [6]],
+  ['tenant/', false, 'refused'],
+  ['tenant/collections/users/d/', true, 'refused'],
+  ['collections/users/d/', true, 'refused'],
+  ['collections/late/d/1', true, 'refused'],
+  ['queues/mail/p', false, 'refused'],
+])(
+  'the prefix %j with deleteOthers %s leaves no collection or queue mixed',
+  async (prefix, deleteOthers, deleted) => {
+    await using shop = new Shop();
+    await shop.engine.putMany(OLDER.map((key) => [key, 'older'] as const));
+    await shop.backUp();
+    await shop.engine.putMany(NEWER.map((key) => [key, 'newer'] as const));
+    const sequence = shop.engine.latestSequence();
+    const outcome = await shop.restoreInto(shop.engine, { prefix, deleteOthers }).then(
+      () => NEWER.flatMap((key, index) => (shop.engine.has(key) ? [] : index)),
+      (error: CodedError) => [error.code, shop.engine.latestSequence()],
+    );
+    expect(outcome).toEqual(deleted === 'refused' ? ['BACKUP_PARTIAL_RANGE', sequence] : deleted);
+  },
+);

@@ -10,6 +10,7 @@ export { unpackFile } from '../file/restore-file.ts';
 export { copyRange } from '../restore/copy-range.ts';
 export type { CopiedEntry } from '../restore/copy-range.ts';
 export { withRestored } from '../restore/restore-directory.ts';
+export { requireKnownScope } from '../restore/scope.ts';
 export { startBackup } from '../ship/continuous-backup.ts';
 export { takeOverLocation } from '../ship/take-location.ts';
 export { awaitFirstUpload } from '../startup/first-upload.ts';

@@ -2,17 +2,10 @@
 import { Buffer } from 'node:buffer';
 import type { KvStore, SingleInput } from '@htkv/engine';
 import { firstForm, joinBytes } from '@htkv/state';
-import type { BytesLike } from '@htkv/store';
-import {
-  AUTH_KEY_RANGES,
-  clockOf,
-  emitWarning,
-  managedFolderOf,
-  MEDIA_TYPE_KEYS,
-  PLAIN_VALUES_FOLDER,
-} from '@htkv/store/internal';
+import { AUTH_KEY_RANGES, clockOf, MEDIA_TYPE_KEYS } from '@htkv/store/internal';
 
 import { scopeOf } from './scope.ts';
+import { replacedFolders } from './whole-folders.ts';
 
 export interface CopiedEntry {
   readonly key: Uint8Array;
@@ -23,13 +16,11 @@ export interface CopiedEntry {
 }
 
 export interface CopyOptions {
-  readonly prefix: BytesLike;
+  readonly prefix: Uint8Array;
   readonly deleteOthers?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Stores entries durably, instead of a commit to the target. */
   readonly put?: ((entries: readonly CopiedEntry[]) => Promise<unknown>) | undefined;
-  /** Default: a process warning. */
-  readonly warn?: ((message: string) => unknown) | undefined;
 }
 
 const ENTRIES_PER_COMMIT = 500;
@@ -38,25 +29,24 @@ const AUTH_RANGES = AUTH_KEY_RANGES.map(({ gte, lt }) => [Buffer.from(gte), Buff
 
 /**
  * Writes the entries of a range of `source` that have not expired by the time of `target`. Records of users and API keys are
- * left alone: a revoked token would work again.
+ * left alone: a revoked token would work again. A collection or queue is replaced as a whole.
  */
 export async function copyRange(
   source: KvStore,
   target: KvStore,
   options: CopyOptions,
 ): Promise<{ readonly written: number; readonly deleted: number }> {
-  const { prefix, deleteOthers, signal, put = (group) => putEntries(target, group) } = options;
-  const { warn = (message) => emitWarning('HTKV_RESTORE_PARTIAL', message) } = options;
-  const folders = new Set<string | undefined>();
+  const { prefix, deleteOthers = false, signal, put = (group) => putEntries(target, group) } = options;
   const now = clockOf(target);
   const isOfAuth = authKeysOf(target);
   const types = source.system(MEDIA_TYPE_KEYS.system);
   const isLive = (entry: { readonly expiresAt?: number | undefined } | undefined): boolean =>
     entry !== undefined && (entry.expiresAt ?? Infinity) > now();
+  const isRestored = async (key: Uint8Array): Promise<boolean> => isLive(await source.getEntry(key));
+  const isReplaced = await replacedFolders(source, target, { prefix, deleteOthers, isRestored });
   async function* entries(): AsyncGenerator<CopiedEntry> {
     for await (const [key, entry] of source.fullEntries({ prefix })) {
       if (!isLive(entry) || isOfAuth(key)) continue;
-      folders.add(managedFolderOf(key));
       const type = key.length > MEDIA_TYPE_KEYS.keyBytesMax ? undefined : await types.getEntry(key);
       const bytes =
         type?.version === entry.version + 1 ? firstForm(type.value, 'the media type of a value') : undefined;
@@ -69,35 +59,16 @@ export async function copyRange(
     }
   }
   async function* others(): AsyncGenerator<{ readonly type: 'delete'; readonly key: Uint8Array }> {
-    for await (const key of deleteOthers === true ? target.keys({ prefix }) : []) {
-      if (!isOfAuth(key) && !isLive(await source.getEntry(key))) yield { type: 'delete', key };
+    for await (const key of deleteOthers || isReplaced !== undefined ? target.keys({ prefix }) : []) {
+      if (isReplaced?.(key) === false || isOfAuth(key)) continue;
+      if (!(await isRestored(key))) yield { type: 'delete', key };
     }
   }
   const written = await inGroups(entries(), signal, put);
   const deleted = await inGroups(others(), signal, (deletes) =>
     target.commit(deletes, { durability: 'disk' }),
   );
-  folders.delete(PLAIN_VALUES_FOLDER);
-  for (const folder of folders) {
-    if (folder === undefined || (await isRestoredWhole(source, target, prefix, folder))) continue;
-    const derived = folder.startsWith('queues/') ? 'its counts' : 'any indexes';
-    await warn(
-      `${folder} now has both restored and newer keys, so ${derived} can be wrong; ` +
-        'restore that whole prefix with deleteOthers (--delete-others)',
-    );
-  }
   return { written, deleted };
-}
-
-/** Whether a collection or queue of `target` has exactly the keys that were copied. */
-async function isRestoredWhole(
-  source: KvStore,
-  target: KvStore,
-  prefix: BytesLike,
-  folder: string,
-): Promise<boolean> {
-  if (Buffer.byteLength(prefix) > Buffer.byteLength(folder)) return false;
-  return (await target.count({ prefix: folder })) <= (await source.count({ prefix: folder }));
 }
 
 /** Recognises the records of users and API keys of `target`, and of each store of which it is a view. */

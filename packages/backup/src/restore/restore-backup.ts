@@ -8,19 +8,18 @@ import { TieredStore, type TieringOptions } from '@htkv/tiering';
 
 import { useBundledS3 } from '../base/bundled-s3.ts';
 import { checkBoolean } from '../base/check-options.ts';
-import { chooseSource } from './choose-source.ts';
 import { copyRange } from './copy-range.ts';
 import { restoreDirectory, withRestored, type RestoreOptions } from './restore-directory.ts';
 import { POINT_OPTION_NAMES, type RestorePoint, type RestoreReport } from './restore-run.ts';
-import { openScope } from './scope.ts';
+import { openScope, requireKnownScope, scopeOf } from './scope.ts';
 
 export interface PrefixOptions extends RestorePoint {
   readonly prefix: BytesLike;
-  /** Also deletes keys with the prefix that are not in the restored state. Default: false. */
+  /** Also deletes keys with the prefix that are not in the restored state. Default: false, which does so only in collections and queues. */
   readonly deleteOthers?: boolean | undefined;
   /**
    * For a target that is a prefixed view or a namespace: `'own'` restores its own keys, and `'root'` copies the keys of the
-   * backed-up store into it. Default: chosen from the contents of the backup; `BACKUP_AMBIGUOUS` if both are possible.
+   * backed-up store into it. Default: `'own'`.
    */
   readonly source?: 'own' | 'root' | undefined;
   /** The bucket of the store's cold tier, if values of the range were offloaded. */
@@ -53,7 +52,8 @@ export async function verifyBackup(point: RestorePoint): Promise<RestoreReport> 
 
 /**
  * Restores the entries under `prefix` into `store`, with their expiry times and new versions. Users and API
- * keys are not changed. It is not atomic: if it fails, call it again. The temporary directory needs space for
+ * keys are not changed. A collection or queue is replaced as a whole, and a prefix within one rejects with
+ * `BACKUP_PARTIAL_RANGE`. It is not atomic: if it fails, call it again. The temporary directory needs space for
  * the whole store.
  */
 export async function restorePrefix(store: KvStore, options: PrefixOptions): Promise<PrefixReport> {
@@ -61,13 +61,14 @@ export async function restorePrefix(store: KvStore, options: PrefixOptions): Pro
     throw new ArgumentTypeError(`restorePrefix requires a store, received ${shown(store)}`);
   useBundledS3();
   checkKnownOptions(options, [...POINT_OPTION_NAMES, 'prefix', 'deleteOthers', 'source', 'tier'], 'options');
-  const { tier, source, deleteOthers = false } = options;
+  const { tier, source = 'own', deleteOthers = false } = options;
   checkBoolean('deleteOthers', deleteOthers);
-  if (source !== undefined && source !== 'own' && source !== 'root')
+  if (source !== 'own' && source !== 'root')
     throw new ArgumentTypeError(`source must be 'own' or 'root', received ${shown(source)}`);
   const range = { ...options, prefix: keyBytes(options.prefix) };
+  if (source === 'own') await requireKnownScope(store, range.prefix);
+  const scope = source === 'own' ? scopeOf(store) : [];
   return withRestored(options, async (engine, report) => {
-    const scope = await chooseSource(engine, store, range);
     if (tier === undefined) {
       const keys = await openScope(engine, scope);
       if (report.hasValuesOutside) await requireLocalValues(prefixed(keys, range.prefix));

@@ -9,7 +9,11 @@ import {
   namespaceJsonOf,
   type NamespacedStore,
   type OffloadingStore,
+  type RemoteStore,
+  wholeOf,
 } from '@htkv/store/internal';
+
+import { backupFailure } from '../base/failure.ts';
 
 type Step =
   | { readonly kind: 'prefix'; readonly bytes: Uint8Array }
@@ -33,6 +37,20 @@ export function scopeOf(store: KvStore): Scope {
   if (!hasMembers<NamespacedStore>(store, 'namespaceScope') || store.namespaceScope === undefined) return [];
   const { name, parent } = store.namespaceScope;
   return [...(parent === undefined ? [] : scopeOf(parent)), { kind: 'namespace', name }];
+}
+
+/** A client does not know where the keys of a served view or namespace are in the backup. Rejects with `BACKUP_UNSUPPORTED`. */
+export async function requireKnownScope(target: KvStore, prefix: Uint8Array): Promise<void> {
+  const range = prefixed(target, prefix);
+  const { store } = wholeOf(range);
+  if (!hasMembers<RemoteStore>(store, 'isServedPart')) return;
+  // A refusal, as for a token that may only write, has the header too.
+  await Promise.allSettled([range.count({ limit: 1 })]);
+  if (store.isServedPart)
+    throw backupFailure(
+      'BACKUP_UNSUPPORTED',
+      "nothing was restored, because the server serves only a view or a namespace of its store; call restorePrefix in the server's process",
+    );
 }
 
 /** The keys of `scope` in `root`, for reading. Opens no tier. Rejects with `NAMESPACES_NOT_FOUND`. */

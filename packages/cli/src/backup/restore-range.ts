@@ -6,7 +6,6 @@ import { jsonEntryPieces } from '@htkv/transfer/internal';
 
 import { withBucket, type Bucket } from '../arguments/bucket.ts';
 import type { CommandContext } from '../context/command-context.ts';
-import { say } from '../context/say.ts';
 import { changeStoreAt, type ServerLocation, type StoreLocation } from '../context/store-location.ts';
 import { importLines } from '../store/server-admin.ts';
 import { usage } from '../terminal/failure.ts';
@@ -24,16 +23,16 @@ export interface RangeRestore {
 
 export async function restoreRange(context: CommandContext, restore: RangeRestore): Promise<PrefixReport> {
   const { point, namespace, prefix, deleteOthers, tier } = restore;
-  const { copyRange, withRestored } = await import('@htkv/backup/internal');
+  const { copyRange, requireKnownScope, withRestored } = await import('@htkv/backup/internal');
   const server = typeof restore.location === 'string' ? undefined : serverOf(restore.location, namespace);
   const put = server && ((entries: readonly CopiedEntry[]) => importLines(server, linesOf(entries)));
-  const warn = (message: string): Promise<void> => say(context, `warning: ${message}`);
   const copyTo = async (target: KvStore): Promise<PrefixReport> => {
     // A wrong address or token shows before the download.
     await target.count({ prefix, limit: 1 });
+    await requireKnownScope(target, prefix);
     return withPoint(context, point, (chosen) =>
       withRestored(chosen, async (engine, report) => {
-        const options = { prefix, deleteOthers, put, warn, signal: chosen.signal };
+        const options = { prefix, deleteOthers, put, signal: chosen.signal };
         const counts = await withValues(engine, report.hasValuesOutside ? tier : undefined, (store) =>
           inNamespace(store, namespace, (source) => copyRange(source, target, options), report.at),
         );

@@ -66,7 +66,7 @@ export const addRestore: CommandDefinition = (program, context) => {
         'offloaded values exist; if any are missing, restore the rest and exit with code 5.\n\n' +
         'With --from and --key-prefix, restore only the keys with that prefix into the existing store at --data-dir ' +
         'or --url, after confirmation. Users and API keys are not changed. This is not atomic: if it fails, run it again. ' +
-        "To restore a collection's prefix, add --delete-others; otherwise newer documents and index entries remain.",
+        'A collection or queue is replaced as a whole, so its newer entries are deleted.',
     )
     .argument('[file]', "backup file, or '-' for standard input")
     .argument('[dir]', 'new or empty directory')
@@ -228,7 +228,9 @@ async function copyBack(
     namespace,
     deleteOthers,
   };
-  const others = deleteOthers ? ', and delete those that are not in the backup' : '';
+  const others = deleteOthers
+    ? ', and delete those that are not in the backup'
+    : ', and replace matching collections and queues';
   await confirmOrRefuse(context, `Overwrite the matching keys with their backed-up values${others}?`, yes);
   const { at, line, written, deleted, damaged } = await restoreRange(context, restore);
   if (damaged.length > 0)
@@ -237,7 +239,7 @@ async function copyBack(
       `the restore did not need these missing or damaged backup objects: ${damaged.join(', ')}`,
     );
   if (options.json === true) return context.stdout.writeJson({ at: +at, line, written, deleted });
-  const removal = deleteOthers ? `, ${counted(deleted, 'keys')} deleted` : '';
+  const removal = deleteOthers || deleted > 0 ? `, ${counted(deleted, 'keys')} deleted` : '';
   await say(context, `${counted(written, 'entries')} written as of ${at.toISOString()}${removal}, on disk`);
 }
 

@@ -20,11 +20,9 @@ test('clients of the root, of a namespace and of a view each get their own keys'
   const options = { from: freshDirectory(), prefix: 'order/', deleteOthers: true };
   await (await continuousBackup(engine, { to: options.from })).close();
 
-  await expect(restorePrefix(view, options)).rejects.toMatchObject({ code: 'BACKUP_AMBIGUOUS' });
   for (const [index, target] of targets.entries()) {
     await target.delete(`order/${index}`);
-    const source = target === view ? 'own' : undefined;
-    expect(await restorePrefix(target, { ...options, source })).toMatchObject({ written: 1, deleted: 0 });
+    expect(await restorePrefix(target, options)).toMatchObject({ written: 1, deleted: 0 });
     expect(await target.has(`order/${index}`)).toBe(true);
   }
 });
@@ -40,7 +38,7 @@ test.for(['view', 'namespace'])('a client of a served %s is refused, and keeps i
   for (const source of [undefined, 'own'] as const) {
     await using client = new HttpStore(server.url);
     await expect(restorePrefix(client, { ...options, source })).rejects.toMatchObject({
-      code: 'BACKUP_AMBIGUOUS',
+      code: 'BACKUP_UNSUPPORTED',
     });
   }
   expect(await store.has('order/1')).toBe(true);

@@ -21,6 +21,7 @@ interface Task {
 
 export class AutosaveTasks {
   readonly #tasks = new Map<string, Task>();
+  #isClosed = false;
 
   get names(): string[] {
     return [...this.#tasks.keys()];
@@ -37,6 +38,8 @@ export class AutosaveTasks {
 
   /** Starts a task, replacing one with the same name. It does not keep the process alive. */
   async start(name: string, intervalMs: number, save: () => Promise<void>): Promise<void> {
+    // The storage may have closed while the file was checked.
+    if (this.#isClosed) return;
     const stopped = this.stop(name);
     const stopTimer = realTime.every(intervalMs, () => this.#run(task, save));
     const state = { savedAt: undefined, failure: undefined };
@@ -55,7 +58,9 @@ export class AutosaveTasks {
     return true;
   }
 
+  /** No task starts afterwards. */
   async stopAll(): Promise<void> {
+    this.#isClosed = true;
     await Promise.all(this.names.map((name) => this.stop(name)));
   }
 
@@ -66,8 +71,12 @@ export class AutosaveTasks {
       .then(
         () => void (task.state = { savedAt: Date.now(), failure: undefined }),
         (failure: Error) => {
-          if (task.state.failure === undefined && errorCode(failure) === 'NAMESPACES_SAVE_FAILED')
-            emitWarning('NAMESPACES_SAVE_FAILED', `autosave failed and will be retried: ${failure.message}`);
+          const code = errorCode(failure);
+          if (
+            task.state.failure === undefined &&
+            (code === 'NAMESPACES_SAVE_FAILED' || code === 'NAMESPACES_AUTOSAVE_FOREIGN')
+          )
+            emitWarning(code, `autosave failed and will be retried: ${failure.message}`);
           task.state = { ...task.state, failure };
         },
       )

@@ -24,12 +24,20 @@ import { isUnreadableKey, orDamage, warnOfDamage } from '../base/damage.ts';
 import type { NamespaceConfig, NamespaceStats } from '../base/namespace-config.ts';
 import type { LocalKeys } from './local-keys.ts';
 
+/** The snapshot file from which a namespace was loaded. */
+export interface Loaded {
+  readonly origin: string;
+  readonly savedAt: number;
+}
+
 export interface CatalogEntry {
   readonly name: string;
   readonly id: string;
   readonly config: NamespaceConfig;
   /** The totals to which the records of the namespace add. In form 1, those of a clean close, if there was one. */
   readonly stats?: NamespaceStats | undefined;
+  /** Only if it has kept the name that it has in that file. */
+  readonly loaded?: Loaded | undefined;
 }
 
 export interface Listed extends CatalogEntry {
@@ -73,6 +81,11 @@ export class NamespaceCatalog {
     this.#keys = keys;
     this.#isExclusive = local === 'exclusive';
     this.#local = local === 'exclusive' ? undefined : local;
+  }
+
+  /** The store of the catalog, for the other records of the storage. */
+  get records(): KvStore {
+    return this.#store;
   }
 
   /** The names, as far as they are known without waiting. */
@@ -349,8 +362,8 @@ export function conditionOf({ name, version }: Listed): { readonly key: string; 
   return { key: NAMES + name, version };
 }
 
-export function commandOf({ name, id, config, stats }: CatalogEntry): SingleInput {
-  const json = new TextEncoder().encode(JSON.stringify({ id, config, stats }));
+export function commandOf({ name, id, config, stats, loaded }: CatalogEntry): SingleInput {
+  const json = new TextEncoder().encode(JSON.stringify({ id, config, stats, loaded }));
   return { type: 'set', key: NAMES + name, value: joinBytes(NAMESPACE_COUNTED_FORM, json) };
 }
 
@@ -362,8 +375,8 @@ function listedOf(name: string, { value, version }: Pick<Entry, 'value' | 'versi
   const isFirstForm = !startsWith(value, NAMESPACE_COUNTED_FORM);
   const json = namespaceJsonOf(value);
   try {
-    const { id, config, stats } = JSON.parse(text.decode(json)) as CatalogEntry;
-    return { name, id, config, stats, version, isFirstForm };
+    const { id, config, stats, loaded } = JSON.parse(text.decode(json)) as CatalogEntry;
+    return { name, id, config, stats, loaded, version, isFirstForm };
   } catch (error) {
     const message = 'the stored namespace settings are corrupt; restore the storage from a backup';
     throw new CodedError('NAMESPACES_CATALOG_CORRUPT', message, { cause: error });

@@ -54,7 +54,7 @@ export async function claimUnnamed(backing: Backing, id: string): Promise<number
 }
 
 /** Whether the load of `id` came to its end, where it writes the totals. It may then have been named, and written to. */
-export async function wasLoaded({ stores }: Backing, id: string): Promise<boolean> {
+async function wasLoaded({ stores }: Backing, id: string): Promise<boolean> {
   for (const store of stores)
     if ((await dataOf(store, id).system(TOTALS).count({ limit: 1 })) > 0) return true;
   return false;
@@ -68,4 +68,14 @@ export function warnOfUnnamed(id: string): void {
       code: 'NAMESPACES_UNNAMED',
     },
   );
+}
+
+/** Another storage may still be writing a load that is younger. */
+const LOAD_MS_MAX = 3_600_000;
+
+/** The ids of the namespaces that were being loaded or deleted when a process ended. None if they cannot be removed. */
+export async function abandonedIds(backing: Backing): Promise<string[]> {
+  if (!backing.stores.every(({ supports }) => supports.writes)) return [];
+  const loadedBefore = backing.isSharded ? Number.POSITIVE_INFINITY : Date.now() - LOAD_MS_MAX;
+  return backing.catalog.abandoned(loadedBefore, (each) => wasLoaded(backing, each));
 }

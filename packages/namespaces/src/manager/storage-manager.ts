@@ -10,14 +10,15 @@ import { nextAttempt, WriteLog, type EngineOwner } from '@htkv/store/internal';
 import type { AutosaveState } from '../autosave/autosave-tasks.ts';
 import { Autosaves } from '../autosave/autosaves.ts';
 import { OnlyCopy } from '../autosave/only-copy.ts';
+import { OwnFiles } from '../autosave/own-files.ts';
 import type { Backing, Space } from '../backing/backing.ts';
 import type { NamespaceCatalog, CatalogEntry, Listed } from '../backing/catalog.ts';
 import {
+  abandonedIds,
   claimUnnamed,
   describeUnnamed,
   unnamedIds,
   warnOfUnnamed,
-  wasLoaded,
   type UnnamedNamespace,
 } from '../backing/unnamed.ts';
 import { checkLoadOptions, checkNoOptions, type LoadOptions } from '../base/call-options.ts';
@@ -32,7 +33,6 @@ import {
   noSnapshotDir,
   notSharded,
   storageClosed,
-  tooManyNamespaces,
   uncertainSnapshot,
   unnamedNotFound,
   withLockAdvice,
@@ -60,10 +60,9 @@ import { checkSaved, chooseOne, type ChosenNames } from '../snapshots/saved-choi
 import { showNamespaces } from '../snapshots/show-namespaces.ts';
 import { SnapshotFiles } from '../snapshots/snapshot-files.ts';
 import { openBacking } from './open-backing.ts';
+import { requireCanAdd } from './require-can-add.ts';
 
 const DEFAULT_SHARDS = 4;
-/** Another storage may still be writing a load that is younger. */
-const LOAD_MS_MAX = 3_600_000;
 
 interface OpenNamespace {
   readonly id: string;
@@ -82,6 +81,7 @@ export class StorageManager {
   /** By id, why a namespace of a folder is not open: damage, or the loss of one of its stores. */
   readonly #damaged = new Map<string, Error>();
   readonly #autosaves: Autosaves;
+  readonly #own: OwnFiles;
   #onlyCopy: OnlyCopy | undefined;
   /** Calls that write the catalog run one after the other. */
   #turn: Promise<unknown> = Promise.resolve();
@@ -94,7 +94,8 @@ export class StorageManager {
     this.#catalog = backing.catalog;
     this.#files = new SnapshotFiles(options.snapshotDir);
     this.#options = options;
-    this.#autosaves = new Autosaves(this, this.#files, options);
+    this.#own = new OwnFiles(this.#catalog, this.#files);
+    this.#autosaves = new Autosaves(this, this.#files, this.#own, options);
   }
 
   static async open(options: StorageOptions = {}): Promise<StorageManager> {
@@ -107,15 +108,18 @@ export class StorageManager {
       await storage.#load();
       if (isInMemory(options) && options.managerAutosave !== undefined)
         storage.#onlyCopy = new OnlyCopy(storage.#files, options.managerAutosave.filename);
+      if (options.snapshotDir !== undefined)
+        await storage.#own.open(isInMemory(options), storage.#onlyCopy?.filename);
       await storage.#onlyCopy?.loadInto(storage);
+      await storage.startMissingAutosaveTasks();
     } catch (error) {
+      await storage.#autosaves.stopAll();
       storage.#onlyCopy?.release();
       backing.catalog.close();
       await backing.close();
       throw withLockAdvice(error);
     }
     await storage.#files.removeAbandoned(Date.now());
-    await storage.startMissingAutosaveTasks();
     return storage;
   }
 
@@ -126,7 +130,8 @@ export class StorageManager {
     const checked = checkNamespaceConfig(config, this.#defaults);
     if (!this.#backing.isSharded && checked.shardCount !== 1) throw notSharded();
     return this.#serially(async () => {
-      this.#requireCanAdd([name], await this.#listedFor([name]));
+      requireCanAdd(this.#options, [name], await this.#listedFor([name]));
+      await this.#autosaves.requireSavable([name]);
       const entry = { name, id: crypto.randomUUID(), config: checked, stats: NOTHING };
       const space = await this.#backing.open(entry.id, checked.shardCount);
       await this.#name([entry], false);
@@ -311,11 +316,9 @@ export class StorageManager {
   /** Saves a namespace regularly until the storage is closed, replacing its previous autosave. */
   async addNamespaceAutosaveTask(autosave: NamespaceAutosave): Promise<void> {
     checkNamespaceAutosave(autosave);
-    const { namespaceName } = autosave;
-    this.#required(namespaceName);
+    this.#required(autosave.namespaceName);
     if (this.#options.snapshotDir === undefined) throw noSnapshotDir();
-    this.#autosaves.configure(autosave);
-    await this.#autosaves.restart(namespaceName);
+    await this.#autosaves.add(autosave);
   }
 
   /**
@@ -390,11 +393,7 @@ export class StorageManager {
   async #load(): Promise<void> {
     const backing = this.#backing;
     this.#catalog.follow();
-    if (backing.stores.every(({ supports }) => supports.writes)) {
-      const loadedBefore = backing.isSharded ? Number.POSITIVE_INFINITY : Date.now() - LOAD_MS_MAX;
-      for (const id of await this.#catalog.abandoned(loadedBefore, (each) => wasLoaded(backing, each)))
-        await this.#discard(id);
-    }
+    for (const id of await abandonedIds(backing)) await this.#discard(id);
     for (const id of await unnamedIds(backing)) {
       warnOfUnnamed(id);
       this.#autosaves.keepLastFileFor(id);
@@ -454,8 +453,8 @@ export class StorageManager {
   async #write(filename: string, open: readonly OpenNamespace[]): Promise<void> {
     const shown = await showNamespaces(open.map(({ space }) => space));
     try {
-      const sources = open.map(({ handle: { name, config } }, index) => {
-        return { name, config, entries: () => shown.entries[index]! };
+      const sources = open.map(({ id, handle: { name, config } }, index) => {
+        return { name, config, id, storage: this.#own.storageId, entries: () => shown.entries[index]! };
       });
       await this.#files.write(filename, encodeNamespaces(sources, Date.now()));
     } finally {
@@ -472,13 +471,10 @@ export class StorageManager {
       const path = this.#files.pathOf(filename);
       const before = await this.#catalog.readAll();
       const loaded = await loadNamespaces(this.#backing, this.#files.read(filename), path, (saved) => {
-        const names = choose(saved, path);
-        const chosen = names.filter((name) => name !== undefined);
-        this.#requireCanAdd(
-          chosen.filter((name) => !replace || !before.has(name)),
-          before,
-        );
-        return names.map((name, number) => {
+        const given = choose(saved, path);
+        const chosen = given.filter((name) => name !== undefined);
+        requireCanAdd(this.#options, chosen, before, replace);
+        return given.map((name, number) => {
           if (name === undefined) return undefined;
           const checked = checkSaved(saved[number]!.config, this.#defaults, path);
           const shardCount = this.#backing.isSharded ? checked.shardCount : 1;
@@ -487,8 +483,13 @@ export class StorageManager {
       });
       const marks = new Map(loaded.map(({ entry, mark }) => [entry.id, mark]));
       const entries = loaded.map(({ entry }) => entry);
+      const [names, discard] = [entries.map(({ name }) => name), () => discardLoaded(this.#backing, loaded)];
+      await this.#autosaves.requireSavable(names, entries).catch(async (error: unknown) => {
+        await discard();
+        throw error;
+      });
       // This one commit moves a name from the old keys to the new. After a crash, opening removes those that it has marked.
-      const listed = await this.#name(entries, replace, marks, () => discardLoaded(this.#backing, loaded));
+      const listed = await this.#name(entries, replace, marks, discard);
       const replaced = entries.map(({ name }) => this.#namespaces.get(name));
       for (const { entry, space } of loaded) this.#add(entry, space);
       for (const [index, { name }] of entries.entries()) {
@@ -497,7 +498,7 @@ export class StorageManager {
         // A failure is ignored: the load has succeeded, and the next opening removes the old keys.
         else await this.#discard(id, replaced[index]).catch(() => undefined);
       }
-      return entries.map(({ name }) => name);
+      return names;
     });
   }
 
@@ -515,10 +516,7 @@ export class StorageManager {
     for (let attempt = 1; ; attempt = nextAttempt(attempt)) {
       const before = await this.#listedFor(names);
       try {
-        this.#requireCanAdd(
-          names.filter((name) => !replace || !before.has(name)),
-          before,
-        );
+        requireCanAdd(this.#options, names, before, replace);
         for (const [id, mark] of wereLoading)
           if (!(await this.#catalog.isLoading(id, mark))) throw loadAbandoned();
       } catch (error) {
@@ -565,15 +563,6 @@ export class StorageManager {
     })();
     this.#turn = turn;
     return turn;
-  }
-
-  #requireCanAdd(names: readonly string[], listed: ReadonlyMap<string, Listed>): void {
-    const { maxNamespaces = 0 } = this.#options;
-    const taken = names.find((name, index) => listed.has(name) || names.indexOf(name) !== index);
-    if (taken !== undefined) throw namespaceExists(taken);
-    if (maxNamespaces > 0 && names.length > 0 && listed.size + names.length > maxNamespaces) {
-      throw tooManyNamespaces(maxNamespaces);
-    }
   }
 
   #required(name: string): OpenNamespace {

@@ -7,7 +7,7 @@ import { errorCode, type SingleInput } from '@htkv/engine';
 import type { Backing, Space } from '../backing/backing.ts';
 import type { CatalogEntry } from '../backing/catalog.ts';
 import { NOTHING, Tally, Totals } from '../namespace/totals.ts';
-import { decodeNamespaces, type SavedNamespace } from './namespace-snapshot.ts';
+import { decodeNamespaces, loadedOf, type SavedNamespace } from './namespace-snapshot.ts';
 
 export interface LoadedNamespace {
   readonly entry: CatalogEntry;
@@ -47,10 +47,11 @@ export async function loadNamespaces(
         for (const [number, accepted] of accept(saved).entries()) {
           if (accepted === undefined) continue;
           const { name, config, id } = accepted;
+          const loaded = saved[number]!.name === name ? loadedOf(saved[number]!) : undefined;
           const mark = await backing.catalog.markLoading(id);
           const space = await backing.open(id, config.shardCount);
           drafts.set(number, {
-            entry: { name, id, config, stats: NOTHING },
+            entry: { name, id, config, stats: NOTHING, loaded },
             space,
             mark,
             tally: new Tally(),

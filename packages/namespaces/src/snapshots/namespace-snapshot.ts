@@ -4,7 +4,7 @@
  * namespace:
  *
  * ```
- * 0, number                 name and settings of a namespace, as JSON
+ * 0, number                 name, settings and origin of a namespace, as JSON
  * 1, number, key            an entry of it
  * 2, number, key            an entry that expires; versions without expiry refuse this kind
  * ```
@@ -27,14 +27,25 @@ export interface SavedNamespace {
   readonly config: NamespaceConfig;
 }
 
-export interface NamespaceSource extends SavedNamespace {
+/** Files of 0.9.0 and earlier have no origin. */
+interface Origin {
+  /** The id of the namespace, and that of its storage if it has one. */
+  readonly id?: string | undefined;
+  readonly storage?: string | undefined;
+}
+
+export interface SavedHeader extends SavedNamespace, Origin {
+  readonly savedAt: number;
+}
+
+export interface NamespaceSource extends SavedNamespace, Origin {
   /** The entries, in key order. */
   entries(): Iterable<[key: Uint8Array, entry: Entry]>;
 }
 
 /** Receives what a file has, namespace by namespace. The content is complete only when reading has ended. */
 export interface NamespaceSink {
-  begin(namespaces: readonly SavedNamespace[]): Promise<void>;
+  begin(namespaces: readonly SavedHeader[]): Promise<void>;
   put(namespace: number, key: Uint8Array, entry: Entry): Promise<void>;
 }
 
@@ -57,8 +68,8 @@ export function encodeNamespaces(namespaces: readonly NamespaceSource[], now: nu
     return [joined, { value, version: 1, timestamp: now, ...(expiresAt !== undefined && { expiresAt }) }];
   };
   const records = function* (): Generator<SnapshotRecord, void, undefined> {
-    for (const [number, { name, config }] of namespaces.entries()) {
-      const header = new TextEncoder().encode(JSON.stringify({ name, config }));
+    for (const [number, { name, config, id, storage }] of namespaces.entries()) {
+      const header = new TextEncoder().encode(JSON.stringify({ name, config, id, storage }));
       yield record(HEADER, number, new Uint8Array(), header);
     }
     const expiring = new Set<number>();
@@ -82,7 +93,7 @@ export async function decodeNamespaces(
   path: string,
   sink: NamespaceSink,
 ): Promise<void> {
-  const namespaces: SavedNamespace[] = [];
+  const namespaces: SavedHeader[] = [];
   let hasBegun = false;
   const begin = async (): Promise<void> => {
     if (!hasBegun) await sink.begin(namespaces);
@@ -91,7 +102,7 @@ export async function decodeNamespaces(
   const put = async (key: Uint8Array, entry: Entry): Promise<void> => {
     const number = (key[1]! << 8) | key[2]!;
     if (key[0] === HEADER && key.length === PREFIX_BYTES && number === namespaces.length && !hasBegun) {
-      namespaces.push(headerOf(entry.value, path));
+      namespaces.push(headerOf(entry, path));
       return;
     }
     if ((key[0] !== ENTRY && key[0] !== EXPIRING) || number >= namespaces.length)
@@ -112,11 +123,29 @@ export async function decodeNamespaces(
   await begin();
 }
 
-function headerOf(value: Uint8Array, path: string): SavedNamespace {
+export function loadedOf({ id, storage, savedAt }: SavedHeader): { origin: string; savedAt: number } {
+  return { origin: storage ?? id ?? '', savedAt };
+}
+
+/** Reads only the beginning of a file. Rejects with `NAMESPACES_SNAPSHOT_DAMAGED`. */
+export async function readHeaders(chunks: SnapshotChunks, path: string): Promise<readonly SavedHeader[]> {
+  let headers: readonly SavedHeader[] = [];
+  const enough = new Error('the headers are read');
+  await decodeNamespaces(chunks, path, {
+    begin: async (saved) => void (headers = saved),
+    put: () => Promise.reject(enough),
+  }).catch((error: unknown) => {
+    if (error !== enough) throw error;
+  });
+  return headers;
+}
+
+function headerOf({ value, timestamp }: Entry, path: string): SavedHeader {
   firstForm(value, 'the settings of a saved namespace');
   try {
-    const { name, config } = JSON.parse(new TextDecoder().decode(value)) as SavedNamespace;
-    if (typeof name === 'string' && typeof config === 'object') return { name, config };
+    const { name, config, id, storage } = JSON.parse(new TextDecoder().decode(value)) as SavedHeader;
+    if (typeof name === 'string' && typeof config === 'object')
+      return { name, config, id, storage, savedAt: timestamp };
   } catch (error) {
     throw snapshotDamaged(path, 'it is not a namespace snapshot', error);
   }

@@ -98,9 +98,11 @@ export class SnapshotFiles {
   }
 
   /** Removes the oldest files whose names match, by their names, until `count` are left; 0 keeps all. */
-  async keepNewest(matches: (name: string) => boolean, count: number): Promise<void> {
+  async keepNewest(matches: (name: string) => boolean | Promise<boolean>, count: number): Promise<void> {
     if (count === 0) return;
-    const names = (await readdir(this.#required)).filter((name) => matches(name.replace(CASE_SUFFIX, '')));
+    const names: string[] = [];
+    for (const name of await readdir(this.#required))
+      if (await matches(name.replace(CASE_SUFFIX, ''))) names.push(name);
     for (const name of names.toSorted().slice(0, -count))
       await retriedAsync(() => rm(join(this.#required, name), { force: true }));
   }

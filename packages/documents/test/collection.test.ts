@@ -66,7 +66,7 @@ test('ranges select by term, by the first parts of one, and have each document o
   const cases = [
     [by.joined.keys({ eq: day(2) }), 'ada bob'],
     [by.joined.keys({ gt: day(1), lte: day(2), reverse: true }), 'bob ada'],
-    [by.email.keys({ prefix: 'ada' }), 'ada adam'],
+    [by.email.keys({ startsWith: 'ada' }), 'ada adam'],
     [by.team.keys(), 'adam ada bob'],
     [by.team.keys({ prefix: ['red'], gte: ['red', day(2)] }), 'ada'],
     [by.team.keys({ lte: ['red'] }), 'adam ada'],
@@ -88,11 +88,11 @@ test('count reads no document, and is right after documents that cannot be decod
   const engine = trialEngine();
   const open = (byte: number) =>
     collection(engine, 'texts', {
-      indexes: { text: (text: string) => text },
+      indexes: { text: { of: (text: string) => text, plaintext: true } },
       encryption: { masterKey: new Uint8Array(32).fill(byte) },
     });
-  const [first, second] = await (await open(1)).putMany(['a', 'b', 'c']);
   const texts = await open(2);
+  const [first, second] = await (await open(1)).putMany(['a', 'b', 'c']);
   expect(await texts.by.text.count({ gte: 'b' })).toBe(2);
   await texts.put('z', { key: first });
   await texts.delete(second!);
@@ -194,7 +194,7 @@ test('documents expire with their entries, and a watch reports their changes', a
     indexes: { uses: (session) => session.uses },
     ttl: 10,
   });
-  await using changes = sessions.watch({ prefix: 'a' });
+  await using changes = sessions.watch({ startsWith: 'a' });
   await sessions.put({ id: 'b', uses: 0 }, { ttl: 20 });
   await sessions.put({ id: 'ab', uses: 0 });
   await sessions.transaction((tx) => tx.put({ id: 'c', uses: 0 }));
@@ -294,7 +294,7 @@ test('compression and encryption can be switched on later, and the stored bytes 
   const later = await collection(engine, 'a/b', {
     version: 258,
     migrate: (old: string) => old,
-    indexes: { length: { of: (text: string) => text.length, version: 3 } },
+    indexes: { length: { of: (text: string) => text.length, version: 3, plaintext: true } },
     compression: true,
     encryption: { masterKey },
   });

@@ -116,8 +116,8 @@ export class IndexLayout {
   readonly migratedDuplicates: IndexGaps = new IndexGaps();
   readonly skipWarnings: SkipWarnings;
   readonly errors: ErrorSubject;
-  /** `foreign` if the stored documents have shown that this program lacks their master key. */
-  encryption: 'none' | 'own' | 'foreign' = 'none';
+  /** Whether this program has a master key for the documents. */
+  isEncrypted = false;
   /** How many documents a step of a build or repair takes; lowered if the store refuses its commit. */
   keysPerStep = 128;
   /** How many such steps were not the last of their work. */

@@ -221,12 +221,12 @@ export async function collection(store: KvStore, name: string, options: object =
     );
     // It shares the first request of the opening.
     const catalog = readCatalogToGuess(layout);
-    if (format.isEncrypted) layout.encryption = 'own';
+    layout.isEncrypted = format.isEncrypted;
     const [core, isForeign] = await Promise.all([
       DocumentCore.open(layout, COLLECTION_RANGES),
       hasForeignDocuments(layout, format),
     ]);
-    if (isForeign) layout.encryption = 'foreign';
+    if (isForeign) format.refuseWrites();
     await core.writes.noteCatalog(catalog);
     return new OpenCollection(core, declaration);
   } catch (error) {
@@ -234,16 +234,22 @@ export async function collection(store: KvStore, name: string, options: object =
   }
 }
 
+const KEY_SAMPLES = 100;
+
 /**
- * Whether the last document needs a master key that this program lacks. The catalog does not name the key, and records the encryption
- * only once a program has opened the collection with it.
+ * Whether the documents need a master key that this program lacks. The catalog does not name the key, and records the encryption
+ * only once a program has opened the collection with it. Single documents may be left over from a key that was rotated.
  */
 async function hasForeignDocuments({ documents }: IndexLayout, format: DocumentFormat): Promise<boolean> {
   try {
     const [last] = await documents.entries({ reverse: true, limit: 1 }).toArray();
-    return last !== undefined && format.lacksKeyOf(last[1]);
+    if (last === undefined || format.hasKeyOf(last[1]) !== false) return false;
+    if (!format.isEncrypted) return true;
+    for await (const [, value] of documents.entries({ limit: KEY_SAMPLES }))
+      if (format.hasKeyOf(value) === true) return false;
+    return true;
   } catch {
-    // The document may be damaged, or the store may have no ranges.
+    // A document may be damaged, or the store may have no ranges.
     return false;
   }
 }

@@ -1,7 +1,7 @@
 /** Encrypts the values of another encoding, each as an envelope of `@htkv/crypto`, and rewrites them for a new master key. */
 import type { MasterKeys } from '@htkv/crypto';
 import { AesGcmEncryptor } from '@htkv/crypto/internal';
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError, CodedError } from '@htkv/state';
 import { checkKnownOptions, type Encoding, type KvStore } from '@htkv/store';
 import type { EncodedStore, EncodingOption, InputOf, OutputOf } from '@htkv/store/internal';
 
@@ -76,4 +76,11 @@ export async function reencode(documents: { readonly store: KvStore }): Promise<
       await rewrites.flush();
   await rewrites.flush();
   return rewrites.applied;
+}
+
+export function masterKeyMissing(): Error {
+  return new CodedError(
+    'CRYPTO_KEY_UNKNOWN',
+    'the collection is encrypted, so writing requires its master key; open it with encryption: { masterKey }',
+  );
 }

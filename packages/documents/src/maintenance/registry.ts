@@ -16,6 +16,7 @@ import {
 } from '../catalog/catalog.ts';
 import type { CheckedDefinition } from '../catalog/definitions.ts';
 import type { Index, IndexLayout, KnownCatalog } from '../catalog/layout.ts';
+import { masterKeyMissing } from '../encodings/encrypted.ts';
 import { forgottenIds } from './after-loss.ts';
 import { IndexBuilds, warn } from './index-builds.ts';
 import { IndexChecks } from './index-checks.ts';
@@ -98,12 +99,7 @@ export class IndexRegistry {
   indexesToKeep(known: KnownCatalog): readonly Index[] | undefined {
     const { catalog, indexes } = known;
     if (known === this.#accepted) return indexes;
-    const { encryption } = this.layout;
-    if (encryption === 'foreign' || (encryption === 'none' && catalog.isEncrypted === true))
-      throw new CodedError(
-        'CRYPTO_KEY_UNKNOWN',
-        'the collection is encrypted, so writing requires its master key; open it with encryption: { masterKey }',
-      );
+    if (catalog.isEncrypted === true && !this.layout.isEncrypted) throw masterKeyMissing();
     if (this.#mustMark(catalog)) return undefined;
     const retired = this.#retired(catalog);
     const missing = this.#missing(catalog, 'write').map(({ name }) => name);
@@ -253,7 +249,7 @@ export class IndexRegistry {
   }
 
   #mustMark({ isEncrypted }: IndexCatalog): boolean {
-    return this.layout.encryption === 'own' && isEncrypted !== true;
+    return this.layout.isEncrypted && isEncrypted !== true;
   }
 
   #isAwaited(index: Index, occasion: Occasion): boolean {

@@ -117,8 +117,9 @@ test.for<[string, Options, object, number]>([
 });
 
 test('short calls find what an older process wrote behind the position, and what a new schema changes', async () => {
-  const { store, old } = await filled(8);
-  const { notes, pass, finish } = await notesIn(store, { encryption: { masterKey: NEW_KEY } });
+  const { store, old } = await filled(8, { encryption: { masterKey: OLD_KEY } });
+  const masterKey = { writing: NEW_KEY, reading: [OLD_KEY] };
+  const { notes, pass, finish } = await notesIn(store, { encryption: { masterKey } });
   await pass(5);
   await old.put({ id: 1, text: 'late' });
   expect([await finish(2, 9), await notes.reencode()]).toEqual([0, 0]);

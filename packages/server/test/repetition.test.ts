@@ -93,7 +93,7 @@ test.for(['', '/ns/shop'])(
     for (const [line, body] of [
       ['POST /counters/n'],
       ['PUT /values/v', 'x'],
-      ['POST /batch', { commands, ranges }],
+      ['POST /batch', { commands, ranges, atomic: 'perItem' }],
       ['DELETE /entries?prefix=r'],
       ['DELETE /entries?prefix=none'],
     ] as const) {

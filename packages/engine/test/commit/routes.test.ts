@@ -1,4 +1,5 @@
 /** Runs every durability scenario over every commit route, and asserts which route ran. */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { resultOfSync } from '@htkv/development/results';
 import { beforeEach, describe, expect, test } from 'vitest';
 
@@ -26,7 +27,7 @@ const SETTINGS: readonly Setting[] = [
     name: 'putSync before a long computation',
     route: 'overdue',
     write: async (store, key) => {
-      store.engine.putSync(key, 'value');
+      store.engine.putSync(key, 'value', AT_MEMORY);
       store.blockEventLoop(100);
       await store.engine.flush();
     },
@@ -106,7 +107,7 @@ test.for([
 test.for([0, 20])('the interval holds in a blocked event loop after %i inline puts', async (puts) => {
   const store = new RoutedStore({ name: 'a fast disk', route: 'overdue', syncMs: 0.1 });
   for (let count = 0; count < puts; count += 1) await store.write('earlier');
-  store.engine.putSync('key', 'value');
+  store.engine.putSync('key', 'value', AT_MEMORY);
   store.blockEventLoop(30);
   expect([store.routes.at(-1), store.machine.afterPowerLoss().open().has('key')]).toEqual(['overdue', true]);
 });

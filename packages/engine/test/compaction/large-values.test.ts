@@ -4,6 +4,7 @@
  * snapshot, a watch or a recovery needs is removed with them. The values of these tests are long enough to
  * have files of their own.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { resultOf } from '@htkv/development/results';
 import { expect, test } from 'vitest';
 
@@ -118,7 +119,7 @@ test('overwrites that are rolled back leave the value before', async () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open(CONFIG);
   engine.putSync('document', valueOf(1), { durability: 'disk' });
-  engine.putSync('document', valueOf(2));
+  engine.putSync('document', valueOf(2), AT_MEMORY);
   machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC' });
   const pass = resultOf(engine.runCompactionNow());
   await machine.settle();

@@ -3,6 +3,7 @@
  * with keys of any length, beside overlapping snapshots and over restarts. No deleted key comes back, and moving the
  * lasting data costs no more than the tombstones pay for.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { forSeeds } from '@htkv/development/trials';
 import type { KvSnapshot, SingleNodeEngine, StoreConfig } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
@@ -55,7 +56,7 @@ class Service {
 
   keep(count: number): void {
     for (const key of this.#newKeys(count, 8)) {
-      this.engine.putSync(key, new Uint8Array(100));
+      this.engine.putSync(key, new Uint8Array(100), AT_MEMORY);
       this.lasting.push(key);
       this.#noteRecord(LASTING_BYTES);
     }
@@ -149,11 +150,11 @@ test.for([8, 1000])(
     const engine = machine.open({ maxSegmentSize: SEGMENT_BYTES, tombstoneGraceMs: 0, historyMs: 0 });
     for (let job = 1; job <= 12_000 / Math.sqrt(keyBytes); job += 1) {
       const key = String(job).padStart(keyBytes, '0');
-      engine.putSync(key, '');
-      engine.deleteSync(key);
+      engine.putSync(key, '', AT_MEMORY);
+      engine.deleteSync(key, AT_MEMORY);
       // Many short records hide a long tombstone from an estimate by the mean.
       const count = keyBytes > 100 ? 4 : Number(job < 300);
-      for (let each = 0; each < count; each += 1) engine.putSync(`${job} ${each}`, '');
+      for (let each = 0; each < count; each += 1) engine.putSync(`${job} ${each}`, '', AT_MEMORY);
       if (job % 50 === 0)
         expect(engine.stats().logBytes).toBeLessThanOrEqual(2 * 64 * engine.size + 3 * SEGMENT_BYTES);
     }

@@ -4,6 +4,7 @@
  * full pass. Counted are all files. No write takes more than a twelfth of a segment: what one takes comes on
  * top.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { expect, test } from 'vitest';
 
 import type { SingleNodeEngine } from '@htkv/engine';
@@ -36,13 +37,16 @@ class MeasuredStore {
 
   put(keys: readonly number[], bytes: number): void {
     const value = new Uint8Array(bytes);
-    this.engine.submitBatchSync(keys.map((key) => ({ type: 'set', key: nameOf(key), value })));
+    this.engine.submitBatchSync(
+      keys.map((key) => ({ type: 'set', key: nameOf(key), value })),
+      AT_MEMORY,
+    );
     for (const key of keys) this.#record(key, bytes);
     this.#measure();
   }
 
   delete(key: number): void {
-    this.engine.deleteSync(nameOf(key));
+    this.engine.deleteSync(nameOf(key), AT_MEMORY);
     this.#record(key, 0);
     this.#measure();
   }

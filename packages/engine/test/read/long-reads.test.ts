@@ -1,4 +1,5 @@
 /** Proves that a read in slices returns what the synchronous call would have, whatever happens between its slices. */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { resultOfSync } from '@htkv/development/results';
 import { forSeeds } from '@htkv/development/trials';
 import { SingleNodeEngine, type RangeOptions, type StoreConfig } from '@htkv/engine';
@@ -21,7 +22,10 @@ function openSlow(machine: SimulatedMachine, config: StoreConfig = {}): SingleNo
 }
 
 function fill(engine: SingleNodeEngine): void {
-  engine.putManySync(Array.from({ length: KEYS }, (_, number) => [keyOf(number), 'first']));
+  engine.putManySync(
+    Array.from({ length: KEYS }, (_, number) => [keyOf(number), 'first']),
+    AT_MEMORY,
+  );
 }
 
 test('arrays, counts and offsets show the state of their call', async () => {
@@ -37,8 +41,8 @@ test('arrays, counts and offsets show the state of their call', async () => {
         value: String(below(100)),
         expiresAt: random.chance(0.2) ? machine.now + below(20) : undefined,
       };
-      if (random.chance(0.3) && model.delete(key)) return void engine.deleteSync(key);
-      engine.putSync(key, entry.value, { expiresAt: entry.expiresAt });
+      if (random.chance(0.3) && model.delete(key)) return void engine.deleteSync(key, AT_MEMORY);
+      engine.putSync(key, entry.value, { ...AT_MEMORY, expiresAt: entry.expiresAt });
       model.set(key, entry);
     };
     for (let round = 0; round < 3; round += 1) {
@@ -74,14 +78,15 @@ test('arrays, counts and offsets show the state of their call', async () => {
 test('a count reads no records for keys that have not expired, also after later writes', async () => {
   const machine = new SimulatedMachine();
   await using engine = openSlow(machine, { memoryBudget: 2 ** 22 });
-  for (let number = 0; number < KEYS; number += 1) engine.putSync(keyOf(number), new Uint8Array(4000));
-  engine.putSync('key/expired', '', { ttl: 1 });
-  engine.putSync('session', '', { ttl: 1000 });
+  for (let number = 0; number < KEYS; number += 1)
+    engine.putSync(keyOf(number), new Uint8Array(4000), AT_MEMORY);
+  engine.putSync('key/expired', '', { ...AT_MEMORY, ttl: 1 });
+  engine.putSync('session', '', { ...AT_MEMORY, ttl: 1000 });
   machine.now += 1;
   await engine.flush();
   const counting = skipInSlices(engine, { prefix: 'key/' });
   expect(counting).toBeInstanceOf(Promise);
-  engine.putSync('key/later', '');
+  engine.putSync('key/later', '', AT_MEMORY);
   await engine.keys({ limit: 1 })[Symbol.asyncIterator]().next();
   const { coldReads } = engine;
   expect([(await counting)!.count, engine.count({ prefix: 'key/' })]).toEqual([KEYS, KEYS + 1]);
@@ -92,8 +97,8 @@ test('a count reads no records for keys that have not expired, also after later 
 function fillWithExpired(engine: SingleNodeEngine, machine: SimulatedMachine): void {
   const entries = (prefix: string, count: number): [string, string][] =>
     Array.from({ length: count }, (_, number) => [`${prefix}/${number}`, '']);
-  engine.putManySync([...entries('key/expired', KEYS), ...entries('other', KEYS)], { ttl: 1 });
-  engine.putManySync(entries('key/live', 2 * KEYS));
+  engine.putManySync([...entries('key/expired', KEYS), ...entries('other', KEYS)], { ...AT_MEMORY, ttl: 1 });
+  engine.putManySync(entries('key/live', 2 * KEYS), AT_MEMORY);
   machine.now += 1;
   engine.count({ limit: 1, reverse: true });
 }
@@ -106,7 +111,7 @@ test('a count takes steps for many expired keys, and lists no others', async () 
   onTestFinished(() => collect.mockRestore());
   const counting = skipInSlices(engine, { prefix: 'key/' });
   expect(counting).toBeInstanceOf(Promise);
-  for (let number = 0; number < KEYS; number += 2) engine.putSync(`key/expired/${number}`, '');
+  for (let number = 0; number < KEYS; number += 2) engine.putSync(`key/expired/${number}`, '', AT_MEMORY);
   expect([(await counting)!.count, engine.count({ prefix: 'key/' })]).toEqual([2 * KEYS, 2.5 * KEYS]);
   expect(collect).not.toHaveBeenCalled();
 });
@@ -114,10 +119,10 @@ test('a count takes steps for many expired keys, and lists no others', async () 
 test('a short count lists its keys only once many others have expired', async () => {
   const machine = new SimulatedMachine();
   await using engine = openSlow(machine);
-  engine.putManySync([['key', '']]);
+  engine.putManySync([['key', '']], AT_MEMORY);
   engine.putManySync(
     Array.from({ length: KEYS }, (_, number) => [`session/${number}`, '']),
-    { ttl: 10 },
+    { ...AT_MEMORY, ttl: 10 },
   );
   engine.count({ limit: 1, reverse: true });
   const collect = vi.spyOn(LogStore.prototype, 'collectEntries');
@@ -144,7 +149,10 @@ test('a count stays right if compaction removes the expired records that it has 
   });
   const counting = skipInSlices(engine, { prefix: 'key/' });
   await engine.runCompactionNow({ whole: true });
-  engine.putManySync(Array.from({ length: KEYS }, (_, number) => [`key/later/${number}`, '']));
+  engine.putManySync(
+    Array.from({ length: KEYS }, (_, number) => [`key/later/${number}`, '']),
+    AT_MEMORY,
+  );
   compaction.isDone = true;
   expect([(await counting)!.count, result]).toEqual([2 * KEYS, undefined]);
 });
@@ -154,7 +162,7 @@ test('a read starts over if a full device rolls back what it has read', async ()
   const engine = openSlow(machine);
   fill(engine);
   await engine.flush();
-  engine.putSync('a lost key', '');
+  engine.putSync('a lost key', '', AT_MEMORY);
   expect(engine.count()).toBe(KEYS + 1);
   const reading = collectInSlices(engine.keys());
   machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', effect: 'prefix' });
@@ -187,7 +195,10 @@ test('a short range that is read repeatedly does not wait for the ordered index'
   const first = () => collectInSlices(engine.keys({ limit: 1 }));
   for (let count = 0; count < 2; count += 1) engine.keys({ limit: 1 }).toArray();
   for (let round = 0; round < 4; round += 1) {
-    engine.putManySync(Array.from({ length: 500 }, (_, number) => [`later/${round}/${number}`, '']));
+    engine.putManySync(
+      Array.from({ length: 500 }, (_, number) => [`later/${round}/${number}`, '']),
+      AT_MEMORY,
+    );
     expect(first()).toEqual([new TextEncoder().encode(keyOf(0))]);
   }
   const other = collectInSlices(engine.keys({ limit: 1, reverse: true }));

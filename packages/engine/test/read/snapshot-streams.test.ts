@@ -3,6 +3,7 @@
  * stays while others write, sweep and compact, and what it holds is released in every case. Also for a store
  * that has no ordered index.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { resultOf } from '@htkv/development/results';
 import type { SingleNodeEngine, SnapshotStream, StoreConfig } from '@htkv/engine';
 import { digestState, restoreSnapshot } from '@htkv/state';
@@ -89,7 +90,7 @@ test('a stream that is read after close says so, wherever it was', async () => {
 test('the snapshot is released when nothing became durable, and by copies of the state', async () => {
   const machine = new SimulatedMachine();
   const engine = machine.open({ ...SMALL, workerThreads: 0 });
-  engine.putSync('lost', 'v');
+  engine.putSync('lost', 'v', AT_MEMORY);
   machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC' });
   expect(await resultOf(engine.takeSnapshot())).toBe('STORAGE_NO_SPACE');
   expect(engine.stats().openSnapshots).toBe(0);

@@ -2,6 +2,7 @@
 import { copyFileSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { AT_MEMORY } from '@htkv/development/durability';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { has } from '@htkv/development/platform';
 import { until } from '@htkv/development/real-time';
@@ -70,7 +71,7 @@ describe.runIf(has('linux'))('a write fails', () => {
   test('if the replaced segment ends before it is synced', async () => {
     const engine = await started({ inlineSync: false, maxSegmentSize: 4096 });
     replace(activePath(engine));
-    for (const key of ['last', 'next']) engine.putSync(key, new Uint8Array(2500));
+    for (const key of ['last', 'next']) engine.putSync(key, new Uint8Array(2500), AT_MEMORY);
     expect(await resultOf(engine.flush())).toBe(UNKNOWN);
   });
 

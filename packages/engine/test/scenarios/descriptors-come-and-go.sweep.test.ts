@@ -1,4 +1,5 @@
 /** While file descriptors come and go, every answer is true. Once they are back, nothing is left of the shortage. */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { rejectionOf } from '@htkv/development/results';
 import { forSeeds } from '@htkv/development/trials';
 import type { StoreConfig } from '@htkv/engine';
@@ -79,7 +80,7 @@ test('a rollback opens no segment, although the page that recovery loaded was ev
   const machine = first.afterKill();
   const engine = machine.open(CONFIG);
   const { ring, segments } = engine.parts.store.context;
-  engine.putSync('key 0', 'new');
+  engine.putSync('key 0', 'new', AT_MEMORY);
   expect(engine.coldReads).toBe(0);
   ring.forgetSlot(segments.inOrder[0]!.slot);
   machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC' });

@@ -1,4 +1,5 @@
 /** Proves that ranges pass expired entries once, and still show everything that is written among them. */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { scaled } from '@htkv/development/trials';
 import { prefixed, type RangeOptions, type SingleNodeEngine } from '@htkv/engine';
 import { SeededRandom } from '@htkv/storage/testing';
@@ -67,9 +68,9 @@ test('a snapshot shows what had not expired at its time', () => {
 test('an entry that a rollback brings back is shown', () => {
   const machine = new SimulatedMachine({ isManual: true });
   const engine = machine.open();
-  for (let index = 0; index < 100; index += 1) engine.putSync(keyOf(index), '', { ttl: 1_000 });
+  for (let index = 0; index < 100; index += 1) engine.putSync(keyOf(index), '', { ...AT_MEMORY, ttl: 1_000 });
   engine.putSync(keyOf(50), 'lasting', { durability: 'disk' });
-  engine.putSync(keyOf(50), 'brief', { ttl: 1_000 });
+  engine.putSync(keyOf(50), 'brief', { ...AT_MEMORY, ttl: 1_000 });
   machine.now += 1_000;
   expect(engine.count()).toBe(0);
   machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC' });

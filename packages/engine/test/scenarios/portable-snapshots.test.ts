@@ -4,6 +4,7 @@
  * refuses the install; and that an installation which did not come to its end is never taken for a store.
  */
 
+import { AT_MEMORY } from '@htkv/development/durability';
 import { errorOf, resultOf, resultOfSync } from '@htkv/development/results';
 import { text } from '@htkv/development/text';
 import type { SingleNodeEngine, SnapshotStream } from '@htkv/engine';
@@ -149,7 +150,7 @@ describe('a snapshot', () => {
   test('is there when everything in it is durable, and not if it is lost', async () => {
     const machine = new SimulatedMachine({ isManual: true });
     const engine = machine.open();
-    engine.putSync('k', 'v');
+    engine.putSync('k', 'v', AT_MEMORY);
     let isTaken = false;
     const taking = engine.takeSnapshot().then(() => (isTaken = true));
     expect(isTaken).toBe(false);
@@ -157,7 +158,7 @@ describe('a snapshot', () => {
     await taking;
     expect(machine.afterPowerLoss().open().has('k')).toBe(true);
 
-    engine.putSync('lost', 'v');
+    engine.putSync('lost', 'v', AT_MEMORY);
     machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC' });
     const lost = resultOf(engine.takeSnapshot());
     await machine.settle();

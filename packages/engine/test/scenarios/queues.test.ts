@@ -2,6 +2,7 @@
  * Proves with a seeded model that every way to take the first entry of a range takes that one, whatever was written, has
  * expired or was compacted since the last time.
  */
+import { AT_MEMORY } from '@htkv/development/durability';
 import { text, texts } from '@htkv/development/text';
 import { forSeeds } from '@htkv/development/trials';
 import { encoded, prefixed, type SingleNodeEngine } from '@htkv/engine';
@@ -88,7 +89,7 @@ test('keys that are read again do not show a job that was rolled back, or droppe
   machine.now += 1000;
   await engine.runCompactionNow({ whole: true });
   expect(first()).toEqual(['c', 'd']);
-  engine.putSync('a', '');
+  engine.putSync('a', '', AT_MEMORY);
   expect(first()).toEqual(['a', 'c']);
   machine.faults.plan({ at: 1, kinds: ['write'], code: 'ENOSPC' });
   await expect(engine.flush()).rejects.toMatchObject({ code: 'STORAGE_NO_SPACE' });

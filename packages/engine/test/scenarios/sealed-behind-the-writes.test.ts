@@ -5,6 +5,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { AT_MEMORY } from '@htkv/development/durability';
 import { SingleNodeEngine } from '@htkv/engine';
 import { expect, test } from 'vitest';
 
@@ -20,12 +21,12 @@ test('segments are sealed once the index has a memory budget, also those from be
   const config = { dataDir, maxSegmentSize: SEGMENT_BYTES };
   try {
     const engine = SingleNodeEngine.openSync(config);
-    for (let key = 0; key < KEYS; key += 1) engine.putSync(`${key}`, new Uint8Array());
+    for (let key = 0; key < KEYS; key += 1) engine.putSync(`${key}`, new Uint8Array(), AT_MEMORY);
     expect(statesOf(engine)).toEqual(['cut', 'cut', 'active']);
     engine.closeSync();
     const again = SingleNodeEngine.openSync({ ...config, indexMemoryBudget: 2 ** 20 });
     await expect.poll(() => statesOf(again)).toEqual(['sealed', 'sealed', 'active']);
-    for (let key = 0; key < KEYS; key += 1) again.putSync(`more ${key}`, new Uint8Array());
+    for (let key = 0; key < KEYS; key += 1) again.putSync(`more ${key}`, new Uint8Array(), AT_MEMORY);
     expect(statesOf(again)).not.toContain('cut');
     expect(statesOf(again).length).toBeGreaterThan(4);
     expect((await again.verify()).findings).toEqual([]);

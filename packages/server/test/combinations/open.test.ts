@@ -190,7 +190,7 @@ describe.for(Object.keys(LOCATIONS))('%s', (name) => {
         (
           await db.collection('users', {
             encryption: { masterKey: new Uint8Array(32).fill(1) },
-            indexes: { name: (user: string) => user },
+            indexes: { name: { of: (user: string) => user, plaintext: true } },
           })
         ).reencode(),
     ];
@@ -271,7 +271,7 @@ describe.for(Object.keys(LOCATIONS))('%s', (name) => {
     const writes = [
       db.put('a', 1),
       db.update('b', () => 1),
-      db.clear({ prefix: 'z' }),
+      db.clear({ startsWith: 'z' }),
       users.put('Grace'),
       users.update(id, () => 'Ida'),
       queue.add(1),

@@ -97,7 +97,7 @@ test.each([{ reverse: false }, { reverse: true }])(
 );
 
 test('a prefix of any length is one, up to that of a key', () => {
-  const long = 'x'.repeat(65_000);
+  const long = '/'.repeat(65_000);
   const part = prefixed(engine, long);
   engine.putSync(`${long}a`, '1');
   expect(part.getString('a')).toBe('1');

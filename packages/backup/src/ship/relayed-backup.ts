@@ -1,12 +1,13 @@
 /**
  * The backup of a store that several processes have open. The one that has the turn runs the backup of its engine. The others
- * ask it for its figures and for flushes, and start their own when the turn comes to them.
+ * ask it for its figures and for flushes, and start their own when the turn comes to them. A guest hands its
+ * options to an owner that runs no backup.
  */
 import { isAbsolute } from 'node:path';
 import { nodeEnvironment, type Environment } from '@htkv/engine';
 import { ShippingPort, type BackupPort, type BackupRequest } from '@htkv/engine/internal';
 import { CodedError, errorCode } from '@htkv/state';
-import { backOff } from '@htkv/store/internal';
+import { backOff, realTime } from '@htkv/store/internal';
 
 import { backupFailure, isLoss } from '../base/failure.ts';
 import { openBucket } from '../bucket/open-bucket.ts';
@@ -24,6 +25,7 @@ import {
   type ContinuousBackupOptions,
 } from './continuous-backup.ts';
 import { flushWithin, isPassing } from './flush-within.ts';
+import { encodeOptions } from './handed-options.ts';
 import { familyIn } from './reconcile.ts';
 import { Takeover } from './takeover.ts';
 
@@ -40,6 +42,12 @@ const TICK_MS = 1000;
 const RETRY_MS_MAX = 30_000;
 /** A change of the turn takes less. */
 const PATIENCE_MS = 20_000;
+/** How long a start waits for an owner that may be starting or ending its own backup. */
+const OWNER_WAIT_MS = 5000;
+const OWNER_PAUSE_MS = 100;
+/** An owner may have to wait out the claim of another store. */
+const START_MS_MAX = 90_000;
+const MISMATCHES = new Set(['BACKUP_IN_USE', 'BACKUP_UNRELATED', 'BACKUP_WRONG_KEY']);
 const STORE_CLOSED = new Set(['CLIENT_CLOSED', 'CLUSTER_CLOSED']);
 const NO_STATS: BackupStats = {
   isShipping: false,
@@ -54,10 +62,15 @@ const NO_STATS: BackupStats = {
   gaps: 0,
 };
 
-export async function startRelay(
-  port: BackupPort,
-  options: ContinuousBackupOptions,
-): Promise<ClaimingBackup> {
+export interface Relay extends ClaimingBackup {
+  /**
+   * Stops the backup and rejects unless some process of a shared store runs it: with `BACKUP_NOT_RUNNING`, or with the reason why
+   * the owner does not ship to this location.
+   */
+  requireShipper(): Promise<void>;
+}
+
+export async function startRelay(port: BackupPort, options: ContinuousBackupOptions): Promise<Relay> {
   checkBackupOptions(options);
   if (port.responder !== undefined)
     throw backupFailure(
@@ -69,7 +82,7 @@ export async function startRelay(
   return relay;
 }
 
-class RelayedBackup implements ClaimingBackup {
+class RelayedBackup implements Relay {
   readonly #port: BackupPort;
   readonly #environment: Environment;
   readonly #report: (error: Error) => void;
@@ -114,6 +127,25 @@ class RelayedBackup implements ClaimingBackup {
       throw error;
     }
     void this.#tick();
+  }
+
+  async requireShipper(): Promise<void> {
+    if (this.#own !== undefined) return;
+    let refusal: Error | undefined;
+    const refuse = (error: Error): void => void (refusal = error);
+    let failure = await flushWithin(
+      () => this.#awaitShipper().catch(refuse),
+      START_MS_MAX,
+      this.#environment,
+    );
+    failure ??= refusal;
+    if (failure === undefined) {
+      // A bucket that is unreachable does not stop an existing store.
+      failure = await flushWithin(() => this.#flush(), STARTUP_MS_MAX, this.#environment);
+      if (!MISMATCHES.has(errorCode(failure) ?? '')) return;
+    }
+    await this.close({ timeoutMs: 0 }).catch(() => undefined);
+    throw failure instanceof CodedError ? failure : notRunning(failure);
   }
 
   async flush(): Promise<void> {
@@ -178,9 +210,29 @@ class RelayedBackup implements ClaimingBackup {
     }
   }
 
+  async #awaitShipper(): Promise<void> {
+    for (const deadline = this.#monotonic + OWNER_WAIT_MS; ; await realTime.sleep(OWNER_PAUSE_MS)) {
+      await this.#claim();
+      if ((await this.#ask('stats')) !== undefined || (await this.#handOver())) return;
+      if (this.#monotonic >= deadline) throw notRunning(undefined);
+    }
+  }
+
+  /** Asks the owner of a shared store to run this backup. Resolves with whether it does, and rejects with its failure to start. */
+  async #handOver(): Promise<boolean> {
+    const start = this.#port.seat === undefined ? await encodeOptions(this.#options) : undefined;
+    const response = start === undefined ? undefined : await this.#ask({ start });
+    if (response?.refusal !== undefined) throw errorOf(response.refusal);
+    return response !== undefined;
+  }
+
   async #tick(): Promise<void> {
     try {
-      if (this.#monotonic >= this.#retryAt) await this.#claim();
+      if (this.#monotonic >= this.#retryAt) {
+        await this.#claim();
+        if (this.#own === undefined && this.#missedAt !== undefined)
+          await this.#handOver().catch((error: unknown) => this.#retryLater(error));
+      }
     } catch (error) {
       if (STORE_CLOSED.has(errorCode(error) ?? '')) return this.#stop();
       this.#fail(error as Error);
@@ -224,14 +276,18 @@ class RelayedBackup implements ClaimingBackup {
     try {
       this.#own = await startBackup(engine, this.#options, this.#port.seat);
     } catch (error) {
-      this.#retryMs = backOff(this.#retryMs, RETRY_MS_MAX) || TICK_MS;
-      this.#retryAt = this.#monotonic + this.#retryMs;
       // Another node may reach the bucket.
       await this.#port.release().catch(() => undefined);
-      throw error;
+      this.#retryLater(error);
     }
     [this.#failure, this.#missedAt, this.#retryMs] = [undefined, undefined, 0];
     if (this.#isStopped) await this.#endOwn(0);
+  }
+
+  #retryLater(error: unknown): never {
+    this.#retryMs = backOff(this.#retryMs, RETRY_MS_MAX) || TICK_MS;
+    this.#retryAt = this.#monotonic + this.#retryMs;
+    throw error;
   }
 
   async #endOwn(timeoutMs: number): Promise<void> {
@@ -243,10 +299,10 @@ class RelayedBackup implements ClaimingBackup {
 
   async #flush(): Promise<void> {
     await this.#claim();
-    const response = await this.#ask('flush');
+    const response =
+      (await this.#ask('flush')) ?? ((await this.#handOver()) ? await this.#ask('flush') : undefined);
     if (response === undefined) throw noShipper();
-    const { refusal } = response;
-    if (refusal !== undefined) throw new CodedError(refusal.code ?? 'BACKUP_INCOMPLETE', refusal.message);
+    if (response.refusal !== undefined) throw errorOf(response.refusal);
     // The nodes of a cluster check their locations at the start, and need not all reach the bucket.
     if (this.#own === undefined && this.#port.seat === undefined) await this.#findLine(response.stats.line);
   }
@@ -331,6 +387,19 @@ class RelayedBackup implements ClaimingBackup {
 
 function closed(): Error {
   return backupFailure('BACKUP_CLOSED', 'the backup is closed');
+}
+
+function errorOf({ code = 'BACKUP_INCOMPLETE', message }: Failure): Error {
+  return new CodedError(code, message);
+}
+
+function notRunning(cause: Error | undefined): Error {
+  return backupFailure(
+    'BACKUP_NOT_RUNNING',
+    'the process that owns the store runs no backup, and cannot start this one; give that process the same backup option, or stop it',
+    {},
+    cause,
+  );
 }
 
 function noShipper(): Error {

@@ -14,6 +14,7 @@ import {
   type ContinuousBackupOptions,
 } from '../ship/continuous-backup.ts';
 import { flushWithin } from '../ship/flush-within.ts';
+import { decodeOptions } from '../ship/handed-options.ts';
 import { startRelay } from '../ship/relayed-backup.ts';
 import { awaitFirstUpload } from './first-upload.ts';
 import { shipAtExit } from './ship-at-exit.ts';
@@ -74,8 +75,14 @@ export async function joinBackup(
   };
 }
 
+/** As {@link joinBackup}, with the options that a guest has handed over. */
+export async function joinHandedBackup(store: KvStore, options: string): Promise<() => Promise<void>> {
+  return joinBackup(store, await decodeOptions(options));
+}
+
 async function startAndReport(store: KvStore, options: ContinuousBackupOptions): Promise<ClaimingBackup> {
   const backup = await startRelay(backupPortOf(store)!, options);
+  await backup.requireShipper();
   const unprotected = await awaitFirstUpload(backup);
   if (unprotected !== undefined) reporterOf(options.onFailure, nodeEnvironment())(unprotected);
   return backup;

@@ -6,7 +6,7 @@ import { ArgumentTypeError } from '@htkv/state';
 import { hasMembers } from '@htkv/store/internal';
 
 import type { OpenOptions } from './database.ts';
-import { connectToDirectory } from './directories.ts';
+import { connectToDirectory, hostBackups } from './directories.ts';
 import type { Connection } from './handle-store.ts';
 
 export async function connectWithBackup(
@@ -20,6 +20,7 @@ export async function connectWithBackup(
   );
   try {
     const leave = await joinBackup(connection.store, backup);
+    hostBackups(connection.store);
     const release = async (): Promise<void> => {
       try {
         await leave();

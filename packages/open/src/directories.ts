@@ -5,6 +5,8 @@
 import { existsSync, realpathSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
+import type { KvStore } from '@htkv/engine';
+import { backupPortOf } from '@htkv/engine/internal';
 import { openShared, type SharedOptions, type SharedStore } from '@htkv/shared-store';
 
 import type { Connection } from './handle-store.ts';
@@ -56,9 +58,41 @@ export async function connectToDirectory(
     member.handles -= 1;
     if (member.handles > 0) return;
     if (members.get(key) === member) members.delete(key);
-    await member.store.close();
+    try {
+      await backupPortOf(member.store)?.host?.close();
+    } finally {
+      await member.store.close();
+    }
   };
+  // A handle with a backup of its own starts that first.
+  if (open === openShared) hostBackups(store);
   return { store, identity, release };
+}
+
+/** While this process owns the store, it runs the backup that a guest asks for, until the store is closed. */
+export function hostBackups(store: KvStore): void {
+  let joined: Promise<() => Promise<void>> | undefined;
+  let isClosed = false;
+  const begin = async (options: string): Promise<() => Promise<void>> => {
+    try {
+      return await (await import('./guest-backup.ts')).joinHandedBackup(store, options);
+    } catch (error) {
+      joined = undefined;
+      throw error;
+    }
+  };
+  backupPortOf(store)!.host ??= {
+    async start(options) {
+      if (!isClosed) await (joined ??= begin(options));
+    },
+    async close() {
+      isClosed = true;
+      // The guest has been told of a failure to start.
+      await (
+        await joined?.catch(() => undefined)
+      )?.();
+    },
+  };
 }
 
 async function openDirectory(options: SharedOptions, open: typeof openShared): Promise<SharedStore> {

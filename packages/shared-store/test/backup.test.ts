@@ -62,7 +62,8 @@ test('a guest is told that the owner runs no backup, and ships once it is the ow
     await expect(continuousBackup(part, { to })).rejects.toMatchObject({ code: 'BACKUP_UNSUPPORTED' });
   const ask = vi.spyOn(backupPortOf(guest)!, 'ask');
   const asked = Promise.withResolvers<number>();
-  const onFailure = (): void => asked.resolve(ask.mock.calls.length);
+  const onFailure = (): void =>
+    asked.resolve(ask.mock.calls.filter(([request]) => request === 'stats').length);
   await using backup = await continuousBackup(guest, { to, ...MANUAL, onFailure });
   // It asks once a second, and gives an owner that has never shipped two seconds.
   expect(await asked.promise).toBeLessThanOrEqual(4);

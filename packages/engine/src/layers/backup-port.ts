@@ -5,11 +5,18 @@ import { BACKUP_PORT, hasMembers } from '@htkv/store/internal';
 import type { SingleNodeEngine } from '../engine/single-node-engine.ts';
 import type { PortableSnapshot } from '../portable-snapshot/portable-snapshots.ts';
 
-/** What the other processes ask of the one that ships. */
-export type BackupRequest = 'stats' | 'flush';
+/** What the other processes ask of the one that ships. `start` has the options of a backup that the owner does not run yet. */
+export type BackupRequest = 'stats' | 'flush' | { readonly start: string };
 
 /** Resolves with plain data that JSON can carry, and never rejects. */
 export type BackupResponder = (request: BackupRequest) => Promise<unknown>;
+
+/** Runs a backup for the guests of an owner that has none of its own. */
+export interface BackupHost {
+  start(options: string): Promise<void>;
+  /** Ships the remaining writes. */
+  close(): Promise<void>;
+}
 
 /** A node of a cluster. Its replica has the sequences of every other node, and may lack long values that were written earlier. */
 export interface ClusterSeat {
@@ -28,6 +35,7 @@ export interface BackupPort {
   readonly seat: ClusterSeat | undefined;
   /** Set while this process has a backup of the store. */
   responder: BackupResponder | undefined;
+  host?: BackupHost | undefined;
   /** Takes the turn if it is free. Resolves with the engine to ship; undefined if another process has the turn. */
   claim(): Promise<SingleNodeEngine | undefined>;
   /** Lets another process have the turn, if one can. */

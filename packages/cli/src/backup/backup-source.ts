@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 
 import { folderBackup, totalOf } from '@htkv/backup/internal';
-import { CodedError, type SingleNodeEngine } from '@htkv/engine';
+import { CodedError, type Entry, type SingleNodeEngine } from '@htkv/engine';
 import type { BackupContents } from '@htkv/engine/internal';
 
 import { noBucket, openBucket, type Bucket } from '../arguments/bucket.ts';
@@ -23,9 +23,9 @@ import { withoutControls } from '../terminal/printable.ts';
 
 export interface BackupSource {
   readonly location: StoreLocation;
-  /** Whether offloaded values are saved too. For a directory, they are read from `bucket`. */
+  /** Whether offloaded values are saved too. For a directory, they are read from the bucket. */
   readonly withValues: boolean;
-  readonly bucket: Bucket | undefined;
+  readonly findBucket: () => Bucket | undefined;
   readonly skipDamaged: boolean;
 }
 
@@ -76,18 +76,24 @@ export async function withBackupOf<Result>(
 }
 
 async function* snapshotOf(
-  { withValues, bucket, skipDamaged }: BackupSource,
+  { withValues, findBucket, skipDamaged }: BackupSource,
   engine: SingleNodeEngine,
   saved?: BackupContents[],
 ): AsyncGenerator<Uint8Array, void, undefined> {
   const { hasValuesOutside } = engine.stats();
   if (hasValuesOutside && isNodeDirectory(engine)) throw valuesAtOtherNodes();
   const readsBucket = withValues && hasValuesOutside;
-  if (readsBucket && bucket === undefined) throw noBucket();
-  const tiered = readsBucket ? await openBucket(engine, bucket!) : undefined;
+  const bucket = readsBucket ? findBucket() : undefined;
+  const tiered = bucket && (await openBucket(engine, bucket));
+  // A store whose values have all returned needs no bucket, although its log still has old pointers.
+  const valueOf = async (_: Uint8Array, entry: Entry): Promise<Entry> => {
+    if (entry.outside !== true) return entry;
+    const { code, message } = noBucket() as CodedError;
+    throw new CodedError(code, `cannot save the offloaded values: ${message}, or pass --pointers`);
+  };
   try {
     const snapshot = await (tiered?.takeFullSnapshot({ skipDamaged }) ??
-      engine.takeSnapshot({ skipDamaged }));
+      engine.takeSnapshot({ skipDamaged, ...(readsBucket && { valueOf }) }));
     yield* snapshot;
     saved?.push({ entries: engine.size, skipped: snapshot.skipped });
   } finally {
@@ -99,14 +105,8 @@ async function* download(
   server: ServerLocation,
   source: BackupSource,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  const query = (['withValues', 'skipDamaged'] as const)
-    .filter((name) => source[name])
-    .map((name) => `${name}=true`);
-  const { body } = await askServer(
-    server,
-    'GET',
-    query.length === 0 ? 'backup' : `backup?${query.join('&')}`,
-  );
+  const query = `withValues=${source.withValues}${source.skipDamaged ? '&skipDamaged=true' : ''}`;
+  const { body } = await askServer(server, 'GET', `backup?${query}`);
   try {
     yield* body!;
   } catch (cause) {

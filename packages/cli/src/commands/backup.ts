@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 
 import { metered, verifyFolderBackup, type OnBytes, type VerifiedFile } from '@htkv/backup/internal';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { CodedError } from '@htkv/engine';
 import {
   isDamage,
@@ -14,7 +14,13 @@ import {
   type WrittenFile,
 } from '@htkv/engine/internal';
 
-import { addBucketOptions, describePrefix, findBucket, hasBucketFlags } from '../arguments/bucket.ts';
+import {
+  addBucketOptions,
+  describePrefix,
+  findBucket,
+  findTier,
+  hasBucketFlags,
+} from '../arguments/bucket.ts';
 import { withBackupOf, type BackupSource, type BackupStream } from '../backup/backup-source.ts';
 import { withMeter } from '../backup/meter.ts';
 import {
@@ -36,7 +42,7 @@ import { requireOutsideStores } from '../terminal/output-path.ts';
 
 interface BackupCommandOptions extends JsonOption {
   readonly prefix?: string;
-  readonly withValues?: boolean;
+  readonly pointers?: boolean;
   readonly skipDamaged?: boolean;
 }
 
@@ -45,38 +51,43 @@ htkvctl restore kv-2026-11-28.backup ./kv-restored`;
 
 export const addBackup: CommandDefinition = (program, context) => {
   const backup = addBucketOptions(addAnyStoreCommand(program, 'backup', EXAMPLE));
-  describePrefix(
-    backup,
-    "with --with-values: prefix of the cold tier's object names, not of keys (S3_PREFIX)",
-  )
+  describePrefix(backup, "prefix of the cold tier's object names, not of keys (S3_PREFIX)")
     .summary('back up a store to a file')
     .description(
       'Write a point-in-time backup of the store to FILE, including versions and timestamps. Other ' +
         'programs can keep writing to the store. FILE appears only after it has been synced to disk and ' +
-        'verified.\n\nBy default, values offloaded to a cold tier are saved as references to the bucket. ' +
+        'verified.\n\nValues offloaded to a cold tier are read from its bucket, and saved too. ' +
         'A folder of namespaces or shards is backed up as a whole, at a moment when none of its stores is being ' +
         'written. The command does not pause writers; if there is no such moment, it exits with code 4.',
     )
     .argument('<file>', "file to create, or '-' for standard output (not verified)")
-    .option('--with-values', 'also save the offloaded values, so that a restore needs no bucket')
+    .option('--with-values', 'save the offloaded values, so that a restore needs no bucket (the default)')
+    .addOption(
+      new Option(
+        '--pointers',
+        'save only the locations of offloaded values, which the cold tier deletes in time',
+      ).conflicts('withValues'),
+    )
     .option('--skip-damaged', 'skip unreadable keys and list them')
     .addOption(jsonOption('{"entries":7,"bytes":640}'))
     .action(async (name: string, options: BackupCommandOptions, command: Command) => {
       const location = storeOrFolderOf(command, context);
-      const withValues = options.withValues === true;
+      const withValues = options.pointers !== true;
       const readsBucket = withValues && typeof location === 'string';
-      if (!withValues && options.prefix !== undefined)
+      if (options.prefix !== undefined && !(readsBucket && findTier(context.io.env, command)))
         throw usage(
-          "--prefix is the prefix of the cold tier's object names, and requires --with-values; " +
+          "--prefix is the prefix of the cold tier's object names, and requires a bucket; " +
             'a backup contains the whole store, so for a range of keys use export --prefix',
         );
       if (!readsBucket && hasBucketFlags(command))
-        throw usage('S3 options such as --bucket require --with-values and cannot be used with --url');
+        throw usage('S3 options such as --bucket cannot be used with --pointers or --url');
+      // Flags are checked at once, and variables only for a store that needs them.
+      if (hasBucketFlags(command)) findBucket(context.io.env, command);
       const source = {
         location,
         withValues,
         skipDamaged: options.skipDamaged === true,
-        bucket: readsBucket ? findBucket(context.io.env, command) : undefined,
+        findBucket: () => findBucket(context.io.env, command),
       };
       const save = <Result>(
         write: (stream: BackupStream, onBytes: OnBytes) => Promise<Result>,
@@ -167,7 +178,7 @@ async function verifySnapshot(
   if (withValues && contents.valuesOutside !== undefined)
     throw new CodedError(
       'SERVER_NOT_SUPPORTED',
-      'the server does not support --with-values; upgrade it, or back up its directory',
+      'the server has not sent the offloaded values; upgrade it, back up its directory, or pass --pointers',
     );
   return contents;
 }

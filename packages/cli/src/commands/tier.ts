@@ -71,7 +71,7 @@ const BUCKET = '--region eu-central-1 --bucket cold';
 const EXAMPLE = `htkvctl tier migrate ${BUCKET} --older-than 7d ./kv-data
 htkvctl tier status --url http://127.0.0.1:8080`;
 const GARBAGE_JSON = '{"objectsRemoved":2,"bytesRemoved":48530,"objectsEmptied":1}';
-const BACKUPS_LOSE_VALUES = 'earlier backups made without --with-values may no longer be complete';
+const BACKUPS_LOSE_VALUES = 'earlier backups made with --pointers may no longer be complete';
 
 export const addTier: CommandDefinition = (program, context) => {
   const tier = addCommand(program, 'tier', EXAMPLE)

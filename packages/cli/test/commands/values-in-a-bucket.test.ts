@@ -43,10 +43,34 @@ async function tieredStore(): Promise<{ readonly dataDir: string; readonly bucke
   return { dataDir, bucket };
 }
 
-test('a backup has the tier pointers, says so, and is restored with them', async () => {
+test('a backup has the offloaded values, or fails and leaves no file', async () => {
+  const { dataDir, bucket } = await tieredStore();
+  const [file, other] = [join(freshDirectory(), 'kv.backup'), join(freshDirectory(), 'kv.backup')];
+  expect(await runCommand(['backup', '-d', dataDir, file])).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('--pointers'),
+  });
+  expect(await runCommand(['backup', '-d', dataDir, file], { env: await serve(bucket) })).toMatchObject({
+    code: 0,
+  });
+  {
+    await using engine = await SingleNodeEngine.open({ dataDir });
+    await using store = await TieredStore.open(engine, { objects: bucket, intervalMs: 0 });
+    await expect(engine.backup(other)).rejects.toMatchObject({ code: 'STORAGE_VALUE_OUTSIDE' });
+    await store.backup(other);
+    expect(await engine.backup(`${other}.pointers`, { pointers: true })).toMatchObject({ valuesOutside: 1 });
+  }
+  for (const each of [file, other]) {
+    const restored = freshDirectory();
+    await runCommand(['restore', each, restored]);
+    expect((await runCommand(['get', '-d', restored, 'b'])).stdout).toBe('v'.repeat(1000));
+  }
+});
+
+test('with --pointers, a backup has the tier pointers, says so, and is restored with them', async () => {
   const { dataDir, bucket } = await tieredStore();
   const file = join(freshDirectory(), 'kv.backup');
-  const made = await runCommand(['backup', '-d', dataDir, file]);
+  const made = await runCommand(['backup', '--pointers', '-d', dataDir, file]);
   expect(made).toMatchObject({ code: 0, stderr: expect.stringContaining('1 of the values') });
   const restored = join(freshDirectory(), 'restored');
   expect(await runCommand(['restore', '--json', file, restored])).toMatchObject({

@@ -3,13 +3,15 @@ import { isDeepStrictEqual } from 'node:util';
 import {
   CodedError,
   errorCode,
+  type BackupOptions,
+  type BackupReport,
   type Entry,
   type KvStore,
   type PortableSnapshot,
   type SkipDamagedOption,
 } from '@htkv/engine';
-import { tierPortOf, type TierPort } from '@htkv/engine/internal';
 import { checkKnownOptions, PartOfStore } from '@htkv/engine/store';
+import { runBackup, tierPortOf, type TierPort } from '@htkv/engine/internal';
 import { openS3, Requests, tierClosed } from '@htkv/object-store/internal';
 import { ArgumentTypeError, isExpired } from '@htkv/state';
 import { emitWarning, NAMESPACE_KEYS, type OffloadingStore } from '@htkv/store/internal';
@@ -158,6 +160,13 @@ export class TieredStore extends TieredView {
       },
     });
     return snapshot;
+  }
+
+  /** As the `backup` of an engine, with the offloaded values. Also rejects as {@link takeFullSnapshot} does. */
+  async backup(path: string, options: Omit<BackupOptions, 'pointers'> = {}): Promise<BackupReport> {
+    if ((options as BackupOptions | null)?.pointers === true)
+      throw new ArgumentTypeError('the option pointers requires the backup() of the engine below the tier');
+    return runBackup(path, options, (taken) => this.takeFullSnapshot(taken));
   }
 
   /** Closes the tier once the running job has finished its current step. The underlying store stays open. */

@@ -134,10 +134,10 @@ test('jobs, backups and exports of a running server, before and after an object 
   expect((await at('tier', 'take-over', '--json')).stdout).toBe('{"orphans":0}\n');
 
   const [pointers, ofServer, ofDirectory] = [path('pointers'), path('server'), path('directory')];
-  expect((await at('backup', pointers)).stderr).toContain('6 of the values stay');
-  expect(await at('backup', '--with-values', ofServer)).toMatchObject({ code: 0 });
-  expect(await htkvctl(['backup', '--with-values', '-d', dataDir, ofDirectory])).toMatchObject({ code: 2 });
-  expect(await htkvctl(['backup', '--with-values', '-d', dataDir, ofDirectory], { env })).toMatchObject({
+  expect((await at('backup', '--pointers', pointers)).stderr).toContain('6 of the values stay');
+  expect(await at('backup', ofServer)).toMatchObject({ code: 0 });
+  expect(await htkvctl(['backup', '-d', dataDir, ofDirectory])).toMatchObject({ code: 2 });
+  expect(await htkvctl(['backup', '-d', dataDir, ofDirectory], { env })).toMatchObject({
     code: 0,
   });
   expect((await htkvctl(['restore', pointers, path('r')], { env })).stderr).toContain(
@@ -158,8 +158,8 @@ test('jobs, backups and exports of a running server, before and after an object 
   });
   expect((await htkvctl(['get', '-d', restored, 'e'], { env })).stdout).toBe(valueOf('e'));
   const refused = path('refused');
-  expect([(await at('backup', '--with-values', refused)).code, existsSync(refused)]).toEqual([1, false]);
-  expect(await htkvctl(['backup', '--with-values', '-d', dataDir, refused], { env })).toMatchObject({
+  expect([(await at('backup', refused)).code, existsSync(refused)]).toEqual([1, false]);
+  expect(await htkvctl(['backup', '-d', dataDir, refused], { env })).toMatchObject({
     code: 1,
     stderr: expect.stringMatching(/^lost key [cd]\n/),
   });

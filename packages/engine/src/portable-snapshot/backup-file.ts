@@ -2,6 +2,7 @@
 import type { SnapshotStream } from '@htkv/replication';
 import {
   ArgumentTypeError,
+  CodedError,
   isExpired,
   restoreSnapshot,
   type SnapshotChunks,
@@ -17,6 +18,8 @@ import { SkipList, type SkippedKeys } from './skipped-keys.ts';
 export interface BackupOptions {
   /** Skip unreadable keys and list them in `skipped`. By default, an unreadable key fails the backup. */
   readonly skipDamaged?: boolean | undefined;
+  /** Saves only the pointers to offloaded values, which the cold tier deletes in time. By default, they fail the backup. */
+  readonly pointers?: boolean | undefined;
   /** Aborts the backup, which then rejects with the signal's reason and leaves no file. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -53,8 +56,10 @@ export async function runBackup(
   if (typeof path !== 'string' || path === '' || path.includes('\0')) {
     throw new ArgumentTypeError(`path must be a valid file path, received ${shown(path)}`);
   }
-  checkKnownOptions(options, ['skipDamaged', 'signal'], 'options');
-  const { skipDamaged, signal } = options;
+  checkKnownOptions(options, ['skipDamaged', 'pointers', 'signal'], 'options');
+  const { skipDamaged, pointers = false, signal } = options;
+  if (typeof pointers !== 'boolean')
+    throw new ArgumentTypeError(`pointers must be a boolean, received ${shown(pointers)}`);
   if (signal !== undefined && !(signal instanceof AbortSignal)) {
     throw new ArgumentTypeError(`signal must be an AbortSignal, received ${shown(signal)}`);
   }
@@ -66,11 +71,14 @@ export async function runBackup(
   }
   const snapshot = await take({ skipDamaged });
   try {
-    return await writeBackupFile(
-      path,
-      abortable(snapshot),
-      async ({ chunks }) => (await readBackup(abortable(chunks))).contents,
-    );
+    return await writeBackupFile(path, abortable(snapshot), async ({ chunks }) => {
+      const { contents } = await readBackup(abortable(chunks));
+      if (pointers || contents.valuesOutside === undefined) return contents;
+      throw new CodedError(
+        'STORAGE_VALUE_OUTSIDE',
+        'the backup would lack the offloaded values; call backup() on the TieredStore, or pass pointers: true to save only their locations',
+      );
+    });
   } finally {
     snapshot[Symbol.dispose]();
   }

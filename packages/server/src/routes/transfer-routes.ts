@@ -82,7 +82,9 @@ const Entries = {
 };
 const BackupQuery = Type.Object({
   withValues: Type.Optional(
-    Type.Boolean({ description: 'Include offloaded values, so that a restore needs no bucket.' }),
+    Type.Boolean({
+      description: 'Default: true. With false, offloaded values are saved as pointers, which expire.',
+    }),
   ),
   skipDamaged: Type.Optional(
     Type.Boolean({
@@ -273,15 +275,13 @@ export function addBackupRoute(server: HttpServer, context: ServerContext): void
       operationId: 'backUp',
       tags: ['admin'],
       summary: 'Back up the whole store while it is in use',
-      description:
-        'A point-in-time snapshot, including users and API keys. Offloaded ' +
-        'values are included only with `withValues`.',
+      description: 'A point-in-time snapshot, including users, API keys and offloaded values.',
       querystring: BackupQuery,
       response: { 200: Snapshot, '5xx': FailureSchema },
     },
     exposeHeadRoute: false,
-    handler: async ({ exchange, query: { withValues = false, skipDamaged = false, ...others } }, reply) => {
-      // Other parameters are ignored, as released, but this mistake would give a backup without the values.
+    handler: async ({ exchange, query: { withValues = true, skipDamaged = false, ...others } }, reply) => {
+      // Other parameters are ignored, as released, but this mistake would give another backup than the one wanted.
       if (Object.keys(others).some((name) => /value/i.test(name)))
         throw invalidRequest('unknown query parameter; did you mean withValues?');
       if (skipDamaged && cluster !== undefined)
@@ -289,8 +289,8 @@ export function addBackupRoute(server: HttpServer, context: ServerContext): void
       const isFull = withValues && store.takeFullSnapshot !== undefined;
       if (withValues && !isFull && (await hasTierPointers(context)))
         throw notSupported(
-          'withValues, because some values were offloaded to a bucket that is not configured; ' +
-            'configure the cold tier on the server',
+          'a complete backup, because some values were offloaded to a bucket that is not configured; ' +
+            'configure the cold tier on the server, or save only pointers with withValues=false (--pointers)',
         );
       const snapshot = await (isFull
         ? store.takeFullSnapshot?.({ skipDamaged })

@@ -22,13 +22,13 @@ test('one node moves a value, and another reads, checks and backs it up', async 
     const { body } = await fetch(`${b.url}/admin/backup${query}`);
     return (await restoreSnapshot(body!, { put: () => undefined })).valuesOutside ?? 0;
   };
-  expect([await valuesOutside(''), await valuesOutside('?withValues=true')]).toEqual([1, 0]);
+  expect([await valuesOutside('?withValues=false'), await valuesOutside('')]).toEqual([1, 0]);
 
   objects.fault = 'busy';
   expect([(await b.send('HEAD /values/old')).status, (await b.send('GET /values/old')).status]).toEqual([
     200, 503,
   ]);
   const withoutTier = await servedNode(log, 'c');
-  expect((await withoutTier.send('GET /admin/backup?withValues=true')).status).toBe(501);
+  expect((await withoutTier.send('GET /admin/backup')).status).toBe(501);
   expect((await withoutTier.send('GET /admin/backup?withvalues=true')).status).toBe(400);
 });

@@ -256,13 +256,13 @@ async function adapters({ store, start, maintain, use }: Cell): Promise<void> {
   );
 }
 
-/** Only engines have `backup()`. Any other store is backed up through a server. */
+/** An engine has `backup()`. Any other store is backed up through a server. */
 async function backupFiles({ store, directory, start, maintain, use }: Cell): Promise<void> {
   const url = store instanceof SingleNodeEngine ? '' : use(await start(() => serve({ store }))).url;
   const backUp = (path: string): Promise<Uint8Array> =>
     store instanceof SingleNodeEngine
       ? store.backup(path).then(() => readFile(path))
-      : send(url, 'GET /admin/backup?withValues=true');
+      : send(url, 'GET /admin/backup');
   await start(() => backUp(join(directory, 'first')));
   await store.put('filed', 'value');
   await maintain();

@@ -85,6 +85,7 @@ const ARGUMENTS: Readonly<Record<string, unknown>> = {
   name: 'app',
   id: 'id',
   filename: 'file',
+  path: join(directory, 'backup'),
   shardCount: 2,
   maxKeys: 0,
   maxValueSize: 0,

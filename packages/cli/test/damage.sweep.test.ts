@@ -151,7 +151,7 @@ async function expectRepaired(dataDir: string, history: History, report: string)
 async function tryEveryWayOut(dataDir: string, history: History): Promise<void> {
   const succeed = async (...words: string[]): Promise<string> => {
     const { code, stdout, stderr } = await runCommand(words);
-    expect(code, `${words[0]}: ${stderr}`).toBe(0);
+    expect(code, `${words[0]}: ${stderr}`).toBe(words[0] === 'salvage' && stdout.startsWith('lost:') ? 5 : 0);
     return stdout + stderr;
   };
   const work = freshDirectory();

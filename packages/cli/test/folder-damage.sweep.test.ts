@@ -72,7 +72,8 @@ async function expectAllKeys(opening: Promise<Opened>, why: string): Promise<voi
 
 async function salvageInPlace(store: string): Promise<void> {
   const saved = join(freshDirectory(), 'saved');
-  expect(await runCommand(['salvage', store, saved])).toMatchObject({ code: 0 });
+  const { code, stdout } = await runCommand(['salvage', store, saved]);
+  expect(code).toBe(stdout.startsWith('lost:') ? 5 : 0);
   rmSync(store, { recursive: true });
   renameSync(saved, store);
 }

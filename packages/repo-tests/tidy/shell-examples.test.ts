@@ -102,8 +102,7 @@ test.for(pages)('the shell lines of $path work', ({ blocks }) => {
     for (const [index, { command, shown }] of steps.entries()) {
       const actual = results[index * 2] ?? '';
       const status = results[index * 2 + 1];
-      if (shown === undefined || !shown.startsWith('error:'))
-        expect(status, `${command}\n${actual}`).toBe('0');
+      if (shown === undefined || !/^error:/m.test(shown)) expect(status, `${command}\n${actual}`).toBe('0');
       if (shown !== undefined) expect(matches(actual, shown), `${command}\n${actual}`).toBe(true);
     }
   } finally {

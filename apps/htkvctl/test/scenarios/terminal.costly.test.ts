@@ -100,7 +100,7 @@ test.runIf(has('unix tools') && IS_FULL_SCALE)(
     expect(await segments.exitCode()).toBe(0);
     expect(segments.screen).toMatch(/│ +1 │ active │ +1 │ +0 │ +\d+ │/);
 
-    const watch = new Terminal(['stats', '--watch', '--interval', '10', dataDir]);
+    const watch = new Terminal(['stats', '--watch', '--interval', '10ms', dataDir]);
     await watch.shows(/keys +1[^]*writes a second +0/);
     expect(await runBinary(['put', '-d', dataDir, 'more', 'of it'])).toMatchObject({ code: 0 });
     await watch.shows(/keys +2/);

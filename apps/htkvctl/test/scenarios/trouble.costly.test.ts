@@ -89,7 +89,7 @@ test.runIf(has('unix tools') && IS_FULL_SCALE)(
 
     const saved = join(directory, 'saved');
     const salvage = new Terminal(['salvage', dataDir, saved]);
-    expect(await salvage.exitCode()).toBe(0);
+    expect(await salvage.exitCode()).toBe(5);
     expect(salvage.screen).toMatch(/lost: [^]*1 write saved, 1 entry; 1 loss\b/);
     expect(await runBinary(['get', '-d', saved, 'second'])).toMatchObject({ stdout: 'value-of-second' });
   },

@@ -1,9 +1,6 @@
 /** Parses times and durations into milliseconds. */
 import { InvalidArgumentError, Option } from 'commander';
 
-import type { CommandContext } from '../context/command-context.ts';
-import { say } from '../context/say.ts';
-
 /** A date, or a date with a time and its zone. */
 const DATE = /^\d{4}-\d{2}-\d{2}(T\d{2}:\d{2}(:\d{2})?(\.\d+)?(Z|[+-]\d{2}:\d{2}))?$/;
 const INSTANT =
@@ -51,23 +48,18 @@ function isDay(text: string): boolean {
   return !Number.isNaN(start) && new Date(start).toISOString().startsWith(text);
 }
 
-/** A length of time, as it was given. */
-export interface Duration {
-  readonly milliseconds: number;
-  readonly text: string;
-}
-
-/** Parses a duration such as `90s`, `15m`, `12h` or `7d`; a number alone is milliseconds. */
-export function duration(text: string): Duration {
-  const match = /^(\d{1,15})(ms|s|m|h|d)?$/.exec(text);
-  const milliseconds = match === null ? Number.NaN : Number(match[1]) * UNIT_MS[match[2] ?? 'ms']!;
-  if (Number.isSafeInteger(milliseconds)) return { milliseconds, text };
-  throw new InvalidArgumentError('Use a duration such as 90s, 15m, 12h or 7d.');
+/** Parses a duration such as `90s`, `15m`, `12h` or `7d` into milliseconds. Only 0 needs no unit. */
+export function duration(text: string): number {
+  if (text === '0') return 0;
+  const [, count, unit = ''] = /^(\d{1,15})(ms|s|m|h|d)$/.exec(text) ?? [];
+  const milliseconds = Number(count) * (UNIT_MS[unit] ?? Number.NaN);
+  if (Number.isSafeInteger(milliseconds)) return milliseconds;
+  throw new InvalidArgumentError('Use a duration with a unit, such as 500ms, 90s, 15m, 12h or 7d.');
 }
 
 /** Parses what {@link moment} does, and `90d` for 90 days from now. */
 export function expiry(text: string): number {
-  return /^\d+[a-z]+$/.test(text) ? Date.now() + duration(text).milliseconds : moment(text);
+  return /^\d+[a-z]+$/.test(text) ? Date.now() + duration(text) : moment(text);
 }
 
 /** The option for the time between two readings of a store that is watched. */
@@ -75,27 +67,8 @@ export function intervalOption(what: string): Option {
   return new Option('--interval <time>', `${what}, such as 500ms or 5s`)
     .argParser((text) => {
       const parsed = duration(text);
-      if (parsed.milliseconds > 0) return parsed;
+      if (parsed > 0) return parsed;
       throw new InvalidArgumentError('It must be at least 1ms.');
     })
-    .default({ milliseconds: 2000, text: '2s' } satisfies Duration, '2s');
-}
-
-/**
- * The milliseconds of `given`. A number without a unit prints a warning, because most programs take it as
- * seconds.
- */
-export async function millisecondsOf(
-  context: CommandContext,
-  option: string,
-  given: Duration,
-): Promise<number> {
-  const { milliseconds, text } = given;
-  if (/^\d+$/.test(text) && milliseconds > 0) {
-    await say(
-      context,
-      `${option} ${text} has no unit and means ${text} milliseconds; write ${text}ms, or ${text}s for seconds`,
-    );
-  }
-  return milliseconds;
+    .default(2000, '2s');
 }

@@ -3,7 +3,7 @@ import { Option, type Command } from 'commander';
 
 import { masterKeyOption } from '../arguments/master-key.ts';
 import { wholeNumber } from '../arguments/range-options.ts';
-import { expiry, duration, millisecondsOf, type Duration } from '../arguments/time-argument.ts';
+import { expiry, duration } from '../arguments/time-argument.ts';
 import {
   addCommand,
   addAnyStoreCommand,
@@ -28,7 +28,7 @@ interface CreateCommandOptions extends JsonOption {
 }
 
 interface RotateCommandOptions extends JsonOption {
-  readonly overlap?: Duration;
+  readonly overlap?: number;
   readonly overlapMs?: number;
 }
 
@@ -129,9 +129,7 @@ function describeRotate(rotate: Command, context: CommandContext): void {
     .addOption(jsonOption('key and token as one line of JSON'))
     .action(async (keyId: string, options: RotateCommandOptions, command: Command) => {
       const location = usersLocation(command, context);
-      const { overlap } = options;
-      const overlapMs =
-        overlap === undefined ? options.overlapMs : await millisecondsOf(context, '--overlap', overlap);
+      const overlapMs = options.overlap ?? options.overlapMs;
       const issued = await changeUsers(location, false, (auth) => auth.rotateApiKey(keyId, { overlapMs }));
       await printIssued(context, options, issued);
     });

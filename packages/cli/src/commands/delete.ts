@@ -4,7 +4,7 @@ import { Buffer } from 'node:buffer';
 import type { Command } from 'commander';
 import type { KvStore, RangeOptions } from '@htkv/engine';
 import { catchDamage } from '@htkv/engine/internal';
-import { AUTH_KEYS, definedBounds, managedFolderOf } from '@htkv/store/internal';
+import { AUTH_KEYS, definedBounds } from '@htkv/store/internal';
 
 import { keyArgument } from '../arguments/key-argument.ts';
 import { addBoundOptions, rangeOf, wholeNumber, type BoundOptions } from '../arguments/range-options.ts';
@@ -23,14 +23,14 @@ import { confirmOrRefuse } from '../context/prompts.ts';
 import { confirmDone, say } from '../context/say.ts';
 import { changeStoreAt, isServer, readStoreAt, type KeysLocation } from '../context/store-location.ts';
 import { grouped } from '../print/plain-table.ts';
-import { foldersCutBy, hasDocuments, warnOfRawWrites } from '../store/raw-writes.ts';
+import { rawOption, requireRawStore, requireWholeFolders, type RawOption } from '../store/raw-writes.ts';
 import { allOption, hiddenIn, partsOf, showsAll, type AllOption } from '../store/visible-keys.ts';
 import { counted } from '../terminal/counted.ts';
 import { conditionFailed, keyNotFound, usage } from '../terminal/failure.ts';
 
 const BOUNDS = ['prefix', 'gt', 'gte', 'lt', 'lte'] as const;
 
-interface DeleteOptions extends AllOption, EncodingOptions, JsonOption, BoundOptions {
+interface DeleteOptions extends AllOption, EncodingOptions, JsonOption, BoundOptions, RawOption {
   readonly yes?: boolean;
   readonly ignoreMissing?: boolean;
   readonly ifVersion?: number;
@@ -39,9 +39,6 @@ interface DeleteOptions extends AllOption, EncodingOptions, JsonOption, BoundOpt
 const EXAMPLE = `htkvctl delete --data-dir ./kv-data greeting
 htkvctl delete --data-dir ./kv-data --if-version 7 greeting
 htkvctl delete --data-dir ./kv-data --prefix session:`;
-
-const RAW_KEYS_HINT =
-  'delete removes raw keys, so delete a value of db.put() or a document in your application';
 
 export const addDelete: CommandDefinition = (program, context) => {
   addEncodingOptions(
@@ -61,6 +58,7 @@ export const addDelete: CommandDefinition = (program, context) => {
     .addOption(allOption())
     .option('--ignore-missing', 'succeed even if the key does not exist')
     .option('--if-version <version>', 'delete only if the key has this version (see get --json)', wholeNumber)
+    .addOption(rawOption())
     .addOption(jsonOption('{"outcome":"removed"}, or "conflict" if the version does not match'))
     .action(async (keyText: string | undefined, options: DeleteOptions, command: Command) => {
       const { stdout } = context;
@@ -76,6 +74,7 @@ export const addDelete: CommandDefinition = (program, context) => {
       const key = keyArgument(keyText, encodingOf(options));
       const { ifVersion, ignoreMissing, json } = options;
       const outcome = await changeStoreAt(location, false, async (store) => {
+        if (options.raw !== true) await requireRawStore(store, key);
         if (
           await catchDamage(
             () => store.has(key),
@@ -83,13 +82,11 @@ export const addDelete: CommandDefinition = (program, context) => {
           )
         )
           return store.delete(key, { ifVersion, durability: 'disk' });
-        if (ignoreMissing !== true)
-          throw keyNotFound((await hasDocuments(store)) ? RAW_KEYS_HINT : undefined);
+        if (ignoreMissing !== true) throw keyNotFound();
         return undefined;
       });
       if (json === true) await stdout.writeJson({ outcome: outcome ?? 'removed' });
       if (outcome === 'conflict') throw conditionFailed();
-      if (outcome !== undefined) await warnOfRawWrites(context, [managedFolderOf(key)]);
       if (json !== true) await confirmDone(context, 'removed, on disk');
     });
 };
@@ -105,8 +102,10 @@ async function deleteRange(
   const isAll = showsAll(location, options);
   const found = await readStoreAt(location, async (store) => {
     const count = await store.count(range);
-    const cut = await foldersCutBy(store, range);
-    return { count, cut, hidden: isServer(location) ? 0 : await hiddenIn(store, range) };
+    // An empty range was probably meant for plain values.
+    if (options.raw !== true)
+      await (count === 0 ? requireRawStore(store) : requireWholeFolders(store, range));
+    return { count, hidden: isServer(location) ? 0 : await hiddenIn(store, range) };
   });
   if (found.count === 0 && options.ignoreMissing !== true) throw keyNotFound();
   // A wider range, such as --prefix a, may hold only these records because the user's own keys are gone.
@@ -116,7 +115,6 @@ async function deleteRange(
   if (found.count > spared) {
     const hidden = records === 0 ? '' : ` (user and API key records: ${grouped(records)})`;
     const question = `Delete ${counted(grouped(found.count - spared), 'keys')}${hidden}? This cannot be undone.`;
-    await warnOfRawWrites(context, found.cut);
     await confirmOrRefuse(context, question, options.yes === true);
   }
   const parts = spared > 0 ? partsOf(range) : [range];

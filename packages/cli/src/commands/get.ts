@@ -14,7 +14,7 @@ import {
   type JsonOption,
 } from '../context/command-context.ts';
 import { jsonEntry } from '../print/json-entry.ts';
-import { hasDocuments } from '../store/raw-writes.ts';
+import { hasDataOfOpen } from '../store/raw-writes.ts';
 import { readValues } from '../store/read-values.ts';
 import { encodeBytes } from '../terminal/byte-encoding.ts';
 import { keyNotFound } from '../terminal/failure.ts';
@@ -43,7 +43,9 @@ export const addGet: CommandDefinition = (program, context) => {
       const entry = await readValues(context.io, location, async (store) => {
         const found = await store.getEntry(key);
         if (found !== undefined) return found;
-        throw keyNotFound((await hasDocuments(store, PLAIN_VALUES_FOLDER)) ? PLAIN_VALUES_HINT : undefined);
+        throw keyNotFound(
+          (await hasDataOfOpen(store, [PLAIN_VALUES_FOLDER])) ? PLAIN_VALUES_HINT : undefined,
+        );
       });
       const { value, version, timestamp, expiresAt } = entry;
       if (options.json === true) {

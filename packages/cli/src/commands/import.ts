@@ -14,7 +14,7 @@ import {
 } from '../context/command-context.ts';
 import { say } from '../context/say.ts';
 import { directoryOf, isServer } from '../context/store-location.ts';
-import { RAW_KEYS_NOTE } from '../store/raw-writes.ts';
+import { RAW_KEYS_NOTE, rawOption, type RawOption } from '../store/raw-writes.ts';
 import { counted } from '../terminal/counted.ts';
 import { needsDirectory, usage } from '../terminal/failure.ts';
 import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
@@ -24,7 +24,8 @@ import type { Existing } from '../transfer/import-entries.ts';
 import { OPTION_NAMES } from '../transfer/option-names.ts';
 import { dryRun, runImport, type ImportRequest, type ImportResult } from '../transfer/run-import.ts';
 
-interface ImportCommandOptions extends JsonOption {
+interface ImportCommandOptions extends JsonOption, RawOption {
+  readonly allowLoss?: boolean;
   readonly from?: SourceForm;
   readonly format?: 'jsonl' | SourceForm;
   readonly charset?: string;
@@ -54,7 +55,7 @@ export const addImport: CommandDefinition = (program, context) => {
         'from etcdctl, consul, Cloudflare KV, mdb_dump and ldb. Input can be gzipped.\n\nEntries are ' +
         'written in file order. An interrupted import prints the --skip value to continue with.\n\nEntries become raw keys, which db.store reads, but db.get() ' +
         'and collections do not see. To load records into a collection, see docs/recipes/import.md. An export ' +
-        'of a database keeps its values and collections.',
+        'of a database keeps its values and collections. Without --raw, a store with data of open() takes only exports, and only the collections and queues that it lacks.',
     )
     .argument(
       '[file]',
@@ -80,6 +81,8 @@ export const addImport: CommandDefinition = (program, context) => {
         .choices(['replace', 'keep', 'fail'])
         .default('replace'),
     )
+    .option('--allow-loss', 'drop the keys and fields that cannot be imported, instead of failing')
+    .addOption(rawOption())
     .option('--dry-run', 'validate and count the entries without importing them')
     .option('--skip <count>', 'skip the first COUNT entries', wholeNumber)
     .option('--resume <state>', 'save progress in the file STATE, and resume from it if it exists')
@@ -121,10 +124,13 @@ export const addImport: CommandDefinition = (program, context) => {
         requiresManifest: options.requireManifest === true,
         keepsVersions: options.keepVersions === true,
         existing: options.existing,
+        isRaw: options.raw === true,
+        newNotes: () =>
+          new ImportNotes(OPTION_NAMES, options.allowLoss === true ? undefined : '--allow-loss'),
         skip: options.skip ?? 0,
         resume,
       };
-      const notes = new ImportNotes(OPTION_NAMES);
+      const notes = request.newNotes();
       const run = options.dryRun === true ? dryRun : runImport;
       let result: ImportResult;
       try {
@@ -136,8 +142,8 @@ export const addImport: CommandDefinition = (program, context) => {
       await print(context, options, result);
       for (const [what, count] of notes.counts) await say(context, counted(count, what));
       // A script that loads a store of raw keys needs no advice.
-      const isHidden = result.rawKeys === 'beside' || (result.rawKeys === 'alone' && options.json !== true);
-      if (isHidden && result.entries > result.expired) await say(context, RAW_KEYS_NOTE);
+      if (result.needsNote && options.json !== true && result.entries > result.expired)
+        await say(context, RAW_KEYS_NOTE);
     });
 };
 

@@ -1,10 +1,9 @@
 /** `put`: sets a key. Returns when the write is on disk and the store is closed. */
 import { Option, type Command } from 'commander';
-import { managedFolderOf } from '@htkv/store/internal';
 
 import { keyArgument } from '../arguments/key-argument.ts';
 import { wholeNumber } from '../arguments/range-options.ts';
-import { duration, millisecondsOf, moment, type Duration } from '../arguments/time-argument.ts';
+import { duration, moment } from '../arguments/time-argument.ts';
 import { readValue } from '../arguments/value-source.ts';
 import {
   addEncodingOptions,
@@ -18,12 +17,12 @@ import {
 } from '../context/command-context.ts';
 import { confirmDone, say } from '../context/say.ts';
 import { changeStoreAt } from '../context/store-location.ts';
-import { hasDocuments, RAW_KEYS_NOTE, warnOfRawWrites } from '../store/raw-writes.ts';
+import { rawOption, requireRawStore, type RawOption } from '../store/raw-writes.ts';
 import { conditionFailed } from '../terminal/failure.ts';
 
-interface PutOptions extends EncodingOptions, JsonOption {
+interface PutOptions extends EncodingOptions, JsonOption, RawOption {
   readonly literal?: boolean;
-  readonly ttl?: Duration;
+  readonly ttl?: number;
   readonly expiresAt?: number;
   readonly ifAbsent?: boolean;
   readonly ifPresent?: boolean;
@@ -56,6 +55,7 @@ export const addPut: CommandDefinition = (program, context) => {
     )
     .option('--if-present', 'write only if the key exists')
     .option('--if-version <version>', 'write only if the key has this version (see get --json)', wholeNumber)
+    .addOption(rawOption())
     .addOption(jsonOption('{"outcome":"applied"}, or "conflict" if a condition is not met'))
     .action(async (keyText: string, valueText: string, options: PutOptions, command: Command) => {
       const { io, stdout } = context;
@@ -63,23 +63,19 @@ export const addPut: CommandDefinition = (program, context) => {
       const encoding = encodingOf(options);
       const key = keyArgument(keyText, encoding);
       const value = await readValue(valueText, { encoding, isLiteral: options.literal === true }, io);
-      const { expiresAt, ifAbsent, ifPresent, ifVersion } = options;
-      const ttl = options.ttl === undefined ? undefined : await millisecondsOf(context, '--ttl', options.ttl);
+      const { ttl, expiresAt, ifAbsent, ifPresent, ifVersion } = options;
       if (ttl === 0 || (expiresAt !== undefined && expiresAt <= Date.now())) {
         await say(context, 'the expiry time has already passed, so the key expires immediately');
       }
       const conditions = { ifAbsent, ifPresent, ifVersion };
       // A write that requires an existing key would fail in a new store.
       const createIfMissing = ifPresent !== true && ifVersion === undefined;
-      const folder = managedFolderOf(key);
-      const { outcome, isHidden } = await changeStoreAt(dataDir, createIfMissing, async (store) => ({
-        outcome: await store.put(key, value, { durability: 'disk', ttl, expiresAt, ...conditions }),
-        isHidden: folder === undefined && (await hasDocuments(store)),
-      }));
+      const outcome = await changeStoreAt(dataDir, createIfMissing, async (store) => {
+        if (options.raw !== true) await requireRawStore(store, key);
+        return store.put(key, value, { durability: 'disk', ttl, expiresAt, ...conditions });
+      });
       if (options.json === true) await stdout.writeJson({ outcome });
       if (outcome === 'conflict') throw conditionFailed();
-      await warnOfRawWrites(context, [folder]);
-      if (isHidden) await say(context, RAW_KEYS_NOTE);
       if (options.json === true) return;
       await confirmDone(context, 'on disk');
     });

@@ -7,7 +7,7 @@ import type { ServerStats } from '@htkv/client';
 import type { PostgresStore } from '@htkv/postgres';
 
 import { positiveNumber } from '../arguments/range-options.ts';
-import { intervalOption, millisecondsOf, type Duration } from '../arguments/time-argument.ts';
+import { intervalOption } from '../arguments/time-argument.ts';
 import {
   addKeysCommand,
   jsonOption,
@@ -26,7 +26,7 @@ import { whileRead } from '../terminal/pipe-reader.ts';
 
 interface StatsCommandOptions extends JsonOption {
   readonly watch?: boolean;
-  readonly interval: Duration;
+  readonly interval: number;
   readonly count?: number;
 }
 
@@ -82,7 +82,6 @@ async function watch(
   signal: AbortSignal,
 ): Promise<void> {
   const { count = Number.POSITIVE_INFINITY } = options;
-  const interval = await millisecondsOf(context, '--interval', options.interval);
   let before: Reading | undefined;
   for (let taken = 1; !signal.aborted; taken += 1) {
     const reading = await take(location);
@@ -92,7 +91,7 @@ async function watch(
     before = reading;
     if (taken >= count) return;
     // An interruption ends both the wait and the loop.
-    await delay(interval, undefined, { signal }).catch(() => undefined);
+    await delay(options.interval, undefined, { signal }).catch(() => undefined);
   }
 }
 

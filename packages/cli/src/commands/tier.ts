@@ -16,7 +16,7 @@ import {
   withBucket,
   type BucketUse,
 } from '../arguments/bucket.ts';
-import { duration, type Duration } from '../arguments/time-argument.ts';
+import { duration } from '../arguments/time-argument.ts';
 import {
   addAnyStoreCommand,
   addCommand,
@@ -43,7 +43,7 @@ import { printDamages, type Damage } from '../terminal/lost-keys.ts';
 import { withoutControls } from '../terminal/printable.ts';
 
 interface TierCommandOptions extends JsonOption {
-  readonly olderThan?: Duration;
+  readonly olderThan?: number;
   readonly diskMax?: number;
   readonly quick?: boolean;
   readonly yes?: boolean;
@@ -150,7 +150,7 @@ async function migrate(run: Run): Promise<void> {
   const { location, options } = run;
   const moved: Partial<MoveReport> & Pick<MoveReport, 'values'> =
     typeof location === 'string'
-      ? await change(run, location, (store) => store.tier.migrate(options.olderThan?.milliseconds))
+      ? await change(run, location, (store) => store.tier.migrate(options.olderThan))
       : await migrateOnServer(location);
   const bytes = moved.bytes === undefined ? '' : `, ${readableBytes(moved.bytes)}`;
   await print(run, moved, counted(grouped(moved.values), `values moved${bytes}\n`));

@@ -10,7 +10,7 @@ import type { Change, ChangeFilter, ExpireChange, Position, SingleNodeEngine } f
 
 import { keyArgument } from '../arguments/key-argument.ts';
 import { addBoundOptions, rangeOf, wholeNumber, type BoundOptions } from '../arguments/range-options.ts';
-import { intervalOption, millisecondsOf, type Duration } from '../arguments/time-argument.ts';
+import { intervalOption } from '../arguments/time-argument.ts';
 import {
   addEncodingOptions,
   addKeysCommand,
@@ -38,7 +38,7 @@ interface WatchCommandOptions extends EncodingOptions, JsonOption, BoundOptions 
   readonly once?: boolean;
   readonly expiry?: boolean;
   readonly limit?: number;
-  readonly interval: Duration;
+  readonly interval: number;
 }
 
 /** The progress of a watch. */
@@ -106,7 +106,6 @@ async function watch(
     since: options.since === OLDEST ? undefined : options.since,
     left: options.limit ?? Number.POSITIVE_INFINITY,
   };
-  const interval = await millisecondsOf(context, '--interval', options.interval);
   while (!signal.aborted) {
     const settledTime = Date.now() - WRITE_DELAY_MS;
     await readStore(dataDir, async (engine) => {
@@ -123,7 +122,7 @@ async function watch(
     await context.stdout.flush();
     if (options.once === true || progress.left === 0) break;
     // An interruption ends both the wait and the loop.
-    await delay(interval, undefined, { signal }).catch(() => undefined);
+    await delay(options.interval, undefined, { signal }).catch(() => undefined);
   }
   await say(context, `continue with: --since ${progress.since ?? 0}`);
 }

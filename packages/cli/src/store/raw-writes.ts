@@ -1,22 +1,82 @@
-/** Warns when `put`, `delete` or `import` changes keys that a collection or a queue maintains, or that `open` does not show. */
+/** Refuses a `put`, `delete` or `import` that would bypass a collection or a queue, or write keys that `open` does not show. */
 import { Buffer } from 'node:buffer';
 
-import { errorCode, type KvStore, type RangeOptions } from '@htkv/engine';
+import { Option } from 'commander';
+import { CodedError, errorCode, type KvStore, type RangeOptions } from '@htkv/engine';
+import { catchDamage } from '@htkv/engine/internal';
 import { managedFolderOf, PLAIN_VALUES_FOLDER } from '@htkv/store/internal';
 
-import type { CommandContext } from '../context/command-context.ts';
-import { say } from '../context/say.ts';
+export interface RawOption {
+  readonly raw?: boolean;
+}
 
-/** The collections and queues of which `range` has some keys but not all. Those can only be at its two ends. */
-export async function foldersCutBy(store: KvStore, range: RangeOptions): Promise<string[]> {
+export const RAW_KEYS_NOTE: string =
+  'note: this command writes raw keys, which db.get() and collections do not see; ' +
+  'read them with db.store, or load the data in your application (see docs/recipes/import.md)';
+
+/** An application may keep raw keys of its own below `collections/` or `queues/`. */
+const KEYS_EXAMINED = 100;
+
+export function rawOption(): Option {
+  return new Option('--raw', 'change raw keys even if the store has values, collections or queues of open()');
+}
+
+/** Whether the store has plain values, collections or queues, as far as its token may see. */
+export async function hasDataOfOpen(
+  store: KvStore,
+  prefixes: readonly string[] = [PLAIN_VALUES_FOLDER, 'collections/', 'queues/'],
+): Promise<boolean> {
+  if (!store.supports.ranges) return false;
+  for (const prefix of prefixes) {
+    // Damage must not prevent the writes that repair it.
+    const keys = await catchDamage(
+      () => unlessForbidden(store.keys({ prefix, limit: KEYS_EXAMINED }).toArray()),
+      () => undefined,
+    );
+    if (keys?.some((key) => managedFolderOf(key) !== undefined) === true) return true;
+  }
+  return false;
+}
+
+/** Throws `CLI_RAW_WRITE` unless the store is one of raw keys, and stays so with `key`. */
+export async function requireRawStore(store: KvStore, key?: Uint8Array): Promise<void> {
+  const folder = key && managedFolderOf(key);
+  if (folder !== undefined) throw partChanged(folder);
+  if (await hasDataOfOpen(store)) throw keysHidden();
+}
+
+/** Throws `CLI_RAW_WRITE` if `range` has some keys of a collection or queue but not all. Those can only be at its two ends. */
+export async function requireWholeFolders(store: KvStore, range: RangeOptions): Promise<void> {
   const ends = await endsOf(store, range);
   const isOutside = (key: Uint8Array): boolean =>
     Buffer.compare(key, ends[0]!) < 0 || Buffer.compare(key, ends.at(-1)!) > 0;
-  const cut: string[] = [];
   for (const prefix of new Set(ends.flatMap((key) => managedFolderOf(key) ?? []))) {
-    if ((await unlessForbidden(endsOf(store, { prefix })))?.some(isOutside) !== false) cut.push(prefix);
+    if ((await unlessForbidden(endsOf(store, { prefix })))?.some(isOutside) !== false)
+      throw partChanged(prefix);
   }
-  return cut;
+}
+
+export function keysHidden(): CodedError {
+  return rawWrite(
+    'the store has data of open(), and this command changes raw keys, which db.get() and collections do not see',
+    'change the data in your application (see docs/recipes/import.md), or pass --raw for the keys of db.store',
+  );
+}
+
+export function partChanged(folder: string): CodedError {
+  const [holds, instead] = folder.startsWith('queues/')
+    ? ['a queue, whose counts a raw change would bypass', 'use htkvctl queue']
+    : folder === PLAIN_VALUES_FOLDER
+      ? ['the values of db.put(), whose encoding a raw change would bypass', 'use your application']
+      : ['a collection, whose indexes a raw change would bypass', 'use your application'];
+  return rawWrite(
+    `${folder} holds ${holds}`,
+    `${instead}, replace all of it after htkvctl delete --prefix ${folder}, or pass --raw`,
+  );
+}
+
+export function rawWrite(problem: string, remedy: string): CodedError {
+  return new CodedError('CLI_RAW_WRITE', `${problem}; ${remedy}`);
 }
 
 /** A token may cover only a part of a folder. */
@@ -25,46 +85,6 @@ export function unlessForbidden<Result>(read: Result | Promise<Result>): Promise
     if (errorCode(error) !== 'SERVER_FORBIDDEN') throw error;
     return undefined;
   });
-}
-
-export const RAW_KEYS_NOTE: string =
-  'note: this command writes raw keys, which db.get() and collections do not see; ' +
-  'read them with db.store, or load the data in your application (see docs/recipes/import.md)';
-
-/**
- * Whether the store has values or collections, whose users may expect to find raw keys there. Only decides on a
- * hint, so a failure, such as that of a token with a narrow scope, must not replace the result.
- */
-export async function hasDocuments(store: KvStore, prefix = 'collections/'): Promise<boolean> {
-  try {
-    return (await store.count({ prefix, limit: 1 })) > 0;
-  } catch {
-    return false;
-  }
-}
-
-export async function warnOfRawWrites(
-  context: CommandContext,
-  folders: Iterable<string | undefined>,
-): Promise<void> {
-  for (const folder of folders)
-    if (folder !== undefined) await say(context, `warning: ${warningFor(folder)}`);
-}
-
-function warningFor(folder: string): string {
-  if (folder.startsWith('queues/')) {
-    return (
-      `${folder} holds a queue, and raw changes can leave its counts wrong and its jobs stuck. Use "htkvctl queue retry" or ` +
-      '"htkvctl queue discard" instead. After a raw deletion, "htkvctl queue discard NAME ID" makes a job id reusable.'
-    );
-  }
-  const unreadable = 'Delete any entry that "htkvctl collection export" reports as unreadable';
-  if (folder === PLAIN_VALUES_FOLDER)
-    return `${folder} holds the values written with db.put(), and a raw value can make reads fail. ${unreadable}.`;
-  return (
-    `${folder} holds a collection, and raw changes bypass its indexes, so queries can fail or be wrong. ` +
-    `${unreadable}, then call repair() on the collection in your application.`
-  );
 }
 
 async function endsOf(store: KvStore, range: RangeOptions): Promise<Uint8Array[]> {

@@ -25,6 +25,13 @@ function isRedisUrl(text: string): boolean {
   return /^rediss?:\/\//.test(text);
 }
 
+/** A pipe gives its contents only once, also if it has a name. */
+export function canReadTwice(path: string | undefined): boolean {
+  if (path === undefined) return false;
+  const status = isRedisUrl(path) ? undefined : statSync(path, { throwIfNoEntry: false });
+  return status === undefined || status.isFile() || status.isDirectory();
+}
+
 export interface SourceOptions extends Omit<EntryFileOptions, 'decoder' | 'loadCbor'> {
   readonly charset: string | undefined;
   readonly signal: AbortSignal;

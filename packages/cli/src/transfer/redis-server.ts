@@ -1,7 +1,7 @@
 /** Entries of a running Redis or Valkey, with the package `redis`, which is used if it is installed. It is only read. */
 import { Buffer } from 'node:buffer';
 
-import { checkedEntry, type ImportNotes, type TransferEntry } from '@htkv/transfer/internal';
+import { checkedEntry, MalformedFile, type ImportNotes, type TransferEntry } from '@htkv/transfer/internal';
 
 import { inputFailure } from '../terminal/failure.ts';
 import { loadOptional } from './optional-package.ts';
@@ -52,7 +52,7 @@ export async function* redisServerEntries(
         yield await entriesOfKeys(client, found.keys, await binary.mGet(found.keys), notes);
     } while (cursor.toString() !== START);
   } catch (error) {
-    throw inputFailure('cannot read from the Redis server', error);
+    throw error instanceof MalformedFile ? error : inputFailure('cannot read from the Redis server', error);
   } finally {
     client?.destroy();
   }
@@ -62,10 +62,13 @@ export async function* redisServerEntries(
 async function noteOtherDatabases(client: RedisClient, url: string, notes: ImportNotes): Promise<void> {
   // An account may lack the permission.
   const keyspace = await client.info('keyspace').catch(() => '');
-  const selected = Number(new URL(url).pathname.slice(1));
+  const selected = new URL(url).pathname.slice(1);
+  const advice = 'import each with redis://HOST:PORT/NUMBER';
+  const what = `databases of the server skipped; ${advice}`;
   for (const [, database] of keyspace.matchAll(/^db(\d+):keys=[1-9]/gm)) {
-    if (Number(database) !== selected)
-      notes.add('databases of the server skipped; import each with redis://HOST:PORT/NUMBER');
+    if (Number(database) === Number(selected)) continue;
+    if (selected === '') notes.addLoss(what, `the Redis server has keys in other databases; ${advice}`);
+    else notes.add(what);
   }
 }
 
@@ -87,7 +90,11 @@ async function entriesOfKeys(
           : [checkedEntry({ key, value, expiresAt: left < 0 ? undefined : now + left })];
       }
       const kind = await client.type(key);
-      if (kind !== 'none' && kind !== 'string') notes.add(`keys skipped because the value is a ${kind}`);
+      if (kind !== 'none' && kind !== 'string')
+        notes.addLoss(
+          `keys skipped because the value is a ${kind}`,
+          `a Redis value is a ${kind}, and only strings can be imported`,
+        );
       return [];
     }),
   );

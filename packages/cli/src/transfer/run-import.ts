@@ -7,14 +7,14 @@ import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { changeStoreAt, isServer, readStoreAt, type KeysLocation } from '../context/store-location.ts';
 import { isForeignAuthRecord } from '../store/auth-keys.ts';
-import { unlessForbidden, warnOfRawWrites } from '../store/raw-writes.ts';
+import { hasDataOfOpen, unlessForbidden } from '../store/raw-writes.ts';
 import { storeIdOf } from '../store/store-id.ts';
 import { counted } from '../terminal/counted.ts';
 import { keyTaken, usage } from '../terminal/failure.ts';
 import { EntryDigest } from './entry-digest.ts';
 import { hasExpired, importEntries, type Existing } from './import-entries.ts';
-import { openImportSource } from './import-source.ts';
-import { ImportedFolders, type RawKeys } from './imported-folders.ts';
+import { canReadTwice, openImportSource } from './import-source.ts';
+import { ImportedFolders } from './imported-folders.ts';
 import { readResumeFile, removeResumeFile, writeResumeFile, type ImportState } from './resume-file.ts';
 import { raiseCounterAt } from './version-counter.ts';
 
@@ -30,6 +30,9 @@ export interface ImportRequest {
   readonly requiresManifest: boolean;
   readonly keepsVersions: boolean;
   readonly existing: Existing;
+  readonly isRaw: boolean;
+  /** For a pass that only checks the file. */
+  readonly newNotes: () => ImportNotes;
   readonly skip: number;
   /** The file that notes how far the import has come; not for a server. */
   readonly resume: string | undefined;
@@ -45,7 +48,8 @@ export interface ImportResult {
   readonly stale: number;
   /** Entries whose keys were in the store, and that were left as they were there; of a dry run, those among `entries`. */
   readonly existing: number;
-  readonly rawKeys: RawKeys;
+  /** Whether to point out that the entries are raw keys. */
+  readonly needsNote: boolean;
 }
 
 type Run = (
@@ -57,12 +61,6 @@ type Run = (
 
 export const runImport: Run = async (context, request, notes, signal) => {
   const { location, path, resume, existing, keepsVersions } = request;
-  // A file can be read twice: then nothing at all is changed if one of its keys is there.
-  if (existing === 'fail' && path !== undefined && request.skip === 0 && resume === undefined) {
-    const { existing: taken } = await countEntries(context, request, notes, signal, new ImportedFolders());
-    if (taken > 0) throw keyTaken();
-    notes.clear();
-  }
   const state: ImportState = resume === undefined ? { entries: request.skip } : readResumeFile(resume);
   const source = await openImportSource(path, context.io.stdin, { ...request, notes, signal });
   const entries = await begun(noted(source.entries, request, notes));
@@ -71,7 +69,7 @@ export const runImport: Run = async (context, request, notes, signal) => {
   const skip = state.entries;
   let done = skip;
   let isDone = false;
-  const folders = new ImportedFolders();
+  const folders = new ImportedFolders(request.isRaw, skip);
   try {
     const count = await changeStoreAt(location, state.storeId === undefined, async (store) => {
       const storeId = resume === undefined || isServer(location) ? '' : await storeIdOf(location, store);
@@ -80,6 +78,7 @@ export const runImport: Run = async (context, request, notes, signal) => {
           `${resume} belongs to an import into a different store; pass a new file name to --resume`,
         );
       }
+      if (canReadTwice(path) && skip === 0) await checkFile(context, request, store, signal);
       const imported = await importEntries(store, folders.track(store, entries), {
         skip,
         digest,
@@ -104,11 +103,11 @@ export const runImport: Run = async (context, request, notes, signal) => {
       if (signal.aborted) return imported;
       if (keepsVersions && imported.counter > 0)
         await keepCounter(context, location, store, imported.counter);
-      await folders.acceptNew(store);
+      isDone = true;
+      if (resume !== undefined) removeResumeFile(resume);
+      await folders.requireWhole(store);
       return imported;
     });
-    isDone = !signal.aborted;
-    if (resume !== undefined && isDone) removeResumeFile(resume);
     const skipped = Math.min(skip, count.done);
     const { stale, kept, leftOut, expired } = count;
     return {
@@ -117,12 +116,13 @@ export const runImport: Run = async (context, request, notes, signal) => {
       skipped,
       stale,
       existing: kept,
-      rawKeys: folders.rawKeys,
+      needsNote: folders.needsNote,
     };
   } finally {
     await progress.end();
-    if (done > skip) await warnOfRawWrites(context, folders.suspect);
     if (!isDone && done > 0) {
+      if (folders.begun.length > 0)
+        await say(context, `until the import is complete, do not use ${folders.begun.join(', ')}`);
       await say(
         context,
         `${counted(done, 'entries')} of the file ${done === 1 ? 'is' : 'are'} on disk: continue with --skip ${done}`,
@@ -133,12 +133,28 @@ export const runImport: Run = async (context, request, notes, signal) => {
 
 /** Reads everything, and creates and changes nothing. */
 export const dryRun: Run = async (context, request, notes, signal) => {
-  const folders = new ImportedFolders();
-  const result = await countEntries(context, request, notes, signal, folders);
-  await folders.acceptNew();
-  await warnOfRawWrites(context, folders.suspect);
-  return result;
+  try {
+    return await readStoreAt(request.location, (store) =>
+      countEntries(context, request, notes, signal, store),
+    );
+  } catch (error) {
+    if (errorCode(error) !== 'STORAGE_NOT_FOUND') throw error;
+    return await countEntries(context, request, notes, signal);
+  }
 };
+
+/** Where the store's contents can refuse an entry, reads the whole file first, so that a refusal changes nothing. */
+async function checkFile(
+  context: CommandContext,
+  request: ImportRequest,
+  store: KvStore,
+  signal: AbortSignal,
+): Promise<void> {
+  const mustBeNew = request.existing === 'fail';
+  if (!mustBeNew && (request.isRaw || !(await hasDataOfOpen(store)))) return;
+  const { existing } = await countEntries(context, request, request.newNotes(), signal, store);
+  if (mustBeNew && existing > 0) throw keyTaken();
+}
 
 /** An older server takes the counter for an entry, which a token with a narrow scope may not write. */
 async function keepCounter(
@@ -159,11 +175,12 @@ async function countEntries(
   request: ImportRequest,
   notes: ImportNotes,
   signal: AbortSignal,
-  folders: ImportedFolders,
+  store?: KvStore,
 ): Promise<ImportResult> {
+  const folders = new ImportedFolders(request.isRaw, request.skip);
   const source = await openImportSource(request.path, context.io.stdin, { ...request, notes, signal });
   const progress = progressOf(context);
-  const countAll = async (store?: KvStore): Promise<ImportResult> => {
+  try {
     let read = 0;
     let entries = 0;
     let expired = 0;
@@ -182,13 +199,7 @@ async function countEntries(
       await progress.at(source.doneBytes(), source.totalBytes, counted(read, 'entries read'));
     }
     const skipped = Math.min(request.skip, read);
-    return { entries, expired, skipped, stale: 0, existing, rawKeys: folders.rawKeys };
-  };
-  try {
-    return await readStoreAt(request.location, countAll);
-  } catch (error) {
-    if (errorCode(error) !== 'STORAGE_NOT_FOUND') throw error;
-    return await countAll();
+    return { entries, expired, skipped, stale: 0, existing, needsNote: folders.needsNote };
   } finally {
     await progress.end();
   }

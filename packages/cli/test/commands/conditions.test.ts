@@ -120,20 +120,8 @@ test('an entry has the expiry time that was given, as a moment or as a length of
   expect(await runCommand(['get', '-d', dataDir, 'key'])).toMatchObject({ code: 3, stdout: '' });
 });
 
-test('a length of time without a unit is milliseconds, with a warning', async () => {
-  const dataDir = join(freshDirectory(), 'store');
-  const before = systemTime();
-  expect(await runCommand(['put', '-d', dataDir, '--ttl', '3600000', 'key', 'value'])).toMatchObject({
-    code: 0,
-    stderr:
-      '--ttl 3600000 has no unit and means 3600000 milliseconds; write 3600000ms, or 3600000s for seconds\n',
-  });
-  const { expiresAt = 0 } = await entry(dataDir, 'key');
-  expect(expiresAt).toBeGreaterThanOrEqual(before + 3_600_000);
-  expect(expiresAt).toBeLessThanOrEqual(systemTime() + 3_600_000);
-});
-
 test.for([
+  ['--ttl', '3600'],
   ['--ttl', '1 week'],
   ['--ttl', '-5s'],
   ['--ttl', '99999999999999d'],

@@ -65,7 +65,7 @@ test.for(['value-3-end', 'LLLLLLL'])(
     const saved = join(freshDirectory(), 'saved');
     const completed = await runCommand(['salvage', '--json', dataDir, saved]);
     expect(contents(dataDir)).toEqual(before);
-    expect(completed.code).toBe(0);
+    expect(completed.code).toBe(5);
     expect(JSON.parse(completed.stdout.trimEnd().split('\n').at(-1)!)).toMatchObject({
       writes: 32,
       entries: 30,
@@ -85,7 +85,7 @@ test('a store without its manifest is damaged, and salvage saves all of it witho
   expect((await findings(dataDir)).code).toBe(5);
   const saved = join(freshDirectory(), 'saved');
   expect(await runCommand(['salvage', dataDir, saved])).toMatchObject({
-    code: 0,
+    code: 5,
     stdout: expect.stringMatching(/^lost: .*unknown whether writes are missing.*\n$/) as unknown,
   });
   // The salvage takes one version for a record of its own.

@@ -3,7 +3,12 @@
  * errors. The formats themselves are tested in `@htkv/transfer`.
  */
 import { Buffer } from 'node:buffer';
+import { execFileSync } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 
+import { freshDirectory } from '@htkv/development/fresh-directory';
+import { has } from '@htkv/development/platform';
 import { expect, test } from 'vitest';
 
 import { runCommand, type Completed } from '../captured-io.ts';
@@ -26,7 +31,7 @@ test.for<[words: string[], stderr: RegExp, content: Uint8Array | string, listing
   [['--from', 'etcd'], /^1 entry imported\nnote: .*\n$/, '{"key":"YQ==","value":"MQ=="}', 'a\t1\n'],
   [['--json-values'], /^1 entry imported\nnote: .*\n$/, '{"key":"a","value":1.50}', 'a\t1.50\n'],
   [
-    ['--key', 'id', '--value', 'name'],
+    ['--key', 'id', '--value', 'name', '--allow-loss'],
     /\n1 entry with a duplicate key/,
     'id,name\n1,a\n2,b\n1,c\n',
     '1\tc\n2\tb\n',
@@ -67,6 +72,49 @@ test.for<[words: string[], stderr: RegExp, content: Uint8Array | string]>([
   const imported = await importOf(content, words);
   expect(imported).toMatchObject({ code: 1, stdout: '', stderr: expect.stringMatching(stderr), listing: '' });
   expect(imported.stderr).toMatch(/ \(CLI_INPUT\)\n$/);
+});
+
+test.for<[content: string, ...words: string[]]>([
+  ['SET a 1\nHSET user:1 name Ada\n'],
+  ['SET a 1\nLPUSH jobs first\nRENAME jobs later\n'],
+  ['{"key":"a","value":"1","ttl":60}'],
+  ['{"key":"a","value":"1","version":"v2"}'],
+  ['{"key":"a","value":"1","contentType":"text/html"}'],
+  [String.raw`{"key":"a\ud83d","value":"1"}`],
+  ['key,value,owner\na,1,Ada\n'],
+  ['id,name,TTL\na,1,60\n', '--key', 'id', '--value', 'name'],
+  ['city,name\nRome,Ada\nRome,Grace\n', '--key', 'city'],
+  ['{"key":"YQ==","value":"MQ==","mod_revision":1,"lease":7}'],
+  ['{"header":{"revision":1},"kvs":[{"key":"YQ==","value":"MQ=="}],"more":true}'],
+  ['[{"key":"a","value":"1","base64":false,"metadata":{"owner":"Ada"}}]'],
+])('%j is imported only with --allow-loss', async ([content, ...words]) => {
+  for (const more of [[], ['--dry-run']]) {
+    expect(await importOf(content, [...words, ...more])).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/--allow-loss \(CLI_INPUT\)\n$/),
+      listing: '',
+    });
+  }
+  const { code, listing } = await importOf(content, [...words, '--allow-loss']);
+  expect([code, listing]).toEqual([0, expect.stringMatching(/^.+\n$/)]);
+});
+
+test.for<[content: string, ...words: string[]]>([
+  ['SET a 1\nHSET user:1 name Ada\nDEL user:1\n'],
+  ['key,value,comment\na,1,\n'],
+  ['{"key":"a","value":"1","ttl":null}'],
+  ['id,name,city\na,1,Rome\n', '--key', 'id', '--value', 'name'],
+  ['{"key":"YQ==","value":"MQ==","mod_revision":1,"lease":0}'],
+])('%j loses nothing that was asked for', async ([content, ...words]) => {
+  expect(await importOf(content, words)).toMatchObject({ code: 0, listing: 'a\t1\n' });
+});
+
+test.runIf(has('unix tools'))('a named pipe is read only once', async () => {
+  const [dataDir, pipe] = [await storeOf([]), join(freshDirectory(), 'pipe')];
+  execFileSync('mkfifo', [pipe]);
+  const words = ['import', '-d', dataDir, '--existing', 'fail', pipe];
+  await Promise.all([runCommand(words), writeFile(pipe, 'key,value\na,1\n')]);
+  expect((await runCommand(['list', '-d', dataDir])).stdout).toBe('a\t1\n');
 });
 
 test('an unknown charset is a usage error', async () => {

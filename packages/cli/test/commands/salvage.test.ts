@@ -54,7 +54,7 @@ test('check and salvage name the damaged key, and salvage the rest of its commit
   damage(dataDir, 'has 20');
   expect((await runCommand(['check', dataDir])).stdout).toMatch(/^damage .*\n {2}key ada\n$/);
   const { code, stdout } = await runCommand(['salvage', dataDir, freshDirectory()]);
-  expect([code, ...stdout.split('\n').slice(1)]).toEqual([0, '  reverted key ada', '  split key grace', '']);
+  expect([code, ...stdout.split('\n').slice(1)]).toEqual([5, '  reverted key ada', '  split key grace', '']);
 });
 
 test('no store is made if nothing could be saved, or with --strict if anything is lost', async () => {
@@ -78,7 +78,7 @@ test('a zeroed first block costs only its own keys, which the checkpoint of clos
   writeFileSync(segmentOf(dataDir), readFileSync(segmentOf(dataDir)).fill(0, 0, 2048));
   const { stdout, stderr } = await runCommand(['salvage', dataDir, freshDirectory()]);
   expect(stdout.match(/lost key .*/g)).toEqual(['lost key order/1000', 'lost key order/1001']);
-  expect(stderr).toMatch(/^note: .*\n4198 writes saved, 4198 entries; 1 loss\n$/);
+  expect(stderr).toMatch(/^note: .*\n4198 writes saved, 4198 entries; 1 loss\nerror: .* was created, .*\n$/);
 });
 
 test('tokens end if the log of a killed store ends in the middle of a commit, which may have been a revocation', async () => {

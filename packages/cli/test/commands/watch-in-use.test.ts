@@ -23,7 +23,7 @@ test('it prints what the other process has written', async () => {
     '--limit',
     '20',
     '--interval',
-    '5',
+    '5ms',
   ]);
   expect(code).toBe(0);
   expect(stdout.split('\n').length).toBe(21);

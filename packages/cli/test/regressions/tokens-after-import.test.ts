@@ -135,7 +135,7 @@ const COLUMNS = Array.from({ length: 30 }, (_, index) => `c${index}`).join(',');
 
 test.for<[what: string, content: string]>([
   ['CSV', 'key,value\na,1\nb,2\n'],
-  ['CSV with many other notes', `key,value,${COLUMNS}\na,1,${COLUMNS}\nb,2,${COLUMNS}\n`],
+  ['CSV with many other notes', `key,value,${COLUMNS}\na,1${','.repeat(30)}\nb,2${','.repeat(30)}\n`],
   ['JSON', '[{"key":"a","value":"1"},{"key":"b","value":"2","version":7},{"key":"c","value":"3"}]'],
   ['Redis commands', 'SET a 1\nSET b 2\nDEL c\n'],
 ])('an import that keeps versions counts the entries of %s that have none', async ([, content]) => {

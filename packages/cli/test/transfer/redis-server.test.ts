@@ -47,7 +47,16 @@ test('the texts of a server are imported, page by page', async () => {
   const { port } = server.address() as AddressInfo;
   const dataDir = join(freshDirectory(), 'store');
   const before = systemTime();
-  expect(await runCommand(['import', '-d', dataDir, `redis://127.0.0.1:${port}`])).toMatchObject({
+  for (const [database, stderr] of [
+    ['', /other databases.*--allow-loss/],
+    ['/0', /is a hash.*--allow-loss/],
+  ] as const) {
+    const refused = await runCommand(['import', '-d', dataDir, `redis://127.0.0.1:${port}${database}`]);
+    expect(refused).toMatchObject({ code: 1, stderr: expect.stringMatching(stderr) as string });
+  }
+  expect(
+    await runCommand(['import', '-d', dataDir, '--allow-loss', `redis://127.0.0.1:${port}`]),
+  ).toMatchObject({
     code: 0,
     stderr: `2 entries imported\n1 database of the server skipped; import each with redis://HOST:PORT/NUMBER\n1 key skipped because the value is a hash\n${RAW_KEYS}`,
   });

@@ -50,6 +50,9 @@ const ImportQuery = Type.Object(
     value: Type.Optional(Type.String({ description: 'Field or column to use as the value.' })),
     charset: Type.Optional(Type.String({ description: 'Text encoding, if it is not UTF-8 or UTF-16.' })),
     jsonValues: Type.Optional(Type.Boolean({ description: 'Store non-string values as JSON.' })),
+    allowLoss: Type.Optional(
+      Type.Boolean({ description: 'Drop the keys and fields that cannot be imported, instead of failing.' }),
+    ),
     keepVersions: Type.Optional(
       Type.Boolean({
         description:
@@ -171,7 +174,7 @@ export function addTransferRoutes(
       response: { 200: Imported, '4xx': FailureSchema },
     },
     handler: async (request, reply) => {
-      const { keepVersions: keepsVersions = false, ttl, expires } = request.query;
+      const { keepVersions: keepsVersions = false, allowLoss = false, ttl, expires } = request.query;
       const { exchange, headers } = request;
       // The reader knows gzip by its first bytes.
       if (!/^(?:identity|(?:x-)?gzip)$/i.test(headers['content-encoding'] ?? 'identity'))
@@ -186,7 +189,7 @@ export function addTransferRoutes(
       if (condition?.ifVersion !== undefined) throw invalidRequest('If-Match must be * for an import');
       const expiresAt = expiryOf(clock, ttl, expires, 'expires');
       const data = dataFor(request);
-      const notes = new ImportNotes(PARAMETER_NAMES);
+      const notes = new ImportNotes(PARAMETER_NAMES, allowLoss ? undefined : '?allowLoss=true');
       const chunks: AsyncIterator<Uint8Array> = request.raw.iterator({ destroyOnReturn: false });
       // The remaining keys are unknown, so the import ends if the caller loses write access to any prefix.
       const prefixes = exchange.caller.prefixesFor('write', namespaceOf(request));

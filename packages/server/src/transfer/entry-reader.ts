@@ -1,10 +1,9 @@
 /** Reads the entries of a body as they arrive, with the reader that `htkvctl import` has. */
 import {
-  countCborValues,
   decoderOf,
+  HeapLimits,
   MalformedFile,
   readEntryFile,
-  type CborCodec,
   type ImportNotes,
   type OptionNames,
   type SourceForm,
@@ -39,14 +38,6 @@ const COPIES = 3;
 /** What the parsers decode at a time can be a whole chunk of short entries, however little memory there is. */
 const VALUES_MIN = 500_000;
 
-function cborCodec(valuesMax: number): CborCodec {
-  const decodeMultiple: CborCodec['decodeMultiple'] = (bytes) => {
-    if (countCborValues(bytes, valuesMax) > valuesMax) throw new RangeError('too many values');
-    return cbor.decodeMultiple(bytes);
-  };
-  return { decodeMultiple, encode: (value) => cbor.encode(value) };
-}
-
 export const PARAMETER_NAMES: OptionNames = {
   form: '?format',
   formOf: (form) => `?format=${form}`,
@@ -79,9 +70,9 @@ export async function* readEntries(
     keepsJson: jsonValues,
     keepsVersions: keepVersions,
     keepsTypes,
-    valuesMax,
+    limits: new HeapLimits(valuesMax),
     notes,
-    loadCbor: () => cborCodec(valuesMax),
+    loadCbor: () => cbor,
     onBytes: (bytes) => {
       // One chunk is no more than the buffer of a socket; what counts is an entry that spans several.
       held.grow(bytesSinceEntry, COPIES * bytesSinceEntry);

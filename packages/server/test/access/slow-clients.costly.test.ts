@@ -121,10 +121,10 @@ test('a body of very many values is refused before it is parsed', async () => {
   expect(await sendJson(`${server.url}/batch`, `{"commands":${many}}`)).toMatchObject({ status: 413 });
   await using roomy = await served({ limits: { memoryBytes: 2 ** 24 } });
   for (const [format, body, error] of [
-    ['json', `{"key":"k","value":"","x":[${'0,'.repeat(600_000)}0]}`, 'the entry contains more than'],
+    ['json', `{"key":"k","value":"","x":[${'0,'.repeat(600_000)}0]}`, 'too many JSON values'],
     ['csv', `key,value\nk,v${','.repeat(600_000)}\n`, 'too many cells'],
     // A map whose first value is an array of 2^24 elements.
-    ['cbor', Buffer.from('a161789a01000000', 'hex'), 'cannot decode the CBOR entry'],
+    ['cbor', Buffer.from('a161789a01000000', 'hex'), 'the CBOR entry is too large'],
   ] as const) {
     expect((await request(`${roomy.url}/import?format=${format}`, { method: 'POST', body })).text).toContain(
       error,

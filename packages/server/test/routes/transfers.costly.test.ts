@@ -105,8 +105,13 @@ test('other members of a line are no part of its write', async () => {
   await using server = await served();
   const body = '{"key":"a","value":"1","system":"http/type"}\n{"key":"b","value":"2","type":"user","id":7}\n';
   expect((await request(`${server.url}/import`, { method: 'POST', body })).json).toMatchObject({
-    imported: 2,
+    error: expect.stringContaining('?allowLoss=true; 0 entries') as string,
   });
+  expect((await request(`${server.url}/import?allowLoss=true`, { method: 'POST', body })).json).toMatchObject(
+    {
+      imported: 2,
+    },
+  );
   expect([server.engine.getString('a'), server.engine.getString('b')]).toEqual(['1', '2']);
   expect(server.engine.system('http/type').has('a')).toBe(false);
 });

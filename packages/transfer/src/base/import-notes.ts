@@ -1,4 +1,5 @@
-/** Counts what an import has understood only in part, to report it at the end. */
+/** Refuses an import that would lose data, and counts what it has understood only in part, to report it at the end. */
+import { MalformedFile } from './entry-fault.ts';
 
 /** The maximum number of distinct notes, bounded because member names may come from the data. */
 const KINDS_MAX = 20;
@@ -38,13 +39,23 @@ interface Stamped {
   readonly isDeletion?: boolean | undefined;
 }
 
+interface Unused {
+  /** The file is read as another store's. */
+  readonly isForeign?: boolean;
+  /** An option names the member that is the value. */
+  readonly isChosen?: boolean;
+}
+
 export class ImportNotes {
   readonly optionNames: OptionNames;
+  readonly #lossOption: string | undefined;
   #reading: string | undefined;
   readonly #counts = new Map<string, number>();
 
-  constructor(optionNames: OptionNames) {
+  /** With `lossOption`, a loss is refused, and the error names that option as the way to accept it. */
+  constructor(optionNames: OptionNames, lossOption?: string) {
     this.optionNames = optionNames;
+    this.#lossOption = lossOption;
   }
 
   /**
@@ -60,15 +71,26 @@ export class ImportNotes {
       if (version === undefined && isLeftOut !== true && isDeletion !== true) this.#count(UNVERSIONED);
   }
 
-  /** Counts an entry of which a member or column is dropped. `isOwnForm` unless the file is read as another store's. */
-  addUnused(noun: 'field' | 'column', name: string, isOwnForm = true): void {
-    const form = isOwnForm && noun === 'field' ? FORM_OF_MEMBER.get(name) : undefined;
+  /** Like {@link add}, for data of the input that the store will lack. Throws {@link MalformedFile} with `problem` unless losses are accepted. */
+  addLoss(what: string, problem: string): void {
+    if (this.#lossOption === undefined) return this.add(what);
+    throw new MalformedFile(`${problem}; to accept this loss, pass ${this.#lossOption}`);
+  }
+
+  /** Counts an entry of which a member or column is dropped. That is a loss unless it is empty, or the user has chosen another. */
+  addUnused(noun: 'field' | 'column', name: string, member: unknown, { isForeign, isChosen }: Unused): void {
+    const form = isForeign !== true && noun === 'field' ? FORM_OF_MEMBER.get(name) : undefined;
+    const isMeaningful = MEANINGFUL_NAME.test(name);
     const advice =
-      isOwnForm && MEANINGFUL_NAME.test(name)
+      isForeign !== true && isMeaningful
         ? '; use expiresAt for an expiry time, or encoding for hex or base64 data'
         : '';
     const hint = form === undefined ? advice : `; pass ${this.optionNames.formOf(form)} to interpret it`;
-    this.add(`entries with the unknown ${noun} ${name}, which was ignored${hint}`);
+    const what = `entries with the unknown ${noun} ${name}, which was ignored${hint}`;
+    // etcd writes a lease of 0 for a key without one.
+    const isEmpty = (member ?? '') === '' || (name === 'lease' && String(member) === '0');
+    if (isEmpty || (isChosen === true && !isMeaningful)) this.add(what);
+    else this.addLoss(what, `the ${noun} ${name} is unknown, and would be dropped${hint}`);
   }
 
   /** Records that the file was recognised as the output of another store. */
@@ -84,10 +106,6 @@ export class ImportNotes {
   /** The line for {@link readAs}. */
   get reading(): string | undefined {
     return this.#reading;
-  }
-
-  clear(): void {
-    this.#counts.clear();
   }
 
   /** How often each note was added. */

@@ -37,6 +37,7 @@ export type ByteEncoding = 'utf8' | 'hex' | 'base64';
 /** The key of an entry or deletion that only carries a version counter. It is among those that locks keep for themselves. */
 export const COUNTER_KEY: Uint8Array = Buffer.from('locks/.waiting/counter');
 
+const SLICE_LENGTH = 65_536;
 const ENCODINGS: ReadonlySet<unknown> = new Set(['utf8', 'hex', 'base64']);
 /** A smaller time in milliseconds is in the first years of the epoch, so it is probably meant as seconds. */
 const SECONDS_MAX = 100_000_000_000;
@@ -104,10 +105,19 @@ export function bytesOf(member: unknown, encoding: ByteEncoding, name: string, r
   // The file was decoded as UTF-8, so U+FFFD is an ordinary character here.
   if (encoding === 'utf8') return Buffer.from(member, 'utf8');
   // `Buffer` skips what it cannot decode, which would give another key. Tools break long lines.
-  const encoded = member.replaceAll(/\s/g, '');
+  const encoded = withoutBlanks(member);
   if (!(encoding === 'hex' ? isHex(encoded) : isBase64(encoded)))
     throw new EntryFault(`the ${name} is not valid ${encoding}`);
   return Buffer.from(encoded, encoding);
+}
+
+/** In slices, because a replacement takes much memory for each match. */
+function withoutBlanks(text: string): string {
+  if (!/\s/.test(text)) return text;
+  const slices: Buffer[] = [];
+  for (let start = 0; start < text.length; start += SLICE_LENGTH)
+    slices.push(Buffer.from(text.slice(start, start + SLICE_LENGTH).replaceAll(/\s+/g, '')));
+  return Buffer.concat(slices).toString('latin1');
 }
 
 function isHex(text: string): boolean {

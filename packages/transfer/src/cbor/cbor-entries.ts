@@ -10,6 +10,8 @@ import { VALUE_BYTES_MAX } from '@htkv/store';
 import { located, type EntryParser } from '../parser/entry-parser.ts';
 import type { ImportNotes } from '../base/import-notes.ts';
 import { EntryFault, malformedInput } from '../base/entry-fault.ts';
+import { tooLarge, type HeapLimits } from '../base/heap-limits.ts';
+import { measureCbor } from './cbor-size.ts';
 import { RecordEntries, type FileRecord, type RecordOptions } from '../parser/record-entries.ts';
 import { isObject, type TransferEntry } from '../base/transfer-entry.ts';
 
@@ -25,6 +27,8 @@ const ENTRY_BYTES_MAX = VALUE_BYTES_MAX + 256 * 1024;
 export class CborEntries implements EntryParser {
   readonly #codec: CborCodec;
   readonly #records: RecordEntries;
+  /** None for a backup or an export that is continued, whose values are bytes, which take no heap. */
+  readonly #limits: HeapLimits | undefined;
   /** The first value, if it may be a map of keys and values. It is one only if no other value follows. */
   #map: FileRecord | undefined;
   #pieces: Uint8Array[] = [];
@@ -40,6 +44,7 @@ export class CborEntries implements EntryParser {
 
   constructor(codec: CborCodec, options: RecordOptions, notes: ImportNotes) {
     this.#codec = codec;
+    this.#limits = options.limits;
     this.#records = new RecordEntries(options, notes, 'field');
   }
 
@@ -60,7 +65,6 @@ export class CborEntries implements EntryParser {
     this.#bytes += rest.length;
     if (this.#bytes < this.#retryAtBytes) return;
     this.#decode(entries);
-    this.#retryAtBytes = this.#bytes * 2;
     if (this.#bytes > ENTRY_BYTES_MAX)
       throw malformedInput(`byte ${this.#end}`, 'the CBOR entry is invalid or too large');
   }
@@ -99,6 +103,7 @@ export class CborEntries implements EntryParser {
   /** Decodes the complete entries of what has been collected, and keeps the rest. */
   #decode(entries: TransferEntry[]): void {
     const bytes = Buffer.concat(this.#pieces, this.#bytes);
+    const stepBytes = this.#measure(bytes);
     const { values, used } = decodeWhole(this.#codec, bytes, this.#end);
     for (const value of values) {
       this.#count += 1;
@@ -113,6 +118,17 @@ export class CborEntries implements EntryParser {
     const rest = bytes.subarray(used);
     this.#pieces = rest.length === 0 ? [] : [rest];
     this.#bytes = rest.length;
+    this.#retryAtBytes = rest.length + Math.min(rest.length, stepBytes);
+  }
+
+  /** Throws unless `bytes` fit into the heap. Returns how many more may arrive before the next attempt, without bringing too many values. */
+  #measure(bytes: Uint8Array): number {
+    const limits = this.#limits;
+    if (limits === undefined) return Infinity;
+    const { textBytes, values, end } = measureCbor(bytes, limits.valuesMax);
+    if (!limits.fits(textBytes, values))
+      throw tooLarge('the CBOR entry', 'store its value as bytes').at(`byte ${this.#end}`);
+    return Math.max(end - bytes.length, limits.valuesMax / 4);
   }
 
   #entriesOf(value: unknown): readonly TransferEntry[] {

@@ -6,6 +6,7 @@ import { VALUE_BYTES_MAX } from '@htkv/store';
 
 import { rowsOf, textOfCell, type Dialect } from './csv-cells.ts';
 import { EntryFault, MalformedFile, malformedInput } from '../base/entry-fault.ts';
+import { HeapLimits, tooLarge } from '../base/heap-limits.ts';
 import { located, type EntryParser } from '../parser/entry-parser.ts';
 import type { ImportNotes, OptionNames } from '../base/import-notes.ts';
 import { missingFault, RecordEntries, type RecordOptions } from '../parser/record-entries.ts';
@@ -28,6 +29,8 @@ const NAMES: ReadonlyMap<string, string> = new Map(
 );
 /** A cell of an empty row, or the end of a block of code from which the text was copied. */
 const NOTHING = /^\s*(?:`{3})?\s*$/;
+/** The length of `\u0001`. */
+const ESCAPE_CHARACTERS = 6;
 const DIGITS = /^\d{1,16}$/;
 
 /** The header of a file that begins with `text`. */
@@ -66,23 +69,35 @@ export class CsvEntries implements EntryParser {
   readonly #notes: ImportNotes;
   readonly #records: RecordEntries;
   readonly #decoder = new TextDecoder('utf-8', { fatal: true });
+  readonly #limits: HeapLimits;
   #header: Header | undefined;
   #text = '';
+  #weight = new TextWeight();
+  /** Whether a row may have ended since the last attempt. The first attempt finds the header. */
+  #hasLineEnd = true;
   #retryAtLength = 1;
   #row = 0;
 
   constructor(options: RecordOptions, notes: ImportNotes) {
     this.#options = options;
     this.#notes = notes;
+    this.#limits = options.limits ?? new HeapLimits();
     this.#records = new RecordEntries(options, notes, 'column');
   }
 
   push(chunk: Uint8Array, entries: TransferEntry[]): void {
-    this.#text += this.#decoded(chunk);
-    if (this.#text.length < this.#retryAtLength) return;
+    const piece = this.#decoded(chunk);
+    this.#text += piece;
+    this.#weight.add(piece);
+    this.#hasLineEnd ||= /[\r\n]/.test(piece);
+    const isDue = this.#hasLineEnd && this.#text.length >= this.#retryAtLength;
+    if (!isDue && this.#weight.fits(this.#limits) && this.#text.length <= 2 * VALUE_BYTES_MAX) return;
     this.#parse(entries, true);
+    this.#hasLineEnd = this.#text.endsWith('\r');
+    if (!this.#weight.fits(this.#limits))
+      throw tooLarge('the row', 'check for a missing closing quote').at(`row ${this.#row + 1}`);
     // A long value is not parsed again with each chunk.
-    this.#retryAtLength = this.#text.length * 2;
+    this.#retryAtLength = this.#text.length + Math.min(this.#text.length, this.#limits.valuesMax / 2);
     if (this.#text.length > 2 * VALUE_BYTES_MAX)
       throw malformedInput(`row ${this.#row + 1}`, 'the row is too long; check for a missing closing quote');
   }
@@ -112,7 +127,7 @@ export class CsvEntries implements EntryParser {
       const names = this.#notes.optionNames;
       throw incompleteHeader(this.#text, this.#options, names) ?? withoutHeader(this.#options, names);
     }
-    const { rows, end, isMalformed, isTooLong } = rowsOf(this.#text, header, isPart, this.#options.valuesMax);
+    const { rows, end, isMalformed, isTooLong } = rowsOf(this.#text, header, isPart, this.#limits.valuesMax);
     if (isTooLong === true)
       throw malformedInput(`row ${this.#row + 1} or later`, 'too many cells; remove unused columns');
     const location = (): string => `row ${this.#row}`;
@@ -129,7 +144,10 @@ export class CsvEntries implements EntryParser {
         'unbalanced quote; close each quoted cell, and double any quotes inside it',
       );
     }
+    if (end === 0) return;
     this.#text = this.#text.slice(end);
+    this.#weight = new TextWeight();
+    this.#weight.add(this.#text);
   }
 
   #entryOf(cells: readonly string[], { titles, names }: Header): TransferEntry {
@@ -150,6 +168,27 @@ export class CsvEntries implements EntryParser {
     });
     if (entry.key.length === 0 && !isOwn) throw new EntryFault('the key cell is empty');
     return entry;
+  }
+}
+
+/** Measures a text as it arrives, for what parsing it takes of the heap. */
+class TextWeight {
+  #characters = 0;
+  #isWide = false;
+  /** Quotes and control characters, each of which is replaced on its own, or escaped in a record's JSON. */
+  #escapes = 0;
+
+  add(piece: string): void {
+    this.#characters += piece.length;
+    for (let index = 0; index < piece.length; index += 1) {
+      const code = piece.charCodeAt(index);
+      if (code > 0xff) this.#isWide = true;
+      else if (code < 0x20 || code === 0x22) this.#escapes += 1;
+    }
+  }
+
+  fits(limits: HeapLimits): boolean {
+    return limits.fits((this.#characters + ESCAPE_CHARACTERS * this.#escapes) * (this.#isWide ? 2 : 1));
   }
 }
 

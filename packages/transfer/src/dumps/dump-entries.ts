@@ -7,6 +7,7 @@ import { Buffer } from 'node:buffer';
 import { located, type EntryParser } from '../parser/entry-parser.ts';
 import { Lines } from '../parser/lines.ts';
 import { EntryFault, malformedInput } from '../base/entry-fault.ts';
+import type { HeapLimits } from '../base/heap-limits.ts';
 import { bytesOf, checkedEntry, type TransferEntry } from '../base/transfer-entry.ts';
 
 /** A dump that is parsed line by line. */
@@ -14,12 +15,14 @@ abstract class LineEntries implements EntryParser {
   readonly #lines: Lines;
   #entries: TransferEntry[] = [];
 
-  constructor() {
-    this.#lines = new Lines((line, number) =>
-      located(
-        () => `line ${number}`,
-        () => this.take(line.toString('latin1')),
-      ),
+  constructor(limits: HeapLimits) {
+    this.#lines = new Lines(
+      (line, number) =>
+        located(
+          () => `line ${number}`,
+          () => this.take(line.toString('latin1')),
+        ),
+      limits,
     );
   }
 

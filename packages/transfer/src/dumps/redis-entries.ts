@@ -5,7 +5,10 @@
  */
 import { Buffer } from 'node:buffer';
 
+import { VALUE_BYTES_MAX } from '@htkv/store';
+
 import { located, type EntryParser } from '../parser/entry-parser.ts';
+import { tooLarge, type HeapLimits } from '../base/heap-limits.ts';
 import type { ImportNotes } from '../base/import-notes.ts';
 import { Lines } from '../parser/lines.ts';
 import { RedisTexts } from './redis-texts.ts';
@@ -24,6 +27,7 @@ const INVALID_PROTOCOL = 'invalid Redis protocol data; check the file with redis
 export class RedisEntries implements EntryParser {
   readonly #texts: RedisTexts;
   readonly #lines: Lines;
+  readonly #limits: HeapLimits;
   /** The beginning of a command in the protocol. */
   #rest: Uint8Array[] = [];
   #bytes = 0;
@@ -32,17 +36,20 @@ export class RedisEntries implements EntryParser {
   #isProtocol: boolean | undefined;
 
   /** The parts of an append-only directory share their `texts`. */
-  constructor(notes: ImportNotes, texts: RedisTexts = new RedisTexts(notes)) {
+  constructor(notes: ImportNotes, limits: HeapLimits, texts: RedisTexts = new RedisTexts(notes, limits)) {
+    this.#limits = limits;
     this.#texts = texts;
-    this.#lines = new Lines((line, number) =>
-      located(
-        () => `line ${number}`,
-        () => {
-          const text = line.toString('latin1');
-          if (text.trimStart().startsWith('#')) notes.add('lines skipped as comments');
-          this.#texts.run(wordsOf(text));
-        },
-      ),
+    this.#lines = new Lines(
+      (line, number) =>
+        located(
+          () => `line ${number}`,
+          () => {
+            const text = line.toString('latin1');
+            if (text.trimStart().startsWith('#')) notes.add('lines skipped as comments');
+            this.#texts.run(wordsOf(text));
+          },
+        ),
+      limits,
     );
   }
 
@@ -95,7 +102,7 @@ export class RedisEntries implements EntryParser {
     for (;;) {
       const command = located(
         () => `byte ${this.#offset + used}`,
-        () => commandAt(bytes, used),
+        () => commandAt(bytes, used, this.#limits),
       );
       if (command === undefined) break;
       located(
@@ -114,6 +121,7 @@ export class RedisEntries implements EntryParser {
 function commandAt(
   bytes: Buffer,
   start: number,
+  limits: HeapLimits,
 ): { readonly words: readonly Buffer[]; readonly end: number } | undefined {
   let offset = start;
   /**
@@ -137,12 +145,15 @@ function commandAt(
   if (header === undefined) return undefined;
   const count = /^\*(\d{1,9})$/.exec(header)?.[1];
   if (count === undefined) throw new EntryFault(INVALID_PROTOCOL);
+  if (!limits.fits(0, Number(count))) throw tooLarge('the Redis command', 'split it');
   const words: Buffer[] = [];
   while (words.length < Number(count)) {
     const size = line();
     if (size === undefined) return undefined;
     const length = /^\$(\d{1,10})$/.exec(size)?.[1];
     if (length === undefined) throw new EntryFault(INVALID_PROTOCOL);
+    if (Number(length) > VALUE_BYTES_MAX)
+      throw new EntryFault(`the value exceeds the limit of ${VALUE_BYTES_MAX} bytes`);
     const end = offset + Number(length);
     if (end >= bytes.length) return undefined;
     words.push(bytes.subarray(offset, end));
@@ -161,7 +172,7 @@ export function wordsOf(line: string): readonly Buffer[] {
   let rest = line.trim();
   while (rest !== '' && !rest.startsWith('#')) {
     const [whole, double, single, plain] =
-      /^(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([^\s"']\S*))(?=\s|$)/.exec(rest) ?? [];
+      /^(?:"([^"\\]*(?:\\.[^"\\]*)*)"|'([^'\\]*(?:\\.[^'\\]*)*)'|([^\s"']\S*))(?=\s|$)/.exec(rest) ?? [];
     if (whole === undefined) throw new EntryFault('missing closing quote');
     const text =
       double?.replaceAll(/\\(x[\da-f]{2}|.)/gi, unescaped) ?? single?.replaceAll("\\'", "'") ?? plain ?? '';

@@ -4,6 +4,9 @@
  */
 import { Buffer } from 'node:buffer';
 
+import { KEY_BYTES_MAX } from '@htkv/store';
+
+import { tooLarge, type HeapLimits } from '../base/heap-limits.ts';
 import type { ImportNotes } from '../base/import-notes.ts';
 import { EntryFault } from '../base/entry-fault.ts';
 import { checkedEntry, type TransferEntry } from '../base/transfer-entry.ts';
@@ -43,13 +46,17 @@ const EXPIRE: Readonly<Record<string, string>> = {
 
 export class RedisTexts {
   readonly #notes: ImportNotes;
+  readonly #limits: HeapLimits;
   readonly #now = Date.now();
   /** The strings by key; a key has one character for each byte. */
   readonly #texts = new Map<string, Text>();
   readonly #others = new Map<string, string>();
   #database: string | undefined;
+  /** The length of all keys in both maps. */
+  #keyBytes = 0;
 
-  constructor(notes: ImportNotes) {
+  constructor(notes: ImportNotes, limits: HeapLimits) {
+    this.#limits = limits;
     this.#notes = notes;
   }
 
@@ -62,10 +69,16 @@ export class RedisTexts {
     if (name === 'SELECT') this.#select(textOf(values[0]));
     else if (name in EXPIRE) this.#expire(EXPIRE[name]!, values);
     else if (!this.#change(name, values)) this.#changeOther(name, values);
+    if (!this.#limits.fits(this.#keyBytes, this.#texts.size + this.#others.size))
+      throw tooLarge('the Redis data', 'import it from a running Redis server with htkvctl');
   }
 
   *entries(): Generator<TransferEntry, void, undefined> {
-    for (const kind of this.#others.values()) this.#notes.add(`keys skipped because the value is ${kind}`);
+    for (const kind of this.#others.values())
+      this.#notes.addLoss(
+        `keys skipped because the value is ${kind}`,
+        `a Redis value is ${kind}, and only strings can be imported`,
+      );
     for (const [key, { value, expiresAt }] of this.#texts) {
       yield checkedEntry({ key: Buffer.from(key, 'latin1'), value, expiresAt });
     }
@@ -110,15 +123,17 @@ export class RedisTexts {
         for (const each of words) this.#remove(textOf(each));
         return true;
       case 'RENAME': {
-        const text = this.#texts.get(textOf(key));
+        const [text, kind] = [this.#texts.get(textOf(key)), this.#others.get(textOf(key))];
         this.#remove(textOf(key));
         if (text !== undefined) this.#put(value, text.value, text.expiresAt);
+        else if (kind !== undefined) this.#others.set(this.#vacate(value), kind);
         return true;
       }
       case 'FLUSHALL':
       case 'FLUSHDB':
         this.#texts.clear();
         this.#others.clear();
+        this.#keyBytes = 0;
         return true;
       default:
         return false;
@@ -146,9 +161,9 @@ export class RedisTexts {
   #put(key: Buffer | undefined, value: Buffer | undefined, expiresAt?: number): void {
     if (key === undefined || value === undefined)
       throw new EntryFault('the command requires a key and a value');
-    this.#others.delete(textOf(key));
+    const name = this.#texts.has(textOf(key)) ? textOf(key) : this.#vacate(key);
     // A copy: the file is read in chunks that are used again.
-    this.#texts.set(textOf(key), { value: Buffer.from(value), expiresAt });
+    this.#texts.set(name, { value: Buffer.from(value), expiresAt });
   }
 
   #update(key: Buffer | undefined, change: (text: Buffer) => Buffer, isLasting = false): void {
@@ -163,8 +178,17 @@ export class RedisTexts {
   }
 
   #remove(key: string): void {
-    this.#texts.delete(key);
-    this.#others.delete(key);
+    if (this.#texts.delete(key) || this.#others.delete(key)) this.#keyBytes -= key.length;
+  }
+
+  /** Removes what `key` holds, and returns the name under which the caller adds something else. */
+  #vacate(key: Buffer | undefined): string {
+    const name = textOf(key);
+    if (name.length > KEY_BYTES_MAX)
+      throw new EntryFault(`the key exceeds the limit of ${KEY_BYTES_MAX} bytes`);
+    this.#remove(name);
+    this.#keyBytes += name.length;
+    return name;
   }
 
   #changeOther(name: string, [key]: Words): void {
@@ -174,7 +198,7 @@ export class RedisTexts {
         'unsupported Redis command',
         'remove it, or import from a running Redis server with htkvctl',
       );
-    this.#others.set(textOf(key), kind);
+    this.#others.set(this.#vacate(key), kind);
   }
 
   #select(database: string): void {

@@ -3,6 +3,7 @@ import { CborEntries, type CborCodec } from '../cbor/cbor-entries.ts';
 import { CsvEntries } from '../csv/csv-entries.ts';
 import { LdbScanEntries, MdbDumpEntries } from '../dumps/dump-entries.ts';
 import { MalformedFile } from '../base/entry-fault.ts';
+import { HeapLimits } from '../base/heap-limits.ts';
 import { entriesOf, type EntryParser } from '../parser/entry-parser.ts';
 import { fileBytesOf, type Decoder } from './file-bytes.ts';
 import type { ImportNotes } from '../base/import-notes.ts';
@@ -52,7 +53,7 @@ export async function* readEntryFile(
   for await (const entries of entriesOf(chunks, parser, options.onBytes)) {
     for (const { key, expiresAt, isLeftOut, isDeletion } of entries) {
       if (isLeftOut === true || isDeletion === true) continue;
-      if (keys.repeats(key)) notes.add('entries with a duplicate key; only one value per key is kept');
+      if (keys.repeats(key)) addDuplicate(options);
       if (expiresAt !== undefined && expiresAt <= now) notes.add('entries had already expired');
     }
     yield entries;
@@ -68,9 +69,20 @@ export function decoderOf(charset: string): Decoder | undefined {
   }
 }
 
+/** A later entry replaces an earlier one, as does a later line in the log of NeDB. Other records with one key are different records. */
+function addDuplicate({ notes, key = '_id' }: EntryFileOptions): void {
+  const what = 'entries with a duplicate key; only one value per key is kept';
+  if (key === '_id' || key === 'key') notes.add(what);
+  else
+    notes.addLoss(
+      what,
+      `two records have the same ${key}, and only one can be kept; name a unique field with ${notes.optionNames.key}`,
+    );
+}
+
 async function parserOf(found: SourceForm, options: EntryFileOptions): Promise<EntryParser> {
-  const { form, key, value, notes } = options;
-  if (found === 'cbor') return new CborEntries(await options.loadCbor(), options, notes);
+  const { form, key, value, notes, limits = new HeapLimits() } = options;
+  if (found === 'cbor') return new CborEntries(await options.loadCbor(), { ...options, limits }, notes);
   if (found === 'csv') return new CsvEntries(options, notes);
   if (found !== 'json') {
     if ((key ?? value) !== undefined) {
@@ -81,8 +93,8 @@ async function parserOf(found: SourceForm, options: EntryFileOptions): Promise<E
     }
     if (form === undefined) notes.recognise(found);
   }
-  if (found === 'redis') return new RedisEntries(notes);
-  if (found === 'mdb') return new MdbDumpEntries();
-  if (found === 'ldb') return new LdbScanEntries();
+  if (found === 'redis') return new RedisEntries(notes, limits);
+  if (found === 'mdb') return new MdbDumpEntries(limits);
+  if (found === 'ldb') return new LdbScanEntries(limits);
   return new JsonEntries({ ...options, form: form === undefined ? undefined : found }, notes);
 }

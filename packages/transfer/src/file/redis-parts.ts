@@ -5,6 +5,7 @@
 import { Buffer } from 'node:buffer';
 
 import { EntryFault, MalformedFile, malformedInput } from '../base/entry-fault.ts';
+import { HeapLimits } from '../base/heap-limits.ts';
 import type { ImportNotes } from '../base/import-notes.ts';
 import type { TransferEntry } from '../base/transfer-entry.ts';
 import { fileBytesOf } from './file-bytes.ts';
@@ -59,14 +60,15 @@ export async function* readRedisParts(
   notes: ImportNotes,
   rdbFault: (name: string) => Promise<Error>,
 ): AsyncGenerator<readonly TransferEntry[], void, undefined> {
-  const texts = new RedisTexts(notes);
+  const limits = new HeapLimits();
+  const texts = new RedisTexts(notes, limits);
   for (const { name, chunks: raw } of parts) {
     const { sample, chunks } = await fileBytesOf(raw, undefined, notes.optionNames);
     const isRdb = RDB_START.test(Buffer.from(sample.subarray(0, RDB_START_BYTES)).toString('latin1'));
     if (isRdb && !isEmptyRdb(sample)) throw await rdbFault(name);
     // A server's first base is an empty RDB file.
     if (isRdb) continue;
-    const commands = new RedisEntries(notes, texts);
+    const commands = new RedisEntries(notes, limits, texts);
     try {
       for await (const chunk of chunks) commands.push(chunk);
       commands.finish();

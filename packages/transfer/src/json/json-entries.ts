@@ -5,6 +5,7 @@
 import { Buffer, isUtf8 } from 'node:buffer';
 
 import { EntryFault, malformedInput } from '../base/entry-fault.ts';
+import { HeapLimits } from '../base/heap-limits.ts';
 import { located, type EntryParser } from '../parser/entry-parser.ts';
 import {
   foreignEntry,
@@ -74,7 +75,7 @@ export class JsonEntries implements EntryParser {
     this.#values = new JsonValues(
       (bytes, line, isInArray) => this.#take(this.#parsed(bytes, line), isInArray),
       () => notes.add('lines skipped as comments'),
-      options.valuesMax,
+      options.limits ?? new HeapLimits(),
     );
   }
 
@@ -135,7 +136,10 @@ export class JsonEntries implements EntryParser {
     if (this.#form === undefined) this.#notes.recognise('etcd');
     this.#form = 'etcd';
     if (more === true)
-      this.#notes.add('responses from etcd with only part of the keys; run etcdctl without --limit');
+      this.#notes.addLoss(
+        'responses from etcd with only part of the keys; run etcdctl without --limit',
+        'the response from etcd has only part of the keys; run etcdctl without --limit',
+      );
     for (const each of kvs) {
       const { members, location } = new JsonRecord(each, '', line);
       this.#entries.push(located(location, () => this.#foreignEntry('etcd', members)));
@@ -220,7 +224,8 @@ export class JsonEntries implements EntryParser {
 
   #foreignEntry(form: ForeignForm, members: Members): TransferEntry {
     for (const name in members)
-      if (!isMemberOf(form, name, members[name])) this.#notes.addUnused('field', name, false);
+      if (!isMemberOf(form, name, members[name]))
+        this.#notes.addUnused('field', name, members[name], { isForeign: true });
     this.#records.countUnpairedSurrogate(members['key'] ?? members['Key'], members['value']);
     return foreignEntry(form, members, this.#now, this.#notes.optionNames);
   }

@@ -2,11 +2,12 @@
  * Finds the values in a stream of JSON without parsing them: lines, values over several lines, and the elements of an
  * array that is too large for memory. Comments and code fences between values are ignored, as people leave them there.
  */
-import { Buffer } from 'node:buffer';
+import { Buffer, isAscii } from 'node:buffer';
 
 import { VALUE_BYTES_MAX } from '@htkv/store';
 
 import { malformedInput } from '../base/entry-fault.ts';
+import { tooLarge, type HeapLimits } from '../base/heap-limits.ts';
 
 /** Called with the bytes of a value, borrowed for the call, and the number of the line on which it begins. */
 export type OnValue = (bytes: Buffer, line: number, isInArray: boolean) => void;
@@ -27,15 +28,18 @@ const WORD = 3;
 
 /** The maximum length of a JSON value: the longest stored value in hex, with its key. */
 const BYTES_MAX = 2 * VALUE_BYTES_MAX + 1024 * 1024;
+/** Serialising a value recurses. */
+const DEPTH_MAX = 1000;
 
 export class JsonValues {
   readonly #onValue: OnValue;
   readonly #onComment: () => void;
   #state = BETWEEN;
-  readonly #valuesMax: number;
+  readonly #limits: HeapLimits;
   #depth = 0;
   /** Approximately how many values the current one contains. */
   #values = 0;
+  #strings = 0;
   #isInString = false;
   #isEscaped = false;
   /** Whether the values are elements of an array. */
@@ -47,9 +51,8 @@ export class JsonValues {
   #pieces: Uint8Array[] = [];
   #bytes = 0;
 
-  /** A value that contains more than `valuesMax` others is refused. */
-  constructor(onValue: OnValue, onComment: () => void, valuesMax: number = Infinity) {
-    this.#valuesMax = valuesMax;
+  constructor(onValue: OnValue, onComment: () => void, limits: HeapLimits) {
+    this.#limits = limits;
     this.#onValue = onValue;
     this.#onComment = onComment;
   }
@@ -87,6 +90,7 @@ export class JsonValues {
         `line ${this.#startLine}`,
         'the JSON entry is too long; check for a missing closing quote or bracket',
       );
+    this.#requireRoom(this.#bytes);
   }
 
   /** Throws `MalformedFile`, also for a value or an array that does not end, and what `onValue` throws. */
@@ -107,10 +111,20 @@ export class JsonValues {
       return true;
     }
     if (byte === COMMA || byte === OBJECT_START || byte === ARRAY_START) this.#values += 1;
-    if (byte === QUOTE) this.#isInString = true;
-    else if (byte === OBJECT_START || byte === ARRAY_START) this.#depth += 1;
+    if (byte === QUOTE) {
+      this.#isInString = true;
+      // Valid JSON has at most a name and a string for each value.
+      this.#strings += 1;
+      if (this.#strings > 2 * this.#values) this.#values += 1;
+    } else if (byte === OBJECT_START || byte === ARRAY_START) this.#depth += 1;
     else if (byte === OBJECT_END || byte === ARRAY_END) this.#depth -= 1;
     else this.#countLine(byte);
+    if (this.#depth > DEPTH_MAX) {
+      throw malformedInput(
+        `line ${this.#startLine}`,
+        `the entry is nested more than ${DEPTH_MAX} levels deep; encode its value as a string`,
+      );
+    }
     return this.#depth > 0;
   }
 
@@ -134,6 +148,7 @@ export class JsonValues {
     this.#state = byte === OBJECT_START || byte === ARRAY_START ? NESTED : WORD;
     this.#depth = 1;
     this.#values = 0;
+    this.#strings = 0;
     return true;
   }
 
@@ -144,20 +159,25 @@ export class JsonValues {
   }
 
   #emit(last: Uint8Array): void {
-    if (this.#values > this.#valuesMax) {
-      throw malformedInput(
-        `line ${this.#startLine}`,
-        `the entry contains more than ${this.#valuesMax} JSON values; split it, or encode its value as a string`,
-      );
-    }
     this.#state = BETWEEN;
     const bytes =
       this.#pieces.length === 0
         ? Buffer.from(last.buffer, last.byteOffset, last.byteLength)
         : Buffer.concat([...this.#pieces, last]);
+    // A character beyond ASCII can double the size of a string.
+    if (!this.#limits.fits(2 * bytes.length, this.#values))
+      this.#requireRoom(bytes.length * (isAscii(bytes) ? 1 : 2));
     this.#pieces = [];
     this.#bytes = 0;
     this.#onValue(bytes, this.#startLine, this.#isInArray);
+  }
+
+  #requireRoom(textBytes: number): void {
+    if (this.#limits.fits(textBytes, this.#values)) return;
+    const remedy = this.#limits.fits(textBytes)
+      ? 'it has too many JSON values, so split it, encode its value as a string'
+      : 'check for a missing closing quote or bracket';
+    throw tooLarge('the entry', remedy).at(`line ${this.#startLine}`);
   }
 
   #refusal(): Error {

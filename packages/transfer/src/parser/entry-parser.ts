@@ -1,5 +1,5 @@
 /** How the readers of the file formats are used: they get the bytes of a file piece by piece, and give its entries. */
-import { EntryFault } from '../base/entry-fault.ts';
+import { EntryFault, MalformedFile } from '../base/entry-fault.ts';
 import { type TransferEntry } from '../base/transfer-entry.ts';
 
 export interface EntryParser {
@@ -33,7 +33,9 @@ function* attempt(
     parse(entries);
   } catch (error) {
     yield entries;
-    throw error;
+    // Encoders and regular expressions recurse, and strings have a maximum length.
+    if (!(error instanceof RangeError)) throw error;
+    throw new MalformedFile('an entry is too large or nested too deeply; split it', { cause: error });
   }
   yield entries;
 }

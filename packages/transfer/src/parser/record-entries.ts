@@ -3,6 +3,7 @@
  * record, such as a row of a table, becomes the value of the member that is its key. The first one decides for the file.
  */
 import { EntryFault } from '../base/entry-fault.ts';
+import type { HeapLimits } from '../base/heap-limits.ts';
 import type { ImportNotes, OptionNames } from '../base/import-notes.ts';
 import {
   bytesOf,
@@ -26,8 +27,8 @@ export interface RecordOptions {
   readonly keepsVersions?: boolean;
   /** Whether `contentType`, which a server exports, is used. */
   readonly keepsTypes?: boolean;
-  /** How many values of JSON, or cells, may be parsed at a time, which bounds their memory. Default: no limit. */
-  readonly valuesMax?: number;
+  /** How much may be parsed at a time. Default: what the heap allows. */
+  readonly limits?: HeapLimits;
 }
 
 export interface FileRecord {
@@ -118,8 +119,7 @@ export class RecordEntries {
       const isType = name === 'contentType' && contentType !== undefined;
       const isCounter = name === 'versionCounter' && counter !== undefined;
       const isUsed = name === keyName || name === valueName || ATTRIBUTES.has(name) || isType || isCounter;
-      if (!isUsed && (name !== 'expires_at' || otherExpiry === undefined))
-        this.#notes.addUnused(this.#noun, name);
+      if (!isUsed && (name !== 'expires_at' || otherExpiry === undefined)) this.#drop(members, name);
     }
     const stamps = this.#stampsOf(members);
     const stamped = {
@@ -172,7 +172,10 @@ export class RecordEntries {
   /** Counts an entry whose key or value has an unpaired surrogate. */
   countUnpairedSurrogate(key: unknown, value?: unknown): void {
     if (hasUnpairedSurrogate(key) || hasUnpairedSurrogate(value))
-      this.#notes.add('entries with an unpaired surrogate (such as a truncated emoji), stored as U+FFFD');
+      this.#notes.addLoss(
+        'entries with an unpaired surrogate (such as a truncated emoji), stored as U+FFFD',
+        'an entry has an unpaired surrogate (such as a truncated emoji), which UTF-8 cannot store',
+      );
   }
 
   #typeOf({ contentType }: Members): string | undefined {
@@ -184,8 +187,12 @@ export class RecordEntries {
     if (this.#options.keepsVersions === true) return stampsOf(members);
     const stamps = readable(stampsOf, members);
     if (stamps !== undefined) return stamps;
-    for (const name of ['version', 'timestamp']) if (name in members) this.#notes.addUnused(this.#noun, name);
+    for (const name of ['version', 'timestamp']) if (name in members) this.#drop(members, name);
     return undefined;
+  }
+
+  #drop(members: Members, name: string): void {
+    this.#notes.addUnused(this.#noun, name, members[name], { isChosen: this.#options.value !== undefined });
   }
 
   #missing(role: 'key' | 'value', { missingCells = [] }: FileRecord): EntryFault {

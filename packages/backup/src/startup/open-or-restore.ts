@@ -38,6 +38,7 @@ export async function openOrRestore<Store extends KvStore>(
   } catch (error) {
     // A restore that was killed leaves an incomplete store. The next one refuses any other.
     if (errorCode(error) !== 'STORAGE_NOT_FOUND' && errorCode(error) !== 'STORAGE_INCOMPLETE') throw error;
+    if ((error as CodedError).details['isCopy'] === true) throw error;
     if (onMissing !== undefined) return onMissing(error);
     await requireVacant(options);
     onRestore(await restoreIfAny(options), 'missing');

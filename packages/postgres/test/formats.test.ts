@@ -10,11 +10,11 @@ import { describe, expect, test } from 'vitest';
 import { newPlace, Observer } from './observed.ts';
 
 const COMPATIBLE_STEP = 'alter table htkv_entries add column note text;';
-const BREAKING_STEP = 'drop procedure htkv_commit; update htkv_store set oldest_format = 2;';
+const BREAKING_STEP = `drop procedure htkv_commit; update htkv_store set oldest_format = ${FORMAT_STEPS.length + 1};`;
 
 test('the steps that have created stores do not change; add a step instead', () => {
   const digests = FORMAT_STEPS.map((step) => hash('sha256', step.replaceAll(/--.*|\s/g, '')).slice(0, 16));
-  expect(digests).toEqual(['8dddd0b96de4f019']);
+  expect(digests).toEqual(['8dddd0b96de4f019', 'b88af8074aa124b4']);
 });
 
 test.for(['', 'a"b', "a'b", 'a b', 'pg_store', 'é', 'a'.repeat(64)])(

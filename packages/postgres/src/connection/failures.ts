@@ -1,7 +1,8 @@
 /** What the errors of `pg` mean for a call: whether to repeat it, whether it may have had an effect, and what to tell the caller. */
 import { CodedError, errorCode } from '@htkv/state';
-import { reasonOf } from '@htkv/store/internal';
+import { reasonOf, storeSealed } from '@htkv/store/internal';
 
+import { SEALED } from '../schema/seal.ts';
 import { ConnectionLost } from './connection.ts';
 
 export const READ_ONLY = '25006';
@@ -18,6 +19,7 @@ interface ServerError {
   readonly severity?: string;
   /** The routines that were running. */
   readonly where?: string;
+  readonly detail?: string;
   readonly syscall?: string;
 }
 
@@ -73,6 +75,8 @@ export function refused(cause: unknown): CodedError {
   switch (stateOf(cause) ?? '') {
     case READ_ONLY:
       return failure('STORAGE_READ_ONLY', 'PostgreSQL is read-only', cause, 'connect to the primary');
+    case SEALED:
+      return storeSealed((cause as ServerError).detail!, cause);
     case '53100':
       return failure('STORAGE_NO_SPACE', 'PostgreSQL has no space', cause, 'enlarge its disk');
     case '3F000':

@@ -65,10 +65,11 @@ begin
 end $$;
 `;
 
-const APPLY = `
+/** `check` runs under the lock, before a new group is applied. */
+export const applySql = (create: string, check: string): string => `
 -- Applies a group, or repeats the reply if its token is known. Versions and sequences are at least the time in microseconds,
 -- so those of commits that a crash or a failover has lost are not used again.
-create function htkv_apply(
+${create} function htkv_apply(
   group_token uuid, sent_at bigint, ${ITEMS},
   out moment bigint, out previous_moment bigint, out group_sequence bigint, out item_outcomes int[], out new_versions bigint[]
 ) language plpgsql ${SETTINGS} as $$
@@ -95,7 +96,7 @@ begin
   elsif moment > sent_at + ${RETRY_MS_MAX} then
     raise 'the commit has arrived too late' using errcode = '${TOO_LATE}';
   end if;
-
+${check}
   plan := htkv_plan(
     moment, flags, slots, versions, timestamps, expiries, expected, ranges,
     htkv_read_heads(keys, versions is not null), newest.latest_version);
@@ -179,4 +180,4 @@ begin
 end $$;
 `;
 
-export const COMMIT_STEPS: string = WRITE + APPLY + COMMIT + AWAIT;
+export const COMMIT_STEPS: string = WRITE + applySql('create', '') + COMMIT + AWAIT;

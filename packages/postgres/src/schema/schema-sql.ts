@@ -6,6 +6,7 @@ import { COMMIT_RULES } from './commit-rules.ts';
 import { COMMIT_STEPS } from './commit-steps.ts';
 import { PROTECT_SCHEMA, PROTECT_TABLES } from './default-privileges.ts';
 import { READS } from './reads.ts';
+import { SEAL } from './seal.ts';
 import { TABLES } from './tables.ts';
 import { COMMIT_LOCK } from './terms.ts';
 import { TIDY } from './tidy.ts';
@@ -13,7 +14,10 @@ import { TIDY } from './tidy.ts';
 /** Step `n` leads from format `n` to `n + 1`. A released step never changes; see docs/internals/postgres.md. */
 export const FORMAT_STEPS: readonly string[] = [
   TABLES + COMMIT_RULES + COMMIT_STEPS + READS + CHANGES + TIDY,
+  SEAL,
 ];
+/** Only sealing needs format 2, so a store that a handle may not upgrade stays usable. */
+export const FORMAT_MIN = 1;
 export const DEFAULT_SCHEMA = 'htkv';
 
 const NAME = /^(?!pg_)[\w-]{1,63}$/;

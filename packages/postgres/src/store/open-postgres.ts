@@ -1,11 +1,12 @@
 /** Opens a store in PostgreSQL. */
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
 import { checkKnownOptions } from '@htkv/store';
-import { checkInteger, checkNumber, kindOf, TIMER_MS_MAX } from '@htkv/store/internal';
+import { checkInteger, checkNumber, isForCopy, kindOf, TIMER_MS_MAX } from '@htkv/store/internal';
 
 import { addressOf } from '../connection/address.ts';
 import { loadLibrary } from '../connection/library.ts';
-import { FORMAT_STEPS } from '../schema/schema-sql.ts';
+import { FORMAT_MIN, FORMAT_STEPS } from '../schema/schema-sql.ts';
+import { requireFinished } from './copy-marks.ts';
 import { Handle } from './handle.ts';
 import { KeySpace } from './key-space.ts';
 import type { PostgresStore } from './postgres-store.ts';
@@ -35,14 +36,17 @@ const OPTIONS = ['timeoutMs', 'connectionsMax', 'historyMs', 'createIfMissing', 
  * Opens the store in a schema of a PostgreSQL database, and creates it at the first use. `url` is one that the package `pg` takes.
  * Its parameter `schema` (default: `htkv`) selects one of several stores in a database.
  */
-export function openPostgres(url: string | URL, options: PostgresOptions = {}): Promise<PostgresStore> {
-  return openInFormat(FORMAT_STEPS, url, options);
+export async function openPostgres(url: string | URL, options: PostgresOptions = {}): Promise<PostgresStore> {
+  const store = await openInFormat(FORMAT_STEPS, url, options, FORMAT_MIN);
+  if (!isForCopy(options)) await requireFinished(store);
+  return store;
 }
 
 export async function openInFormat(
   steps: readonly string[],
   url: string | URL,
   options: PostgresOptions,
+  formatMin: number = steps.length,
 ): Promise<PostgresStore> {
   checkKnownOptions(options, OPTIONS, 'the options of a PostgreSQL store');
   const {
@@ -67,7 +71,7 @@ export async function openInFormat(
   const handle = new Handle(await loadLibrary(options.pg), address, settings);
   try {
     await handle.identify(
-      await prepareSchema(handle.session, steps, { createIfMissing, readOnly, historyMs }),
+      await prepareSchema(handle.session, steps, { createIfMissing, readOnly, historyMs, formatMin }),
     );
     return new KeySpace(handle);
   } catch (error) {

@@ -11,6 +11,8 @@ export interface SchemaWishes {
   readonly createIfMissing: boolean;
   readonly readOnly: boolean;
   readonly historyMs: number | undefined;
+  /** An older format must be upgraded. */
+  readonly formatMin: number;
 }
 
 interface Found {
@@ -50,18 +52,16 @@ export async function prepareSchema(
         `the schema ${schema} has no store; check the database and the parameter schema of the URL`,
       );
     const problem = `the store in the schema ${schema} has format ${found.format}, and this release needs ${steps.length}`;
-    if (wishes.readOnly) throw new CodedError('POSTGRES_FORMAT', `${problem}; open it once without readOnly`);
+    const isUsable = found.format >= wishes.formatMin;
+    if (wishes.readOnly && !isUsable)
+      throw new CodedError('POSTGRES_FORMAT', `${problem}; open it once without readOnly`);
     try {
-      await database.call(UPGRADE_SETTINGS + upgradeSql(schema, steps), undefined, { isLong: true });
+      if (!wishes.readOnly)
+        await database.call(UPGRADE_SETTINGS + upgradeSql(schema, steps), undefined, { isLong: true });
     } catch (cause) {
-      if ((cause as CodedError).details['state'] !== '42501') throw cause;
-      throw found.format === 0
-        ? new CodedError(
-            'POSTGRES_REFUSED',
-            `the role may not create the store ${schema}; ${ASK_ADMINISTRATOR}`,
-            { cause },
-          )
-        : new CodedError('POSTGRES_FORMAT', `${problem}; ${ASK_ADMINISTRATOR}`, { cause });
+      const isForbidden = (cause as CodedError).details['state'] === '42501';
+      if (!isForbidden && errorCode(cause) !== 'STORAGE_READ_ONLY') throw cause;
+      if (!isUsable) throw isForbidden ? mayNotUpgrade(found.format, schema, problem, cause) : cause;
     }
     found = await inspect(session);
   }
@@ -73,6 +73,16 @@ export async function prepareSchema(
   if (wishes.historyMs !== undefined && wishes.historyMs !== found.historyMs)
     await database.call(`update "${schema}".htkv_store set history_ms = $1`, [wishes.historyMs]);
   return found.whereabouts!;
+}
+
+function mayNotUpgrade(format: number, schema: string, problem: string, cause: unknown): CodedError {
+  return format === 0
+    ? new CodedError(
+        'POSTGRES_REFUSED',
+        `the role may not create the store ${schema}; ${ASK_ADMINISTRATOR}`,
+        { cause },
+      )
+    : new CodedError('POSTGRES_FORMAT', `${problem}; ${ASK_ADMINISTRATOR}`, { cause });
 }
 
 /** Every format has these columns. */

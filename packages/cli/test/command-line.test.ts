@@ -41,7 +41,7 @@ const COMMANDS = [...STORE_COMMANDS, ...OTHER_COMMANDS];
 /** As the program lists them. */
 const NAMES =
   'put, get, delete, has, list, scan, keys, count, watch, console, collection, queue, import, export, copy, backup, backups, restore, ' +
-  'stats, segments, space, inspect, bench, compact, checkpoint, upgrade, tier, cluster, check, salvage, unlock, reset-clock, ' +
+  'stats, segments, space, inspect, bench, compact, checkpoint, upgrade, tier, cluster, check, salvage, unlock, unseal, reset-clock, ' +
   'user, list-users, apikey, rewrap, ' +
   'shell, completion';
 const GROUPS = [

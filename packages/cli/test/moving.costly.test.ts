@@ -125,11 +125,11 @@ class Deployment {
 async function move(application: Deployment, from: string, to: string, seed: string): Promise<void> {
   const follow = (): Child =>
     new Child(['--input-type=module', '--eval', HTKVCTL, '--', 'copy', '--follow', '--json', from, to]);
-  const hasKeys = async (): Promise<boolean> =>
-    (await runCommand(['keys', '-d', to, '--limit', '1'])).stdout !== '';
+  const hasBegun = async (): Promise<boolean> =>
+    (await runCommand(['keys', '-d', to, '--limit', '1'])).stderr.includes('unfinished copy');
   await application.work();
   const first = follow();
-  await first.until(hasKeys);
+  await first.until(hasBegun);
   await jitter(numberOf(`${seed} first`) % 100);
   await first.crash();
   const second = follow();

@@ -14,8 +14,8 @@ export interface PostgresLocation {
   readonly name: string;
 }
 
-/** Only `create` makes a schema. */
-export type PostgresAccess = 'read' | 'write' | 'create';
+/** Only `create` makes a schema. `seal` insists on the latest format. */
+export type PostgresAccess = 'read' | 'write' | 'create' | 'seal';
 
 const WARN_AFTER_MS = 3000;
 const OWN_BACKUPS = "use PostgreSQL's own backups, or htkvctl copy to copy the store into a directory";
@@ -78,24 +78,25 @@ export function notOnPostgres(command: Command): CodedError {
   return usage(`${top.name()} does not work on PostgreSQL; ${INSTEAD.get(top.name()) ?? 'pass a directory'}`);
 }
 
-/** Rejects with `STORAGE_NOT_FOUND` if the schema has no store, unless `access` is `create`. */
+/** Rejects with `STORAGE_NOT_FOUND` if the schema has no store, unless `access` is `create`. `more` has further options. */
 export async function withPostgres<Result>(
   { postgresUrl, name }: PostgresLocation,
   access: PostgresAccess,
   use: (store: PostgresStore) => Result | Promise<Result>,
+  more: object = {},
 ): Promise<Result> {
   // Loaded on demand: most commands work on a directory, and start faster without it.
-  const { openPostgres } = await import('@htkv/postgres');
+  const { FORMAT_STEPS, openInFormat, openPostgres } = await import('@htkv/postgres/internal');
   // It retries for 30 seconds, since a database may be starting. That would hide a wrong address for as long.
   const cancelWarning = realTime.later(WARN_AFTER_MS, () =>
     process.emitWarning(`still waiting for ${name}; check the URL, and that PostgreSQL is running`, {
       code: 'CLIENT_UNREACHABLE',
     }),
   );
-  const store = await openPostgres(postgresUrl, {
-    readOnly: access === 'read',
-    createIfMissing: access === 'create',
-  }).finally(cancelWarning);
+  const options = { ...more, readOnly: access === 'read', createIfMissing: access === 'create' };
+  const opening =
+    access === 'seal' ? openInFormat(FORMAT_STEPS, postgresUrl, options) : openPostgres(postgresUrl, options);
+  const store = await opening.finally(cancelWarning);
   try {
     return await use(store);
   } finally {

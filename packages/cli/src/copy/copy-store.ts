@@ -1,5 +1,6 @@
 /** The course of a copy: the refusals before the first write, the visits to the source, and the verdict. */
 import { realpathSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 
 import { errorCode, type KvStore } from '@htkv/engine';
@@ -7,20 +8,21 @@ import { realTime } from '@htkv/store/internal';
 
 import type { CommandContext } from '../context/command-context.ts';
 import { isPostgres, type PostgresLocation } from '../context/postgres-location.ts';
-import { nameOf, readStoreAt } from '../context/store-location.ts';
+import { nameOf } from '../context/store-location.ts';
 import { storeIdOf } from '../store/store-id.ts';
-import { usage } from '../terminal/failure.ts';
+import { reportedCode, usage } from '../terminal/failure.ts';
 import { cannotCopy, sourceChanged, sourceOpen, storesDiffer, targetUnusable } from './copy-failures.ts';
 import { CopyRun, hasReached, type Comparison } from './copy-run.ts';
 import { withSource, type CopySource, type SourceView } from './copy-source.ts';
 import { readState, START, type CopyState } from './copy-state.ts';
 import { CopyTarget, withTarget } from './copy-target.ts';
+import { seal, unseal } from './seal.ts';
 
 export interface CopyRequest {
   readonly from: string | PostgresLocation;
   readonly to: string | PostgresLocation;
   readonly maxLogSize: number | undefined;
-  /** Whether the source must be closed. */
+  /** Whether to seal the source. */
   readonly isFinal: boolean;
   /** If set, the copy follows the source, and calls this when it has caught up. It goes on if that resolves with true. */
   readonly onCaughtUp: (() => Promise<boolean>) | undefined;
@@ -38,8 +40,6 @@ export interface CopyResult {
 const POLL_MS = 250;
 /** A copy has caught up when it applies the changes of one visit within this time. */
 const CAUGHT_UP_MS = 1000;
-/** PostgreSQL does not tell who has a store open, so only a time without writes shows that the writers have stopped. */
-const QUIET_MS = 1000;
 
 /** Resolves with undefined if it was following. */
 export async function copyStore(
@@ -47,19 +47,22 @@ export async function copyStore(
   request: CopyRequest,
   signal: AbortSignal,
 ): Promise<CopyResult | undefined> {
-  const { from, to, maxLogSize, isFinal, onCaughtUp } = request;
+  const { from, to, isFinal, onCaughtUp } = request;
   const limits = isPostgres(to) ? await import('@htkv/postgres/internal') : undefined;
   const run = new CopyRun(context, limits, signal);
   try {
     return await withSource(from, async (source) => {
       if (isFinal && source.isOpen() === true) throw sourceOpen(nameOf(from));
       const fresh = await source.visit('long', (view) => checkStores(run, request, view));
-      return withTarget(to, maxLogSize, async (store) => {
+      return withTarget(request, 'create', async (store) => {
         const { state, version } = await readState(store, nameOf(to), fresh);
         if (state !== undefined) await run.say(`continuing the copy in ${nameOf(to)}`);
         const target = new CopyTarget(store, nameOf(to), state ?? fresh, version);
         const checked = withSameSource(source, request, fresh.source);
-        if (onCaughtUp === undefined) return finish(run, checked, target, request);
+        // Marks a new target as unfinished before anything slow.
+        await target.flush();
+        if (isFinal) return whileSealed(run, request, target, () => finish(run, checked, target));
+        if (onCaughtUp === undefined) return finish(run, checked, target);
         await follow(run, checked, target, onCaughtUp, signal);
         return undefined;
       });
@@ -73,14 +76,15 @@ export async function copyStore(
 }
 
 /** Changes nothing. Resolves with the state for a new copy. */
-async function checkStores(run: CopyRun, { from, to }: CopyRequest, view: SourceView): Promise<CopyState> {
+async function checkStores(run: CopyRun, request: CopyRequest, view: SourceView): Promise<CopyState> {
+  const { from, to } = request;
   const fresh = {
     source: identityOf(from, view),
     position: view.position,
     counter: view.counter,
     cursor: START,
   };
-  const hasBegun = await readStoreAt(to, async (store: KvStore) => {
+  const hasBegun = await withTarget(request, 'read', async (store: KvStore) => {
     if (identityOf(to, { id: await storeIdOf(to, store) }) === fresh.source)
       throw usage('FROM and TO are the same store');
     return (await readState(store, nameOf(to), fresh)).state !== undefined;
@@ -144,17 +148,32 @@ async function follow(
   }
 }
 
-async function finish(
+/** Seals the source, and unseals it if `work` fails, unless an earlier run has finished the move. */
+async function whileSealed(
   run: CopyRun,
-  source: CopySource,
+  { from, to }: CopyRequest,
   target: CopyTarget,
-  { from, isFinal }: CopyRequest,
+  work: () => Promise<CopyResult>,
 ): Promise<CopyResult> {
+  const wasFinished = target.state.isCompared === true;
+  const wasSealed = await seal(from, typeof to === 'string' ? resolve(to) : to.name);
+  try {
+    return await work();
+  } catch (error) {
+    if (!(wasSealed && wasFinished))
+      await unseal(from).catch((failure: unknown) =>
+        run.say(
+          `warning: ${nameOf(from)} is still sealed (${reportedCode(failure)}); run htkvctl unseal to use it again`,
+        ),
+      );
+    throw error;
+  }
+}
+
+async function finish(run: CopyRun, source: CopySource, target: CopyTarget): Promise<CopyResult> {
   let comparison: Comparison | undefined;
-  let quietUntil = 0;
   while (comparison === undefined) {
     comparison = await source.visit('long', async (view) => {
-      quietUntil = realTime.now() + QUIET_MS;
       await run.catchUp(view, target);
       await run.continuePass(view, target);
       return target.state.cursor === undefined ? run.compare(view, target) : undefined;
@@ -163,8 +182,6 @@ async function finish(
   const { keys, systemKeys, differing } = comparison;
   // Before the last look at the source: a process may write, and then exit.
   const isSourceOpen = source.isOpen();
-  if (isFinal && isSourceOpen === true) throw sourceOpen(nameOf(from));
-  if (isFinal && isSourceOpen === undefined) await delay(Math.max(0, quietUntil - realTime.now()));
   await source.visit('short', async (view) => {
     if (!hasReached(target, view)) throw sourceChanged();
     if (differing === undefined) return;

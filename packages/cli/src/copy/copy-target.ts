@@ -1,5 +1,6 @@
 /** Writes to the target of a copy in large commits, each with the state of the copy. One is in flight while the next is gathered. */
 import { SingleNodeEngine, type Entry, type KvStore, type SingleInput } from '@htkv/engine';
+import { COPY_KEYS, FOR_COPY } from '@htkv/store/internal';
 
 import { withPostgres, type PostgresLocation } from '../context/postgres-location.ts';
 import { BATCH_BYTES, BATCH_ENTRIES } from '../transfer/import-entries.ts';
@@ -9,17 +10,22 @@ import { copyKey, type StoredKey } from './key-spaces.ts';
 
 /** A deletion of this key raises the target's version counter. */
 const COUNTER_KEY = copyKey('counter');
+const UNFINISHED_KEY = copyKey(COPY_KEYS.unfinished);
+const AS_COPY = { [FOR_COPY]: true };
 
-/** Creates the store if it is missing. A directory stays locked meanwhile, so no application can start on it. */
+/** Opens the store, although it is unfinished. Unless it is only read, a directory stays locked meanwhile. */
 export async function withTarget<Result>(
-  location: string | PostgresLocation,
-  maxLogSize: number | undefined,
+  { to, maxLogSize }: { readonly to: string | PostgresLocation; readonly maxLogSize: number | undefined },
+  access: 'read' | 'write' | 'create',
   use: (store: KvStore) => Promise<Result>,
 ): Promise<Result> {
-  if (typeof location !== 'string') return withPostgres(location, 'create', use);
+  if (typeof to !== 'string') return withPostgres(to, access, use, AS_COPY);
   const engine = await SingleNodeEngine.open({
-    dataDir: location,
-    maxLogSize,
+    ...AS_COPY,
+    readOnly: access === 'read',
+    createIfMissing: access === 'create',
+    maxLogSize: access === 'create' ? maxLogSize : undefined,
+    dataDir: to,
     memoryBudget: COPY_MEMORY_BUDGET,
     // A sweep would look like the write of another program.
     expirySweepIntervalMs: 0,
@@ -93,9 +99,11 @@ export class CopyTarget {
   }
 
   async #commit(commands: SingleInput[], stateText: string): Promise<void> {
-    const { counter } = this.state;
+    const { counter, isCompared } = this.state;
     if (counter > this.#version)
       commands.push({ type: 'delete', key: COUNTER_KEY, version: counter, system: true });
+    const mark = { key: UNFINISHED_KEY, system: true } as const;
+    commands.push(isCompared === true ? { type: 'delete', ...mark } : { type: 'set', value: '', ...mark });
     commands.push({ type: 'set', key: STATE_KEY, value: stateText, system: true });
     const conditions = [{ key: STATE_KEY, version: this.#version || undefined, system: true as const }];
     const { applied, versions } = await this.store.commit(commands, { conditions, durability: 'disk' });

@@ -4,6 +4,7 @@ import { Buffer } from 'node:buffer';
 import type { KvStore } from '@htkv/engine';
 import {
   BACKUP_KEYS,
+  COPY_KEYS,
   prefixOfSystem,
   RECEIPT_KEYS,
   REPLICA_KEYS,
@@ -19,9 +20,6 @@ export interface StoredKey {
   readonly key: Uint8Array;
 }
 
-/** The name of the system keys in which a copy keeps its state. */
-export const COPY_SYSTEM = 'copy';
-
 const OF_THE_PLACE: ReadonlySet<string> = new Set([
   // Positions in the source's log. With them, the target would continue a backup or a cluster's log that it has never seen.
   BACKUP_KEYS.system,
@@ -32,16 +30,16 @@ const OF_THE_PLACE: ReadonlySet<string> = new Set([
   `${TIER_KEYS.system}/lease`,
   // Only the next owner of the same directory looks for them.
   RECEIPT_KEYS.system,
-  COPY_SYSTEM,
+  COPY_KEYS.system,
 ]);
 const SHOWN_BYTES = 60;
 
 export function spaceOf(store: KvStore, isSystem: boolean): KvStore {
-  return isSystem ? wholeOf(store.system(COPY_SYSTEM)).store : store;
+  return isSystem ? wholeOf(store.system(COPY_KEYS.system)).store : store;
 }
 
 export function copyKey(name: string): Uint8Array {
-  return prefixOfSystem(COPY_SYSTEM).add(name);
+  return prefixOfSystem(COPY_KEYS.system).add(name);
 }
 
 export function travels({ isSystem, key }: StoredKey): boolean {

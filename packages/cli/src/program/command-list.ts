@@ -51,6 +51,7 @@ const GROUPS: Readonly<Record<string, readonly (readonly [name: string, load: Lo
     ['check', async () => (await import('../commands/check.ts')).addCheck],
     ['salvage', async () => (await import('../commands/salvage.ts')).addSalvage],
     ['unlock', async () => (await import('../commands/unlock.ts')).addUnlock],
+    ['unseal', async () => (await import('../commands/unseal.ts')).addUnseal],
     ['reset-clock', async () => (await import('../commands/reset-clock.ts')).addResetClock],
   ],
   'Users and API keys:': [

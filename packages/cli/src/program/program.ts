@@ -136,6 +136,7 @@ function groupCommands(program: Command): Command {
 /** The error for `--url` with a command that lacks this option. */
 function urlRefusal(command: Command, isPostgres: boolean): Error {
   if (command.name() === 'copy') return usage('copy takes its stores as FROM and TO, not with --url');
+  if (command.name() === 'unseal') return usage('unseal takes its store as STORE, not with --url');
   return isPostgres ? notOnPostgres(command) : needsDirectory('this command');
 }
 

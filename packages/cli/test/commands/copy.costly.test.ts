@@ -8,7 +8,8 @@ import { HAS_POSTGRES, sharedPostgres } from '@htkv/development/postgres-server'
 import { FOLLOWER_ONLY, SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 import { open, type Database } from '@htkv/open';
-import { BACKUP_KEYS, RECEIPT_KEYS, SHARD_KEYS, TIER_KEYS } from '@htkv/store/internal';
+import { openPostgres } from '@htkv/postgres';
+import { BACKUP_KEYS, FOR_COPY, RECEIPT_KEYS, SHARD_KEYS, TIER_KEYS } from '@htkv/store/internal';
 import { TieredStore } from '@htkv/tiering';
 import { MemoryObjects } from '@htkv/tiering/testing';
 import { describe, expect, test } from 'vitest';
@@ -31,11 +32,24 @@ async function withDb<Result>(place: string, use: (db: Database) => Promise<Resu
   return await use(db);
 }
 
+/** Opens an unfinished target too, as a release before the mark does. */
+async function openAnyway(place: string, readOnly: boolean): Promise<KvStore & AsyncDisposable> {
+  const options = { readOnly, [FOR_COPY]: true };
+  return place.startsWith('postgres')
+    ? openPostgres(place, options)
+    : SingleNodeEngine.open({ ...options, dataDir: place });
+}
+
+async function intrude(place: string): Promise<void> {
+  await using store = await openAnyway(place, false);
+  await store.put('key/0', 'of another program');
+}
+
 /** Every entry with all its fields, without the copy's own. It reads a directory that is locked, too. */
 async function contentOf(place: string): Promise<string[]> {
-  await using db = await open(place, { readOnly: true });
+  await using store = await openAnyway(place, true);
   const lines: string[] = [];
-  for (const space of [db.store, db.store.system('namespaces'), db.store.system('mine')])
+  for (const space of [store, store.system('namespaces'), store.system('mine')])
     for await (const [key, { value, version, timestamp, expiresAt }] of space.fullEntries())
       lines.push(
         [
@@ -152,7 +166,7 @@ describe.for(WAYS)('from %s to %s', ([fromKind, toKind]) => {
     expect(await copy(from, used)).toMatchObject(failure('CLI_TARGET_TAKEN', 'has been written to'));
     expect(await copy('--follow', '--once', from, to)).toMatchObject({ code: 0 });
     expect(await copy(other, to)).toMatchObject(failure('CLI_TARGET_TAKEN', 'a copy of another store'));
-    await withDb(to, (db) => db.store.delete('key/0'));
+    await intrude(to);
     const content = await contentOf(to);
     expect(await copy(from, to)).toMatchObject(failure('CLI_TARGET_TAKEN', 'written by another program'));
     expect(await contentOf(to)).toEqual(content);
@@ -345,7 +359,7 @@ describe.runIf(HAS_POSTGRES)('PostgreSQL', () => {
   test('following stops when an application writes to the target', async () => {
     const [from, to] = [await storeOf([['k', 'v']]), await newPlace('postgres')];
     const command = await following(from, to);
-    await withDb(to, (db) => db.store.put('k', 'newer'));
+    await intrude(to);
     expect(await command.exit).toBe(1);
     expect(command.stderr()).toContain('written by another program');
   });

@@ -1,0 +1,81 @@
+/** The seal that `copy --finish` puts on its source, so that no write is acknowledged there that the target would lack. */
+import { errorCode, SingleNodeEngine } from '@htkv/engine';
+import { encodeSeal, sealedFor } from '@htkv/engine/internal';
+import { COPY_KEYS, copyUnfinished, FOR_COPY, storeSealed } from '@htkv/store/internal';
+
+import { withPostgres, type PostgresLocation } from '../context/postgres-location.ts';
+import { storeIdOf } from '../store/store-id.ts';
+import { sourceOpen } from './copy-failures.ts';
+import { COPY_MEMORY_BUDGET } from './copy-source.ts';
+import { withTarget } from './copy-target.ts';
+
+type Location = string | PostgresLocation;
+
+interface Seal {
+  /** Where the store has moved. */
+  readonly target: string | undefined;
+  readonly set: (target: string | undefined) => Promise<unknown>;
+}
+
+/** Resolves with whether the store had this seal already. Rejects with `STORAGE_SEALED` if it has another. */
+export function seal(location: Location, target: string): Promise<boolean> {
+  return withSeal(location, true, async (found) => {
+    if (found.target === undefined) await found.set(target);
+    else if (found.target !== target) throw storeSealed(found.target);
+    return found.target !== undefined;
+  });
+}
+
+/** Resolves with the location for which the store was sealed. */
+export function unseal(location: Location): Promise<string | undefined> {
+  return withSeal(location, false, async ({ target, set }) => {
+    if (target !== undefined) await set(undefined);
+    return target;
+  });
+}
+
+/** For a target whose source is gone, or that a program has written to. Resolves with whether it was unfinished. */
+export function acceptUnfinished(to: Location): Promise<boolean> {
+  return withTarget({ to, maxLogSize: undefined }, 'write', async (store) => {
+    const marks = store.system(COPY_KEYS.system);
+    return (
+      (await marks.has(COPY_KEYS.unfinished)) && (await marks.delete(COPY_KEYS.unfinished)) === 'removed'
+    );
+  });
+}
+
+async function withSeal<Result>(
+  location: Location,
+  isSealing: boolean,
+  use: (seal: Seal) => Promise<Result>,
+): Promise<Result> {
+  if (typeof location !== 'string') {
+    const { sealOf, setSeal } = await import('@htkv/postgres/internal');
+    return withPostgres(location, isSealing ? 'seal' : 'write', async (store) =>
+      use({ target: await sealOf(store), set: (target) => setSeal(store, target) }),
+    );
+  }
+  const config = {
+    dataDir: location,
+    createIfMissing: false,
+    memoryBudget: COPY_MEMORY_BUDGET,
+    expirySweepIntervalMs: 0,
+    [FOR_COPY]: true,
+  };
+  const engine = await SingleNodeEngine.open(config).catch((error: unknown) => {
+    throw isSealing && errorCode(error) === 'STORAGE_LOCKED' ? sourceOpen(location) : error;
+  });
+  try {
+    const [storeId, marks] = [await storeIdOf(location, engine), engine.system(COPY_KEYS.system)];
+    if (marks.has(COPY_KEYS.unfinished)) throw copyUnfinished(location);
+    return await use({
+      target: sealedFor(marks.get(COPY_KEYS.seal), storeId),
+      set: (target) =>
+        target === undefined
+          ? marks.delete(COPY_KEYS.seal)
+          : marks.put(COPY_KEYS.seal, encodeSeal(storeId, target)),
+    });
+  } finally {
+    await engine.close();
+  }
+}

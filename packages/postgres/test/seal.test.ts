@@ -13,7 +13,7 @@ import { describe, expect, test } from 'vitest';
 import { newPlace } from './observed.ts';
 
 const DUMP = new URL('../../repo-tests/released/d4cbd00a/stores/postgres/dump.sql', import.meta.url);
-const SEALED = { code: 'STORAGE_SEALED', message: expect.stringContaining('moved to elsewhere') as string };
+const SEALED = { code: 'ENGINE_SEALED', message: expect.stringContaining('moved to elsewhere') as string };
 
 async function releasedPlace(): ReturnType<typeof newPlace> {
   const place = await newPlace();

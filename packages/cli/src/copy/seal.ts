@@ -17,7 +17,7 @@ interface Seal {
   readonly set: (target: string | undefined) => Promise<unknown>;
 }
 
-/** Resolves with whether the store had this seal already. Rejects with `STORAGE_SEALED` if it has another. */
+/** Resolves with whether the store had this seal already. Rejects with `ENGINE_SEALED` if it has another. */
 export function seal(location: Location, target: string): Promise<boolean> {
   return withSeal(location, true, async (found) => {
     if (found.target === undefined) await found.set(target);

@@ -14,7 +14,7 @@ import { runCommand } from '../captured-io.ts';
 type Kind = 'directory' | 'postgres';
 
 const KINDS: readonly Kind[] = HAS_POSTGRES ? ['directory', 'postgres'] : ['directory'];
-const [INCOMPLETE, SEALED] = [{ code: 'STORAGE_INCOMPLETE' }, { code: 'STORAGE_SEALED' }];
+const [INCOMPLETE, SEALED] = [{ code: 'STORAGE_INCOMPLETE' }, { code: 'ENGINE_SEALED' }];
 
 async function newPlace(kind: Kind): Promise<string> {
   return kind === 'directory' ? join(freshDirectory(), 'data') : (await sharedPostgres()).newStoreUrl();

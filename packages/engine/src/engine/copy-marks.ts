@@ -24,7 +24,7 @@ export function sealedFor(record: Uint8Array | undefined, storeId: string): stri
   return seal.storeId === storeId ? seal.target : undefined;
 }
 
-/** Closes the store if it throws `STORAGE_INCOMPLETE` or `STORAGE_SEALED`. */
+/** Closes the store if it throws `STORAGE_INCOMPLETE` or `ENGINE_SEALED`. */
 export function requireNoCopyMark(store: LogStore, { dataDir, readOnly }: CheckedConfig): void {
   const read = (name: string): Uint8Array | undefined => {
     const entry = store.system.read(systemKey(COPY_KEYS.system, utf8(name)));

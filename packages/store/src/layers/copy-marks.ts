@@ -27,7 +27,7 @@ export function copyUnfinished(name: string): CodedError {
 
 export function storeSealed(target: string, cause?: unknown): CodedError {
   return new CodedError(
-    'STORAGE_SEALED',
+    'ENGINE_SEALED',
     `the store has moved to ${target}, and takes no more writes; use that location, or run htkvctl unseal to write here again`,
     { cause },
   );

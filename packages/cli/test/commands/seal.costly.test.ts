@@ -99,11 +99,10 @@ describe.for(KINDS)('with a %s', (kind) => {
     // A terminal gets progress, which the command waits for.
     const stderr = {
       isTTY: true,
-      write: (chunk: Uint8Array, onWritten: () => void): boolean => {
-        if (/keys? co/.test(Buffer.from(chunk).toString()))
-          attempt ??= write(from)
-            .catch((error: unknown) => error)
-            .finally(() => signals.emit('SIGINT'));
+      write: (_: Uint8Array, onWritten: () => void): boolean => {
+        attempt ??= write(from)
+          .catch((error: unknown) => error)
+          .finally(() => signals.emit('SIGINT'));
         void Promise.resolve(attempt).then(() => onWritten());
         return true;
       },

@@ -60,7 +60,11 @@ export const sets = {
       mkdirSync(join(killed, '.replacement'));
       renameSync(join(folder, 'built'), join(killed, '.replacement', 'built'));
       writeFileSync(join(killed, 'UNFINISHED'), '');
-      for (const dataDir of [join(folder, 'store'), killed]) {
+      // This release did not record whether the other host wrote while the directory was open.
+      await assert.rejects(deploy('back', loadObjects(folder, freshFolder()), join(folder, 'store')), { code: 'BACKUP_OUTDATED' });
+      await using outdated = await open(join(folder, 'store'), QUIET);
+      assert.deepEqual(await outdated.get('runs'), ['first'], 'the directory keeps its writes');
+      for (const dataDir of [freshFolder(), killed]) {
         assert.deepEqual(await deploy('back', loadObjects(folder, freshFolder()), dataDir), ['first', 'on another host', 'back']);
       }
     },

@@ -62,8 +62,10 @@ export const sets = {
       assert.ok((await pruneAt(heldAt + DAY / 2, released)).includes(line), 'only the hold keeps the timeline');
 
       const before = load('before');
-      assert.deepEqual(await deploy('back', before, join(folder, 'outdated')), latest);
-      assert.ok(holdsIn(before).length > 0, 'a start that removes writes puts a hold on their timeline');
+      await assert.rejects(deploy('back', before, join(folder, 'outdated')), { code: 'BACKUP_OUTDATED' });
+      await using outdated = await open(join(folder, 'outdated'), QUIET);
+      assert.deepEqual(await outdated.get('runs'), ['first', 'removed'], 'the directory keeps its writes');
+      assert.deepEqual(await deploy('back', before), latest);
       assert.deepEqual(await restoredRuns(before, line), ['first', 'removed']);
     },
   },

@@ -7,11 +7,13 @@ const TTL = { ttl: 2000 };
 const times = <Result>(length: number, make: (index: number) => Result): Result[] =>
   Array.from({ length }, (_, index) => make(index));
 
+const mockedNow = (): number => vi.getMockedSystemTime()!.getTime();
+
 /** Stops the clock, and returns a function that lets more than the `ttl` pass. */
 function stoppedClock(): () => void {
   vi.useFakeTimers({ toFake: ['Date'] });
   onTestFinished(() => void vi.useRealTimers());
-  return () => void vi.setSystemTime(Date.now() + 2500);
+  return () => void vi.setSystemTime(mockedNow() + 2500);
 }
 
 test.for(['awaited', 'not awaited', 'last'])(
@@ -67,9 +69,9 @@ test("an engine's transaction commits the expiry time that it has read back", as
     tx.put('read', '', TTL);
     pass();
     const { expiresAt } = tx.getEntry('read')!;
-    expect(expiresAt).toBe(Date.now() + TTL.ttl);
+    expect(expiresAt).toBe(mockedNow() + TTL.ttl);
     tx.put('unread', '', TTL);
-    vi.setSystemTime(Date.now() + 1000);
+    vi.setSystemTime(mockedNow() + 1000);
     return expiresAt!;
   });
   expect(['read', 'unread'].map((key) => engine.getEntry(key)?.expiresAt)).toEqual([seen, seen + 1000]);
@@ -80,5 +82,5 @@ test('an update of bytes waits behind another', async () => {
   await using db = await open(':memory:');
   await db.store.put('key', 'old');
   await Promise.all([db.store.update('key', () => (pass(), 'first')), db.store.update('key', 'second', TTL)]);
-  expect((await db.store.getEntry('key'))?.expiresAt).toBe(Date.now() + TTL.ttl);
+  expect((await db.store.getEntry('key'))?.expiresAt).toBe(mockedNow() + TTL.ttl);
 });

@@ -1,7 +1,7 @@
 /** Refuses arguments that have the right type, but would not do what the caller means. */
 import { ArgumentRangeError, ArgumentTypeError, type Command } from '@htkv/state';
 
-import type { Clock } from './write-commands.ts';
+import type { Clock } from '../base/clock.ts';
 
 const BOUNDS = ['prefix', 'startsWith', 'gt', 'gte', 'lt', 'lte', 'through'];
 /** As seconds, these times are in the years 2001 to 2286; as milliseconds, in early 1970. */

@@ -4,6 +4,7 @@
  */
 import type { BatchCommand, SingleCommand } from '@htkv/state';
 
+import type { Clock } from '../base/clock.ts';
 import { pooledText } from './byte-pool.ts';
 import { encodeInput, type SingleInput } from './command-input.ts';
 import { checkMilliseconds } from './likely-mistakes.ts';
@@ -21,10 +22,6 @@ import {
   type ExpiryOptions,
   type PutOptions,
 } from './write-options.ts';
-
-export interface Clock {
-  now(): number;
-}
 
 /** Key and value are checked already. A `ttl` counts from the clock's time now. Throws a `TypeError` or `RangeError`. */
 export function setCommand(

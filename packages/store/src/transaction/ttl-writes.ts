@@ -2,7 +2,7 @@
  * A `ttl` in a transaction counts from the commit, because the attempt may wait for its turn or its callback for longer than that.
  * An attempt that reads such a write back sees an expiry time, so there it counts from that read.
  */
-import type { Clock } from '../input/write-commands.ts';
+import type { Clock } from '../base/clock.ts';
 import type { OwnWrite } from './own-writes.ts';
 
 /** Writes share it, so that a document and its index entries expire together. */

@@ -5,7 +5,7 @@ import {
   NO_OPTIONS,
   Reservations,
   runTransaction,
-  type Clock,
+  type Clocked,
   type TransactionTarget,
 } from '@htkv/store/internal';
 
@@ -20,13 +20,13 @@ export type SubmitBatch = (
 export class SubmittedTransactions {
   readonly #store: Pick<KvEngine, 'snapshot'>;
   readonly #submit: SubmitBatch;
-  readonly #clock: Clock;
+  readonly #clock: Clocked;
   readonly #reservations: Reservations;
 
   constructor(
     store: Pick<KvEngine, 'snapshot'>,
     submit: SubmitBatch,
-    clock: Clock,
+    clock: Clocked,
     reservations: Reservations = new Reservations(),
   ) {
     this.#store = store;

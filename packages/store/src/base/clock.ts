@@ -1,4 +1,4 @@
-/** The time by which a store's entries expire, in milliseconds since the epoch. */
-export interface Clock {
+/** A store with a time of its own, by which its entries expire. */
+export interface Clocked {
   now(): number;
 }

@@ -1,7 +1,7 @@
 /** Refuses arguments that have the right type, but would not do what the caller means. */
 import { ArgumentRangeError, ArgumentTypeError, type Command } from '@htkv/state';
 
-import type { Clock } from '../base/clock.ts';
+import type { Clocked } from '../base/clock.ts';
 
 const BOUNDS = ['prefix', 'startsWith', 'gt', 'gte', 'lt', 'lte', 'through'];
 /** As seconds, these times are in the years 2001 to 2286; as milliseconds, in early 1970. */
@@ -26,7 +26,7 @@ export function definedBounds<Range extends object>(range: Range): Partial<Range
 }
 
 /** Throws a `RangeError` for a time in seconds. The clock of a test may really be in 1970. */
-export function checkMilliseconds(expiresAt: number | undefined, clock: Clock): void {
+export function checkMilliseconds(expiresAt: number | undefined, clock: Clocked): void {
   if (expiresAt === undefined || expiresAt >= SECONDS_END || expiresAt < SECONDS_MIN) return;
   if (clock.now() < SECONDS_END) return;
   throw new ArgumentRangeError(
@@ -35,7 +35,7 @@ export function checkMilliseconds(expiresAt: number | undefined, clock: Clock): 
 }
 
 /** Returns `command` after {@link checkMilliseconds}. One with a timestamp repeats an earlier write, and is accepted. */
-export function inMilliseconds<Checked extends Command>(command: Checked, clock: Clock): Checked {
+export function inMilliseconds<Checked extends Command>(command: Checked, clock: Clocked): Checked {
   if (command.timestamp !== undefined) return command;
   if (command.type === 'set') checkMilliseconds(command.expiresAt, clock);
   else if (command.type === 'batch') for (const each of command.commands) inMilliseconds(each, clock);

@@ -4,7 +4,7 @@
  */
 import type { BatchCommand, SingleCommand } from '@htkv/state';
 
-import type { Clock } from '../base/clock.ts';
+import type { Clocked } from '../base/clock.ts';
 import { pooledText } from './byte-pool.ts';
 import { encodeInput, type SingleInput } from './command-input.ts';
 import { checkMilliseconds } from './likely-mistakes.ts';
@@ -25,7 +25,7 @@ import {
 
 /** Key and value are checked already. A `ttl` counts from the clock's time now. Throws a `TypeError` or `RangeError`. */
 export function setCommand(
-  clock: Clock,
+  clock: Clocked,
   key: Uint8Array,
   value: Uint8Array,
   options: PutOptions,
@@ -60,7 +60,11 @@ export function batchCommand(commands: readonly SingleInput[], options: BatchOpt
 }
 
 /** The batch that puts these entries. Throws a `TypeError` or `RangeError`. */
-export function putBatch(entries: Iterable<EntryInput>, options: ExpiryOptions, clock: Clock): BatchCommand {
+export function putBatch(
+  entries: Iterable<EntryInput>,
+  options: ExpiryOptions,
+  clock: Clocked,
+): BatchCommand {
   const expiresAt = options === NO_OPTIONS ? undefined : expiryOf(options, () => clock.now());
   return { type: 'batch', commands: allSetCommands(entries, expiresAt, () => clock.now()) };
 }

@@ -2,15 +2,15 @@
  * A `ttl` in a transaction counts from the commit, because the attempt may wait for its turn or its callback for longer than that.
  * An attempt that reads such a write back sees an expiry time, so there it counts from that read.
  */
-import type { Clock } from '../base/clock.ts';
+import type { Clocked } from '../base/clock.ts';
 import type { OwnWrite } from './own-writes.ts';
 
 /** Writes share it, so that a document and its index entries expire together. */
 export class TtlStart {
-  readonly #clock: Clock;
+  readonly #clock: Clocked;
   #time: number | undefined;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clocked) {
     this.#clock = clock;
   }
 

@@ -15,6 +15,7 @@ import { attemptOn } from './transaction.ts';
 export type SubmitBatch = (
   batch: BatchCommand,
   options: DurabilityOption,
+  freesRoom: boolean | undefined,
 ) => Promise<readonly ApplyOutcome[]>;
 
 export class SubmittedTransactions {
@@ -44,8 +45,8 @@ export class SubmittedTransactions {
       store,
       reservations: this.#reservations,
       attempt: (each, { number }) => attemptOn(store.snapshot(), each, number, store, this.#clock),
-      submit: async (batch, { durability }) => {
-        const outcomes = await this.#submit(batch, { durability });
+      submit: async (batch, { durability, freesRoom }) => {
+        const outcomes = await this.#submit(batch, { durability }, freesRoom);
         return outcomes.every(changesState) ? { whenDone: Promise.resolve() } : undefined;
       },
     };

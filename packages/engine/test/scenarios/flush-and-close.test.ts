@@ -139,6 +139,8 @@ test('every call of a closed engine says ENGINE_CLOSED', async () => {
     onWritesLost: () => engine.onWritesLost(() => undefined),
     writesSoFar: () => engine.writesSoFar(),
     rollbacks: () => engine.rollbacks,
+    flushEngine: () => engine.flushEngine(),
+    withWriterLock: () => engine.withWriterLock(() => undefined),
     putManySync: () => engine.putManySync([['k', 'v']]),
     incrementSync: () => engine.incrementSync('k'),
     updateSync: () => engine.updateSync('k', 'v'),

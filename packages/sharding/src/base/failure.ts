@@ -1,12 +1,18 @@
 /** The operating errors of sharded stores. */
-import { CodedError } from '@htkv/state';
+import { CodedError, errorCode } from '@htkv/state';
 
-/** Some shards have their part of a batch. The others get theirs with the next batch, or when the store is opened. */
+/** Whether a shard had no space for a write, of which it has then kept nothing. */
+export function isOutOfSpace(error: unknown): boolean {
+  const code = errorCode(error);
+  return code === 'STORAGE_NO_SPACE' || code === 'STORAGE_FULL';
+}
+
+/** A batch is committed, but its result in a shard is unknown. */
 export function batchUnfinished(cause: unknown): CodedError {
   return new CodedError(
     'SHARDING_BATCH_UNFINISHED',
     'a shard failed to write its part of a batch; do not retry, ' +
-      'because the batch will be completed before the next one or when the store is reopened',
+      'because the batch is committed, and will be completed when the shard works again',
     { cause },
   );
 }

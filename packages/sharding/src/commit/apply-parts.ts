@@ -1,17 +1,17 @@
 /**
- * Writes the parts of one batch to their shards, so that a crash leaves all of them or none. Requires that nothing else
- * writes to these shards.
+ * Writes the parts of one batch to their shards. Each part remembers all others, so the batch is committed when the first is
+ * written; a shard that then fails is marked as unfinished. Requires that nothing else writes to these shards.
  */
-import type { Commit, Durability } from '@htkv/engine';
+import type { Commit } from '@htkv/engine';
 import { keyText, type SingleCommand } from '@htkv/state';
 import { wait, type Steps } from '@htkv/store/internal';
 
+import { batchUnfinished, isOutOfSpace } from '../base/failure.ts';
 import type { LayoutBoard } from '../placement/layout-board.ts';
 import type { Layout } from '../placement/layout.ts';
 import { encodeBatchRecord, encodePart, NO_PART, type BatchRecord } from '../records/batch-record.ts';
 import { setRecord } from '../records/records.ts';
-import type { ApplyOptions, Shard } from '../shard/shard.ts';
-import { failureOf, type ShardWrites } from './batch-outcome.ts';
+import type { Shard } from '../shard/shard.ts';
 import type { BatchSlots } from './batch-slots.ts';
 
 export interface Part {
@@ -32,19 +32,18 @@ export interface PartWriting {
   readonly layout: Layout;
 }
 
-export interface AppliedPart extends ShardWrites {
-  /** Without the record of the batch. */
-  readonly commit: Commit;
-}
-
-/** If a part fails, nothing is written, or it throws `SHARDING_BATCH_UNFINISHED`. */
-export function* applyParts(writing: PartWriting, parts: readonly Part[]): Steps<readonly AppliedPart[]> {
-  return parts.length === 1 ? [yield* applyPart(parts[0]!)] : yield* applyAll(writing, parts, false);
-}
-
-function* applyPart({ shard, commands }: Part, options?: ApplyOptions): Steps<AppliedPart> {
-  const commit = yield* wait(shard.apply(commands, options));
-  return { shard, commit, pending: shard.pending() };
+/**
+ * Returns the commit of each part; undefined for one that had no space, whose keys all get `nextVersion()` of their shard. It
+ * throws if the first part fails, and `SHARDING_BATCH_UNFINISHED` if the result of another is unknown.
+ */
+export function* applyParts(
+  writing: PartWriting,
+  parts: readonly Part[],
+  freesRoom: boolean,
+): Steps<readonly (Commit | undefined)[]> {
+  if (parts.length > 1) return yield* applyAll(writing, parts, false, freesRoom);
+  const { shard, commands } = parts[0]!;
+  return [yield* wait(shard.apply(commands, { atomic: 'perItem', freesRoom }))];
 }
 
 /**
@@ -52,59 +51,68 @@ function* applyPart({ shard, commands }: Part, options?: ApplyOptions): Steps<Ap
  * the first; if that shard refuses a version, nothing is written.
  */
 export function* applyMove(writing: PartWriting, arriving: Part, leaving: Part): Steps<Commit> {
-  return (yield* applyAll(writing, [arriving, leaving], true))[0]!.commit;
+  return (yield* applyAll(writing, [arriving, leaving], true, false))[0]!;
 }
 
 function* applyAll(
   writing: PartWriting,
   parts: readonly Part[],
   isMove: boolean,
-): Steps<readonly AppliedPart[]> {
+  freesRoom: boolean,
+): Steps<readonly (Commit | undefined)[]> {
   const { board, slots } = writing;
   const atomic = isMove ? 'allOrNothing' : 'perItem';
   const slot = slots.take();
   const encoded = new Map(
     parts.map((part) => [part.shard.index, encodePart(part.remembered ?? remembered(part))] as const),
   );
+  // Before the turn advances: a reader that finds no mark and an unchanged turn has met no batch.
+  for (const { shard } of parts) board.beginBatch(shard.index);
   const batch = newBatch(writing, encoded, isMove ? parts[0]!.shard : undefined);
-  const applied: AppliedPart[] = [];
-  const abandon = (): void => {
-    for (const { shard } of parts) board.markUnfinished(shard.index, false);
-    slots.giveBack(slot);
-  };
-  for (const { shard } of parts) board.markUnfinished(shard.index, true);
-  for (const part of parts) {
-    const records = [setRecord(slot.name, encodeBatchRecord(batch, part.shard.index))];
-    try {
-      applied.push(yield* applyPart(part, { atomic, records }));
-    } catch (error) {
-      if (applied.length === 0) abandon();
-      // A write that has to move its key first is not made, whatever becomes of the move.
-      throw isMove ? error : failureOf(applied, error);
+  const commits: (Commit | undefined)[] = [];
+  let isRefused = false;
+  try {
+    for (const [at, { shard, commands }] of parts.entries()) {
+      const records = [setRecord(slot.name, encodeBatchRecord(batch, shard.index))];
+      const isResultKnown = shard.nextVersion() !== undefined;
+      try {
+        // Once the batch is committed, its parts may use the reserve of a full device.
+        commits.push(yield* wait(shard.apply(commands, { atomic, records, freesRoom: freesRoom || at > 0 })));
+      } catch (error) {
+        isRefused = at === 0 && isOutOfSpace(error);
+        // A write that has to move its key first is not made, whatever becomes of the move.
+        if (at === 0 || isMove) throw error;
+        // What is derived from this part's record must not outlast it.
+        parts[0]!.shard.settle();
+        if (!isResultKnown || !isOutOfSpace(error)) throw batchUnfinished(error);
+        commits.push(undefined);
+      }
+      isRefused = isMove && !commits[0]!.applied;
+      if (isRefused) break;
     }
-    if (isMove && !applied[0]!.commit.applied) {
-      abandon();
-      return applied;
-    }
+    return commits;
+  } finally {
+    for (const [at, { shard }] of parts.entries())
+      board.endBatch(shard.index, isRefused || commits[at] !== undefined);
+    // The slot of an unfinished batch keeps its record until the store is closed.
+    if (isRefused) slots.giveBack(slot);
+    else if (parts.every((_, at) => commits[at] !== undefined))
+      slots.giveBack({ ...slot, ends: parts.map(({ shard }, at) => [shard, commits[at]!.sequence]) });
   }
-  for (const { shard } of parts) board.markUnfinished(shard.index, false);
-  slots.giveBack({ ...slot, ends: applied.map(({ shard, commit }) => [shard, commit.sequence]) });
-  return applied;
 }
 
 /**
- * Writes one half of a move of keys between `shards` by itself. Its record only says that they were moved.
+ * Writes one half of a move of keys between `shards` by itself, to the disk. Its record only says that they were moved.
  */
 export function* applyHalfMove(
   writing: PartWriting,
   shards: readonly Shard[],
   { shard, commands }: Part,
-  durability?: Durability,
 ): Steps<Commit> {
   const slot = writing.slots.take();
   const batch = newBatch(writing, new Map(shards.map(({ index }) => [index, NO_PART])), shard);
   const records = [setRecord(slot.name, encodeBatchRecord(batch, shard.index))];
-  const commit = yield* wait(shard.apply(commands, { atomic: 'allOrNothing', durability, records }));
+  const commit = yield* wait(shard.apply(commands, { atomic: 'allOrNothing', durability: 'disk', records }));
   writing.slots.giveBack({ ...slot, ends: [[shard, commit.sequence]] });
   return commit;
 }

@@ -27,7 +27,7 @@ export class BatchSlots {
   /** A slot whose last batch is on disk in every shard, or a new one. */
   take(): BatchSlot {
     const slot = this.#used[this.#next];
-    if (slot?.ends.every(([shard, sequence]) => this.#isOnDisk(shard, sequence)) !== true) {
+    if (slot?.ends.every(([shard, sequence]) => shard.isDurable(sequence)) !== true) {
       return { name: `${BATCHES}${this.#board.newSlot()}`, ends: [] };
     }
     this.#next += 1;
@@ -41,9 +41,11 @@ export class BatchSlots {
   giveBack(slot: BatchSlot): void {
     this.#used.push(slot);
   }
+}
 
-  /** The durable sequence also passes a part that was rolled back. */
-  #isOnDisk(shard: Shard, sequence: Commit['sequence']): boolean {
-    return shard.isDurable(sequence) && !this.#board.hasLost(shard);
-  }
+/** The lowest number from which on no slot has one of these names. */
+export function slotAfter(names: Iterable<string>): number {
+  let next = 0;
+  for (const name of names) next = Math.max(next, Number(name.slice(BATCHES.length)) + 1);
+  return next;
 }

@@ -1,10 +1,11 @@
 /**
- * A batch that concerns several shards: first every condition is checked in every shard, then each gets its part. Requires
- * that nothing else writes to these shards.
+ * A batch that concerns several shards: what it reads is synced, every condition is checked in every shard, and then each gets
+ * its part. Requires that nothing else writes to these shards.
  */
 import type { ApplyOutcome, Commit } from '@htkv/engine';
 import {
   isCancelled,
+  isConditional,
   changesState,
   digestVersions,
   type BatchCommand,
@@ -19,7 +20,6 @@ import { readMerged, versionPairs, type ReadPairs } from '../range/merged-range.
 import { REFUSED } from '../records/records.ts';
 import type { Shard } from '../shard/shard.ts';
 import { applyParts, type Part, type PartWriting } from './apply-parts.ts';
-import type { ShardWrites } from './batch-outcome.ts';
 
 /** The commands and conditions of a batch that concern one shard. */
 interface Share {
@@ -30,21 +30,14 @@ interface Share {
   readonly conditions: KeyCondition[];
 }
 
-/** A larger batch gets a dry run first, because a shard may have no space for its part. */
-const UNTRIED_BYTES_MAX = 1_048_576;
-
 export interface ShardedBatch extends BatchCommand {
   /** The package whose system keys `ranges` cover; undefined for user keys. */
   readonly rangesOf?: string | undefined;
-  /**
-   * Lets a small write that frees space use the reserve for deletes on a full device; only for a batch of
-   * one shard.
-   */
+  /** Lets a small write that frees space use the reserve for deletes on a full device. */
   readonly freesRoom?: boolean | undefined;
 }
 
-/** The result of a batch without its sequence, and its parts. */
-export type CrossShardResult = Omit<Commit, 'sequence'> & { readonly written: readonly ShardWrites[] };
+export type CrossShardResult = Omit<Commit, 'sequence'>;
 
 interface Draft {
   readonly outcomes: ApplyOutcome[];
@@ -56,6 +49,8 @@ interface Draft {
 export interface BatchRouting {
   /** All shards that hold keys, in the order in which ranges read them. */
   readonly shards: readonly Shard[];
+  /** Those that the batch reads or writes. */
+  readonly concerned: readonly Shard[];
   readonly home: (key: RoutedKey) => Shard;
   /** The shard that a key was moved from; undefined unless keys move. */
   readonly left: ((key: RoutedKey) => Shard) | undefined;
@@ -65,7 +60,7 @@ export interface BatchRouting {
 
 export function* commitAcross(
   writing: PartWriting,
-  { shards, home, left, damaged }: BatchRouting,
+  { shards, concerned, home, left, damaged }: BatchRouting,
   batch: ShardedBatch,
 ): Steps<CrossShardResult> {
   if (batch.commands.some((command) => command.type === 'set' && command.move !== undefined)) {
@@ -75,13 +70,20 @@ export function* commitAcross(
   }
   const shares = sharesOf(batch, home);
   const draft: Draft = { outcomes: [], existed: [], versions: batch.commands.map(() => undefined) };
+  const writers = shares.filter(({ commands }) => commands.length > 0).map(({ shard }) => shard);
+  const mayRefuse = batch.commands.some(mayBeRefused);
+  if (writers.length > 0 && (mayRefuse || isConditional(batch))) {
+    // A shard's own log keeps its earlier writes ahead of a commit that no other shard has.
+    for (const shard of concerned) if (writers.some((writer) => writer !== shard)) shard.settle();
+  }
   if (!(yield* conditionsHold(shards, shares, batch))) return yield* refusedAll(shares, draft);
-  const isTried = needsTrial(batch);
+  // The records of the batch would hide from a shard that it only deletes.
+  const freesRoom = batch.freesRoom === true || batch.commands.every(({ type }) => type === 'delete');
+  // A shard that is short of space has to refuse before the batch is committed.
+  const isTried = mayRefuse || writers.length > 1 || left !== undefined;
   if (isTried) {
-    for (const share of shares) yield* tryShare(share, draft);
-    if (isCancelled(draft.outcomes, batch.atomic)) {
-      return { ...draft, applied: false, written: [] };
-    }
+    for (const share of shares) if (share.commands.length > 0) yield* tryShare(share, draft, freesRoom);
+    if (isCancelled(draft.outcomes, batch.atomic)) return { ...draft, applied: false };
   }
   const effective = shares
     .map((share) => (isTried ? withoutRefused(share, draft.outcomes) : share))
@@ -90,17 +92,20 @@ export function* commitAcross(
     left === undefined || (effective.length < 2 && damaged.size === 0)
       ? effective
       : withDeletions(effective, left);
-  const written = parts.length === 0 ? [] : yield* applyParts(writing, parts);
+  const nextVersions = effective.map(({ shard }) => shard.nextVersion());
+  const commits = parts.length === 0 ? [] : yield* applyParts(writing, parts, freesRoom);
   for (const [index, { indexes }] of effective.entries()) {
-    const { outcomes, existed, versions } = written[index]!.commit;
+    // Without a commit, the result is that of the dry run.
+    const commit = commits[index];
     for (const [at, batchIndex] of indexes.entries()) {
-      draft.outcomes[batchIndex] = outcomes[at]!;
-      draft.existed[batchIndex] = existed[at]! || damaged.has(batch.commands[batchIndex]!);
-      draft.versions[batchIndex] = versions[at];
+      const command = batch.commands[batchIndex]!;
+      const existed = commit?.existed[at] ?? draft.existed[batchIndex]!;
+      draft.outcomes[batchIndex] = commit?.outcomes[at] ?? draft.outcomes[batchIndex]!;
+      draft.existed[batchIndex] = existed || damaged.has(command);
+      draft.versions[batchIndex] = commit ? commit.versions[at] : (command.version ?? nextVersions[index]);
     }
   }
-  const applied = batch.commands.length === 0 || draft.outcomes.some(changesState);
-  return { ...draft, applied, written };
+  return { ...draft, applied: batch.commands.length === 0 || draft.outcomes.some(changesState) };
 }
 
 function sharesOf({ commands, conditions = [] }: BatchCommand, home: (key: RoutedKey) => Shard): Share[] {
@@ -148,7 +153,7 @@ function* conditionsHold(
   const read: ReadPairs<number> =
     rangesOf === undefined ? versionPairs : (store, range) => versionPairs(store.system(rangesOf), range);
   for (const { shard, conditions } of shares) {
-    if (conditions.length > 0 && !(yield* wait(shard.apply([], { conditions }))).applied) return false;
+    if (conditions.length > 0 && !(yield* wait(shard.test([], { conditions }))).applied) return false;
   }
   for (const { digest, ...range } of ranges) {
     if (digestVersions(yield* readMerged(shards, read, range)) !== digest) return false;
@@ -169,25 +174,14 @@ function* refusedAll(shares: readonly Share[], draft: Draft): Steps<CrossShardRe
       );
     }
   }
-  return { ...draft, applied: false, written: [] };
-}
-
-/** Whether some command may be refused, or a shard may have no space for its part. */
-function needsTrial({ commands }: BatchCommand): boolean {
-  let bytes = 0;
-  for (const command of commands) {
-    if (mayBeRefused(command)) return true;
-    if (command.type === 'set') bytes += command.value.length;
-    bytes += command.key.length;
-  }
-  return bytes > UNTRIED_BYTES_MAX;
+  return { ...draft, applied: false };
 }
 
 /**
  * A dry run of a shard's commands: one more command, which is always refused, makes the batch write nothing.
  */
-function* tryShare({ shard, commands, indexes }: Share, draft: Draft): Steps<void> {
-  const trial = shard.apply(commands, { atomic: 'allOrNothing', records: [REFUSED] });
+function* tryShare({ shard, commands, indexes }: Share, draft: Draft, freesRoom: boolean): Steps<void> {
+  const trial = shard.test(commands, { atomic: 'allOrNothing', records: [REFUSED], freesRoom });
   const { outcomes, existed } = yield* wait(trial);
   for (const [at, batchIndex] of indexes.entries()) {
     draft.outcomes[batchIndex] = outcomes[at]!;

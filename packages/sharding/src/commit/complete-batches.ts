@@ -1,12 +1,11 @@
 /**
  * Completes the batches that some shards have and others have not: after a crash, after the death of a
- * thread, and after a full device rolled a part back. Requires that nothing else writes to the shards.
+ * thread, and after a shard has failed to write its part. Requires that nothing else writes to the shards.
  */
 import type { Awaitable, SingleInput } from '@htkv/engine';
 import { firstForm, type DeleteCommand, type SetCommand, type SingleCommand } from '@htkv/state';
 import { catchDamage, isUnreadableKey, wait, type Steps } from '@htkv/store/internal';
 
-import type { LayoutBoard } from '../placement/layout-board.ts';
 import {
   decodeBatchRecord,
   decodePart,
@@ -43,34 +42,67 @@ interface Found {
   readonly damaged: ReadonlySet<string>;
 }
 
-/** Returns the names of all batch records, and the last run that has any. */
-export function* completeBatches(shards: readonly Shard[]): Steps<{ slots: Set<string>; run: number }> {
+/** A part of a batch that its shard does not have. */
+export interface MissingPart {
+  readonly shard: Shard;
+  readonly batch: BatchRecord;
+  readonly slot: string;
+  readonly commands: readonly SingleCommand[];
+}
+
+export interface Completion {
+  /** The names of all batch records. */
+  readonly slots: ReadonlySet<string>;
+  /** The last run that has any. */
+  readonly run: number;
+  /** The parts that could not be written, in the order of their batches. */
+  readonly missing: readonly MissingPart[];
+  /** Why not. */
+  readonly failure: unknown;
+}
+
+/** Writes as many of the missing parts as it can. */
+export function* completeBatches(shards: readonly Shard[]): Steps<Completion> {
   const found: Found[] = [];
   for (const shard of shards) found.push(yield* recordsOf(shard));
   const lost: DeleteCommand[] = [];
+  const missing: MissingPart[] = [];
+  let failure: unknown;
   const inOrder = found
-    .flatMap(({ batches }) => [...batches])
-    .toSorted(([, left], [, right]) => left.run - right.run || left.turn - right.turn);
-  for (const [name, batch] of inOrder) {
-    for (const [index, part] of batch.parts) {
+    .flatMap(({ shard, batches }) => Array.from(batches, ([slot, batch]) => ({ holder: shard, slot, batch })))
+    .toSorted(({ batch: left }, { batch: right }) => left.run - right.run || left.turn - right.turn);
+  for (const { holder, slot, batch } of inOrder) {
+    for (const [index, bytes] of batch.parts) {
       const other = found[index];
-      if (part.length === 0 || other === undefined || has(other, name, batch)) continue;
-      const record = { ...batch, parts: new Map(Array.from(batch.parts.keys(), (each) => [each, NO_PART])) };
-      const records = [setRecord(name, encodeBatchRecord(record, index))];
-      const commands = yield* forUndamaged(other.shard, decodePart(part));
-      if (batch.isMove) lost.push(...(yield* lostBy(other.shard, commands)));
-      const renewed = yield* withVersion(other.shard, commands, batch.targetVersion);
-      yield* wait(
-        other.shard.apply([...commands.map(unconditional), ...renewed], { atomic: 'perItem', records }),
-      );
-      other.batches.set(name, record);
+      if (bytes.length === 0 || other === undefined || has(other, slot, batch)) continue;
+      const { shard } = other;
+      const part = { shard, batch, slot, commands: yield* forUndamaged(shard, decodePart(bytes)) };
+      other.batches.set(slot, batch);
+      try {
+        if (missing.some((earlier) => earlier.shard === shard)) throw failure;
+        // A part that is written again remembers no others, so it must not outlast the record that it comes from.
+        holder.settle();
+        lost.push(...(yield* writePart(part)));
+      } catch (error) {
+        failure ??= error;
+        missing.push(part);
+      }
     }
   }
   if (lost.length > 0) yield* writeAgain(shards, lost);
-  const all = found.flatMap(({ batches }) => [...batches]);
-  const runs = [...all.map(([, { run }]) => run), ...found.map(({ complete }) => complete.run)];
+  const runs = [...inOrder.map(({ batch }) => batch.run), ...found.map(({ complete }) => complete.run)];
   const slots = new Set(found.flatMap(({ batches, damaged }) => [...batches.keys(), ...damaged]));
-  return { slots, run: Math.max(0, ...runs) };
+  return { slots, run: runs.reduce((last, run) => Math.max(last, run), 0), missing, failure };
+}
+
+/** Returns the result of {@link lostBy}. */
+function* writePart({ shard, batch, slot, commands }: MissingPart): Steps<DeleteCommand[]> {
+  const record = { ...batch, parts: new Map(Array.from(batch.parts.keys(), (each) => [each, NO_PART])) };
+  const records = [setRecord(slot, encodeBatchRecord(record, shard.index))];
+  const lost = batch.isMove ? yield* lostBy(shard, commands) : [];
+  const all = [...commands.map(unconditional), ...(yield* withVersion(shard, commands, batch.targetVersion))];
+  yield* wait(shard.apply(all, { atomic: 'perItem', records, freesRoom: true }));
+  return lost;
 }
 
 function* recordsOf(shard: Shard): Steps<Found> {
@@ -128,7 +160,8 @@ function* withVersion(
 
 /**
  * The keys among `commands` that moved to another shard in a version that `source` does not have: a crash has undone that write. No
- * watch has returned it, and moves are not returned either.
+ * watch has returned it, and moves are not returned either. Only the records of releases up to 0.9.0, which moved keys
+ * before they were on disk, name that version.
  */
 function* lostBy(source: Shard, commands: readonly SingleCommand[]): Steps<DeleteCommand[]> {
   const lost: DeleteCommand[] = [];
@@ -157,31 +190,6 @@ function* writeAgain(shards: readonly Shard[], lost: readonly DeleteCommand[]): 
 /** Drops the condition of a delete, which only records the version that was moved. */
 function unconditional(command: SingleCommand): SingleCommand {
   return command.type === 'set' ? command : { ...command, ifVersion: undefined };
-}
-
-/**
- * Completes the batches if one of the shards has a batch that was begun and not ended. Requires that nothing
- * else writes to the shards.
- */
-export function* completeIfNeeded(board: LayoutBoard, shards: readonly Shard[]): Steps<void> {
-  if (!shards.some((shard) => board.isUnfinished(shard))) return;
-  // A part that is written again remembers no others, so it must not outlast the record that it comes from.
-  for (const shard of shards) settle(shard);
-  const rollbacks = shards.map((shard) => shard.rollbacks);
-  yield* completeBatches(shards);
-  // Afterwards the slots of these batches are used again.
-  for (const shard of shards) shard.pending().flushSync();
-  for (const [at, { index }] of shards.entries()) board.markComplete(index, rollbacks[at]!);
-}
-
-/** Afterwards each write of the shard is on disk, or rolled back. */
-function settle(shard: Shard): void {
-  const { rollbacks } = shard;
-  try {
-    shard.pending().flushSync();
-  } catch (error) {
-    if (shard.rollbacks === rollbacks) throw error;
-  }
 }
 
 function decodeComplete(bytes: Uint8Array | undefined): BatchTurn {

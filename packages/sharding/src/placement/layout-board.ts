@@ -3,7 +3,7 @@
  * batches over several shards were begun.
  *
  * ```
- * 32-bit words | layout | run | batch slots | 0 | turns, 2 | ... | 16 for each shard: writers, by parity of the layout | unfinished | rollbacks |
+ * 32-bit words | layout | run | batch slots | synced layout | turns, 2 | ... | 16 for each shard: writers, by parity of the layout | mark |
  * ```
  *
  * A write is counted in its shard from before it reads the layout until it was applied. So the thread that
@@ -16,14 +16,20 @@ import { Layout, SHARDS_MAX } from './layout.ts';
 const LAYOUT = 0;
 const RUN = 1;
 const SLOTS = 2;
+const SYNCED_LAYOUT = 3;
 /** The index of the turn counter, in words of 64 bits. */
 const TURNS = 2;
 
 /** A cache line, so that threads that write to different shards do not share one. */
 const WORDS_PER_SHARD = 16;
+const MARK = 2;
+
+/** The bits of a mark: a thread is writing a batch to the shard, and the shard may lack its part of an earlier one. */
+const RUNNING = 1;
 const UNFINISHED = 2;
-/** The rollbacks of the shard whose lost parts have been written again. */
-const ROLLBACKS = 3;
+
+/** How long a reader waits for a running batch without a lock. After that, its thread may have died. */
+const RUNNING_MS_MAX = 1000;
 
 /** A write lasts a minute at most: its thread waits no longer for the lock of a shard. */
 const WRITE_MS_MAX = 65_000;
@@ -41,12 +47,14 @@ export class LayoutBoard {
     this.#layout = new Layout(this.#words[LAYOUT]!);
   }
 
-  /** `run` distinguishes the batches of this opening from those of earlier ones. */
-  static create(layout: Layout, run: number): LayoutBoard {
+  /** `run` distinguishes the batches of this opening from those of earlier ones, whose slots are below `firstSlot`. */
+  static create(layout: Layout, run: number, firstSlot = 0): LayoutBoard {
     const memory = new SharedArrayBuffer((1 + SHARDS_MAX) * WORDS_PER_SHARD * Int32Array.BYTES_PER_ELEMENT);
     const words = new Int32Array(memory);
     words[LAYOUT] = layout.word;
+    words[SYNCED_LAYOUT] = layout.word;
     words[RUN] = run;
+    words[SLOTS] = firstSlot;
     return new LayoutBoard(memory);
   }
 
@@ -63,6 +71,11 @@ export class LayoutBoard {
   /** A number that no other batch slot of this run has. */
   newSlot(): number {
     return Atomics.add(this.#words, SLOTS, 1);
+  }
+
+  /** The last result of {@link nextTurn}. */
+  get turn(): number {
+    return Number(Atomics.load(this.#longWords, TURNS));
   }
 
   /** A number that is higher than all before it in this run. */
@@ -108,24 +121,46 @@ export class LayoutBoard {
     }
   }
 
-  /** Whether the shard may lack its part of a batch. Requires that nothing else writes to it. */
-  isUnfinished(shard: { readonly index: number; readonly rollbacks: number }): boolean {
-    return Atomics.load(this.#words, wordsOf(shard.index) + UNFINISHED) !== 0 || this.hasLost(shard);
+  /** Whether all writes that used an earlier layout are on disk. */
+  isSynced({ word }: Layout): boolean {
+    return Atomics.load(this.#words, SYNCED_LAYOUT) === word;
   }
 
-  /** Whether the shard has rolled writes back since it was last complete. */
-  hasLost({ index, rollbacks }: { readonly index: number; readonly rollbacks: number }): boolean {
-    return Atomics.load(this.#words, wordsOf(index) + ROLLBACKS) !== rollbacks;
+  markSynced({ word }: Layout): void {
+    Atomics.store(this.#words, SYNCED_LAYOUT, word);
   }
 
-  /** Records that the shard has all its parts on disk, unless it has had more than so many `rollbacks`. */
-  markComplete(shard: number, rollbacks: number): void {
-    Atomics.store(this.#words, wordsOf(shard) + ROLLBACKS, rollbacks);
-    this.markUnfinished(shard, false);
+  /** Whether the shard may lack its part of a batch that another shard has. */
+  isMarked(shard: number): boolean {
+    return Atomics.load(this.#words, wordsOf(shard) + MARK) !== 0;
   }
 
-  markUnfinished(shard: number, isUnfinished: boolean): void {
-    Atomics.store(this.#words, wordsOf(shard) + UNFINISHED, isUnfinished ? 1 : 0);
+  /** Whether a batch was begun in the shard, and has not ended. */
+  isRunning(shard: number): boolean {
+    return (Atomics.load(this.#words, wordsOf(shard) + MARK) & RUNNING) !== 0;
+  }
+
+  /** Blocks while other threads write batches to the shard. It takes no lock, since the caller may hold that of another shard. */
+  waitForBatch(shard: number): void {
+    const word = wordsOf(shard) + MARK;
+    for (let mark = Atomics.load(this.#words, word); (mark & RUNNING) !== 0;) {
+      if (Atomics.wait(this.#words, word, mark, RUNNING_MS_MAX) === 'timed-out') return;
+      mark = Atomics.load(this.#words, word);
+    }
+  }
+
+  /** Like the next two, it requires that nothing else writes to the shard. */
+  beginBatch(shard: number): void {
+    Atomics.or(this.#words, wordsOf(shard) + MARK, RUNNING);
+  }
+
+  endBatch(shard: number, hasPart: boolean): void {
+    this.mark(shard, !hasPart || (Atomics.load(this.#words, wordsOf(shard) + MARK) & UNFINISHED) !== 0);
+  }
+
+  mark(shard: number, isUnfinished: boolean): void {
+    Atomics.store(this.#words, wordsOf(shard) + MARK, isUnfinished ? UNFINISHED : 0);
+    Atomics.notify(this.#words, wordsOf(shard) + MARK);
   }
 }
 

@@ -54,12 +54,14 @@ export function* readMerged<Content>(
 
 /**
  * The first keys of a range. While keys move from some shards to others, those that they leave must come first in `shards`:
- * then a key that is present all the time is found in one of the two, or in both, and returned once.
+ * then a key that is present all the time is found in one of the two, or in both, and returned once. `patched` replaces the pairs
+ * of a shard, in any order.
  */
 export function* readPart<Content>(
   shards: readonly Shard[],
   read: ReadPairs<Content>,
   range: RangeOptions,
+  patched?: (shard: Shard, pairs: Pairs<Content>) => Pairs<Content>,
 ): Steps<MergedPart<Content>> {
   const { reverse = false, limit = Number.POSITIVE_INFINITY } = range;
   const most = Math.min(KEYS_PER_PART, limit);
@@ -67,9 +69,9 @@ export function* readPart<Content>(
   const found: [key: Uint8Array, content: Content][] = [];
   /** Keys after this one may have been read from some shards only. */
   let last: Uint8Array | undefined;
-  for (const { store } of shards) {
-    const pairs = yield* wait(read(store, { ...range, limit: most }));
-    found.push(...pairs);
+  for (const shard of shards) {
+    const pairs = yield* wait(read(shard.store, { ...range, limit: most }));
+    for (const pair of patched?.(shard, pairs) ?? pairs) found.push(pair);
     const end = pairs.length < most && pairs.isCut !== true ? undefined : pairs.at(-1)?.[0];
     if (end !== undefined && (last === undefined || compareBytes(end, last) * sign < 0)) last = end;
   }

@@ -64,18 +64,10 @@ function* moveTogether(
   moving: readonly Moving[],
 ): Steps<Commit> {
   const [sets, deletes] = commandsOf(moving);
-  const version = source.nextVersion();
-  // Each delete carries the version that was moved, from which recovery finds the writes that the source lost
-  // in a crash.
-  const remembered = deletes.map((command, index) => ({
-    ...command,
-    version,
-    ifVersion: moving[index]!.entry.version,
-  }));
   return yield* applyMove(
     writing,
     { shard: target, commands: sets, remembered: sets },
-    { shard: source, commands: deletes, remembered },
+    { shard: source, commands: deletes },
   );
 }
 
@@ -91,7 +83,7 @@ function* moveLarge(
 ): Steps<Commit> {
   const [sets, deletes] = commandsOf(moving);
   const shards = [source, target];
-  const commit = yield* applyHalfMove(writing, shards, { shard: target, commands: sets }, 'disk');
+  const commit = yield* applyHalfMove(writing, shards, { shard: target, commands: sets });
   if (commit.applied) yield* applyHalfMove(writing, shards, { shard: source, commands: deletes });
   return commit;
 }

@@ -11,11 +11,12 @@ import type {
   SourceOptions,
   SyncStore,
 } from '@htkv/engine';
-import { pendingWritesOf, rollbacksOf, type KeySpace, type PendingWrites } from '@htkv/engine/internal';
+import { flushEngineOf, pendingWritesOf, type KeySpace, type PendingWrites } from '@htkv/engine/internal';
 import { keyBytes, type KeyPrefix } from '@htkv/engine/store';
 import { systemKey } from '@htkv/state';
 import { isPrefixedView, PrefixedSnapshot } from '@htkv/store/internal';
 
+import { isOutOfSpace } from '../base/failure.ts';
 import { BATCHES, RECORDS } from '../records/records.ts';
 
 export interface Shard {
@@ -26,18 +27,22 @@ export interface Shard {
   readonly location: ShardLocation;
   /** Whether a write has taken effect when its call has returned the promise, as in an engine. */
   readonly isImmediate: boolean;
-  /** Commits to the store without waiting for the disk. */
+  /** Commits to the store. An engine does not wait for the disk, but writes the commit beyond the reach of a rollback. */
   apply(commands: readonly SingleInput[], options?: ApplyOptions): Awaitable<Commit>;
+  /** A commit that writes nothing: it has only conditions, or is certain to be cancelled. */
+  test(commands: readonly SingleInput[], options: ApplyOptions): Awaitable<Commit>;
   /** A version that wins over every write so far, and over none that comes later; undefined if the store does not know. */
   nextVersion(): number | undefined;
   /** The last position in its commit order; of another store than an engine, that of this object's last batch. */
   readonly position: Position;
-  /** Resolves when the writes of {@link apply} that are not rolled back yet are on disk. */
-  flush(): Promise<unknown>;
+  /** Resolves when the writes that are not rolled back yet are on disk. */
+  sync(): Promise<unknown>;
+  /** As {@link sync}, but also rejects, once, if earlier writes were rolled back without a caller being told. */
+  flush(): Promise<void>;
+  /** Afterwards each write is on disk, or rolled back. Requires that nothing else writes to the shard. */
+  settle(): void;
   /** The writes so far. Requires that nothing else writes to the shard. */
   pending(): PendingWrites;
-  /** How often a full device has rolled writes back. */
-  readonly rollbacks: number;
   /** Whether everything up to a position that {@link apply} has returned is on disk; false if the store does not know. */
   isDurable(sequence: Position): boolean;
 }
@@ -109,8 +114,17 @@ export class EngineShard implements Shard {
   }
 
   apply(commands: readonly SingleInput[], options: ApplyOptions = {}): Commit {
-    const given = { durability: 'memory', ...options } as const;
+    const given = { ...options, durability: options.durability ?? 'os' } as const;
     return this.engine.commitSync(...this.location.inBase(commands, given));
+  }
+
+  test(commands: readonly SingleInput[], options: ApplyOptions): Commit {
+    return this.apply(commands, { ...options, durability: 'memory' });
+  }
+
+  /** The time of the engine's clock, which determines when its entries expire. */
+  now(): number {
+    return this.engine.readWith(({ timestamp }) => timestamp);
   }
 
   snapshot(): KvSnapshot {
@@ -123,16 +137,26 @@ export class EngineShard implements Shard {
     return Number.isSafeInteger(version) ? version : undefined;
   }
 
-  flush(): Promise<unknown> {
+  sync(): Promise<unknown> {
     return this.engine.commit([], { durability: 'disk' });
+  }
+
+  flush(): Promise<void> {
+    return flushEngineOf(this.engine);
+  }
+
+  settle(): void {
+    try {
+      this.pending().flushSync();
+    } catch (error) {
+      if (!isOutOfSpace(error)) throw error;
+      // The writers of what was rolled back are told. What was written before it has yet to be synced.
+      this.pending().flushSync();
+    }
   }
 
   pending(): PendingWrites {
     return pendingWritesOf(this.engine);
-  }
-
-  get rollbacks(): number {
-    return rollbacksOf(this.engine);
   }
 
   isDurable(sequence: Position): boolean {
@@ -147,7 +171,6 @@ export class StoreShard implements Shard {
   readonly records: KvStore;
   readonly location: ShardLocation;
   readonly isImmediate = false;
-  readonly rollbacks = 0;
   /** The position of the last batch that this object has committed. */
   position: Position = 0;
 
@@ -164,8 +187,16 @@ export class StoreShard implements Shard {
     return commit;
   }
 
+  test(commands: readonly SingleInput[], options: ApplyOptions): Promise<Commit> {
+    return this.apply(commands, options);
+  }
+
   /** Does nothing: the commits of such a store resolve when they are durable. */
+  async sync(): Promise<void> {}
+
   async flush(): Promise<void> {}
+
+  settle(): void {}
 
   pending(): PendingWrites {
     return { whenDone: () => this.flush(), flushSync: () => undefined };

@@ -3,7 +3,7 @@
  * them.
  */
 import type { Awaitable, KvStore } from '@htkv/engine';
-import { isEngine, isKeySpace } from '@htkv/engine/internal';
+import { isEngine, isKeySpace, withWriterLock } from '@htkv/engine/internal';
 import { ArgumentTypeError } from '@htkv/state';
 import { run, runAtOnce, type Steps } from '@htkv/store/internal';
 
@@ -63,16 +63,10 @@ export class Shards {
     return this.#shards.every(({ store }) => isEngine(store));
   }
 
-  /** A write to one shard; `whenApplied` is called when it has taken effect or failed. */
-  write<Result>(
-    { isImmediate }: Shard,
-    call: () => Promise<Result>,
-    whenApplied: () => void,
-  ): Promise<Result> {
-    if (!isImmediate) return this.#gate.pass(call).finally(whenApplied);
-    const result = call();
-    whenApplied();
-    return result;
+  /** Calls `write`, which writes to one shard, while no steps run {@link alone} on it. */
+  beside<Result>(shard: Shard, write: () => Awaitable<Result>): Awaitable<Result> {
+    if (!this.areEngines) return this.#gate.pass(async () => write());
+    return this.isShared ? withWriterLock((shard as EngineShard).engine, write) : write();
   }
 
   /**
@@ -105,7 +99,7 @@ export function checkShardStore(store: KvStore): void {
 /** Calls `call` while this thread holds the writer locks of the engines from `next` on. */
 function locked<Result>(shards: readonly EngineShard[], next: number, call: () => Result): Result {
   if (next === shards.length) return call();
-  return shards[next]!.engine.transactionSync(() => locked(shards, next + 1, call));
+  return withWriterLock(shards[next]!.engine, () => locked(shards, next + 1, call));
 }
 
 /** Lets calls through side by side, or one alone: a readers-writer lock for calls that return promises. */

@@ -29,7 +29,8 @@ export class SystemNames {
 
   async #add(first: Shard, names: ReadonlySet<string>): Promise<void> {
     const records = Array.from(names, (name) => setRecord(PREFIX + name, NOTHING));
-    await first.records.commit(records, { durability: 'disk' });
+    // A commit that deletes keys on a full device may be the first with its name.
+    await first.records.commit(records, { durability: 'disk', freesRoom: true });
     for (const name of names) this.#known.add(name);
   }
 }

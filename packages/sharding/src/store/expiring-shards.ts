@@ -8,8 +8,7 @@ import type { ShardGroup } from './shard-group.ts';
 export function expiringShards(group: ShardGroup, range: RangeOptions): ExpiringStore {
   const take = (): Parameters<typeof snapshotHeads>[0] =>
     group.all.map(({ engine, location }) => ({ snapshot: engine.snapshot(), keys: location.keys }));
-  const now = (): number =>
-    Math.min(...group.all.map(({ engine }) => engine.readWith(({ timestamp }) => timestamp)));
+  const now = (): number => Math.min(...group.all.map((shard) => shard.now()));
   return {
     // Between two batches, so that a key that moves is in exactly one snapshot.
     existing: snapshotHeads(runAtOnce(group.still(() => wait(take()))), range),
@@ -17,7 +16,7 @@ export function expiringShards(group: ShardGroup, range: RangeOptions): Expiring
     settle: async () => {
       const time = now();
       const lagging = group.all.filter((shard) => !shard.isDurable(shard.position));
-      await Promise.all(lagging.map((shard) => shard.flush()));
+      await Promise.all(lagging.map((shard) => shard.sync()));
       return time;
     },
   };

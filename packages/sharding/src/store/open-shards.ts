@@ -3,8 +3,15 @@ import type { Awaitable, KvStore } from '@htkv/engine';
 import { ArgumentTypeError } from '@htkv/state';
 import { realTime, run } from '@htkv/store/internal';
 
-import { shardMissing, shardUncertain, wrongShard } from '../base/failure.ts';
-import { completeBatches, completeRecord, type BatchTurn } from '../commit/complete-batches.ts';
+import { isOutOfSpace, shardMissing, shardUncertain, wrongShard } from '../base/failure.ts';
+import { slotAfter } from '../commit/batch-slots.ts';
+import {
+  completeBatches,
+  completeRecord,
+  type BatchTurn,
+  type Completion,
+} from '../commit/complete-batches.ts';
+import { MissingWrites } from '../commit/missing-writes.ts';
 import { keyHash } from '../placement/key-hash.ts';
 import { LayoutBoard } from '../placement/layout-board.ts';
 import { layoutOfKeys } from '../placement/layout-of-keys.ts';
@@ -59,10 +66,19 @@ export async function openShards(shards: Shards, open: OpenShard | undefined): P
     // Surplus shards wait for a resize, but snapshots and the completion of batches already read them.
     for (const { store, index } of shards.all.slice(layout.width)) await checkClaimable(first, store, index);
   }
-  const { slots, run: lastRun } = await run(completeBatches(shards.all));
-  await forgetBatches(shards.all, slots, lastRun);
+  const completion = await run(completeBatches(shards.all));
+  // The store opens on a full device, where deletes can make room for what is missing.
+  if (completion.missing.length > 0 && !isOutOfSpace(completion.failure)) throw completion.failure;
+  const missing = new MissingWrites(completion);
+  const areForgotten = await forgetBatches(shards.all, completion);
   shards.lastLossAt = await run(lastLossIn(shards.all));
-  return LayoutBoard.create(layout, lastRun + 1);
+  const board = LayoutBoard.create(
+    layout,
+    completion.run + 1,
+    areForgotten ? 0 : slotAfter(completion.slots),
+  );
+  for (const shard of shards.all) board.mark(shard.index, missing.lacks(shard));
+  return board;
 }
 
 /** Writes nothing, so a batch that a crash has interrupted stays incomplete. */
@@ -147,19 +163,23 @@ export async function claimShards(
 }
 
 /**
- * Forgets batches that are complete. First each shard records that they are complete, in case a crash leaves
- * some of the records.
+ * Forgets all batches, and returns true, unless one is unfinished or a shard has no space. First each shard records that they are
+ * complete, in case a crash leaves some of the records.
  */
-export async function forgetBatches(
-  shards: readonly Shard[],
-  slots: ReadonlySet<string>,
-  lastRun: number,
-): Promise<void> {
-  if (slots.size === 0) return;
-  const complete = completeRecord({ run: lastRun, turn: Number.POSITIVE_INFINITY });
-  await Promise.all(shards.map(({ records }) => records.commit([complete], { durability: 'disk' })));
+export async function forgetBatches(shards: readonly Shard[], completion: Completion): Promise<boolean> {
+  const { slots, missing } = completion;
+  if (missing.length > 0 || slots.size === 0) return missing.length === 0;
+  const complete = completeRecord({ run: completion.run, turn: Number.POSITIVE_INFINITY });
   const deletes = Array.from(slots, (name) => deleteRecord(name));
-  for (const { records } of shards) await records.commit(deletes, { durability: 'memory' });
+  try {
+    const options = { durability: 'disk', freesRoom: true } as const;
+    await Promise.all(shards.map(({ records }) => records.commit([complete], options)));
+    for (const { records } of shards) await records.commit(deletes, { durability: 'os' });
+    return true;
+  } catch (error) {
+    if (!isOutOfSpace(error)) throw error;
+    return false;
+  }
 }
 
 /** Throws `SHARDING_WRONG_SHARD` unless `store` is empty, or had this index beside `first`; then it returns that record. */

@@ -21,20 +21,21 @@ const KEYS_PER_STEP = 256;
  */
 export async function moveAll(group: ShardGroup, layout: Layout, isOver: () => boolean): Promise<boolean> {
   const { all } = group.shards;
-  const rollbacks = (): number => all.reduce((sum, shard) => sum + shard.rollbacks, 0);
-  for (;;) {
-    const before = rollbacks();
+  const sync = async (): Promise<void> => {
     await group.complete();
-    const names = [undefined, ...(await systemNamesIn(group.shards.at(0)))];
-    for (const shard of group.inReadingOrder(layout)) {
-      const loses = layout.to > layout.from ? shard.index < layout.from : shard.index >= layout.to;
-      if (!loses) continue;
-      for (const name of names) if (!(await moveFrom(group, shard, name, layout, isOver))) return false;
-    }
-    await Promise.all(all.map((shard) => shard.flush()));
-    // A rollback can return keys to a place that the pass has left behind.
-    if (rollbacks() === before) return true;
+    await Promise.all(all.map((shard) => shard.sync()));
+  };
+  // A move reads its keys. They are no longer written where they are, so one sync serves all moves.
+  await sync();
+  group.board.markSynced(layout);
+  const names = [undefined, ...(await systemNamesIn(group.shards.at(0)))];
+  for (const shard of group.inReadingOrder(layout)) {
+    const loses = layout.to > layout.from ? shard.index < layout.from : shard.index >= layout.to;
+    if (!loses) continue;
+    for (const name of names) if (!(await moveFrom(group, shard, name, layout, isOver))) return false;
   }
+  await sync();
+  return !isOver();
 }
 
 /** Moves the keys of a package, or with an undefined `name` those of users. */
@@ -71,7 +72,10 @@ async function moveTo(
   for (let rest = keys; rest.length > 0;) {
     const moving = rest.slice(0, pace.keys);
     const begin = realTime.now();
-    const steps = group.alone([source, target], () => moveKeys(writing, source, target, moving));
+    const steps = group.alone([source, target], (missing) => {
+      missing.requireNoneOf(moving);
+      return moveKeys(writing, source, target, moving);
+    });
     const count = await group.run(steps);
     pace.note(count, realTime.now() - begin);
     rest = rest.slice(count);

@@ -60,7 +60,8 @@ export async function restoreLayout(stores: readonly KvStore[]): Promise<Layout>
   const shards = new Shards();
   for (const store of stores) shards.add(store);
   // The rest of an interrupted batch may move keys.
-  await run(completeBatches(shards.all));
+  const { missing, failure } = await run(completeBatches(shards.all));
+  if (missing.length > 0) throw failure;
   const identities = await Promise.all(stores.map(identityIn));
   const layout = await layoutOfKeys(
     stores,

@@ -1,21 +1,26 @@
 /**
  * The shards of a store with everything that their threads share: the layout of keys, running writes, and batches over several
  * shards. The calls of a store are built on it.
+ *
+ * One rule keeps them atomic: what a commit has read in another shard is on disk before the commit is written, and no call sees
+ * a shard without its part of a batch. A call waits for a running batch, and gets the `MissingWrites` of an unfinished one.
  */
 import type { Awaitable, Commit, CommitOptions, Durability, KvStore, SingleInput } from '@htkv/engine';
+import type { PendingWrites } from '@htkv/engine/internal';
 import { withOwnBytes } from '@htkv/state';
 import { isUnreadableKey, mayBeRefused, run, runAtOnce, wait, type Steps } from '@htkv/store/internal';
 
 import { notSupported } from '../base/failure.ts';
 import type { PartWriting } from '../commit/apply-parts.ts';
-import { whenCommitted, type ShardWrites } from '../commit/batch-outcome.ts';
 import { BatchSlots } from '../commit/batch-slots.ts';
-import { commitAcross, type CrossShardResult, type ShardedBatch } from '../commit/commit-across.ts';
-import { completeIfNeeded } from '../commit/complete-batches.ts';
+import { commitAcross, type ShardedBatch } from '../commit/commit-across.ts';
+import { MissingWrites } from '../commit/missing-writes.ts';
+import { UnfinishedBatches } from '../commit/unfinished-batches.ts';
 import { keyHash } from '../placement/key-hash.ts';
 import type { LayoutBoard, LayoutWriter } from '../placement/layout-board.ts';
 import type { Layout } from '../placement/layout.ts';
 import { findIn, routingHash, type RoutedKey } from '../placement/routed-key.ts';
+import type { BatchRecord } from '../records/batch-record.ts';
 import { moveKeys } from '../resize/move-keys.ts';
 import type { EngineShard, Shard } from '../shard/shard.ts';
 import type { Shards } from '../shard/shards.ts';
@@ -29,8 +34,11 @@ const INCOMPLETE = Symbol('incomplete');
 /** Stands for a result: there is a new layout. */
 const OUTDATED = Symbol('outdated');
 
-/** `read` has the writes that its conditions have seen. */
-type AppliedBatch = Commit & CrossShardResult & { readonly read: readonly ShardWrites[] };
+/** `pending` has its writes, and those that it has seen. */
+type AppliedBatch = Commit & { readonly pending: readonly PendingWrites[] };
+
+/** A read of one key in a shard. */
+export type KeyRead<Found> = (shard: Shard, missing: MissingWrites) => Awaitable<Found>;
 
 /** A write of one key in the store below a shard. */
 export type KeyWrite<Value, Options, Result> = (
@@ -46,8 +54,7 @@ export class ShardGroup implements WatchedShards {
   readonly slots: BatchSlots;
   readonly #names = new SystemNames();
   readonly #waiting = new Set<() => void>();
-  /** The functions that remove the `onWritesLost` listener of each shard. */
-  readonly #stops: (() => void)[] = [];
+  readonly #unfinished: UnfinishedBatches;
   isOpen = true;
   /** Attaches the shards that a layout has and this thread lacks. */
   readonly #reach: (count: number) => void;
@@ -56,27 +63,33 @@ export class ShardGroup implements WatchedShards {
     this.shards = shards;
     this.board = board;
     this.slots = new BatchSlots(board);
+    this.#unfinished = new UnfinishedBatches(
+      shards,
+      board,
+      () => void this.complete().catch(() => undefined),
+    );
     this.#reach = reach;
   }
 
-  /**
-   * Follows the rollbacks of engines whose device is full: the parts of batches that were rolled back are written again from
-   * the records in other shards, at once, or before the next batch if there is no space.
-   */
-  repairLosses(): void {
-    for (const { engine } of this.all.slice(this.#stops.length))
-      this.#stops.push(engine.onWritesLost(() => void this.complete().catch(() => undefined)));
+  /** Gives each shard the parts of batches that it lacks, or rejects. */
+  async complete(): Promise<void> {
+    if (this.isOpen) await this.run(this.alone(this.shards.all, (missing) => wait(missing.requireNone())));
   }
 
-  /** Gives each shard the parts of batches that it lacks. */
-  async complete(): Promise<void> {
-    await this.run(this.alone(this.shards.all, () => wait(undefined)));
+  /** Whether the shard may lack its part of a batch, so that it must not be used directly. */
+  isMarked({ index }: Shard): boolean {
+    if (this.shards.isShared) this.board.waitForBatch(index);
+    return this.board.isMarked(index);
+  }
+
+  lacks(shard: EngineShard, batch: BatchRecord): boolean {
+    return this.isMarked(shard) && runAtOnce(this.#missingIn([shard])).lacks(shard, batch);
   }
 
   /** Ends watches. */
   end(): void {
     this.isOpen = false;
-    for (const stop of this.#stops) stop();
+    this.#unfinished.end();
     for (const wake of this.#waiting) wake();
   }
 
@@ -105,31 +118,52 @@ export class ShardGroup implements WatchedShards {
   }
 
   /** What `read` finds of a key: in its shard, or in the one that it is moved to. */
-  find<Found>(key: Uint8Array, read: (store: KvStore) => Awaitable<Found>): Awaitable<Found> {
+  find<Found>(key: Uint8Array, read: KeyRead<Found>): Awaitable<Found> {
     const { layout } = this;
     if (!this.shards.areEngines || layout.isMoving) return this.run(this.#search(key, read));
-    const found = read(this.shards.at(layout.source(keyHash(key))).store);
-    const isFound = !isMissing(found) || this.board.layout === layout;
+    const shard = this.shards.at(layout.source(keyHash(key)));
+    if (this.board.isMarked(shard.index)) return this.run(this.#search(key, read));
+    const found = read(shard, MissingWrites.NONE);
+    const isFound = !isAbsent(found) || this.board.layout === layout;
     return isFound ? found : this.run(this.#search(key, read));
   }
 
-  *findBy<Found>(layout: Layout, key: Uint8Array, read: (store: KvStore) => Awaitable<Found>): Steps<Found> {
+  /** Without `missing`, it waits for the running batch of each shard. */
+  *findBy<Found>(
+    layout: Layout,
+    key: Uint8Array,
+    read: KeyRead<Found>,
+    missing?: MissingWrites,
+  ): Steps<Found> {
     const hash = keyHash(key);
-    const [source, target] = [layout.source(hash), layout.target(hash)];
-    const found = yield* wait(read(this.shards.at(source).store));
-    return isMissing(found) && target !== source ? yield* wait(read(this.shards.at(target).store)) : found;
+    const [source, target] = [this.shards.at(layout.source(hash)), this.shards.at(layout.target(hash))];
+    const found = yield* wait(read(source, missing ?? (yield* this.#missingIn([source]))));
+    if (!isAbsent(found) || target === source) return found;
+    return yield* wait(read(target, missing ?? (yield* this.#missingIn([target]))));
   }
 
   /**
    * Looks a key up until the layout has not changed during the search; only then is a key known to be
-   * missing.
+   * absent.
    */
-  *#search<Found>(key: Uint8Array, read: (store: KvStore) => Awaitable<Found>): Steps<Found> {
+  *#search<Found>(key: Uint8Array, read: KeyRead<Found>): Steps<Found> {
     for (;;) {
       const { layout } = this;
       const found = yield* this.findBy(layout, key, read);
-      if (!isMissing(found) || this.board.layout === layout) return found;
+      if (!isAbsent(found) || this.board.layout === layout) return found;
     }
+  }
+
+  /** Runs steps that read several shards, between two batches. If a batch interferes, they run again while writers wait. */
+  *betweenBatches<Result>(steps: (layout: Layout, missing: MissingWrites) => Steps<Result>): Steps<Result> {
+    const { board, layout } = this;
+    const { turn } = board;
+    const missing = this.#unfinished.known(this.shards.all);
+    if (missing !== undefined) {
+      const result = yield* steps(layout, missing);
+      if (board.turn === turn && board.layout === layout) return result;
+    }
+    return yield* this.still(steps);
   }
 
   /** Checked arguments that stay valid until the shards have used them: engines do so at once, other stores get a copy. */
@@ -164,7 +198,11 @@ export class ShardGroup implements WatchedShards {
       );
     }
     try {
-      return call(location.base, location.keyInBase(key), value, options);
+      if (!this.shards.isShared && !this.board.isMarked(shard.index))
+        return call(location.base, location.keyInBase(key), value, options);
+      return this.#writeTo(shard, [{ key }], () =>
+        call(location.base, location.keyInBase(key), value, options),
+      );
     } finally {
       this.board.leave(writer);
     }
@@ -189,7 +227,7 @@ export class ShardGroup implements WatchedShards {
       const shard = concerned[0]!;
       const call = (): Promise<Commit> =>
         shard.store.commit(commands, { atomic, conditions, durability, freesRoom });
-      const commit = await this.shards.write(shard, call, leave);
+      const commit = await this.#writeCounted(shard, keys, call, leave);
       return { ...commit, sequence: textAfter(before, [[shard.index, commit.sequence]]) };
     }
     let result: AppliedBatch;
@@ -198,8 +236,8 @@ export class ShardGroup implements WatchedShards {
     } finally {
       leave();
     }
-    const { written, read, ...commit } = result;
-    if (commit.applied) await whenCommitted(written, read, durability);
+    const { pending, ...commit } = result;
+    if (commit.applied) await Promise.all(pending.map((writes) => writes.whenDone(durability)));
     return commit;
   }
 
@@ -222,36 +260,92 @@ export class ShardGroup implements WatchedShards {
       ...options.receipt!,
       describe: (commit: Commit) => options.receipt!.describe(own(commit)),
     };
-    return own(
-      await this.shards.write(shard, () => shard.store.commit(commands, { ...options, receipt }), leave),
-    );
+    const call = (): Promise<Commit> => shard.store.commit(commands, { ...options, receipt });
+    return own(await this.#writeCounted(shard, undefined, call, leave));
   }
 
-  /** Runs steps while nothing else writes to these shards, and no batch in them is incomplete. */
-  *alone<Result>(shards: readonly Shard[], steps: () => Steps<Result>): Steps<Result> {
+  /** Runs steps that write, while nothing else writes to these shards. It first tries to complete their batches. */
+  *alone<Result>(shards: readonly Shard[], steps: (missing: MissingWrites) => Steps<Result>): Steps<Result> {
     const { board } = this;
-    for (;;) {
-      const lone = function* (): Steps<Result | typeof INCOMPLETE> {
-        if (shards.some((shard) => board.isUnfinished(shard))) return INCOMPLETE;
-        return yield* steps();
-      };
-      const result = yield* wait(this.shards.alone(shards, lone));
-      if (result !== INCOMPLETE) return result;
-      const { all } = this.shards;
-      yield* wait(this.shards.alone(all, () => completeIfNeeded(board, all)));
-    }
+    const unfinished = this.#unfinished;
+    const result = yield* wait(
+      this.shards.alone(shards, function* (): Steps<Result | typeof INCOMPLETE> {
+        if (shards.some(({ index }) => board.isMarked(index))) return INCOMPLETE;
+        return yield* steps(MissingWrites.NONE);
+      }),
+    );
+    if (result !== INCOMPLETE) return result;
+    return yield* this.#allAlone(function* () {
+      return yield* steps(yield* unfinished.complete());
+    });
   }
 
-  /** Runs steps while nothing else writes to any shard, with the layout of that moment. */
-  *still<Result>(steps: (layout: Layout) => Steps<Result>): Steps<Result> {
+  /** Runs steps that read, while nothing writes to any shard, with the layout of that moment. */
+  *still<Result>(steps: (layout: Layout, missing: MissingWrites) => Steps<Result>): Steps<Result> {
+    const { shards } = this;
+    const unfinished = this.#unfinished;
+    return yield* this.#allAlone(function* (layout) {
+      return yield* steps(layout, unfinished.known(shards.all) ?? (yield* unfinished.complete()));
+    });
+  }
+
+  *#allAlone<Result>(steps: (layout: Layout) => Steps<Result>): Steps<Result> {
     const { board } = this;
     for (;;) {
       const { layout } = this;
-      const result = yield* this.alone(this.shards.all, function* (): Steps<Result | typeof OUTDATED> {
-        // A thread gets new shards only while it holds no lock.
-        return board.layout === layout ? yield* steps(layout) : OUTDATED;
-      });
+      const result = yield* wait(
+        this.shards.alone(this.shards.all, function* (): Steps<Result | typeof OUTDATED> {
+          // A thread gets new shards only while it holds no lock.
+          return board.layout === layout ? yield* steps(layout) : OUTDATED;
+        }),
+      );
       if (result !== OUTDATED) return result;
+    }
+  }
+
+  /** What a read of these shards has to add, once their running batches have ended. */
+  *#missingIn(shards: readonly Shard[]): Steps<MissingWrites> {
+    if (!shards.some((shard) => this.isMarked(shard))) return MissingWrites.NONE;
+    return this.#unfinished.known(shards) ?? (yield* this.still((_, missing) => wait(missing)));
+  }
+
+  /** Calls `write`, which uses `keys` in one shard, unless an unfinished batch has one of them. Undefined stands for any key. */
+  #writeTo<Result>(
+    shard: Shard,
+    keys: readonly RoutedKey[] | undefined,
+    write: () => Promise<Result>,
+  ): Promise<Result> {
+    const { board, shards } = this;
+    // The result is wrapped, because the steps of engines must not wait.
+    const checked = function* (missing: MissingWrites): Steps<[Promise<Result>]> {
+      if (keys === undefined) missing.requireNone();
+      else missing.requireNoneOf(keys);
+      const written = write();
+      if (!shards.areEngines) yield* wait(written);
+      return [written];
+    };
+    const written = shards.beside<unknown>(shard, () => (board.isMarked(shard.index) ? INCOMPLETE : write()));
+    if (shards.areEngines)
+      return written === INCOMPLETE
+        ? runAtOnce(this.alone([shard], checked))[0]
+        : (written as Promise<Result>);
+    return Promise.resolve(written).then(async (result) =>
+      result === INCOMPLETE ? (await run(this.alone([shard], checked)))[0] : (result as Result),
+    );
+  }
+
+  /** As `#writeTo`; `leave` is called when the write has taken effect or failed. */
+  #writeCounted<Result>(
+    shard: Shard,
+    keys: readonly RoutedKey[] | undefined,
+    write: () => Promise<Result>,
+    leave: () => void,
+  ): Promise<Result> {
+    if (!shard.isImmediate) return this.#writeTo(shard, keys, write).finally(leave);
+    try {
+      return this.#writeTo(shard, keys, write);
+    } finally {
+      leave();
     }
   }
 
@@ -284,7 +378,7 @@ export class ShardGroup implements WatchedShards {
     const isHome = layout.isMoving ? this.run(this.#bringHome({ key }, layout)) : undefined;
     if (isHome instanceof Promise) await isHome;
     const write = (): Promise<Result> => call(location.base, location.keyInBase(key), value, options);
-    return this.shards.write(shard, write, () => undefined);
+    return this.#writeTo(shard, [{ key }], write);
   }
 
   /** Commits a batch over several shards. `before` are the positions at which it began. */
@@ -315,16 +409,15 @@ export class ShardGroup implements WatchedShards {
       left = leave;
       all = [...new Set([...concerned, ...keys.map(leave)])];
     }
-    const isBlind = (batch.conditions?.length ?? 0) === 0 && (batch.ranges?.length ?? 0) === 0;
-    return yield* this.alone(all, function* () {
-      const read = isBlind ? [] : concerned.map((shard) => ({ shard, pending: shard.pending() }));
-      const result = yield* commitAcross(writing, { shards, home, left, damaged }, batch);
+    return yield* this.alone(all, function* (missing) {
+      missing.requireNoneOf(keys, batch.ranges, batch.rangesOf);
+      const result = yield* commitAcross(writing, { shards, concerned: all, home, left, damaged }, batch);
       // Others may have written to other shards in between, which a watch from here on has to show.
       const sequence = textAfter(
         before,
         all.map(({ index, position }) => [index, position]),
       );
-      return { ...result, sequence, read };
+      return { ...result, sequence, pending: concerned.map((shard) => shard.pending()) };
     });
   }
 
@@ -334,12 +427,19 @@ export class ShardGroup implements WatchedShards {
     const [source, target] = [this.shards.at(layout.source(hash)), this.shards.at(layout.target(hash))];
     if (source === target) return;
     const [store, own] = findIn(source.store, key);
-    if (!(yield* wait(store.has(own)))) return;
+    const isSynced = this.board.isSynced(layout);
+    if (isSynced && !this.board.isMarked(source.index) && !(yield* wait(store.has(own)))) return;
     this.shards.requireCertain();
-    yield* this.alone([source, target], () => moveKeys(this.writingBy(layout), source, target, [key]));
+    const writing = this.writingBy(layout);
+    yield* this.alone([source, target], function* (missing) {
+      missing.requireNoneOf([key]);
+      // The write depends on what the source has of the key, even if that is its deletion.
+      if (!isSynced) source.settle();
+      yield* moveKeys(writing, source, target, [key]);
+    });
   }
 }
 
-function isMissing(found: unknown): boolean {
+function isAbsent(found: unknown): boolean {
   return found === undefined || found === false;
 }

@@ -25,7 +25,7 @@ export class ShardedSystem extends ShardedReads {
 
   /** `group` is that of `store`; `requireOpen` throws once it is closed. */
   constructor(group: ShardGroup, store: KvStore, name: string, requireOpen: () => void) {
-    super(group);
+    super(group, name);
     this.#group = group;
     this.#store = store;
     this.#name = name;

@@ -26,6 +26,8 @@ export interface WatchedShards {
   readonly layout: Pick<Layout, 'width' | 'isMoving' | 'serial'>;
   /** The sequence at which the changes begin of a shard that was added after the layout with this serial. */
   beginOf(shard: EngineShard, serial: number): number;
+  /** Whether a shard has had no space for its part of a batch. */
+  lacks(shard: EngineShard, batch: BatchRecord): boolean;
   /** Calls `wake` when the store closes; the result stops that. */
   onEnd(wake: () => void): () => void;
 }
@@ -123,8 +125,9 @@ export class MergedChanges implements ChangeSource<Item, Position> {
       this.#take(shard, items);
       return true;
     }
-    const sequences = shard.othersAt(this.#shards);
     const others = [...batch.parts.keys()].flatMap((index) => this.#shards[index] ?? []);
+    if (others.some((other) => this.#store.lacks(other.shard, batch))) return false;
+    const sequences = shard.othersAt(this.#shards);
     if (!others.every((other) => hasReached(other, batch, sequences[other.shard.index]!))) return false;
     for (const other of others) if (compareBatches(other.first?.batch, batch) === 0) this.#take(other, items);
     return true;

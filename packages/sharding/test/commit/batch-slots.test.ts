@@ -21,6 +21,6 @@ test('a slot is used again while another thread writes a batch to one of its sha
 
   await shard.flush();
   // Another thread has another object over the same memory.
-  new LayoutBoard(board.memory).markUnfinished(shard.index, true);
+  new LayoutBoard(board.memory).beginBatch(shard.index);
   expect(slots.take().name).toBe(name);
 });

@@ -1,69 +1,21 @@
 /** Proves with a seeded model that batches stay whole, and their callers are told the truth, while the devices of shards fill. */
 import { resultOf, resultOfSync } from '@htkv/development/results';
 import { forSeeds } from '@htkv/development/trials';
-import { errorCode, SingleNodeEngine, type Durability, type Environment } from '@htkv/engine';
-import { ShardedStore } from '@htkv/sharding';
-import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
+import { errorCode, type Durability, type SingleNodeEngine } from '@htkv/engine';
+import type { ShardedStore } from '@htkv/sharding';
+import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
+import { Machine, SHARDS_MAX } from './machine.ts';
+
 const STEPS = 150;
-const SHARDS_MAX = 4;
 const OLD_KEYS = 600;
-const UNFINISHED = 'SHARDING_BATCH_UNFINISHED';
 
 interface Batch {
   readonly keys: readonly string[];
   readonly durability: Durability;
   /** `made`, or the code of its error. */
   outcome?: string | undefined;
-}
-
-/** Shards on devices in memory. Their timers fire only when time is made to pass. */
-class Machine {
-  readonly disks: readonly MemoryFileSystem[];
-  readonly devices: readonly FaultyFileSystem[];
-  readonly #timers = new Set<{ readonly due: number; readonly task: () => void }>();
-  #now = 1_700_000_000_000;
-
-  constructor(disks = Array.from({ length: SHARDS_MAX }, () => new MemoryFileSystem())) {
-    this.disks = disks;
-    this.devices = disks.map((disk) => new FaultyFileSystem(disk));
-  }
-
-  open(count: number): Promise<ShardedStore> {
-    const config = { dataDir: '/shard', memoryBudget: 2 ** 21, workerThreads: 0, ballastBytes: 0 };
-    const engines = this.devices.map((device) =>
-      SingleNodeEngine.openSync(config, this.#environment(device)),
-    );
-    return ShardedStore.open(engines.slice(0, count), { open: (index) => engines[index]! });
-  }
-
-  async pass(milliseconds: number): Promise<void> {
-    this.#now += milliseconds;
-    for (const timer of [...this.#timers].filter(({ due }) => due <= this.#now))
-      if (this.#timers.delete(timer)) timer.task();
-    await new Promise(setImmediate);
-  }
-
-  #environment(fileSystem: FaultyFileSystem): Environment {
-    const later = (delayMs: number, task: () => void): (() => void) => {
-      const timer = { due: this.#now + delayMs, task };
-      this.#timers.add(timer);
-      return () => void this.#timers.delete(timer);
-    };
-    const now = (): number => this.#now;
-    const random = new SeededRandom('machine');
-    return {
-      fileSystem,
-      startCommitThread: undefined,
-      systemTime: now,
-      monotonicTime: now,
-      randomBytes: (count) => random.bytes(count),
-      soon: (task) => void setImmediate(task),
-      later,
-      whenever: later,
-    };
-  }
 }
 
 test.for([
@@ -73,7 +25,7 @@ test.for([
   '%s, a batch is whole if it was accepted, and absent if it was refused',
   async ([name, resizes]) => {
     const outcomes = new Set<string | undefined>();
-    const expected = new Set(['made', 'STORAGE_NO_SPACE', UNFINISHED]);
+    const expected = new Set(['made', 'STORAGE_NO_SPACE']);
     const trial = async (seed: string): Promise<void> => {
       for (const { outcome } of await live(new SeededRandom(seed), resizes)) outcomes.add(outcome);
     };
@@ -81,31 +33,6 @@ test.for([
     expect(outcomes).toEqual(expected);
   },
 );
-
-test('the record of a batch is kept until the part that was rolled back is written again', async () => {
-  const machine = new Machine();
-  const store = await machine.open(3);
-  await store.putMany(Array.from({ length: 30 }, (_, key) => [`{${key}}`, ''] as const));
-  const [first, second, third] = await Promise.all(
-    store.shards.map(async (shard) => new TextDecoder().decode((await shard.keys().toArray())[0])),
-  );
-  const keys = [`${first} a`, `${second} a`];
-  machine.devices[1]!.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', isSticky: true });
-  expect(await resultOf(store.putMany(keys.map((key) => [key, ''])))).toBe(UNFINISHED);
-  await machine.pass(0);
-  machine.devices[1]!.heal();
-  await machine.pass(10_000);
-  await store.put(`${second} b`, '');
-  await store.flush();
-  expect(await store.has(keys[1]!)).toBe(false);
-  for (const key of ['c', 'd'])
-    await store.putMany([
-      [`${first} ${key}`, ''],
-      [`${third} ${key}`, ''],
-    ]);
-  expect(presentIn(await store.getMany(keys))).toBe(2);
-  await resultOf(store.close());
-});
 
 async function live(random: SeededRandom, resizes: boolean): Promise<Batch[]> {
   const machine = new Machine();
@@ -149,7 +76,7 @@ async function live(random: SeededRandom, resizes: boolean): Promise<Batch[]> {
     async () => {
       for (const { keys, durability, outcome } of batches.slice(-8)) {
         const together = await store.getMany(keys).then(presentIn, errorCode);
-        expect([0, keys.length, 'STORAGE_NO_SPACE']).toContain(together);
+        expect([0, keys.length]).toContain(together);
         if (outcome !== 'made' || durability === 'memory' || resizes) continue;
         expect(presentIn(await Promise.all(keys.map(async (key) => store.get(key))))).toBe(keys.length);
       }

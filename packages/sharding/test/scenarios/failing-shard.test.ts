@@ -8,11 +8,11 @@ import { enginesOf } from '../engines-of.ts';
 import { freshDirectory } from '../fresh-directory.ts';
 
 class FailingStore extends DistantStore {
-  /** How many commits fail from now on. */
+  /** How many commits fail from now on, not counting the dry runs before a batch. */
   failures = 0;
 
   override async commit(commands: readonly SingleInput[], options?: CommitOptions): Promise<Commit> {
-    if (this.failures > 0) {
+    if (this.failures > 0 && !commands.some(({ ifPresent }) => ifPresent === true)) {
       this.failures -= 1;
       throw new Error('of the shard');
     }
@@ -44,5 +44,11 @@ test('nothing is written if the first shard fails, and everything if a later one
   await expect(write('4')).rejects.toMatchObject({ code: 'SHARDING_BATCH_UNFINISHED' });
   await expect(write('5')).rejects.toThrow('of the shard');
   expect(await valuesOf(store)).toEqual(new Set(['4']));
+  begins[1]!.failures = 1;
+  await expect(write('6')).rejects.toMatchObject({ code: 'SHARDING_BATCH_UNFINISHED' });
+  expect((await store.values().toArray()).map((value) => text.decode(value))).toEqual(KEYS.map(() => '6'));
+  begins[1]!.failures = 1;
+  await expect(write('7')).rejects.toMatchObject({ code: 'SHARDING_BATCH_UNFINISHED' });
+  expect(await Promise.all(KEYS.map((key) => store.increment(key)))).toEqual(KEYS.map(() => 8));
   await store.close();
 });

@@ -5,6 +5,7 @@
  */
 import type { SingleInput } from '@htkv/engine';
 import type { ShardedStore } from '@htkv/sharding';
+import { syncShards } from '@htkv/sharding/internal';
 import { realTime } from '@htkv/store/internal';
 
 import { MEDIA_TYPES, RECOUNT, TOTALS } from '../backing/key-layout.ts';
@@ -71,7 +72,7 @@ export class RecountMark {
     const refused = { type: 'delete', key: RECOUNT, ifVersion: Number.MAX_SAFE_INTEGER } as const;
     await this.#store.commit([TOTALS, MEDIA_TYPES].map((system) => ({ ...refused, system })));
     // A key must not reach the disk of its new shard while its counter can still be lost.
-    await this.#store.flush();
+    await syncShards(this.#store);
   }
 
   #scheduleRemoval(): void {
@@ -88,7 +89,7 @@ export class RecountMark {
     const records = this.#store.system(TOTALS);
     const [writes, entry] = [this.#writes, await records.getEntry(RECOUNT)];
     if (entry === undefined) return;
-    await this.#store.flush();
+    await syncShards(this.#store);
     if (this.isMoving || this.needsCount) return;
     if ((await records.delete(RECOUNT, { ifVersion: entry.version })) === 'removed') this.#writes -= writes;
   }

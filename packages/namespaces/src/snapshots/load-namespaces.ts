@@ -3,6 +3,7 @@
  * all is on disk.
  */
 import { errorCode, type SingleInput } from '@htkv/engine';
+import { syncShards } from '@htkv/sharding/internal';
 
 import type { Backing, Space } from '../backing/backing.ts';
 import type { CatalogEntry } from '../backing/catalog.ts';
@@ -72,7 +73,7 @@ export async function loadNamespaces(
     await flush();
     for (const { space, tally } of drafts.values()) {
       await new Totals(space).reset(tally, NOTHING);
-      await space.sharded?.flush();
+      if (space.sharded !== undefined) await syncShards(space.sharded);
     }
   } catch (error) {
     await discardLoaded(backing, drafts.values());

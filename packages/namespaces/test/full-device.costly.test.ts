@@ -39,6 +39,8 @@ test.for([1, 2])('a namespace of %i shards is replaced only by a whole one', asy
     expect(await app.listKeys(), `write ${at}`).toHaveLength(expected);
     expect(await app.stats(), `write ${at}`).toMatchObject({ keyCount: expected });
     await resultOf(storage.close());
+    await using reopened = await StorageManager.open({ dataDir, snapshotDir, engine: ENGINE });
+    expect(await reopened.listUnnamedNamespaces(), `write ${at}`).toEqual([]);
   }
   expect(outcomes).toEqual(new Set(['app', 'STORAGE_NO_SPACE']));
 });

@@ -54,7 +54,7 @@ import {
   type NamespaceAutosave,
   type StorageOptions,
 } from '../settings/storage-options.ts';
-import { discardLoaded, loadNamespaces } from '../snapshots/load-namespaces.ts';
+import { afterRefusal, discardLoaded, loadNamespaces } from '../snapshots/load-namespaces.ts';
 import { encodeNamespaces, type SavedNamespace } from '../snapshots/namespace-snapshot.ts';
 import { checkSaved, chooseOne, type ChosenNames } from '../snapshots/saved-choice.ts';
 import { showNamespaces } from '../snapshots/show-namespaces.ts';
@@ -523,7 +523,8 @@ export class StorageManager {
         await onRefused?.();
         throw error;
       }
-      if (await this.#catalog.add(entries, before, { isWhole: this.#isLimited, wereLoading })) return before;
+      const adding = this.#catalog.add(entries, before, { isWhole: this.#isLimited, wereLoading });
+      if (await adding.catch((error: unknown) => afterRefusal(error, onRefused))) return before;
     }
   }
 

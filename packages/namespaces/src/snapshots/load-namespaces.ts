@@ -76,18 +76,29 @@ export async function loadNamespaces(
       if (space.sharded !== undefined) await syncShards(space.sharded);
     }
   } catch (error) {
-    await discardLoaded(backing, drafts.values());
+    await discardLoaded(backing, [...drafts.values()]);
     // Its advice, not to retry, does not hold for a batch that has just been discarded.
     throw errorCode(error) === 'SHARDING_BATCH_UNFINISHED' ? (error as Error).cause : error;
   }
   return [...drafts.values()];
 }
 
-/** Deletes namespaces that were loaded and have got no name. */
-export async function discardLoaded(backing: Backing, loaded: Iterable<LoadedNamespace>): Promise<void> {
-  for (const { entry, space } of loaded) {
-    await space.sharded?.close();
-    await backing.clear(entry.id);
-    await backing.catalog.forget(entry.id);
+/** Deletes namespaces that were loaded and have got no name. If that fails once they are marked, the next opening does it. */
+export async function discardLoaded(backing: Backing, loaded: readonly LoadedNamespace[]): Promise<void> {
+  try {
+    for (const { entry, mark } of loaded) await backing.catalog.markDeleting(entry.id, mark);
+  } finally {
+    for (const { space } of loaded) await space.sharded?.close();
+    for (const { entry } of loaded) {
+      await backing.clear(entry.id);
+      await backing.catalog.forget(entry.id);
+    }
   }
+}
+
+/** Throws the error of a commit; first it calls `onRefused` if the commit has certainly written nothing for lack of space. */
+export async function afterRefusal(error: unknown, onRefused?: () => Promise<void>): Promise<never> {
+  const code = errorCode(error);
+  if (code === 'STORAGE_NO_SPACE' || code === 'STORAGE_FULL') await onRefused?.();
+  throw error;
 }

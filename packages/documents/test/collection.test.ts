@@ -89,7 +89,9 @@ test('count reads no document, and is right after documents that cannot be decod
   const open = (byte: number) =>
     collection(engine, 'texts', {
       indexes: { text: { of: (text: string) => text, plaintext: true } },
-      encryption: { masterKey: new Uint8Array(32).fill(byte) },
+      encryption: {
+        masterKey: { writing: new Uint8Array(32).fill(byte), reading: [new Uint8Array(32).fill(2)] },
+      },
     });
   const texts = await open(2);
   const [first, second] = await (await open(1)).putMany(['a', 'b', 'c']);

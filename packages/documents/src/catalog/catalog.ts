@@ -32,8 +32,8 @@ export interface IndexCatalog {
   readonly lastLossAt?: number | undefined;
   /** An index that is neither here nor in `indexes` was lost, as by a `clear` of the store. */
   readonly dropped?: readonly DroppedIndex[] | undefined;
-  /** Set once a program has opened the collection with `encryption`. */
-  readonly isEncrypted?: true | undefined;
+  /** The master keys with which programs have opened the collection for writing. A writer needs one of them. */
+  readonly keyIds?: readonly string[] | undefined;
 }
 
 /** A collection's index has one number for the versions of the documents and of its function. */
@@ -66,7 +66,7 @@ export function catalogText({
   obsolete,
   lastLossAt,
   dropped = [],
-  isEncrypted,
+  keyIds,
 }: IndexCatalog): string {
   const nameOf = (name: unknown): string => (typeof name === 'string' ? name : '');
   return JSON.stringify({
@@ -83,7 +83,7 @@ export function catalogText({
     obsolete: obsolete.map(Math.trunc),
     lastLossAt,
     dropped: dropped.length === 0 ? undefined : dropped,
-    isEncrypted,
+    keyIds,
   });
 }
 

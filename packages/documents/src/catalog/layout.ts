@@ -48,6 +48,7 @@ import {
 import type { CheckedDefinition, Terms } from './definitions.ts';
 import { IndexGaps } from './gaps.ts';
 import { withoutNeighbour } from './neighbour.ts';
+import { WriterKeys } from './writer-keys.ts';
 
 export interface Index extends StoredIndex, CheckedDefinition {
   /** What the keys of its entries begin with. */
@@ -116,8 +117,7 @@ export class IndexLayout {
   readonly migratedDuplicates: IndexGaps = new IndexGaps();
   readonly skipWarnings: SkipWarnings;
   readonly errors: ErrorSubject;
-  /** Whether this program has a master key for the documents. */
-  isEncrypted = false;
+  writerKeys: WriterKeys = new WriterKeys();
   /** How many documents a step of a build or repair takes; lowered if the store refuses its commit. */
   keysPerStep = 128;
   /** How many such steps were not the last of their work. */

@@ -18,6 +18,7 @@ import type { DocumentPage, CursorOptions } from '../base/cursor.ts';
 import { ErrorSubject } from '../base/error-subject.ts';
 import type { ProgressOptions } from '../base/long-call.ts';
 import { IndexLayout } from '../catalog/layout.ts';
+import { WriterKeys } from '../catalog/writer-keys.ts';
 import { DocumentCore, type IndexCare } from '../core/document-core.ts';
 import type { PagedIndex, QueryResults } from '../read/document-index.ts';
 import type { FilterOption } from '../read/filter.ts';
@@ -221,12 +222,11 @@ export async function collection(store: KvStore, name: string, options: object =
     );
     // It shares the first request of the opening.
     const catalog = readCatalogToGuess(layout);
-    layout.isEncrypted = format.isEncrypted;
-    const [core, isForeign] = await Promise.all([
-      DocumentCore.open(layout, COLLECTION_RANGES),
-      hasForeignDocuments(layout, format),
-    ]);
-    if (isForeign) format.refuseWrites();
+    layout.writerKeys = new WriterKeys(format.keyIds);
+    const sampled = sampleDocuments(layout, format);
+    // The opening records the program's key, unless the sample shows it to be wrong.
+    if (format.keyIds.length > 0) await sampled;
+    const [core] = await Promise.all([DocumentCore.open(layout, COLLECTION_RANGES), sampled]);
     await core.writes.noteCatalog(catalog);
     return new OpenCollection(core, declaration);
   } catch (error) {
@@ -234,22 +234,18 @@ export async function collection(store: KvStore, name: string, options: object =
   }
 }
 
-const KEY_SAMPLES = 100;
+const SAMPLED_DOCUMENTS = 4;
 
-/**
- * Whether the documents need a master key that this program lacks. The catalog does not name the key, and records the encryption
- * only once a program has opened the collection with it. Single documents may be left over from a key that was rotated.
- */
-async function hasForeignDocuments({ documents }: IndexLayout, format: DocumentFormat): Promise<boolean> {
+/** For an encrypted collection whose catalog does not name its keys, because it was stored without them, or lost. Never rejects. */
+async function sampleDocuments(
+  { documents, writerKeys }: IndexLayout,
+  format: DocumentFormat,
+): Promise<void> {
   try {
-    const [last] = await documents.entries({ reverse: true, limit: 1 }).toArray();
-    if (last === undefined || format.hasKeyOf(last[1]) !== false) return false;
-    if (!format.isEncrypted) return true;
-    for await (const [, value] of documents.entries({ limit: KEY_SAMPLES }))
-      if (format.hasKeyOf(value) === true) return false;
-    return true;
+    const last = await documents.entries({ reverse: true, limit: SAMPLED_DOCUMENTS }).toArray();
+    const found = last.map(([, value]) => format.hasKeyOf(value));
+    writerKeys.hasForeignDocuments = found.includes(false) && !found.includes(true);
   } catch {
     // A document may be damaged, or the store may have no ranges.
-    return false;
   }
 }

@@ -1,7 +1,7 @@
 /** Encrypts the values of another encoding, each as an envelope of `@htkv/crypto`, and rewrites them for a new master key. */
 import type { MasterKeys } from '@htkv/crypto';
-import { AesGcmEncryptor } from '@htkv/crypto/internal';
-import { ArgumentTypeError, CodedError } from '@htkv/state';
+import { AesGcmEncryptor, masterKeyId } from '@htkv/crypto/internal';
+import { ArgumentTypeError } from '@htkv/state';
 import { checkKnownOptions, type Encoding, type KvStore } from '@htkv/store';
 import type { EncodedStore, EncodingOption, InputOf, OutputOf } from '@htkv/store/internal';
 
@@ -39,8 +39,8 @@ export interface Cipher {
   encrypt(plain: Uint8Array): Uint8Array;
   decrypt(envelope: Uint8Array): Uint8Array;
   hasOldKey(envelope: Uint8Array): boolean;
-  /** The public id of the master key that it writes with. */
-  writingKeyId(): string;
+  /** The public ids of its master keys, beginning with the one that it writes with. */
+  readonly keyIds: readonly string[];
 }
 
 /** Throws as {@link encrypted} does. */
@@ -58,7 +58,9 @@ export function cipherOf(options: EncryptionOptions): Cipher {
     encrypt: (plain) => encryptor.encrypt(plain, context),
     decrypt: (envelope) => encryptor.decrypt(envelope, context),
     hasOldKey: (envelope) => encryptor.needsRewrap(envelope),
-    writingKeyId: () => encryptor.keyId(encryptor.encrypt(new Uint8Array(), context)),
+    keyIds: ('writing' in masterKey ? [masterKey.writing, ...(masterKey.reading ?? [])] : [masterKey]).map(
+      masterKeyId,
+    ),
   };
 }
 
@@ -76,11 +78,4 @@ export async function reencode(documents: { readonly store: KvStore }): Promise<
       await rewrites.flush();
   await rewrites.flush();
   return rewrites.applied;
-}
-
-export function masterKeyMissing(): Error {
-  return new CodedError(
-    'CRYPTO_KEY_UNKNOWN',
-    'the collection is encrypted, so writing requires its master key; open it with encryption: { masterKey }',
-  );
 }

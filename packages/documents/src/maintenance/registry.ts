@@ -16,7 +16,6 @@ import {
 } from '../catalog/catalog.ts';
 import type { CheckedDefinition } from '../catalog/definitions.ts';
 import type { Index, IndexLayout, KnownCatalog } from '../catalog/layout.ts';
-import { masterKeyMissing } from '../encodings/encrypted.ts';
 import { forgottenIds } from './after-loss.ts';
 import { IndexBuilds, warn } from './index-builds.ts';
 import { IndexChecks } from './index-checks.ts';
@@ -60,7 +59,7 @@ export class IndexRegistry {
           for (const { id } of stored.indexes) transaction.delete(layout.progressKey(id));
           catalog = { ...inRepair(stored), lastLossAt };
         }
-        if (this.#mustMark(stored) && occasion === 'write') catalog = { ...catalog, isEncrypted: true };
+        if (occasion === 'write') catalog = layout.writerKeys.addedTo(catalog) ?? catalog;
         const retired = occasion === 'write' ? this.#retired(catalog) : [];
         if (retired.length > 0) catalog = without(catalog, retired);
         catalog = await this.#withDefined(
@@ -99,8 +98,8 @@ export class IndexRegistry {
   indexesToKeep(known: KnownCatalog): readonly Index[] | undefined {
     const { catalog, indexes } = known;
     if (known === this.#accepted) return indexes;
-    if (catalog.isEncrypted === true && !this.layout.isEncrypted) throw masterKeyMissing();
-    if (this.#mustMark(catalog)) return undefined;
+    this.layout.writerKeys.requireFit(catalog);
+    if (this.layout.writerKeys.addedTo(catalog) !== undefined) return undefined;
     const retired = this.#retired(catalog);
     const missing = this.#missing(catalog, 'write').map(({ name }) => name);
     const unknown = unknownIndex(known, [...retired, ...missing]);
@@ -192,8 +191,8 @@ export class IndexRegistry {
     await this.#noteRetired(known);
     if (!layout.root.supports.writes) return;
     // A program that may only read does without. A write tries again.
-    if (this.#mustMark(known.catalog))
-      await this.#change((stored) => ({ ...stored, isEncrypted: true })).catch(() => undefined);
+    if (layout.writerKeys.addedTo(known.catalog) !== undefined)
+      await this.#change((stored) => layout.writerKeys.addedTo(stored)).catch(() => undefined);
     const unknown = unknownIndex(known, this.#retired(known.catalog));
     if (unknown !== undefined) warn('writes of these documents will fail', layout.cannotKeep(unknown));
   }
@@ -246,10 +245,6 @@ export class IndexRegistry {
         return indexes.some((each) => each.id === id) ? { ...catalog, indexes } : undefined;
       });
     }
-  }
-
-  #mustMark({ isEncrypted }: IndexCatalog): boolean {
-    return this.layout.isEncrypted && isEncrypted !== true;
   }
 
   #isAwaited(index: Index, occasion: Occasion): boolean {

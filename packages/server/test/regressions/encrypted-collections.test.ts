@@ -29,8 +29,8 @@ describe.for(LOCATIONS)('in %s', (location) => {
         () => keyless.transaction((tx) => tx.put(EVE)),
       ])
         await expect(write()).rejects.toMatchObject(NO_KEY);
-    await patients.put(ADA);
     await expect((await other.collection('patients', keyed(2))).put(EVE)).rejects.toMatchObject(NO_KEY);
+    await patients.put(ADA);
     expect(await patients.keys().toArray()).toEqual([0, 1]);
     expect(Buffer.concat((await db.store.entries().toArray()).flat()).includes('secret')).toBe(false);
   });
@@ -41,7 +41,9 @@ describe.for(LOCATIONS)('in %s', (location) => {
     const patients = await db.collection('patients', keyed(1));
     await patients.put(ADA);
     expect(await db.store.consume('collections/patients/d#/catalog')).toBeDefined();
-    await expect((await other.collection('patients', { key })).put(EVE)).rejects.toMatchObject(NO_KEY);
+    await early.put({ id: 9, name: 'public' });
+    for (const options of [{ key }, keyed(2)])
+      await expect((await other.collection('patients', options)).put(EVE)).rejects.toMatchObject(NO_KEY);
     await patients.put(ADA);
     await expect(early.put(EVE)).rejects.toMatchObject(NO_KEY);
   });
@@ -59,4 +61,17 @@ test('an index has to accept that its terms are readable', async () => {
   });
   await patients.put(ADA);
   expect(await patients.by.name.get(ADA.name)).toEqual(ADA);
+});
+
+test('a new key is accepted after a rotation, or once the collection is deleted', async () => {
+  const [db] = await handlesAt('memory');
+  const [first, second] = [keyed(1), keyed(2)].map(({ encryption }) => encryption.masterKey);
+  await (await db.collection('patients', keyed(1))).put(ADA);
+  await db.collection('patients', {
+    key,
+    encryption: { masterKey: { writing: second!, reading: [first!] } },
+  });
+  expect(await (await db.collection('patients', keyed(2))).put(EVE)).toBe(EVE.id);
+  await db.store.clear({ prefix: 'collections/patients/' });
+  expect(await (await db.collection('patients', keyed(3))).put(EVE)).toBe(EVE.id);
 });

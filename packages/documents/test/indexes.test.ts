@@ -57,9 +57,9 @@ test('bounds select by terms, and documents with the same terms are in key order
   ).toEqual([[1], [1, 2]]);
   expect([
     await people.by.email.get(['bob']),
-    await codeOf(people.by.day.get([2])),
+    await people.by.day.get([2]),
     await people.by.tag.count(),
-  ]).toEqual([{ email: 'bob', day: 2 }, 'VALIDATION_TYPE', 3]);
+  ]).toEqual([{ email: 'bob', day: 2 }, undefined, 3]);
   expect(people.count()).toBe(4);
 });
 

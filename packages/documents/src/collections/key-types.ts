@@ -114,8 +114,7 @@ function isWord(part: KeyPart): boolean {
 
 /** Whether a bound is `null`, or could be converted to the type of the stored part, or that to its type. */
 function isConvertible(given: Terms, { at, stored }: Mismatch): boolean {
-  const [part, other] = [given[at], stored[at]];
-  if (part === undefined || other === undefined) return false;
+  const [part, other] = [given[at]!, stored[at]!];
   return (
     part === null || otherTypes(part).includes(typeOf(other)) || otherTypes(other).includes(typeOf(part))
   );

@@ -1,5 +1,5 @@
 /**
- * Keys and terms are tuples that are sorted by type first, so a query with another type, or another number of parts, silently
+ * Keys and terms are tuples that are sorted by type first, so a query with another type silently
  * matches everything or nothing. This compares a query with samples of what is stored, so that it can be refused.
  */
 import { types } from 'node:util';
@@ -12,7 +12,7 @@ import type { Terms } from '../catalog/definitions.ts';
 /** The last `limit` stored tuples that begin with these bytes. */
 export type Sampler = (start: Uint8Array, limit: number) => Awaitable<Terms[]>;
 
-/** A stored tuple that differs from the query in the type of part `at`, or in that only one of them has that part. */
+/** A stored tuple that differs from the query in the type of part `at`. */
 export interface Mismatch {
   readonly at: number;
   readonly stored: Terms;
@@ -46,22 +46,21 @@ export function* compareShape(
 ): Steps<Mismatch | 'fits' | 'unknown'> {
   const role = ROLES[use];
   const fitsAt = (stored: Terms, at: number): boolean => {
-    if (at >= given.length) return role !== undefined || at >= stored.length;
-    // Tuples may be paths, and a part may be optional, so the first that is longer or has a `null` is no mistake.
+    // Tuples may be paths, and a part may be optional, so neither another length nor a `null` is a mistake.
     if (at >= stored.length || (given[at] === null && role !== 'upper')) return true;
     const [type, storedType] = [typeOf(given[at]!), typeOf(stored[at]!)];
     const side = TYPES.indexOf(type) < TYPES.indexOf(storedType) ? 'lower' : 'upper';
     return type === storedType || (EXTREMES.has(type) && role === side);
   };
-  const fits = (stored: Terms): boolean => [...given.keys(), given.length].every((at) => fitsAt(stored, at));
-  for (let at = 0; at <= given.length; at += 1) {
+  const fits = (stored: Terms): boolean => given.every((_, at) => fitsAt(stored, at));
+  for (let at = 0; at < given.length; at += 1) {
     const before = encodeTuple(given.slice(0, at));
     const [stored] = yield* wait(sample(before, 1));
     if (stored === undefined) break;
     if (fits(stored)) return 'fits';
     // A `null` does not show which type the part has otherwise.
-    if (fitsAt(stored, at) || (at < given.length && stored[at] === null)) continue;
-    const found = yield* wait(all(startsOf(given[at]).map((start) => sample(joinBytes(before, start), 1))));
+    if (fitsAt(stored, at) || stored[at] === null) continue;
+    const found = yield* wait(all(startsOf(given[at]!).map((start) => sample(joinBytes(before, start), 1))));
     if (found.flat().length > 0) continue;
     return (yield* wait(sample(ALL, SAMPLES))).some(fits) ? 'fits' : { at, stored };
   }
@@ -71,12 +70,6 @@ export function* compareShape(
 /** `subject` is a plural, such as "the keys". */
 export function shapeError(subject: string, use: string, given: Terms, { at, stored }: Mismatch): Error {
   const received = use in ROLES || use === 'eq' ? `${use} has` : `${use} received`;
-  if (at >= given.length) {
-    const parts = `${given.length} ${given.length === 1 ? 'part' : 'parts'}`;
-    return new ArgumentTypeError(
-      `${received} ${parts}, but ${subject} have ${stored.length}; pass all parts, or query with prefix: [...]`,
-    );
-  }
   const place = Math.max(given.length, stored.length) > 1 ? ` in part ${at + 1}` : '';
   const remedy = given[at] === null ? 'omit an absent bound' : 'convert it to that type';
   return new ArgumentTypeError(
@@ -90,9 +83,8 @@ export function typeOf(part: KeyPart): string {
   return types.isDate(part) ? 'Date' : 'Uint8Array';
 }
 
-/** The bytes that parts of this type begin with. An absent part is the zero that ends the terms of an entry. */
-function startsOf(part: KeyPart | undefined): Uint8Array[] {
-  if (part === undefined) return [Uint8Array.of(0)];
+/** The bytes that parts of this type begin with. */
+function startsOf(part: KeyPart): Uint8Array[] {
   return (typeof part === 'boolean' ? [false, true] : [part]).map((each) =>
     encodeTuple([each]).subarray(0, 1),
   );

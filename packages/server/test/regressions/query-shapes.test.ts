@@ -78,17 +78,8 @@ describe.for(LOCATIONS)('in %s', (location) => {
           ]);
         }
     };
-    const wrongKeys = [['east', 'x'], ['east', 1n], 'east', [1, 1]];
-    await check(
-      seats,
-      KEY_USES,
-      [
-        ['east', 2],
-        ['north', 1],
-        ['east', 1, 1],
-      ],
-      wrongKeys,
-    );
+    const wrongKeys = [['east', 'x'], ['east', 1n], 1, [1, 1]];
+    await check(seats, KEY_USES, [['east', 2], ['north', 1], ['east', 1, 1], 'east'], wrongKeys);
     await check(seats, [(calls, key) => calls['update']!(key, () => SEATS[0])], [], wrongKeys);
     await check(values, KEY_USES, ['7', 'user', new Date(0), ['user', '7'], ['order', 12]], []);
 
@@ -120,6 +111,7 @@ describe.for(LOCATIONS)('in %s', (location) => {
       ['guest', 'count', { eq: ['west', null] }],
       ['guest', 'count', { eq: ['east', 'bob'] }],
       ['guest', 'count', { prefix: ['west'] }],
+      ['guest', 'get', 'west'],
       ['path', 'get', 'b'],
       ['path', 'get', ['b', 'c', 'd']],
     ];
@@ -132,7 +124,6 @@ describe.for(LOCATIONS)('in %s', (location) => {
       ['price', 'count', { lt: null }],
       ['price', 'count', { gte: Uint8Array.of(1) }],
       ['code', 'get', '01'],
-      ['guest', 'get', 'west'],
       ['guest', 'count', { eq: ['west', 3] }],
       ['guest', 'count', { prefix: 'west' }],
     ]);
@@ -145,7 +136,7 @@ describe.for(LOCATIONS)('in %s', (location) => {
     for (let count = 0; count < 20; count += 1) await seats['get']!(['east', '1']);
     await seats['putMany']!(SEATS);
     expect(await isRefused(() => seats['get']!(['east', '1']))).toBe(true);
-    for (const options of [{ key: 'east' }, { prefix: [0] }, { prefix: 'east' }])
+    for (const options of [{ key: 1 }, { prefix: [0] }, { prefix: 'east' }])
       expect(await isRefused(() => (seats['watch']!(options) as AsyncIterator<unknown>).next())).toBe(true);
   });
 });

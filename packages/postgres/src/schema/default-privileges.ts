@@ -7,13 +7,37 @@
 /** Of all formats. With names, the query uses an index, however many stores the database has. */
 const TABLE_NAMES = "'htkv_store', 'htkv_entries', 'htkv_tombstones', 'htkv_groups', 'htkv_flushes'";
 const MARK = `'htkv: default privileges were revoked from table ' || c.oid`;
+/** Begins the comment of a table that `open` has found exposed. The roles follow, each between spaces. */
+const EXPOSED = 'htkv: default privileges may have exposed this table to';
 
-/** A query for the tables and roles, quoted, that may have privileges by default. `schema` is an SQL expression. */
+/**
+ * A query for the tables and roles, quoted, that may have privileges by default. `schema` is an SQL expression. The default
+ * privileges may have been dropped since, so this is every role, unless it has just the grants of the manual and no default explains them.
+ */
 export function defaultGrantsSql(schema: string): string {
-  return `select distinct t.oid::regclass as relation, ${roleOf('held.grantee')} as grantee
-    from (${unmarkedTables(schema)}) t, aclexplode(t.relacl) held, pg_catalog.pg_default_acl d, aclexplode(d.defaclacl) given
-    where d.defaclobjtype = 'r' and d.defaclnamespace in (0, t.relnamespace) and held.grantee not in (t.relowner, d.defaclrole)
-      and (held.grantee, held.privilege_type) = (given.grantee, given.privilege_type)`;
+  const role = roleOf('held.grantee');
+  return `select distinct t.oid::regclass as relation, ${role} as grantee
+    from (${unmarkedTables(schema)}) t, aclexplode(t.relacl) held
+    where held.grantee <> t.relowner and (
+      held.grantee = 0 or held.is_grantable or held.privilege_type not in ('SELECT', 'INSERT', 'UPDATE', 'DELETE')
+      or not exists (select from pg_catalog.pg_namespace n, aclexplode(n.nspacl) given
+        where n.oid = t.relnamespace and given.grantee = held.grantee)
+      or not exists (select from pg_catalog.pg_proc p, aclexplode(p.proacl) given
+        where p.proname = 'htkv_may_write' and p.pronamespace = t.relnamespace and given.grantee = held.grantee)
+      or exists (select from pg_catalog.pg_default_acl d, aclexplode(d.defaclacl) given
+        where d.defaclobjtype in ('r', 'f') and d.defaclnamespace in (0, t.relnamespace) and held.grantee <> d.defaclrole
+          and given.grantee = held.grantee and given.privilege_type in (held.privilege_type, 'EXECUTE'))
+      or obj_description(t.oid, 'pg_class') like '${EXPOSED} %'
+        and strpos(substr(obj_description(t.oid, 'pg_class'), ${EXPOSED.length + 1}), ' ' || ${role} || ' ') > 0)`;
+}
+
+/** A statement that keeps those roles suspect, whatever becomes of the default privileges. `schema` is a checked name. */
+export function noteExposureSql(schema: string): string {
+  return `do $htkv$ declare item record; begin
+for item in select relation, string_agg(grantee, ' ') as roles from (${defaultGrantsSql(`'${schema}'`)}) grants group by relation loop
+  execute format('comment on table %s is %L', item.relation, '${EXPOSED} ' || item.roles || ' ');
+end loop;
+end $htkv$;`;
 }
 
 /** Statements for the block of `upgradeSql`, which has just created the schema `store`. */

@@ -24,7 +24,7 @@ const NAME = /^(?!pg_)[\w-]{1,63}$/;
 
 /**
  * Returns a statement that creates a store in `schema` (default: `htkv`), or upgrades it to the format of this release. It also revokes,
- * once, what default privileges have granted on the store. An administrator runs it for an application whose role may not create tables.
+ * once, what default privileges may have granted on the store. An administrator runs it for an application whose role may not create tables.
  */
 export function schemaSql(schema: string = DEFAULT_SCHEMA): string {
   return upgradeSql(schema, FORMAT_STEPS);

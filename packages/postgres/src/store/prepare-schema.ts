@@ -2,7 +2,7 @@
 import { CodedError, errorCode } from '@htkv/state';
 import { realTime } from '@htkv/store/internal';
 
-import { defaultGrantsSql } from '../schema/default-privileges.ts';
+import { defaultGrantsSql, noteExposureSql } from '../schema/default-privileges.ts';
 import { upgradeSql } from '../schema/schema-sql.ts';
 import { SERVER_START, type Whereabouts } from './identity.ts';
 import type { Session } from './session.ts';
@@ -21,7 +21,7 @@ interface Found {
   /** The oldest format whose routines the schema still has. */
   readonly oldestFormat: number;
   readonly historyMs?: number;
-  /** The other roles that default privileges have let in. */
+  /** The other roles that default privileges may have let in. */
   readonly exposedTo?: string | undefined;
   readonly whereabouts?: Whereabouts;
 }
@@ -39,12 +39,17 @@ export async function prepareSchema(
   const { database, schema } = session.routines;
   let found = await inspect(session);
   // Revoking them unasked could lock out a role that the application uses elsewhere.
-  if (found.exposedTo !== undefined && !wishes.readOnly)
+  if (found.exposedTo !== undefined && !wishes.readOnly) {
+    // Only the owner may write this note.
+    await database
+      .call(UPGRADE_SETTINGS + noteExposureSql(schema), undefined, { isLong: true })
+      .catch(() => undefined);
     throw new CodedError(
       'POSTGRES_EXPOSED',
-      `default privileges give ${found.exposedTo} access to the store in the schema ${schema}; have its owner run schemaSql(), ` +
-        'which revokes them, and then grant access to the roles that need it; see docs/operate/postgres.md#roles',
+      `default privileges may have given ${found.exposedTo} access to the store in the schema ${schema}; have its owner run the output ` +
+        `of schemaSql('${schema}'), which revokes that access, and then grant it to the roles that need it; see docs/operate/postgres.md#roles`,
     );
+  }
   if (found.format < steps.length) {
     if (found.format === 0 && (wishes.readOnly || !wishes.createIfMissing))
       throw new CodedError(

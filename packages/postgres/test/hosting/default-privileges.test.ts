@@ -5,6 +5,7 @@ import { HAS_POSTGRES, sharedPostgres } from '@htkv/development/postgres-server'
 import { rejectionOf } from '@htkv/development/results';
 import { open } from '@htkv/open';
 import { schemaSql } from '@htkv/postgres';
+import { FORMAT_STEPS } from '@htkv/postgres/internal';
 import pg from 'pg';
 import { describe, expect, onTestFinished, test } from 'vitest';
 
@@ -40,6 +41,17 @@ async function newHost(): Promise<Host> {
   };
 }
 
+/** The grants of the manual. */
+function grantsSql(role: string, privileges: string): string {
+  return `grant usage on schema public to "${role}"; grant execute on all routines in schema public to "${role}";
+    grant ${privileges} on all tables in schema public to "${role}";`;
+}
+
+/** A store of format 1 in `public`, without the comments that later releases add. */
+async function createEarlierStore({ sql }: Host): Promise<void> {
+  await sql(`${FORMAT_STEPS[0]!} update htkv_store set format = 1`);
+}
+
 describe.runIf(HAS_POSTGRES)('default privileges', () => {
   test.for([
     ['public', 'in schema public grant all on tables to ROLE with grant option'],
@@ -71,7 +83,7 @@ describe.runIf(HAS_POSTGRES)('default privileges', () => {
     await sql(schemaSql('public'));
     for (const { tablename } of await sql("select tablename from pg_tables where schemaname = 'public'"))
       await sql(`comment on table ${String(tablename)} is ${comment}`);
-    await sql(`grant all on all tables in schema public to "${role}"`);
+    await sql(grantsSql(role, 'select, insert, update, delete'));
     // Without a default privilege, that grant was meant.
     await (await open(urlOf('public'))).close();
 
@@ -87,5 +99,65 @@ describe.runIf(HAS_POSTGRES)('default privileges', () => {
     expect(await reachable()).toEqual([]);
     await (await open(urlOf('public'))).close();
     expect(await rejectionOf(open(urlOf('public', role)))).toBe('POSTGRES_REFUSED');
+  });
+
+  test.for([
+    ['all on tables', 'ROLE'],
+    ['select on tables', 'ROLE'],
+    ['select, insert, update, delete on tables', 'ROLE'],
+    ['select on tables', 'public'],
+    ['all on tables; all on routines', 'ROLE'],
+  ] as const)(
+    'that were dropped leave a store exposed, until schemaSql: %s to %s',
+    async ([privileges, to]) => {
+      const host = await newHost();
+      const { role, urlOf, sql, reachable } = host;
+      const grantee = to.replace('ROLE', `"${role}"`);
+      await sql(`grant usage on schema public to ${grantee}`);
+      for (const each of privileges.split(';'))
+        await sql(`alter default privileges grant ${each} to ${grantee}`);
+      await createEarlierStore(host);
+      for (const each of privileges.split(';'))
+        await sql(`alter default privileges revoke ${each} from ${grantee}`);
+
+      expect(await rejectionOf(open(urlOf('public')))).toBe('POSTGRES_EXPOSED');
+      await sql(schemaSql('public'));
+      expect(await reachable()).toEqual([]);
+      await (await open(urlOf('public'))).close();
+    },
+  );
+
+  test('that look like explicit grants are revoked too, if they are dropped after the error', async () => {
+    const host = await newHost();
+    const { role, urlOf, sql, reachable } = host;
+    await sql(`grant usage on schema public to "${role}"; alter default privileges grant select on tables to "${role}";
+      alter default privileges grant execute on routines to "${role}"`);
+    await createEarlierStore(host);
+    expect(await rejectionOf(open(urlOf('public')))).toBe('POSTGRES_EXPOSED');
+    await sql(`alter default privileges revoke all on tables from "${role}";
+      alter default privileges revoke all on routines from "${role}"`);
+    expect(await rejectionOf(open(urlOf('public')))).toBe('POSTGRES_EXPOSED');
+    await sql(schemaSql('public'));
+    expect(await reachable()).toEqual([]);
+  });
+
+  test.for(['open', 'schemaSql'])('an upgrade by %s keeps the grants of the manual', async (upgrader) => {
+    const host = await newHost();
+    const { role, urlOf, sql } = host;
+    const reader = `Reader-${randomUUID()}`;
+    await sql(
+      `create role "${reader}" login; alter default privileges revoke execute on routines from public`,
+    );
+    await createEarlierStore(host);
+    await sql(grantsSql(role, 'select, insert, update, delete') + grantsSql(reader, 'select'));
+    await (await open(urlOf('public', role))).close();
+
+    if (upgrader === 'open') await (await open(urlOf('public'))).close();
+    else await sql(schemaSql('public'));
+    expect(await sql('select format from htkv_store')).toEqual([{ format: FORMAT_STEPS.length }]);
+    await using writing = await open(urlOf('public', role));
+    await using reading = await open(urlOf('public', reader));
+    await writing.put('key', 1);
+    expect(await reading.get('key')).toBe(1);
   });
 });

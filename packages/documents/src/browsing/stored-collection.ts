@@ -149,7 +149,7 @@ export class StoredCollection {
   }
 
   /**
-   * Whether all documents decode, and all index entries have their documents. Missing entries cannot be found without
+   * Whether all documents decode, and all index entries have their documents and catalog. Missing entries cannot be found without
    * the index functions, unless all are missing. O(documents + entries).
    */
   async isConsistent(store: KvStore): Promise<boolean> {
@@ -161,10 +161,11 @@ export class StoredCollection {
     }
     const stored = await store.get(catalogKey);
     const catalog = asCatalog(stored);
-    if (catalog === undefined || catalog.indexes.length === 0)
-      return catalog !== undefined || stored === undefined;
     // The ids of indexes are digits, which sort before the catalog.
     const range = { prefix: this.indexPrefix, lt: catalogKey };
+    if (catalog === undefined)
+      return stored === undefined && (await store.count({ ...range, limit: 1 })) === 0;
+    if (catalog.indexes.length === 0) return true;
     let count = 0;
     for await (const entries of pagesOf(range, ENTRIES_AT_ONCE, (rest) => store.entries(rest).toArray())) {
       if ((await store.hasMany(entries.map(([, key]) => joinBytes(prefix, key)))).includes(false))

@@ -23,7 +23,13 @@ import { confirmOrRefuse } from '../context/prompts.ts';
 import { confirmDone, say } from '../context/say.ts';
 import { changeStoreAt, isServer, readStoreAt, type KeysLocation } from '../context/store-location.ts';
 import { grouped } from '../print/plain-table.ts';
-import { rawOption, requireRawStore, requireWholeFolders, type RawOption } from '../store/raw-writes.ts';
+import {
+  foldersCutBy,
+  partChanged,
+  rawOption,
+  requireRawStore,
+  type RawOption,
+} from '../store/raw-writes.ts';
 import { allOption, hiddenIn, partsOf, showsAll, type AllOption } from '../store/visible-keys.ts';
 import { counted } from '../terminal/counted.ts';
 import { conditionFailed, keyNotFound, usage } from '../terminal/failure.ts';
@@ -102,9 +108,12 @@ async function deleteRange(
   const isAll = showsAll(location, options);
   const found = await readStoreAt(location, async (store) => {
     const count = await store.count(range);
-    // An empty range was probably meant for plain values.
-    if (options.raw !== true)
-      await (count === 0 ? requireRawStore(store) : requireWholeFolders(store, range));
+    if (options.raw !== true) {
+      // An empty range was probably meant for plain values.
+      if (count === 0) await requireRawStore(store);
+      const [cut] = await foldersCutBy(store, range);
+      if (cut !== undefined) throw partChanged(cut);
+    }
     return { count, hidden: isServer(location) ? 0 : await hiddenIn(store, range) };
   });
   if (found.count === 0 && options.ignoreMissing !== true) throw keyNotFound();

@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs';
 
 import type { Command } from 'commander';
 import { SingleNodeEngine, type Entry, type KvStore, type RangeOptions } from '@htkv/engine';
-import { keysOutOfOrder } from '@htkv/engine/internal';
+import { catchDamage, keysOutOfOrder } from '@htkv/engine/internal';
 import { NO_BUCKET } from '@htkv/tiering/internal';
 import { COUNTER_KEY, entriesPastLoss, withCounter, type EntrySource } from '@htkv/transfer/internal';
 
@@ -27,6 +27,7 @@ import { partNote } from '../context/store-folder.ts';
 import { directoryOf, holdStoreAt, knownSize, type KeysLocation } from '../context/store-location.ts';
 import { countNamespaces } from '../store/namespace-count.ts';
 import { isNodeDirectory, valuesAtOtherNodes } from '../store/node-directory.ts';
+import { foldersCutBy } from '../store/raw-writes.ts';
 import { counted } from '../terminal/counted.ts';
 import { targetTaken, usage } from '../terminal/failure.ts';
 import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
@@ -35,6 +36,7 @@ import { printSkipped, skippedCounts } from '../terminal/lost-keys.ts';
 import { requireOutsideStores } from '../terminal/output-path.ts';
 import { readBegunFile, type BegunFile } from '../transfer/begun-file.ts';
 import { ExportLosses } from '../transfer/export-losses.ts';
+import { withOrdinals } from '../transfer/ordinals.ts';
 import { findSkippedKeys } from '../transfer/skipped-keys.ts';
 import { TargetFile } from '../transfer/target-file.ts';
 import {
@@ -62,6 +64,8 @@ interface Target {
 /** What the steps of one export share. */
 interface ExportRun extends ExportCommandOptions {
   readonly lost: ExportLosses;
+  /** Including the part that an earlier run has written. */
+  readonly range: RangeOptions;
   /** Whether it has no bounds and no prefix. */
   readonly isWhole: boolean;
   /** What an earlier run has written. */
@@ -114,7 +118,7 @@ export const addExport: CommandDefinition = (program, context) => {
       const isWhole = [range.prefix, range.gt, range.gte, range.lt, range.lte].every(
         (bound) => bound === undefined,
       );
-      const run = { ...options, isWhole, lost: new ExportLosses() };
+      const run = { ...options, range, isWhole, lost: new ExportLosses() };
       await interruptible(context.io, async (signal) => {
         if (output === undefined) {
           const { stdout } = context;
@@ -293,10 +297,17 @@ async function writeAll(
   let namespaces: number;
   let isCounterUnknown = false;
   try {
-    const write = async (store: EntrySource, total: number | undefined, counter: number): Promise<void> => {
+    const write = async (
+      store: EntrySource,
+      total: number | undefined,
+      counter: number,
+      cut: readonly string[] | undefined,
+    ): Promise<void> => {
       const target = openTarget();
       const mayAdd = isWithin(range, COUNTER_KEY) || options.begun?.lastKey !== undefined;
-      for await (const entry of withCounter(exportedEntries(store, range, options.lost), counter, mayAdd)) {
+      const found = exportedEntries(store, range, options.lost);
+      const entries = cut === undefined ? found : withOrdinals(found, cut, options.begun?.lastMember);
+      for await (const entry of withCounter(entries, counter, mayAdd)) {
         if (signal.aborted) break;
         if (written > 0 && encoder.between !== undefined) await target.write(encoder.between);
         await target.write(encoder.encode(entry));
@@ -314,7 +325,16 @@ async function writeAll(
       const counter = encoder.lacksVersions === true || places ? 0 : await counterAt(location, store, range);
       isCounterUnknown = counter === undefined;
       const missing = counter !== undefined && counter > (begun?.counter ?? 0) ? counter : 0;
-      await withValues(context, store, options, (all) => write(all, total, missing));
+      // Without ordinals, an import rebuilds the indexes, which may have lost entries.
+      const cut = skipDamaged
+        ? undefined
+        : isWhole
+          ? []
+          : await catchDamage(
+              () => foldersCutBy(store, options.range),
+              () => undefined,
+            );
+      await withValues(context, store, options, (all) => write(all, total, missing, cut));
       // A server says it with its responses.
       lost.uncertainUpToVersion ??= store.supports.uncertainUpToVersion;
       if (engine !== undefined && isWhole && range.gt === undefined && !signal.aborted) {

@@ -1,10 +1,10 @@
 /** Refuses a `put`, `delete` or `import` that would bypass a collection or a queue, or write keys that `open` does not show. */
-import { Buffer } from 'node:buffer';
-
 import { Option } from 'commander';
 import { CodedError, errorCode, type KvStore, type RangeOptions } from '@htkv/engine';
 import { catchDamage } from '@htkv/engine/internal';
 import { managedFolderOf, PLAIN_VALUES_FOLDER } from '@htkv/store/internal';
+
+import { isWithin } from '../arguments/range-options.ts';
 
 export interface RawOption {
   readonly raw?: boolean;
@@ -45,15 +45,14 @@ export async function requireRawStore(store: KvStore, key?: Uint8Array): Promise
   if (await hasDataOfOpen(store)) throw keysHidden();
 }
 
-/** Throws `CLI_RAW_WRITE` if `range` has some keys of a collection or queue but not all. Those can only be at its two ends. */
-export async function requireWholeFolders(store: KvStore, range: RangeOptions): Promise<void> {
-  const ends = await endsOf(store, range);
-  const isOutside = (key: Uint8Array): boolean =>
-    Buffer.compare(key, ends[0]!) < 0 || Buffer.compare(key, ends.at(-1)!) > 0;
-  for (const prefix of new Set(ends.flatMap((key) => managedFolderOf(key) ?? []))) {
-    if ((await unlessForbidden(endsOf(store, { prefix })))?.some(isOutside) !== false)
-      throw partChanged(prefix);
+/** The collections and queues of which `range` has some keys but not all. Those can only be at its two ends. */
+export async function foldersCutBy(store: KvStore, range: RangeOptions): Promise<string[]> {
+  const cut: string[] = [];
+  for (const prefix of new Set((await endsOf(store, range)).flatMap((key) => managedFolderOf(key) ?? []))) {
+    const ends = await unlessForbidden(endsOf(store, { prefix }));
+    if (ends?.every((key) => isWithin(range, key)) !== true) cut.push(prefix);
   }
+  return cut;
 }
 
 export function keysHidden(): CodedError {

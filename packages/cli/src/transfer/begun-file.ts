@@ -6,6 +6,7 @@ import { createReadStream } from 'node:fs';
 
 import { counterIn, type TransferEntry } from '@htkv/transfer/internal';
 import { CodedError, errorCode, type RangeOptions } from '@htkv/engine';
+import { managedFolderOf } from '@htkv/store/internal';
 
 import { isWithin } from '../arguments/range-options.ts';
 import { inputFailure, reportedCode, targetTaken } from '../terminal/failure.ts';
@@ -15,6 +16,8 @@ export interface BegunFile {
   readonly entries: number;
   readonly bytes: number;
   readonly lastKey: Uint8Array | undefined;
+  /** The last entry of a collection or queue. */
+  readonly lastMember?: TransferEntry | undefined;
   /** The highest version that the file knows of. */
   readonly counter: number;
   /** The last entries. */
@@ -50,7 +53,7 @@ export async function readBegunFile(
       const { lastKey, entries } = begun;
       const counter = Math.max(begun.counter, counterIn(entry));
       if (entry.isLeftOut === true) {
-        begun = { entries, bytes: end, lastKey, counter, last };
+        begun = { entries, bytes: end, lastKey, lastMember: begun.lastMember, counter, last };
         continue;
       }
       // Every export writes them; other files have entries without.
@@ -64,7 +67,9 @@ export async function readBegunFile(
         );
       }
       last[entries % LAST_ENTRIES] = entry;
-      begun = { entries: entries + 1, bytes: end, lastKey: entry.key.slice(), counter, last };
+      const key = entry.key.slice();
+      const lastMember = managedFolderOf(key) === undefined ? begun.lastMember : { ...entry, key };
+      begun = { entries: entries + 1, bytes: end, lastKey: key, lastMember, counter, last };
     }
   } catch (error) {
     if (reportedCode(error) === 'CLI_INPUT')

@@ -1,17 +1,29 @@
 /** Lets an import bring only whole collections and queues that the store lacks, and raw keys only where they are expected. */
-import type { KvStore } from '@htkv/engine';
+import { prefixed, type KvStore } from '@htkv/engine';
 import { managedFolderOf, PLAIN_VALUES_FOLDER } from '@htkv/store/internal';
 import type { TransferEntry } from '@htkv/transfer/internal';
 
 import { hasDataOfOpen, keysHidden, partChanged, rawWrite, unlessForbidden } from '../store/raw-writes.ts';
+import { hasExpired } from './import-entries.ts';
+import { OrdinalTally } from './ordinals.ts';
 
 type Batches = AsyncIterable<readonly TransferEntry[]>;
+
+interface Folder {
+  /** Whether the store lacked it. One that an earlier run began is not new. */
+  readonly isNew: boolean;
+  readonly ordinals: OrdinalTally;
+  /** Whether the store lacks one of its skipped entries. */
+  lacksSkipped: boolean;
+}
+
+const EXPORT_AGAIN = 'export each with its whole prefix and import all its entries, or pass --raw';
 
 export class ImportedFolders {
   readonly #isRaw: boolean;
   readonly #skip: number;
-  /** Whether the store lacked the folder, by each folder of the file. One that an earlier run began is not new. */
-  readonly #isNew = new Map<string, boolean>();
+  /** The collections and queues of the file, by their prefixes. */
+  readonly #folders = new Map<string, Folder>();
   #hasRawKeys = false;
   #hasFolders = false;
 
@@ -28,7 +40,7 @@ export class ImportedFolders {
 
   /** The collections and queues that the file has reached. */
   get begun(): string[] {
-    return [...this.#isNew.keys()];
+    return [...this.#folders.keys()];
   }
 
   /** Passes the entries on. Throws `CLI_RAW_WRITE` before the first that must not be written. */
@@ -40,7 +52,10 @@ export class ImportedFolders {
     const hadData = store !== undefined && (await hasDataOfOpen(store));
     let read = 0;
     for await (const entries of batches) {
-      for (const { key, version, timestamp, isLeftOut } of entries) {
+      const skipped = entries.slice(0, Math.max(0, this.#skip - read));
+      const lacked = await lackedAmong(store, skipped);
+      for (const entry of entries) {
+        const { key, version, timestamp, isLeftOut } = entry;
         read += 1;
         if (isLeftOut === true) continue;
         const folder = managedFolderOf(key);
@@ -51,33 +66,76 @@ export class ImportedFolders {
           if (isExported || read <= this.#skip) continue;
           // A continued import finds the collections that it has brought itself.
           if (hadData && !this.#isContinued()) throw keysHidden();
-        } else if (!this.#isNew.has(folder) && !(isExported && folder === PLAIN_VALUES_FOLDER)) {
-          if (read > this.#skip && store !== undefined) await requireAbsent(store, folder);
-          this.#isNew.set(folder, read > this.#skip);
+        } else if (!(isExported && folder === PLAIN_VALUES_FOLDER)) {
+          const isSkipped = read <= this.#skip;
+          let known = this.#folders.get(folder);
+          if (known === undefined) {
+            if (!isSkipped && store !== undefined) await requireAbsent(store, folder);
+            known = { isNew: !isSkipped, ordinals: new OrdinalTally(), lacksSkipped: false };
+            this.#folders.set(folder, known);
+          }
+          known.ordinals.add(entry);
+          known.lacksSkipped ||= lacked.has(entry);
+          if (known.lacksSkipped && !isSkipped)
+            throw rawWrite(
+              `the store lacks skipped entries of ${folder}, which would be incomplete`,
+              `run htkvctl delete --prefix ${folder} and import all its entries, or pass --raw`,
+            );
         }
       }
       yield entries;
     }
   }
 
+  /** For a pass that writes nothing; call this after the last entry. Throws `CLI_RAW_WRITE` if ordinals are missing. */
+  requireAllOrdinals(): void {
+    const parts = [...this.#folders]
+      .filter(([, { ordinals }]) => ordinals.isBroken)
+      .map(([prefix]) => prefix);
+    if (parts.length > 0)
+      throw rawWrite(`the input has only a part of a collection or queue: ${parts.join(', ')}`, EXPORT_AGAIN);
+  }
+
   /** Call this after the last entry. Removes the new folders that the file had only a part of, and throws `CLI_RAW_WRITE`. */
   async requireWhole(store: KvStore): Promise<void> {
     const parts: string[] = [];
-    for (const [prefix, isNew] of this.#isNew) {
-      if (await isUsable(store, prefix)) continue;
+    for (const [prefix, { isNew, ordinals }] of this.#folders) {
+      if (!ordinals.isBroken && (await isUsable(store, prefix))) {
+        if (!ordinals.isNumbered) await rebuildIndexes(store, prefix);
+        continue;
+      }
       if (isNew) await store.clear({ prefix });
       parts.push(`${prefix} (${isNew ? 'left out' : 'imported'})`);
     }
     if (parts.length === 0) return;
     throw rawWrite(
       `the input has only a part of a collection or queue: ${parts.join(', ')}. All other entries were imported`,
-      'export each with its whole prefix, or pass --raw',
+      EXPORT_AGAIN,
     );
   }
 
   #isContinued(): boolean {
-    return this.#skip > 0 && [...this.#isNew.values()].includes(false);
+    return this.#skip > 0 && [...this.#folders.values()].some(({ isNew }) => !isNew);
   }
+}
+
+/** The entries of collections and queues that the store should have, and has not. */
+async function lackedAmong(
+  store: KvStore | undefined,
+  entries: readonly TransferEntry[],
+): Promise<Set<TransferEntry>> {
+  const members = entries.filter(
+    ({ key, isLeftOut }) => isLeftOut !== true && managedFolderOf(key) !== undefined,
+  );
+  const found = members.length === 0 ? [] : await store?.hasMany(members.map(({ key }) => key));
+  const now = Date.now();
+  return new Set(members.filter((entry, index) => found?.[index] !== true && !hasExpired(entry, now)));
+}
+
+/** Only the application's index functions can find missing entries, so it builds the indexes again when it opens the collection. */
+async function rebuildIndexes(store: KvStore, folder: string): Promise<void> {
+  const { COLLECTIONS, markIndexes } = await import('@htkv/documents/internal');
+  if (folder.startsWith(COLLECTIONS)) await markIndexes(prefixed(store, folder), () => true);
 }
 
 async function requireAbsent(store: KvStore, prefix: string): Promise<void> {

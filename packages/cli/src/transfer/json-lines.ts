@@ -6,6 +6,7 @@ import {
   entryFrom,
   jsonEntryPieces,
   located,
+  ordinalMembersOf,
   type TransferEntry,
 } from '@htkv/transfer/internal';
 import { decodePlace } from '@htkv/tiering';
@@ -21,11 +22,15 @@ const LINE_FEED = 0x0a;
 const TEXT_STARTS = ['{"key":"', ',"value":"', ',"encoding":"'];
 /** What comes after them, with 0 for each number. */
 const ENDS = ['', ',"expiresAt":0'].flatMap((expiry) =>
-  ['', ',"versionCounter":0'].map((counter) => `,"version":0,"timestamp":0${expiry}${counter}}`),
+  ['', ',"versionCounter":0'].flatMap((counter) =>
+    ['', ',"ordinal":0', ',"ordinal":0,"total":0'].map(
+      (position) => `,"version":0,"timestamp":0${expiry}${counter}${position}}`,
+    ),
+  ),
 );
 
 export function encodeJsonLine(entry: TransferEntry): string {
-  const { key, value, version, timestamp, expiresAt, versionCounter, outside } = entry;
+  const { key, value, version, timestamp, expiresAt, versionCounter, ordinal, total, outside } = entry;
   if (outside === true) {
     const { objectId, offset, valueBytes } = decodePlace(value);
     const place = { object: objectId, offset, bytes: valueBytes };
@@ -34,7 +39,7 @@ export function encodeJsonLine(entry: TransferEntry): string {
   const encoding = encodingFor(key, value, 'utf8');
   let line = '';
   for (const piece of jsonEntryPieces(
-    { key, value, version, timestamp, expiresAt, versionCounter },
+    { key, value, version, timestamp, expiresAt, versionCounter, ordinal, total },
     encoding,
     jsonText,
   ))
@@ -62,7 +67,7 @@ export async function* readWrittenLines(
       () => location,
       () => entryFrom(members, OPTION_NAMES),
     );
-    yield { entry: { ...entry, ...counterMembersOf(members, entry.key) }, end };
+    yield { entry: { ...entry, ...counterMembersOf(members, entry.key), ...ordinalMembersOf(members) }, end };
   }
 }
 

@@ -198,6 +198,7 @@ async function countEntries(
       for (const isThere of (await store?.hasMany(keys)) ?? []) if (isThere) existing += 1;
       await progress.at(source.doneBytes(), source.totalBytes, counted(read, 'entries read'));
     }
+    if (!signal.aborted) folders.requireAllOrdinals();
     const skipped = Math.min(request.skip, read);
     return { entries, expired, skipped, stale: 0, existing, needsNote: folders.needsNote };
   } finally {

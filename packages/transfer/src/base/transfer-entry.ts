@@ -20,6 +20,10 @@ export interface TransferEntry {
   readonly expiresAt?: number | undefined;
   /** The highest version that the exported store had assigned, if no entry has it. */
   readonly versionCounter?: number | undefined;
+  /** Its position among the exported entries of its collection or queue, from 1. */
+  readonly ordinal?: number | undefined;
+  /** The number of those entries. Only the last has it, and only if the export has all of them. */
+  readonly total?: number | undefined;
   /** The media type of the value, which a server keeps. */
   readonly contentType?: string | undefined;
   /** The value is offloaded to object storage, and `value` is its tier pointer. */
@@ -79,6 +83,16 @@ export function counterMembersOf(
   if (version === undefined || typeof versionCounter !== 'number' || !Number.isSafeInteger(versionCounter))
     return undefined;
   return Buffer.compare(key, COUNTER_KEY) === 0 ? { versionCounter, isLeftOut: true } : { versionCounter };
+}
+
+/** The members `ordinal` and `total`, if they are those of an export. */
+export function ordinalMembersOf({
+  version,
+  ordinal,
+  total,
+}: Members): Pick<TransferEntry, 'ordinal' | 'total'> | undefined {
+  if (version === undefined || !Number.isSafeInteger(ordinal)) return undefined;
+  return { ordinal: ordinal as number, total: Number.isSafeInteger(total) ? (total as number) : undefined };
 }
 
 /** Throws {@link EntryFault} for a key or a value that no store takes. */

@@ -20,10 +20,16 @@ export function cborPieces(
   codec: CborCodec,
   entry: Omit<TransferEntry, 'outside'> & { readonly contentType?: string | undefined },
 ): Uint8Array[] {
-  const { key, value, version, timestamp, expiresAt, contentType, versionCounter } = entry;
-  const rest = Object.entries({ version, timestamp, expiresAt, contentType, versionCounter }).filter(
-    ([, each]) => each !== undefined,
-  );
+  const { key, value, version, timestamp, expiresAt, contentType, versionCounter, ordinal, total } = entry;
+  const rest = Object.entries({
+    version,
+    timestamp,
+    expiresAt,
+    contentType,
+    versionCounter,
+    ordinal,
+    total,
+  }).filter(([, each]) => each !== undefined);
   if (value.length < LONG_BYTES) return [codec.encode({ key, value, ...Object.fromEntries(rest) })];
   // The encoder would copy the value, and keep a buffer of its size.
   const header = Uint8Array.of(CBOR_BYTES_32, 0, 0, 0, 0);

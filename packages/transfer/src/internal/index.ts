@@ -3,7 +3,13 @@ export { MalformedFile } from '../base/entry-fault.ts';
 export { HeapLimits } from '../base/heap-limits.ts';
 export { ImportNotes } from '../base/import-notes.ts';
 export type { OptionNames } from '../base/import-notes.ts';
-export { checkedEntry, COUNTER_KEY, counterMembersOf, entryFrom } from '../base/transfer-entry.ts';
+export {
+  checkedEntry,
+  COUNTER_KEY,
+  counterMembersOf,
+  entryFrom,
+  ordinalMembersOf,
+} from '../base/transfer-entry.ts';
 export type { TransferEntry } from '../base/transfer-entry.ts';
 export { CborEntries } from '../cbor/cbor-entries.ts';
 export type { CborCodec } from '../cbor/cbor-entries.ts';

@@ -25,11 +25,11 @@ export function jsonLine(value: unknown): string {
 
 /** An entry with its key and value in `encoding`, without a line feed. */
 export function jsonEntryPieces(
-  { key, value, version, timestamp, expiresAt, contentType, versionCounter }: TransferEntry,
+  { key, value, version, timestamp, expiresAt, contentType, versionCounter, ordinal, total }: TransferEntry,
   encoding: ByteEncoding,
   toJson: ToJson = jsonLine,
 ): Iterable<string> {
-  const others = { encoding, version, timestamp, expiresAt, contentType, versionCounter };
+  const others = { encoding, version, timestamp, expiresAt, contentType, versionCounter, ordinal, total };
   return objectPieces(textOfBytes(key, encoding), value, encoding, others, toJson);
 }
 

@@ -2,6 +2,8 @@
  * Makes entries of the objects of JSON and CBOR and the rows of CSV. One with a key and a value is an entry. Any other
  * record, such as a row of a table, becomes the value of the member that is its key. The first one decides for the file.
  */
+import { managedFolderOf } from '@htkv/store/internal';
+
 import { EntryFault } from '../base/entry-fault.ts';
 import type { HeapLimits } from '../base/heap-limits.ts';
 import type { ImportNotes, OptionNames } from '../base/import-notes.ts';
@@ -9,6 +11,7 @@ import {
   bytesOf,
   checkedEntry,
   counterMembersOf,
+  ordinalMembersOf,
   entryFrom,
   expiryOf,
   stampsOf,
@@ -115,7 +118,10 @@ export class RecordEntries {
     const otherExpiry = entry.expiresAt === undefined ? readable(expiryOf, members['expires_at']) : undefined;
     const contentType = this.#typeOf(members);
     const counter = counterMembersOf(members, entry.key);
+    // A foreign record may have such members too.
+    const position = managedFolderOf(entry.key) === undefined ? undefined : ordinalMembersOf(members);
     for (const name in members) {
+      if (position !== undefined && (name === 'ordinal' || name === 'total')) continue;
       const isType = name === 'contentType' && contentType !== undefined;
       const isCounter = name === 'versionCounter' && counter !== undefined;
       const isUsed = name === keyName || name === valueName || ATTRIBUTES.has(name) || isType || isCounter;
@@ -128,6 +134,7 @@ export class RecordEntries {
       timestamp: stamps?.timestamp,
       contentType,
       ...counter,
+      ...position,
     };
     return otherExpiry === undefined ? stamped : this.guessed({ ...stamped, expiresAt: otherExpiry });
   }

@@ -51,7 +51,8 @@ export class RedisTexts {
   /** The strings by key; a key has one character for each byte. */
   readonly #texts = new Map<string, Text>();
   readonly #others = new Map<string, string>();
-  #database: string | undefined;
+  /** A connection starts in database 0. */
+  #database = '0';
   /** The length of all keys in both maps. */
   #keyBytes = 0;
 
@@ -202,7 +203,7 @@ export class RedisTexts {
   }
 
   #select(database: string): void {
-    if (this.#database !== undefined && this.#database !== database && this.#texts.size > 0) {
+    if (this.#database !== database && this.#texts.size + this.#others.size > 0) {
       throw new EntryFault(
         'the file uses more than one Redis database',
         'import each separately, because their keys may collide',

@@ -51,6 +51,7 @@ test.for<[form: string, content: Uint8Array | string]>([
   ['CSV with blanks behind the separators', 'key, value\na, 1\nb, "zwei"\n'],
   ['CSV with line ends of two systems', 'key,value\na,1\r\nb,"zwei"\n\r\n'],
   ['CSV with a title, empty rows and quotes', 'Our keys,\n,\n"value","key"\n1,a\n,\n"zwei",b\n,\n'],
+  ['commands for another database of Redis', 'SELECT 3\nSET a 1\nSELECT 3\nSET b zwei\n'],
   ['commands of Redis', 'SELECT 0\nset a 0\nINCR a\nSET b zw\nAPPEND b ei\nSET c 1\nDEL c\n'],
   ['commands of Redis in lines that end as on an old Macintosh', '# two\rSET a 1\rSET b zwei\r'],
   [
@@ -131,6 +132,8 @@ test.for<[kind: RegExp, content: Uint8Array | string]>([
   [/row 3: the row has more cells than the header; quote/, 'key,value\na,1\nb,1,2\n'],
   [/row 2/, 'key,value\na,"1\nb,2\n'],
   [/line 3: the file uses more than one Redis database/, 'SET a 1\nSELECT 0\nSELECT 1\n'],
+  [/line 2: the file uses more than one Redis database/, 'SET a 0\nSELECT 1\nSET a 1\n'],
+  [/line 3: the file uses more than one Redis database/, 'SELECT 2\nHSET a b c\nSELECT 0\nSET a 1\n'],
   [/unknown option for SET; quote/, 'SET a two words\n'],
 ])('%s is reported', async ([kind, content]) => {
   expect((await parseMalformed(content)).report).toMatch(kind);

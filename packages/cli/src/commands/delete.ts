@@ -35,6 +35,10 @@ import { counted } from '../terminal/counted.ts';
 import { conditionFailed, keyNotFound, usage } from '../terminal/failure.ts';
 
 const BOUNDS = ['prefix', 'gt', 'gte', 'lt', 'lte'] as const;
+/** Begins the keys of collections and queues. */
+const MANAGED = /^(?:collections|queues)\//;
+/** The prefix of one of them, or of all. They exist without keys, so an empty one is not missing. */
+const WHOLE_FOLDERS = /^(?:collections|queues)\/(?:[^/]*\/)?$/;
 
 interface DeleteOptions extends AllOption, EncodingOptions, JsonOption, BoundOptions, RawOption {
   readonly yes?: boolean;
@@ -105,18 +109,19 @@ async function deleteRange(
   if (options.ifVersion !== undefined)
     throw usage('--if-version applies to one KEY and cannot be used with a range');
   const range = rangeOf(options, encodingOf(options));
+  const prefix = Buffer.from(range.prefix ?? '').toString();
   const isAll = showsAll(location, options);
   const found = await readStoreAt(location, async (store) => {
     const count = await store.count(range);
     if (options.raw !== true) {
-      // An empty range was probably meant for plain values.
-      if (count === 0) await requireRawStore(store);
+      // An empty range outside collections and queues was probably meant for plain values.
+      if (count === 0 && !MANAGED.test(prefix)) await requireRawStore(store);
       const [cut] = await foldersCutBy(store, range);
       if (cut !== undefined) throw partChanged(cut);
     }
     return { count, hidden: isServer(location) ? 0 : await hiddenIn(store, range) };
   });
-  if (found.count === 0 && options.ignoreMissing !== true) throw keyNotFound();
+  if (found.count === 0 && options.ignoreMissing !== true && !WHOLE_FOLDERS.test(prefix)) throw keyNotFound();
   // A wider range, such as --prefix a, may hold only these records because the user's own keys are gone.
   const meansRecords = found.hidden === found.count && isWithinAuth(range);
   const spared = isAll || meansRecords ? 0 : found.hidden;

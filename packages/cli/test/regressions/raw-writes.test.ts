@@ -64,6 +64,19 @@ test('a collection is replaced by deleting it and importing an export', async ()
   expect([await users.by.email.count(), await users.verify()]).toEqual([2, []]);
 });
 
+test('deleting a collection or queue can be repeated', async () => {
+  const dataDir = freshDirectory();
+  await (await filledApplication(dataDir)).close();
+  for (const prefix of ['queues/mails/', 'collections/users/', 'queues/', 'collections/']) {
+    await output(dataDir, `delete --yes --prefix ${prefix}`);
+    expect(await run(dataDir, `delete --yes --prefix ${prefix}`)).toMatchObject({
+      code: 0,
+      stderr: '0 keys removed, on disk\n',
+    });
+    expect(await run(dataDir, `delete --yes --prefix ${prefix}dead/1`)).toMatchObject({ code: 3 });
+  }
+});
+
 test('a file is refused before its first batch is written', async () => {
   const [dataDir, file] = [freshDirectory(), join(freshDirectory(), 'entries.jsonl')];
   await using db = await filledApplication(dataDir);

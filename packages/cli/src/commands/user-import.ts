@@ -1,15 +1,17 @@
 /** `user import`: makes users from the names and password hashes of another system. */
+import { Buffer, constants } from 'node:buffer';
 import { createReadStream } from 'node:fs';
 
 import type { Command } from 'commander';
 import { CodedError, errorCode } from '@htkv/engine';
+import { HeapLimits, tooLarge } from '@htkv/transfer/internal';
 
 import { hashedUsers, type HashedUser } from '../arguments/hashed-users.ts';
 import { masterKeyOption } from '../arguments/master-key.ts';
 import { jsonOption, type CommandContext, type JsonOption } from '../context/command-context.ts';
 import { say } from '../context/say.ts';
 import { authAccess, changeAuth } from '../store/auth-store.ts';
-import { inputFailure } from '../terminal/failure.ts';
+import { inputFailure, malformedInput } from '../terminal/failure.ts';
 import { pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
 import type { InputStream } from '../terminal/io.ts';
 import { withoutControls } from '../terminal/printable.ts';
@@ -19,6 +21,7 @@ mysql -N -e 'select email, password from users' app | htkvctl user import -d ./k
 
 /** The number of users written concurrently, so that they share disk syncs. */
 const AT_ONCE = 200;
+const [LINE_FEED, RETURN] = [0x0a, 0x0d];
 
 interface ImportCount {
   readonly imported: number;
@@ -90,14 +93,31 @@ function refusal(line: number, reason: unknown): string {
   return `line ${line}: ${withoutControls(message)} (${code})\n`;
 }
 
+/** Throws `CLI_INPUT` as soon as the text and its users would not fit into the heap. */
 async function contentOf(path: string | undefined, { io }: CommandContext): Promise<Uint8Array> {
   const isStandard = path === undefined || path === STANDARD_STREAM;
   const stream: InputStream = isStandard ? io.stdin : createReadStream(pathOf(path, io.env));
   const chunks: Uint8Array[] = [];
+  const limits = new HeapLimits();
+  let [bytes, lineFeeds, returns, fits] = [0, 0, 0, true];
   try {
-    for await (const chunk of stream) chunks.push(chunk);
+    for await (const chunk of stream) {
+      bytes += chunk.length;
+      lineFeeds += countOf(LINE_FEED, chunk);
+      returns += countOf(RETURN, chunk);
+      fits = bytes <= constants.MAX_STRING_LENGTH && limits.fits(bytes, Math.max(lineFeeds, returns));
+      if (!fits) break;
+      chunks.push(chunk);
+    }
   } catch (error) {
     throw inputFailure('cannot read the user file', error);
   }
+  if (!fits) throw malformedInput('the user file', tooLarge('the input', 'split it').message);
   return Buffer.concat(chunks);
+}
+
+function countOf(byte: number, chunk: Uint8Array): number {
+  let count = 0;
+  for (let at = chunk.indexOf(byte); at !== -1; at = chunk.indexOf(byte, at + 1)) count += 1;
+  return count;
 }

@@ -2,10 +2,11 @@
  * Proves that users come in from the files that other systems write, in the encodings that people save them in, that what
  * is refused is named by its line, and that a second import changes nothing.
  */
-import { writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { HeapLimits } from '@htkv/transfer/internal';
 import { expect, test } from 'vitest';
 
 import { hashedUsers } from '../../src/arguments/hashed-users.ts';
@@ -40,6 +41,21 @@ test('users are imported, refusals are named, and a second import changes nothin
   expect(await run(['user', 'passwd', 'grace'], 'U*U\na new one\n')).toMatchObject({ code: 0 });
   expect(await run(['user', 'import', join(directory, 'none')])).toMatchObject({ code: 1, stdout: '' });
 });
+
+test.for(['\n', '\r', 'x'])(
+  'input of %j that exceeds the heap is refused, and creates no store',
+  async (filler) => {
+    const store = join(freshDirectory(), 'store');
+    const chunk = Buffer.alloc(2 ** 20, filler);
+    const length = filler === 'x' ? 2 ** 12 : Math.ceil(new HeapLimits().valuesMax / chunk.length) + 1;
+    const stdin = Array.from({ length }, () => chunk);
+    expect(await runCommand(['user', 'import', '-d', store], { env, stdin })).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/too large .*split it.* \(CLI_INPUT\)\n$/) as string,
+    });
+    expect(existsSync(store)).toBe(false);
+  },
+);
 
 test('lines are read as htpasswd, shadow files, spreadsheets and Windows write them', () => {
   const bytes = (text: string, encoding: BufferEncoding = 'utf8'): Buffer => Buffer.from(text, encoding);

@@ -1,6 +1,6 @@
 /** What the command line and the server share. Internal: it may change in each version. */
 export { MalformedFile } from '../base/entry-fault.ts';
-export { HeapLimits } from '../base/heap-limits.ts';
+export { HeapLimits, tooLarge } from '../base/heap-limits.ts';
 export { ImportNotes } from '../base/import-notes.ts';
 export type { OptionNames } from '../base/import-notes.ts';
 export {

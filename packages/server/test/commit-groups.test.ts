@@ -172,6 +172,11 @@ test('a forbidden, invalid or oversized commit fails alone, and is audited and c
 
 test('each batch of a group is validated, and counts towards the limits of commands and requests', async () => {
   await using server = await served({ limits: { requests: 3 } });
+  // The response would end a second after its first line, without the lines of slower batches.
+  const { whenever } = realTime;
+  using _ = vi
+    .spyOn(realTime, 'whenever')
+    .mockImplementation((ms, task) => whenever(ms === 1_000 ? timeoutMs : ms, task));
   const statusesOf = async (...batches: object[]): Promise<number[]> => {
     const body = { batches: batches.map((batch) => ({ idempotencyKey: crypto.randomUUID(), batch })) };
     const response = await fetch(server.url + GROUP, {

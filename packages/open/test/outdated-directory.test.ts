@@ -1,8 +1,6 @@
-/** Proves that a directory which lacks writes of its backup catches up or is refused, and that bookkeeping causes no conflict. */
-import { execFile } from 'node:child_process';
+/** Proves that a directory which lacks writes of its backup is refused, and that bookkeeping causes no conflict. */
 import { cpSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 
 import { listBackups, pruneBackups, restoreBackup, restoreFile } from '@htkv/backup';
 import { freshDirectory } from '@htkv/development/fresh-directory';
@@ -28,35 +26,33 @@ async function moved(): Promise<{ backup: { to: MemoryObjects }; directory: stri
   return { backup, directory };
 }
 
-test('a service that returns to a host, or starts on an old copy, continues from the latest state', async () => {
+test('a service that returns to a host, or starts on an old copy, is refused until the directory is moved aside', async () => {
   const { backup, directory } = await moved();
   const copy = newPath();
   cpSync(directory, copy, { recursive: true });
-  expect([await add(backup, directory), await add(backup, copy), await add(backup)]).toEqual([3, 4, 5]);
+  for (const each of [directory, copy]) await expect(add(backup, each)).rejects.toMatchObject(OUTDATED);
+  const aside = newPath();
+  renameSync(directory, aside);
+  expect([await add(backup, directory), await add(undefined, aside)]).toEqual([3, 2]);
 });
 
-test.for([
-  'has unshipped writes',
-  'was pruned',
-  'lost its snapshot',
-  'is open without the backup',
-  'cannot be restored',
-])('an outdated directory that %s is refused, and keeps its data', async (kind) => {
-  const { backup, directory } = await moved();
-  const from = backup.to;
-  if (kind.includes('unshipped')) await add(undefined, directory);
-  if (kind.includes('pruned')) await pruneBackups({ from, line: (await listBackups({ from }))[0]!.line });
-  if (kind.includes('snapshot'))
-    from.objects.delete([...from.objects.keys()].find((name) => name.endsWith('.part'))!);
-  if (kind.includes('restored'))
-    vi.spyOn(from, 'read').mockRejectedValue(new CodedError('TIERING_DENIED', 'denied'));
-  const owner = kind.includes('open') ? await open(directory, { ...SMALL, timeoutMs: 9 }) : undefined;
-  const adding = add(backup, directory);
-  await expect(adding).rejects.toMatchObject(OUTDATED);
-  await expect(adding).rejects.toThrow(owner ? /\)\. Stop that process/ : 'move the directory aside');
-  await owner?.close();
-  expect(await add(undefined, directory)).toBe(kind.includes('unshipped') ? 3 : 2);
-});
+test.for(['has unshipped writes', 'was pruned', 'lost its snapshot', 'is open without the backup'])(
+  'an outdated directory that %s is refused, and keeps its data',
+  async (kind) => {
+    const { backup, directory } = await moved();
+    const from = backup.to;
+    if (kind.includes('unshipped')) await add(undefined, directory);
+    if (kind.includes('pruned')) await pruneBackups({ from, line: (await listBackups({ from }))[0]!.line });
+    if (kind.includes('snapshot'))
+      from.objects.delete([...from.objects.keys()].find((name) => name.endsWith('.part'))!);
+    const owner = kind.includes('open') ? await open(directory, { ...SMALL, timeoutMs: 9 }) : undefined;
+    const adding = add(backup, directory);
+    await expect(adding).rejects.toMatchObject(OUTDATED);
+    await expect(adding).rejects.toThrow(owner ? 'Stop the processes' : 'move the directory aside');
+    await owner?.close();
+    expect(await add(undefined, directory)).toBe(kind.includes('unshipped') ? 3 : 2);
+  },
+);
 
 test.for(['never', 'elsewhere'])(
   'another store, backed up %s, is refused while a process has it open without the backup',
@@ -115,28 +111,13 @@ test('an existing store opens while the bucket is unreachable', async () => {
   list.mockRestore();
 });
 
-test('a start finishes a replacement that was killed', async () => {
+test('a start finishes a replacement of an earlier release that was killed', async () => {
   const { backup, directory } = await moved();
   await restoreBackup({ from: backup.to, dataDir: `${directory}-built` });
   mkdirSync(join(directory, '.replacement'));
   renameSync(`${directory}-built`, join(directory, '.replacement', 'built'));
   writeFileSync(join(directory, 'UNFINISHED'), '');
   expect(await add(backup, directory)).toBe(3);
-});
-
-test('processes that start together catch up once', async () => {
-  const [backup, directory] = [newPath(), newPath()];
-  await add(backup, directory);
-  await add(backup);
-  const program = `const db = await (await import('@htkv/open')).open(process.argv[1], JSON.parse(process.argv[2]));
-    await db.update('count', (count = 0) => count + 1);
-    await db.close();`;
-  const words = ['--input-type=module', '-e', program, directory, JSON.stringify({ ...SMALL, backup })];
-  const results = await Promise.all(
-    [0, 1, 2].map(() => promisify(execFile)(process.execPath, words, { cwd: import.meta.dirname })),
-  );
-  expect(results.filter(({ stderr }) => stderr.includes('[BACKUP_OUTDATED]'))).toHaveLength(1);
-  expect(await add(backup)).toBe(6);
 });
 
 const indexes = { tag: (note: { id: string; tag: string }): string => note.tag };

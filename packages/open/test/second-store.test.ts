@@ -10,6 +10,7 @@ import { MemoryObjects } from '@htkv/tiering/testing';
 import { expect, test } from 'vitest';
 
 const SMALL = { memoryBudget: 2 ** 22, ballastBytes: 0 };
+const OUTDATED = { code: 'BACKUP_OUTDATED' };
 const newPath = (): string => join(freshDirectory(), 'new');
 const start = (directory: string, backup: OpenOptions['backup']): Promise<Database> =>
   open(directory, { ...SMALL, backup });
@@ -27,26 +28,36 @@ test('an empty directory and a copy are refused while the store runs, and so is 
     const results = await Promise.allSettled([newPath(), copy].map((each) => start(each, backup)));
     expect(results).toMatchObject([refused, refused]);
   }
-  await using staging = await start(copy, backup);
-  await staging.clear();
-  await expect(start(production, backup)).rejects.toThrow('htkvctl backups take-over');
+  {
+    await using staging = await start(copy, backup);
+    await staging.clear();
+    await expect(start(production, backup)).rejects.toThrow(`htkvctl backups take-over --from`);
+  }
+  await expect(start(production, backup)).rejects.toMatchObject(OUTDATED);
   await using db = await start(production, undefined);
   expect(await db.get('order')).toBe(1);
 });
 
-test('a store that has run beside one without a claim, as of 0.9.0, is not replaced by it', async () => {
-  const [to, production] = [new MemoryObjects(), newPath()];
-  const list = to.list.bind(to);
-  to.list = async (...request) => (await list(...request)).filter(([name]) => !name.startsWith('shipping-'));
-  const backup = { to, onFailure: () => undefined };
-  await (await start(production, backup)).close();
-  {
-    await using _ = await start(production, backup);
-    await using staging = await start(newPath(), backup);
+test.for(['beside it', 'after it'])(
+  'a store is not replaced by one without a claim, as of 0.9.0, that starts %s',
+  async (when) => {
+    const [to, production] = [new MemoryObjects(), newPath()];
+    const list = to.list.bind(to);
+    to.list = async (...request) =>
+      (await list(...request)).filter(([name]) => !name.startsWith('shipping-'));
+    const backup = { to, onFailure: () => undefined };
+    await (await start(production, backup)).close();
+    const first = await start(production, backup);
+    if (when === 'after it') await first.close();
+    const directory = newPath();
+    await using staging = await start(directory, backup);
     await staging.put('test', 1);
-  }
-  await expect(start(production, backup)).rejects.toThrow('while this one was open');
-});
+    // Closing a handle ships the writes so far.
+    await (await start(directory, backup)).close();
+    await first.close();
+    await expect(start(production, backup)).rejects.toMatchObject(OUTDATED);
+  },
+);
 
 test('a program that ends without close leaves no claim', async () => {
   const backup = newPath();

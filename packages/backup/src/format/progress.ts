@@ -11,8 +11,6 @@ export interface ShippingProgress {
   readonly pending?:
     | { readonly state: string; readonly sequence: number; readonly isSnapshot: boolean }
     | undefined;
-  /** Set while the store has its claim and knows of no rival: a timeline that it has not seen began after it stopped. */
-  readonly isAlone?: true | undefined;
   /** The tip at the last upkeep, and when that was. */
   readonly mark?: { readonly index: number; readonly time: number } | undefined;
   readonly retention?: Retention | undefined;

@@ -14,6 +14,6 @@ export { requireKnownScope } from '../restore/scope.ts';
 export { startBackup } from '../ship/continuous-backup.ts';
 export { takeOverLocation } from '../ship/take-location.ts';
 export { awaitFirstUpload } from '../startup/first-upload.ts';
-export { openOrRestore, type RestoreReason } from '../startup/open-or-restore.ts';
+export { openOrRestore } from '../startup/open-or-restore.ts';
 export { joinBackup, joinHandedBackup } from '../startup/shared-backup.ts';
 export { openSharedDirectory } from '../startup/shared-directory.ts';

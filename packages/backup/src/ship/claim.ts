@@ -275,7 +275,7 @@ async function pause({ environment, signal }: Claimant, delayMs: number): Promis
 function inUse({ location }: Bucket): Error {
   return backupFailure(
     'BACKUP_IN_USE',
-    `another running store backs up to ${location}; give each store a location of its own, or stop the other one first. ` +
-      'If the location belongs to this store, take it back with `htkvctl backups take-over`',
+    `another running store backs up to ${location}; give each store a location of its own. If this one belongs to this store, ` +
+      "take it back with `htkvctl backups take-over`. Only to continue from the other store's data, stop that store and start this one on an empty directory",
   );
 }

@@ -298,13 +298,14 @@ class RunningBackup implements ClaimingBackup {
     if (this.#monotonic >= this.#retryAt) this.#catchUp().catch(() => undefined);
   }
 
-  /** A lapsed claim is recorded even while a round hangs, and regained even if rounds are rare. */
+  /** A lapsed claim is regained even if rounds are rare. */
   #guard(): void {
     const { port, claim } = this.#setup;
     this.#stopGuard = port.environment.whenever(claim.renewalMs, () => {
       this.#guard();
       try {
-        this.#shipper.noteCompany();
+        // Throws once the engine is closed, whose claim must not be renewed.
+        port.record();
       } catch (error) {
         if (errorCode(error) === 'ENGINE_CLOSED') return this.#endWithEngine(error as Error);
       }

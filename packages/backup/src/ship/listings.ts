@@ -21,8 +21,6 @@ export class Listings {
   forkedAt: number = -Infinity;
   /** Whether the store has no write since its fork, and its first one will cause a conflict. */
   hasLatentConflict = false;
-  /** Whether another timeline has writes that this store lacks. */
-  hasRival = false;
   readonly #context: ShipperContext;
   readonly #startedAt: number;
   #reported = '';
@@ -83,7 +81,6 @@ export class Listings {
     const [present = '', lines = '', afterWrite] = [head, willShip ? next : head, written].map((tip) =>
       conflictsOnceShipped(catalog, placement, tip).join(' '),
     );
-    this.hasRival = afterWrite !== '';
     this.hasLatentConflict = isUnchanged(head) && afterWrite !== lines;
     if (lines !== this.#reported) {
       const message =

@@ -21,7 +21,6 @@ export class ProgressRecord {
   readonly retention: Retention;
   readonly #engine: SingleNodeEngine;
   readonly #port: ShippingPort;
-  #isAlone: true | undefined;
   /** The sequences of the last writes of the record. */
   #ownWrites: number[] = [];
 
@@ -39,7 +38,6 @@ export class ProgressRecord {
         encryptedAt: stored.encryptedAt,
         parent: parentIn(record, engine),
       };
-    this.#isAlone = this.progress.isAlone;
     const directory = statSync(port.dataDir, { bigint: true, throwIfNoEntry: false });
     this.directory = directory?.ino.toString();
     // JSON has no infinity.
@@ -77,16 +75,6 @@ export class ProgressRecord {
     this.isStale = true;
   }
 
-  /** A doubt is stored at once; its end, with the next {@link save}. */
-  noteAlone(isAlone: boolean): void {
-    if (this.#port.isReplica || isAlone === (this.#isAlone === true)) return;
-    this.#isAlone = isAlone || undefined;
-    const record = this.#port.record();
-    if (isAlone) this.isStale ||= this.progress.state !== undefined;
-    else if (record?.isOwn === true)
-      this.#noteWrite(this.#port.save(record.heldAfter, { ...(record.note as object), isAlone: undefined }));
-  }
-
   /** Stores the progress, and holds only the history that is not shipped. */
   release(): Promise<void> {
     this.skipOwnWrites();
@@ -97,24 +85,14 @@ export class ProgressRecord {
   async save(heldAfter: number, pending: ShippingProgress['pending']): Promise<void> {
     const isSettled = pending === undefined && !this.#engine.stats().hasValuesOutside;
     const settledVersion = isSettled ? this.#engine.latestVersion() : undefined;
-    this.progress = {
-      ...this.progress,
-      pending,
-      settledVersion,
-      retention: this.retention,
-      isAlone: this.#isAlone,
-    };
+    this.progress = { ...this.progress, pending, settledVersion, retention: this.retention };
     if (this.#port.isReplica) this.#port.hold(heldAfter);
     else {
       const sequence = this.#port.save(heldAfter, this.progress);
-      this.#noteWrite(sequence);
+      this.#ownWrites = [...this.#ownWrites.slice(-7), sequence];
       await this.#engine.durable(sequence);
     }
     this.isStale = false;
-  }
-
-  #noteWrite(sequence: number): void {
-    this.#ownWrites = [...this.#ownWrites.slice(-7), sequence];
   }
 }
 

@@ -171,11 +171,6 @@ export class Shipper {
     this.#clock.sample(this.sampledAt);
   }
 
-  /** Records whether another store may be shipping, so that the next start does not take its timeline for a successor. */
-  noteCompany(): void {
-    if (!this.#isStopped) this.#record.noteAlone(this.#context.claim.isHeld && !this.#listings.hasRival);
-  }
-
   /** From now on nothing is written to the store, so another backup of it may begin. */
   stop(): void {
     const { port } = this.#context;
@@ -194,7 +189,6 @@ export class Shipper {
     const { port, claim } = this.#context;
     try {
       const begunAt = port.now();
-      this.noteCompany();
       const target = await port.sync();
       this.sampleClock();
       if (this.#state.kind !== 'unlisted') this.#clock.noteTip(this.#state.line, this.#state.head.time);
@@ -476,7 +470,6 @@ export class Shipper {
         : NO_LEFTOVERS;
     const isOvertaken = this.#listings.reportConflicts(catalog, placement, willShip);
     if (this.#state.kind === 'streaming') this.#state.isOvertaken = isOvertaken;
-    if (claims) this.noteCompany();
     onResult('tier', this.#tierObjection());
     if (branch?.tip.id !== placement.head.id) return;
     const isSettled = !hasUpkeep && uploading === undefined;

@@ -9,29 +9,26 @@ import { restoreDirectory, type RestoreOptions } from '../restore/restore-direct
 import type { RestoreReport } from '../restore/restore-run.ts';
 import { withRetries } from '../restore/retries.ts';
 import { awaitVacancy, holderOfDirectory } from '../ship/claim.ts';
-import { findLag, replaceOutdated } from './catch-up.ts';
-
-/** Why a store was restored. */
-export type RestoreReason = 'missing' | 'behind';
+import { requireCurrent } from './require-current.ts';
 
 export interface Opener<Store> {
   /** Opens the store with these options in addition to its own. */
   readonly open: (options: { readonly createIfMissing?: false }) => Promise<Store>;
-  /** Called if the store was missing or outdated; without a report if the location has no backup either. */
-  readonly onRestore: (report: RestoreReport | undefined, was: RestoreReason) => void;
+  /** Called if the store was missing; without a report if the location has no backup either. */
+  readonly onRestore: (report: RestoreReport | undefined) => void;
   /** Replaces the restore of a directory that has no store; `error` is the failure to open it. */
   readonly onMissing?: ((error: unknown) => Promise<Store>) | undefined;
 }
 
 /**
- * Opens the store in `dataDir`, and restores it first if it is missing or outdated. A new store is created only if the
+ * Opens the store in `dataDir`, and restores it first if it is missing. A new store is created only if the
  * location is known to have no backup, so a failure leaves the directory without one.
  */
 export async function openOrRestore<Store extends KvStore>(
   options: RestoreOptions,
   { open, onRestore, onMissing }: Opener<Store>,
 ): Promise<Store> {
-  await finishReplacement(options.dataDir);
+  finishReplacement(options.dataDir);
   let store: Store;
   try {
     store = await open({ createIfMissing: false });
@@ -41,18 +38,14 @@ export async function openOrRestore<Store extends KvStore>(
     if ((error as CodedError).details['isCopy'] === true) throw error;
     if (onMissing !== undefined) return onMissing(error);
     await requireVacant(options);
-    onRestore(await restoreIfAny(options), 'missing');
+    onRestore(await restoreIfAny(options));
     return open({});
   }
-  const catalog = await findLag(store, options).catch(async (error: unknown) => {
+  await requireCurrent(store, options).catch(async (error: unknown) => {
     await store.close();
     throw error;
   });
-  if (catalog === undefined) return store;
-  await store.close();
-  const report = await replaceOutdated(options, catalog);
-  if (report !== undefined) onRestore(report, 'behind');
-  return open({ createIfMissing: false });
+  return store;
 }
 
 /** A restore beside a running store would lack its last writes, and could not ship. */

@@ -1,4 +1,4 @@
-/** Lets one of several processes that start together create, restore or catch up the store of a directory, while the others wait. */
+/** Lets one of several processes that start together create or restore the store of a directory, while the others wait. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join } from 'node:path';
@@ -38,7 +38,7 @@ export async function openSharedDirectory<Store extends KvStore>(
   const { to: from, s3, masterKey, onFailure } = backup;
   const { warn, systemTime } = nodeEnvironment();
   const report = reporterOf(onFailure, nodeEnvironment());
-  const onRestore: Opener<Store>['onRestore'] = (restored, was) => {
+  const onRestore: Opener<Store>['onRestore'] = (restored) => {
     if (restored === undefined) {
       warn?.(
         `the backup location has nothing to restore, so ${dataDir} starts as an empty store. Unless this is its first start, check the location in the backup option`,
@@ -46,7 +46,6 @@ export async function openSharedDirectory<Store extends KvStore>(
       );
       return;
     }
-    if (was === 'behind') warn?.(`${dataDir} was behind its backup, and has caught up`, 'BACKUP_OUTDATED');
     for (const message of clockWarnings(+restored.at, systemTime()))
       report(backupFailure('BACKUP_OUT_OF_RANGE', message));
     for (const name of restored.damaged)

@@ -1,4 +1,4 @@
-/** Proves, on simulated clocks, that one store at a time ships to a location, and that none is replaced by one that ran beside it. */
+/** Proves, on simulated clocks, that one store at a time ships to a location. */
 import { continuousBackup, verifyBackup, type ContinuousBackup } from '@htkv/backup';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { forSeeds } from '@htkv/development/trials';
@@ -63,7 +63,7 @@ class Hosts extends Days {
   }
 
   async standing({ engine }: Host): Promise<string> {
-    return standingOf(engine, await new Bucket(this.from, [], false).catalog()).kind;
+    return standingOf(engine, await new Bucket(this.from, [], false).catalog());
   }
 }
 
@@ -139,7 +139,7 @@ test.for(['killed', 'paused', 'cut off'])('a new machine waits out a holder that
   }
   await hosts.during(backup.close());
   expect(await verifyBackup({ from: hosts.from })).toMatchObject({ entries: 2 });
-  expect(await hosts.standing(old)).toBe(fate === 'killed' ? 'replaceable' : 'diverged');
+  expect(await hosts.standing(old)).toBe('outdated');
 });
 
 test('a store that loses its location to a take-over never ships again', async () => {
@@ -153,5 +153,5 @@ test('a store that loses its location to a take-over never ships again', async (
   await staging.engine.put('c', '');
   await expect(hosts.during(backup.flush())).rejects.toThrow('was taken over');
   expect(await verifyBackup({ from: hosts.from })).toMatchObject({ entries: 1 });
-  expect([await hosts.standing(production), await hosts.standing(staging)]).toEqual(['current', 'diverged']);
+  expect([await hosts.standing(production), await hosts.standing(staging)]).toEqual(['current', 'outdated']);
 });

@@ -206,7 +206,7 @@ export class World implements Surroundings {
     await this.#kill(store);
     store.machine = new SimulatedMachine(this, machine.copyOfDisk());
     store.engine = store.machine.open();
-    if (!this.#mayHaveForked) assert.equal(this.#standingOf(store.engine).kind, 'current');
+    if (!this.#mayHaveForked) assert.equal(this.#standingOf(store.engine), 'current');
   }
 
   async #kill(store: Store): Promise<void> {
@@ -314,16 +314,14 @@ export class World implements Surroundings {
   }
 
   /**
-   * A service moves to another host, perhaps to an earlier time, and back. The first disk is served only if it lacks nothing, and
-   * replaced only if the latest state has its commits.
+   * A service moves to another host, perhaps to an earlier time, and back. The first disk is served only if it lacks nothing.
    */
   async #return(first: Store): Promise<void> {
     if (skips('returns', this.#mayHaveForked)) return;
     await this.#flushSurely(first);
     await this.#write(first, this.random.below(4));
-    const { commit: shipped } = await this.#flushSurely(first);
-    const isStopped = this.random.chance(0.5);
-    if (isStopped) await this.#stop(first);
+    await this.#flushSurely(first);
+    if (this.random.chance(0.5)) await this.#stop(first);
     if (this.random.chance(0.3)) this.#model.write(first.engine, this.random, (this.now += 1));
     await this.#retire(first);
     const at = this.random.chance(0.5) ? this.#someTime(first.promise!)?.at : undefined;
@@ -336,10 +334,8 @@ export class World implements Surroundings {
 
     const store = this.#add(new SimulatedMachine(this, first.machine.copyOfDisk()));
     const [own, standing] = [this.#model.headOf(store.engine), this.#standingOf(store.engine)];
-    const isCurrent = standing.kind === 'current';
+    const isCurrent = standing === 'current';
     if (at === undefined) assert.equal(isCurrent, lineageOf(own).includes(latest));
-    if (standing.kind === 'replaceable') assert.ok(lineageOf(latest).includes(own));
-    if (standing.kind === 'diverged' && at === undefined) assert.ok(own !== shipped || !isStopped);
     if (!isCurrent) await this.#retire(store);
     const served = isCurrent ? store : await this.#successor({});
     await this.#write(served, 1);

@@ -18,15 +18,10 @@ const OUTDATED = { code: 'BACKUP_OUTDATED' };
 const newPath = (): string => join(freshDirectory(), "Ada's data");
 const pass = (milliseconds: number): void => void vi.setSystemTime((now += milliseconds));
 let now = Date.UTC(2026, 5);
-let warnings: string[] = [];
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['Date'], now });
-  warnings = [];
-  vi.spyOn(process, 'emitWarning').mockImplementation((message, options) => {
-    if ((options as { code?: string } | undefined)?.code !== OUTDATED.code) return;
-    warnings.push(String(message));
-  });
+  vi.spyOn(process, 'emitWarning').mockReturnValue();
 });
 
 afterEach(() => {
@@ -93,19 +88,16 @@ test.for([
   await takeBack(live, to);
   expect([await run(newPath(), to), await run(live, to, 'y')]).toEqual(['abc', 'abcy']);
   await expect(run(copy, to)).rejects.toMatchObject(OUTDATED);
-  expect([await run(copy, undefined), await run(newPath(), to), warnings]).toEqual(['ax', 'abcy', []]);
+  expect([await run(copy, undefined), await run(newPath(), to)]).toEqual(['ax', 'abcy']);
 });
 
-test('a directory loses nothing if the rollback keeps its state, or it has only started since', async () => {
-  const [to, old, idle, copy] = [newPath(), newPath(), newPath(), newPath()];
-  await run(old, to, 'a');
-  await run(idle, to);
-  await run(old, to, 'b');
-  await run(newPath(), to, 'cd');
-  await restoreBackup({ from: to, at: now - 500, dataDir: copy });
-  await run(copy, to);
-  expect([await run(old, to), await run(idle, to)]).toEqual(['abc', 'abc']);
-  expect(warnings).toEqual([old, idle].map((each) => `${each} was behind its backup, and has caught up`));
+test('a directory takes the location back from a staging copy that has continued its state', async () => {
+  const [to, production, staging] = [newPath(), newPath(), newPath()];
+  await run(production, to, 'a');
+  await run(staging, to, 'x');
+  await takeBack(production, to);
+  expect([await run(production, to, 'b'), await run(newPath(), to)]).toEqual(['ab', 'ab']);
+  await expect(run(staging, to)).rejects.toMatchObject(OUTDATED);
 });
 
 test('pruning respects a hold that 0.9.0 has written', async () => {

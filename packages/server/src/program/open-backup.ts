@@ -1,7 +1,6 @@
 /** The continuous backup of the program: what it does before the store is opened, and how it starts. Only this loads its code. */
 import type { MasterKeys } from '@htkv/auth';
 import type { ContinuousBackup, RestoreReport } from '@htkv/backup';
-import type { RestoreReason } from '@htkv/backup/internal';
 import { CodedError, errorCode, type KvStore, type SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 
 import type { BackupSettings } from './backup-settings.ts';
@@ -19,14 +18,9 @@ export const LAST_SHIPPING = { timeoutMs: 4000 } as const;
 /** What is reported although shipping continues. */
 const NOTICES = new Set(['BACKUP_GAP', 'BACKUP_DAMAGED', 'BACKUP_AMBIGUOUS', 'BACKUP_WRONG_KEY']);
 
-const RESTORE_REASONS: Record<RestoreReason, string> = {
-  missing: 'had no store',
-  behind: 'was behind its backup',
-};
-
 /**
  * Opens the store. A directory without one is filled from the backup, or gets a new store only if the backup is known to be
- * empty; so a start that is refused leaves it empty. An outdated store is replaced.
+ * empty; so a start that is refused leaves it empty. An outdated store is refused.
  */
 export async function openOrRestore(
   store: StoreConfig & { readonly dataDir: string },
@@ -39,8 +33,8 @@ export async function openOrRestore(
   const { dataDir } = store;
   const open = (more: StoreConfig): Promise<SingleNodeEngine> => openEngine({ ...store, ...more }, warn);
   const shared = await import('@htkv/backup/internal');
-  const onRestore = (report: RestoreReport | undefined, was: RestoreReason): void => {
-    for (const warning of warningsOf(dataDir, from, report, was)) warn(warning);
+  const onRestore = (report: RestoreReport | undefined): void => {
+    for (const warning of warningsOf(dataDir, from, report)) warn(warning);
   };
   const create = async (error: unknown): Promise<SingleNodeEngine> => {
     if (errorCode(error) !== 'STORAGE_NOT_FOUND') throw error;
@@ -83,19 +77,14 @@ async function requireNoBackup(dataDir: string, { url: from, s3 }: BackupSetting
   throw new CodedError('BACKUP_UNRELATED', `${dataDir} has no store, but ${from} has a backup; ${advice}`);
 }
 
-function warningsOf(
-  dataDir: string,
-  from: string,
-  report: RestoreReport | undefined,
-  was: RestoreReason,
-): string[] {
+function warningsOf(dataDir: string, from: string, report: RestoreReport | undefined): string[] {
   if (report === undefined)
     return [`${dataDir} has no store and ${from} has no backup, so an empty store is created`];
   const ofTier =
     'the restored store does not offload values to the cold tier, because the original store still owns ' +
     'the bucket; once the original is no longer in use, run `htkvctl tier take-over`';
   return [
-    `${dataDir} ${RESTORE_REASONS[was]}, and is restored from ${from} as of ${report.at.toISOString()}`,
+    `${dataDir} had no store, and is restored from ${from} as of ${report.at.toISOString()}`,
     ...report.warnings,
     ...(report.hasValuesOutside ? [ofTier] : []),
   ];

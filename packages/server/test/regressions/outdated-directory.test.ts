@@ -24,22 +24,18 @@ async function add(dataDir: string): Promise<number> {
   return await engine.increment('count');
 }
 
-test('it catches up, also without BACKUP_RESTORE, and refuses a directory with unshipped writes', async () => {
+test('it refuses a directory once another has written, also with BACKUP_RESTORE', async () => {
   const [BACKUP_URL, first, second] = [freshDirectory(), freshDirectory(), freshDirectory()];
   await add(first);
   await serve({ BACKUP_URL, DATA_DIR: first });
   await serve({ BACKUP_URL, DATA_DIR: second, BACKUP_RESTORE: 'true' });
   // The second server has only started, which is no write.
-  expect(await serve({ BACKUP_URL, DATA_DIR: first })).not.toContain('behind');
+  expect(await serve({ BACKUP_URL, DATA_DIR: first })).toContain('is served at');
   await add(second);
   await serve({ BACKUP_URL, DATA_DIR: second });
-  expect(await serve({ BACKUP_URL, DATA_DIR: first })).toContain('was behind its backup');
-  expect(await add(first)).toBe(3);
-  await serve({ BACKUP_URL, DATA_DIR: first });
-  await add(second);
-  const said = await serve({ BACKUP_URL, DATA_DIR: second });
-  expect(said).toContain('cannot catch up');
-  expect(said).not.toContain('is served at');
+  const said = await serve({ BACKUP_URL, DATA_DIR: first, BACKUP_RESTORE: 'true' });
+  expect(said).toContain('(BACKUP_OUTDATED)');
+  expect([said.includes('is served at'), await add(first)]).toEqual([false, 2]);
 });
 
 test('it keeps its writes if the latest state has gone back', async () => {
@@ -52,6 +48,6 @@ test('it keeps its writes if the latest state has gone back', async () => {
   await restoreBackup({ from: BACKUP_URL, at: ranges[0]!.from, dataDir: second });
   await serve({ BACKUP_URL, DATA_DIR: second });
   const said = await serve({ BACKUP_URL, DATA_DIR: first });
-  expect(said).toMatch(/lacks writes of the directory.*backups take-over/);
+  expect(said).toMatch(/lacks writes.*backups take-over/);
   expect([said.includes('is served at'), await add(first)]).toEqual([false, 3]);
 });

@@ -60,7 +60,6 @@ export const sets = {
       mkdirSync(join(killed, '.replacement'));
       renameSync(join(folder, 'built'), join(killed, '.replacement', 'built'));
       writeFileSync(join(killed, 'UNFINISHED'), '');
-      // This release did not record whether the other host wrote while the directory was open.
       await assert.rejects(deploy('back', loadObjects(folder, freshFolder()), join(folder, 'store')), { code: 'BACKUP_OUTDATED' });
       await using outdated = await open(join(folder, 'store'), QUIET);
       assert.deepEqual(await outdated.get('runs'), ['first'], 'the directory keeps its writes');

@@ -147,7 +147,7 @@ function moveUp(source: string, target: string): void {
 }
 
 /** Root that restores into the volume of a service gives the store to that service, which could not open it otherwise. */
-export function inheritOwner(directory: string, target: string): void {
+function inheritOwner(directory: string, target: string): void {
   const { uid, gid } = statSync(target);
   if (process.geteuid?.() !== 0 || uid === 0) return;
   const built = readdirSync(directory, { recursive: true, encoding: 'utf8' }).map((name) =>

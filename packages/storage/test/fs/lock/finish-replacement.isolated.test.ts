@@ -1,13 +1,12 @@
-/** Proves that a kill at any step of a replacement leaves the old store or the new one, whole. */
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+/** Proves that a replacement that an earlier release has begun ends with the new store, whole, after a kill at any step. */
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test, vi } from 'vitest';
 
 import { storeFileName } from '../../../src/format/file-names.ts';
-import { NodeFileSystem } from '../../../src/fs/lock/node-file-system.ts';
-import { finishReplacement, replaceStore } from '../../../src/fs/lock/node-replace-store.ts';
+import { finishReplacement } from '../../../src/fs/lock/node-finish-replacement.ts';
 
 const hooks = vi.hoisted(() => ({ beforeStep: (): void => undefined }));
 
@@ -40,30 +39,26 @@ function filesIn(directory: string): Record<string, string> {
   return Object.fromEntries(names.map((name) => [name, readFileSync(join(directory, name), 'utf8')]));
 }
 
-test('what a kill leaves is the old store, or is finished to the new one', async () => {
+test('what a kill leaves is finished to the new store', () => {
   const target = fill(freshDirectory(), OLD);
+  const built = join(target, '.replacement', 'built');
+  mkdirSync(built, { recursive: true });
+  fill(built, NEW);
+  finishReplacement(target);
+  expect(filesIn(target)).toEqual(OLD);
+  fill(target, { UNFINISHED: '' });
   const copies: string[] = [];
   hooks.beforeStep = () => {
     copies.push(freshDirectory());
     cpSync(target, copies.at(-1)!, { recursive: true });
     rmSync(join(copies.at(-1)!, 'LOCK'), { force: true });
   };
-  await replaceStore(target, async (directory) => fill(directory, NEW));
+  finishReplacement(target);
   hooks.beforeStep = () => undefined;
-  const unfinished = copies.map((copy) => existsSync(join(copy, 'UNFINISHED')));
-  expect(unfinished).toContain(true);
-  for (const [step, copy] of [...copies, target].entries()) {
-    await finishReplacement(copy);
-    expect(filesIn(copy)).toEqual(step < unfinished.indexOf(true) ? OLD : NEW);
+  expect(copies.length).toBeGreaterThan(4);
+  for (const copy of [...copies, target]) {
+    finishReplacement(copy);
+    expect(filesIn(copy)).toEqual(NEW);
   }
   expect(readdirSync(target)).not.toContain('.replacement');
-});
-
-test('the old store stays if the build fails or declines, and is locked meanwhile', async () => {
-  const target = fill(freshDirectory(), OLD);
-  await replaceStore(target, async (directory) => void fill(directory, NEW));
-  await expect(
-    replaceStore(target, async (directory) => fill(directory, NEW) && new NodeFileSystem().lock(target)),
-  ).rejects.toMatchObject({ code: 'STORAGE_LOCKED' });
-  expect(filesIn(target)).toEqual(OLD);
 });

@@ -1,16 +1,14 @@
 /**
- * Replaces the store in a directory, which may be a mount point, while holding its lock. The old store is untouched until the
- * new one is complete in a folder inside the directory. From then on, a file `UNFINISHED` keeps the directory from opening,
- * and what a kill leaves is finished by {@link finishReplacement}.
+ * Releases 0.6.0 to 0.9.0 replaced an outdated store with one that they built in a folder inside its directory. A file
+ * `UNFINISHED` kept the directory from opening during the exchange. This finishes an exchange that was killed.
  */
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { parseStoreFileName, SCRUB_FILE_NAME, UNFINISHED_FILE_NAME } from '../../format/file-names.ts';
-import { retried } from '../retry.ts';
-import { makeDirectory, move, remove, syncDirectory } from './node-directories.ts';
+import { move, remove, syncDirectory } from './node-directories.ts';
 import { NodeFileSystem } from './node-file-system.ts';
-import { inheritOwner, WORK } from './node-fill-directory.ts';
+import { WORK } from './node-fill-directory.ts';
 
 /** Stores ignore names that begin with a dot. */
 const STAGING = '.replacement';
@@ -18,38 +16,16 @@ const BUILT = join(STAGING, 'built');
 /** The name of the new store once the old one is removed, so that all store files in the directory are new ones. */
 const MOVING = join(STAGING, 'moving');
 
-/**
- * `build` writes a durable store into a new directory, or resolves with undefined to keep the old one. Rejects with
- * `STORAGE_LOCKED` while the store is open for writing.
- */
-export async function replaceStore<Result>(
-  target: string,
-  build: (directory: string) => Promise<Result | undefined>,
-): Promise<Result | undefined> {
+/** Does nothing unless a replacement was interrupted. Throws `STORAGE_LOCKED` if it is still running. */
+export function finishReplacement(target: string): void {
+  if (!isInterrupted(target)) return;
   const lock = new NodeFileSystem().lock(target);
   try {
     if (isInterrupted(target)) swap(target);
     remove(join(target, STAGING));
-    makeDirectory(join(target, BUILT));
-    const result = await build(join(target, BUILT));
-    if (result === undefined) return undefined;
-    inheritOwner(join(target, BUILT), target);
-    remove(join(target, WORK));
-    retried(() => writeFileSync(join(target, UNFINISHED_FILE_NAME), ''));
-    swap(target);
-    return result;
   } finally {
-    try {
-      if (!isInterrupted(target)) remove(join(target, STAGING));
-    } finally {
-      lock.release();
-    }
+    lock.release();
   }
-}
-
-/** Does nothing unless a replacement was interrupted. Rejects with `STORAGE_LOCKED` if it is still running. */
-export async function finishReplacement(target: string): Promise<void> {
-  if (isInterrupted(target)) await replaceStore(target, async () => undefined);
 }
 
 /** Beside a work folder, the mark belongs to `fillDirectory`. */

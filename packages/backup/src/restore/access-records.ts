@@ -3,9 +3,11 @@ import { Buffer } from 'node:buffer';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { applyShipped } from '@htkv/engine/internal';
 import { CodedError, type Entry, type Mutation, type Tombstone } from '@htkv/state';
-import { AUTH_KEY_RANGES, AUTH_KEYS, Slices } from '@htkv/store/internal';
+import { AUTH_FOLDERS, AUTH_KEY_RANGES, AUTH_KEYS, Slices } from '@htkv/store/internal';
 
 const WRITES_PER_STEP = 500;
+/** The record whose change revokes all API keys of a user. */
+const EPOCH = new RegExp(`^${AUTH_FOLDERS.apiKeyByUser}[^/]+$`);
 
 /** Keys are held as Latin-1 text, which keeps their bytes and their order. */
 const textOf = (key: Uint8Array): string =>
@@ -39,6 +41,36 @@ export class AccessRecords {
         for (const [key, version] of engine.versions({ gte: bytesOf(view + gte), lt: bytesOf(view + lt) }))
           restored.set(textOf(key), version);
     return new AccessRecords([...views], restored);
+  }
+
+  /** For the records of another later state. */
+  blank(): AccessRecords {
+    return new AccessRecords(this.#views, this.#restored);
+  }
+
+  /** Takes the restored store for the later state. */
+  seeRestored(engine: SingleNodeEngine): void {
+    for (const key of this.#restored.keys()) {
+      const entry = engine.getEntry(bytesOf(key));
+      if (entry !== undefined) this.see(bytesOf(key), entry);
+    }
+  }
+
+  /** Whether `other` lacks a user or API key that is valid here at `now`, or has changed one since. */
+  async isEndedIn(other: AccessRecords, now: number): Promise<boolean> {
+    const { isSameAccess } = await import('./same-access.ts');
+    const isAny = (key: string, test: (name: string) => boolean): boolean =>
+      this.#views.some((view) => key.startsWith(view) && test(key.slice(view.length)));
+    const isChanged = (own: Entry | undefined, later: Entry): boolean =>
+      own === undefined || (later.timestamp >= own.timestamp && !isSameAccess(own.value, later.value));
+    for (const [key, own] of this.#later) {
+      if ((own.expiresAt ?? Infinity) <= now || !isAny(key, isCredential)) continue;
+      const later = other.#later.get(key);
+      if (later === undefined || isChanged(own, later)) return true;
+    }
+    return [...other.#later].some(
+      ([key, later]) => isAny(key, (name) => EPOCH.test(name)) && isChanged(this.#later.get(key), later),
+    );
   }
 
   /** Takes the records of the later state's snapshot, and then its writes. Their bytes are borrowed. */
@@ -91,4 +123,8 @@ export class AccessRecords {
 
 function isRecord(key: string): boolean {
   return AUTH_KEY_RANGES.some(({ gte, lt }) => key >= gte && key < lt);
+}
+
+function isCredential(key: string): boolean {
+  return key.startsWith(AUTH_KEYS.users) || key.startsWith(AUTH_KEYS.apiKeys);
 }

@@ -13,6 +13,7 @@ import { CLOCK_SKEW_MS_MAX, parseLine, type State } from '../format/names.ts';
 import { blocksOf, piecesOf, requireKeys, type Piece } from '../format/piece.ts';
 import { classify, type Timelines } from '../timelines/classify.ts';
 import { givenUpBy } from '../timelines/conflicts.ts';
+import { descendsFrom } from '../timelines/descent.ts';
 import { baseOf, isComplete, pathTo, type RestorePath } from '../timelines/restore-path.ts';
 import { missingStart, rangesOf } from '../timelines/time-ranges.ts';
 import { AccessRecords } from './access-records.ts';
@@ -75,7 +76,7 @@ const ISO_TIME = /^(\d{4}-\d\d-(\d\d))[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]
 const CLEANUP_MS = 1000;
 const UNREADABLE = /^BACKUP_|^STATE_MALFORMED_SNAPSHOT$|^STORAGE_VALUE_OUTSIDE$|^TIERING_ARCHIVED$/;
 const LATER_ACCESS =
-  'Users or API keys changed after the restored time, and are those of the latest state. To get the earlier ones, restore with restoreUsers (--restore-users).';
+  'Users or API keys changed after the restored time, and the later ones were restored. To get the earlier ones, restore with restoreUsers (--restore-users).';
 
 /** Leaves a closed, verified store at `site`, or after a failure what the caller has to remove. */
 export async function runRestore(
@@ -254,35 +255,57 @@ class Restore {
     }
   }
 
-  /** The users and API keys of the latest state, if they differ from those of `engine`. Rejects with `BACKUP_USERS_UNKNOWN`. */
+  /**
+   * The later users and API keys, if they differ from those of `engine`. They are those of the latest state if that continues the
+   * restored timeline and no timeline was chosen. Otherwise the latest state may be a staging copy's, so they are those at the end
+   * of the restored timeline. Rejects with `BACKUP_USERS_UNKNOWN`.
+   */
   async #laterAccess(
     engine: SingleNodeEngine,
     catalog: Timelines,
     restored: Branch,
   ): Promise<AccessRecords | undefined> {
-    const { at, restoreUsers } = this.#goal;
-    const branch = successorOf(catalog, restored);
-    if (restoreUsers || (branch === restored && at >= restored.tip.time)) return undefined;
+    const { at, line, restoreUsers, now } = this.#goal;
+    const latest = successorOf(catalog, restored);
+    const isAtEnd = at >= restored.tip.time;
+    if (restoreUsers || (latest === restored && isAtEnd)) return undefined;
     const access = await AccessRecords.of(engine);
     if (access === undefined) return undefined;
-    if (branch === undefined) throw usersUnknown(`the timelines ${catalog.conflicts.join(', ')} conflict`);
+    if (latest === undefined) throw usersUnknown(`the timelines ${catalog.conflicts.join(', ')} conflict`);
     try {
-      const last = { branch, end: branch.tip, until: Infinity };
-      const path = pathTo(catalog, last, (each) => isComplete(each) && !this.#unusable.has(each.name));
-      if (path === undefined) throw objectMissing(missingStart(catalog, branch));
-      const pieces = this.#piecesOf(path.snapshot);
-      await restoreSnapshot(this.#chunksOf((await pieces.next()).value!, pieces), {
-        put: (key, record) => access.see(key, record),
-      });
-      const apply: Apply = (writes) => {
-        for (const write of writes) if (write.system !== true) access.see(write.key, write);
-      };
-      await this.#follow(path, apply, this.#replayFrom(path.snapshot.state));
+      if (latest === restored || (line === undefined && descendsFrom(catalog, latest, restored)))
+        await this.#readAccess(access, catalog, latest);
+      else {
+        if (isAtEnd) access.seeRestored(engine);
+        else await this.#readAccess(access, catalog, restored);
+        const other = access.blank();
+        await this.#readAccess(other, catalog, latest);
+        if (await access.isEndedIn(other, now))
+          throw usersUnknown(
+            `the timeline ${latest.id} has removed or changed some of those of ${restored.id}, and may belong to another store`,
+          );
+      }
       return access.hasChanged ? access : undefined;
     } catch (error) {
-      if (!UNREADABLE.test(errorCode(error) ?? '')) throw error;
+      const code = errorCode(error) ?? '';
+      if (code === 'BACKUP_USERS_UNKNOWN' || !UNREADABLE.test(code)) throw error;
       throw usersUnknown((error as Error).message, error);
     }
+  }
+
+  /** Shows `access` the last state of a branch. */
+  async #readAccess(access: AccessRecords, catalog: Catalog, branch: Branch): Promise<void> {
+    const last = { branch, end: branch.tip, until: Infinity };
+    const path = pathTo(catalog, last, (each) => isComplete(each) && !this.#unusable.has(each.name));
+    if (path === undefined) throw objectMissing(missingStart(catalog, branch));
+    const pieces = this.#piecesOf(path.snapshot);
+    await restoreSnapshot(this.#chunksOf((await pieces.next()).value!, pieces), {
+      put: (key, record) => access.see(key, record),
+    });
+    const apply: Apply = (writes) => {
+      for (const write of writes) if (write.system !== true) access.see(write.key, write);
+    };
+    await this.#follow(path, apply, this.#replayFrom(path.snapshot.state));
   }
 
   /** One piece for each part; the next part is read meanwhile. */
@@ -390,7 +413,7 @@ function successorOf({ branches, conflicts }: Timelines, branch: Branch): Branch
 
 function usersUnknown(reason: string, cause?: unknown): Error {
   const message =
-    `cannot read the users and API keys of the latest state: ${reason}. To restore those of the chosen time, ` +
+    `cannot determine the latest users and API keys: ${reason}. To restore those of the chosen time, ` +
     'pass restoreUsers (--restore-users), and then repeat later revocations and password changes';
   return backupFailure('BACKUP_USERS_UNKNOWN', message, {}, cause);
 }

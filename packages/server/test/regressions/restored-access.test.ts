@@ -95,11 +95,53 @@ test('an earlier timeline gets the users of its successor, and is refused if tho
   await second.clear();
   await (await continuousBackup(second, { to: from })).close();
   const { line } = (await listBackups({ from }))[0]!;
-  await using engine = await restored({ from, line });
-  expect(await accessIn(engine)).toEqual([false, false, false, false, false]);
+  await using engine = await restored({ from, at });
+  expect(await accessIn(engine)).toEqual([true, false, false, false, false]);
+  // The successor may be a staging copy, whose deletions must not lock the users of a chosen timeline out.
+  await expect(restored({ from, line })).rejects.toMatchObject({ code: 'BACKUP_USERS_UNKNOWN' });
+  await using asked = await restored({ from, line, restoreUsers: true });
+  expect(await accessIn(asked)).toEqual([false, false, false, false, true]);
   for (const [name, bytes] of from.objects) if (!name.startsWith(line)) bytes.fill(0, 20, 30);
   await expect(restored({ from, at })).rejects.toMatchObject({ code: 'BACKUP_USERS_UNKNOWN' });
 });
+
+test.for(['before', 'after'])(
+  'a timeline gets no access from a staging copy that was taken %s a revocation',
+  async (when) => {
+    const [from, file, dataDir] = [new MemoryObjects(), join(freshDirectory(), 'file'), freshDirectory()];
+    await using production = await open();
+    const backup = await continuousBackup(production, { to: from });
+    const auth = createArgon2AesGcmAuth(production, KEY);
+    const { userId } = await auth.createUser('admin', OLD);
+    const [kept, leaked] = [await auth.createApiKey(userId, 'a'), await auth.createApiKey(userId, 'b')];
+    await backup.flush();
+    await production.backup(file);
+    const at = systemTime();
+    await until(() => systemTime() > at + 1);
+    await auth.revokeApiKey(leaked[0].keyId);
+    await backup.close();
+    const { line } = (await listBackups({ from }))[0]!;
+    await (when === 'before' ? restoreFile({ file, dataDir }) : restoreBackup({ from, dataDir }));
+    await using staging = await open(dataDir);
+    const stagingAuth = createArgon2AesGcmAuth(staging, KEY);
+    const added = await stagingAuth.createApiKey(userId, 'c');
+    await stagingAuth.authenticateApiKey(kept[1]);
+    await stagingAuth.settled();
+    await (await continuousBackup(staging, { to: from })).close();
+    for (const point of [{ line }, { line, at }, ...(when === 'before' ? [{ at }] : [])]) {
+      await using engine = await restored({ from, ...point });
+      const service = createArgon2AesGcmAuth(engine, KEY);
+      const found = await Promise.all(
+        [kept, leaked, added].map(([, token]) => service.authenticateApiKey(token)),
+      );
+      await service.settled();
+      expect([point, ...found.map(Boolean)]).toEqual([point, true, false, false]);
+    }
+    await stagingAuth.changePassword('admin', OLD, NEW);
+    await (await continuousBackup(staging, { to: from })).close();
+    await expect(restored({ from, line })).rejects.toMatchObject({ code: 'BACKUP_USERS_UNKNOWN' });
+  },
+);
 
 test('each restore of a file continues above all earlier versions, and counts its users', async () => {
   await using engine = await open();

@@ -138,13 +138,18 @@ const NEWER = [
   'queues/mail/pending/2',
   'queues/own/2',
   'tenant/collections/users/d/2',
+  'queues/late/pending/1',
+  'other/collections/late/d/1',
 ];
 
 test.each<[prefix: string, deleteOthers: boolean, deleted: number[] | 'refused']>([
-  ['', true, [0, 1, 2, 3, 4, 5, 6]],
-  ['collections/', false, [0, 3]],
+  ['', true, [0, 1, 2, 3, 4, 5, 6, 7, 8]],
+  ['collections/', false, [0, 2, 3]],
+  ['collections/late/', false, [2]],
+  ['queues/late/', false, [7]],
+  ['other/', false, 'refused'],
   ['collections/use', false, [3]],
-  ['queues/', false, [4]],
+  ['queues/', false, [4, 7]],
   ['queues/own/2', true, [5]],
   ['collections/htkv.values/d/2', true, [1]],
   ['tenant/', true, [6]],

@@ -34,15 +34,15 @@ export async function replacedFolders(
 ): Promise<((key: Uint8Array) => boolean) | undefined> {
   await requireOutsideFolders([source, target], prefix);
   if (deleteOthers) return undefined;
-  const [written, managed, mixed] = [new Set<string>(), new Set<string>(), new Set<string>()];
+  const [managed, mixed] = [new Set<string>(), new Set<string>()];
   for await (const key of source.keys({ prefix })) {
     const folder = folderOf(key);
-    if (folder !== undefined) written.add(folder.name);
     if (folder?.isManaged === true) managed.add(folder.name);
   }
-  for await (const key of written.size === 0 ? [] : target.keys({ prefix })) {
+  // An empty collection or queue may have no key at all, so one that only the target has is replaced too.
+  for await (const key of target.keys({ prefix })) {
     const folder = folderOf(key);
-    if (folder === undefined || !written.has(folder.name)) continue;
+    if (folder === undefined) continue;
     if (folder.isManaged) managed.add(folder.name);
     if (folder.isInView && !(await isRestored(key))) mixed.add(folder.name);
   }

@@ -1,5 +1,5 @@
 /** Proves that an autosave neither replaces nor prunes the files of another storage, and continues those that it has loaded. */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { until } from '@htkv/development/real-time';
@@ -75,6 +75,28 @@ test.for(['memory', 'dataDir'])(
     await using late = await StorageManager.open({ ...newData(kind), snapshotDir });
     await create(late);
     await expect(late.addNamespaceAutosaveTask(task)).rejects.toMatchObject(FOREIGN);
+  },
+);
+
+test.for(['before', 'after'])(
+  'a directory that was copied %s the first autosave neither replaces nor prunes later files',
+  async (when) => {
+    const [snapshotDir, dataDir, copyDir] = [freshDirectory(), freshDirectory(), freshDirectory()];
+    const original = { dataDir, snapshotDir, engine: SMALL };
+    const copy = { ...original, dataDir: copyDir };
+    const namespaceAutosave = [{ ...task, filenamePattern: '{ns}-{ts}', keep: 1 }];
+    await run({ ...original, ...(when === 'after' && { managerAutosave }) }, create);
+    cpSync(dataDir, copyDir, { recursive: true });
+    await run({ ...original, managerAutosave, namespaceAutosave });
+    const names = readdirSync(snapshotDir);
+    await run({ ...copy, namespaceAutosave });
+    expect(readdirSync(snapshotDir)).toEqual(expect.arrayContaining(names));
+    await expect(run({ ...copy, managerAutosave })).rejects.toMatchObject(FOREIGN);
+    await run(original, (storage) => storage.saveAll('all'));
+    await run({ ...original, managerAutosave });
+    await run(copy, (storage) => storage.loadNamespace('all', 'app', { replace: true }));
+    await run({ ...copy, managerAutosave });
+    await expect(run({ ...original, managerAutosave })).rejects.toMatchObject(FOREIGN);
   },
 );
 

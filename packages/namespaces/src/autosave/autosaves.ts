@@ -67,7 +67,8 @@ export class Autosaves {
       ];
       await this.#requireOwn(filename);
       await this.#storage.saveNamespace(name, filename);
-      await this.#files.keepNewest((each) => matches(each) && this.#own.has(each), keep);
+      const removed = await this.#files.keepNewest((each) => matches(each) && this.#own.has(each), keep);
+      await this.#own.forget(removed);
     });
   }
 

@@ -1,8 +1,9 @@
 /**
  * Tells the snapshot files of a storage from those of another, which an autosave must neither replace nor prune. A file is its own
- * if it names the storage or one of its namespaces, or if the storage has loaded that file or a later one of the same origin.
+ * if the storage has saved it, or has loaded that file or a later one of the same origin. A copy of the storage has the same ids, so
+ * each save first records a serial number, which a copy lacks if it was made before.
  */
-import { errorCode } from '@htkv/state';
+import { CodedError, errorCode } from '@htkv/state';
 
 import type { CatalogEntry, Listed, Loaded, NamespaceCatalog } from '../backing/catalog.ts';
 import { isUnreadableKey, orDamage } from '../base/damage.ts';
@@ -16,6 +17,7 @@ interface Identity {
 }
 
 const IDENTITY = 'autosave/identity';
+const SERIALS = 'autosave/serial/';
 const IN_MEMORY = 'memory-';
 
 export class OwnFiles {
@@ -31,11 +33,6 @@ export class OwnFiles {
   constructor(catalog: NamespaceCatalog, files: SnapshotFiles) {
     this.#catalog = catalog;
     this.#files = files;
-  }
-
-  /** Undefined until the storage has had an autosave. */
-  get storageId(): string | undefined {
-    return this.#identity?.id;
   }
 
   /** A storage in memory continues the one that has saved its `onlyCopy`. */
@@ -66,13 +63,46 @@ export class OwnFiles {
     this.#identity = await this.#readIdentity();
   }
 
+  /** Resolves with the origin that the file must name. It has none until the storage has had an autosave. */
+  async beginSave(filename: string): Promise<Pick<SavedHeader, 'storage' | 'serial'>> {
+    const storage = this.#identity?.id;
+    if (storage === undefined || storage.startsWith(IN_MEMORY)) return { storage };
+    const key = SERIALS + filename;
+    for (;;) {
+      const last = await this.#serialOf(filename);
+      // The time keeps the numbers of two copies apart.
+      const serial = Math.max(Date.now(), (last?.serial ?? 0) + 1);
+      try {
+        await this.#catalog.records.commit([{ type: 'set', key, value: String(serial) }], {
+          conditions: last === undefined ? [] : [{ key, version: last.version }],
+          durability: 'disk',
+          freesRoom: true,
+        });
+      } catch (error) {
+        // A store that cannot be written must still be saved.
+        if (!(error instanceof CodedError)) throw error;
+        return { storage, serial: last?.serial ?? 0 };
+      }
+      // Another process may have been first.
+      const stored = (await this.#serialOf(filename))?.serial ?? serial;
+      if (stored >= serial) return { storage, serial };
+    }
+  }
+
+  /** Drops the records of files that were removed. Never rejects: one that stays only wastes space. */
+  async forget(filenames: readonly string[]): Promise<void> {
+    if (filenames.length === 0 || this.#identity?.id.startsWith(IN_MEMORY) !== false) return;
+    const deletes = filenames.map((name) => ({ type: 'delete' as const, key: SERIALS + name }));
+    await this.#catalog.records.commit(deletes).catch(() => undefined);
+  }
+
   /** True also if there is no such file. `loading` are about to get their names. */
   async has(filename: string, loading: readonly CatalogEntry[] = []): Promise<boolean> {
     const headers = await this.#headersOf(filename).catch((error: unknown) => {
       if (errorCode(error) !== 'NAMESPACES_SNAPSHOT_DAMAGED') throw error;
     });
     if (headers === undefined) return false;
-    for (const header of headers) if (await this.#hasSaved(header)) return true;
+    for (const header of headers) if (await this.#hasSaved(filename, header)) return true;
     for (const header of headers) {
       const { name } = header;
       const stored = (await this.#listed(name))?.loaded;
@@ -83,12 +113,25 @@ export class OwnFiles {
     return true;
   }
 
-  async #hasSaved({ name, id, storage }: SavedHeader): Promise<boolean> {
-    if (storage !== undefined && storage === this.storageId) return true;
+  async #hasSaved(filename: string, { name, id, storage, serial }: SavedHeader): Promise<boolean> {
     if (id !== undefined && this.unnamed.has(id)) return true;
+    const isOwnId = storage !== undefined && storage === this.#identity?.id;
+    if (serial !== undefined) {
+      const last = await this.#serialOf(filename);
+      if (last !== undefined && serial > last.serial) return false;
+      if (this.#identity !== undefined) return isOwnId;
+    }
+    if (isOwnId) return true;
     const listed = await this.#listed(name);
     if (listed === undefined) return false;
     return id === undefined ? (this.#identity?.isUpgraded ?? this.#hadNamespaces) : id === listed.id;
+  }
+
+  /** Undefined if the record is damaged. */
+  async #serialOf(filename: string): Promise<{ serial: number; version: number | undefined } | undefined> {
+    const entry = await orDamage(() => this.#catalog.records.getEntry(SERIALS + filename));
+    if (isUnreadableKey(entry)) return undefined;
+    return { serial: Number(new TextDecoder().decode(entry?.value)), version: entry?.version };
   }
 
   async #listed(name: string): Promise<Listed | undefined> {

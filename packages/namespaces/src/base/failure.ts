@@ -175,8 +175,8 @@ export function autosaveExists(name: string): CodedError {
 export function autosaveForeign(path: string): CodedError {
   return new CodedError(
     'NAMESPACES_AUTOSAVE_FOREIGN',
-    `an autosave would replace ${path}, which is damaged or has data of another storage. To continue from it, load it ` +
-      'with loadNamespace, or with loadAll in a storage opened without that autosave; otherwise move it aside, or choose another file name',
+    `an autosave would replace ${path}, which is damaged, or was saved by another storage or a copy of this one. To continue from it, load it ` +
+      'with loadNamespace and its option replace, or with loadAll in a storage opened without that autosave; otherwise move it aside, or choose another file name',
     { details: { path } },
   );
 }

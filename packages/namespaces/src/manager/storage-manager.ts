@@ -453,8 +453,9 @@ export class StorageManager {
   async #write(filename: string, open: readonly OpenNamespace[]): Promise<void> {
     const shown = await showNamespaces(open.map(({ space }) => space));
     try {
+      const origin = await this.#own.beginSave(filename);
       const sources = open.map(({ id, handle: { name, config } }, index) => {
-        return { name, config, id, storage: this.#own.storageId, entries: () => shown.entries[index]! };
+        return { name, config, id, ...origin, entries: () => shown.entries[index]! };
       });
       await this.#files.write(filename, encodeNamespaces(sources, Date.now()));
     } finally {

@@ -32,6 +32,8 @@ interface Origin {
   /** The id of the namespace, and that of its storage if it has one. */
   readonly id?: string | undefined;
   readonly storage?: string | undefined;
+  /** Grows with each save of a storage to one file name. */
+  readonly serial?: number | undefined;
 }
 
 export interface SavedHeader extends SavedNamespace, Origin {
@@ -68,8 +70,8 @@ export function encodeNamespaces(namespaces: readonly NamespaceSource[], now: nu
     return [joined, { value, version: 1, timestamp: now, ...(expiresAt !== undefined && { expiresAt }) }];
   };
   const records = function* (): Generator<SnapshotRecord, void, undefined> {
-    for (const [number, { name, config, id, storage }] of namespaces.entries()) {
-      const header = new TextEncoder().encode(JSON.stringify({ name, config, id, storage }));
+    for (const [number, { name, config, id, storage, serial }] of namespaces.entries()) {
+      const header = new TextEncoder().encode(JSON.stringify({ name, config, id, storage, serial }));
       yield record(HEADER, number, new Uint8Array(), header);
     }
     const expiring = new Set<number>();
@@ -143,9 +145,9 @@ export async function readHeaders(chunks: SnapshotChunks, path: string): Promise
 function headerOf({ value, timestamp }: Entry, path: string): SavedHeader {
   firstForm(value, 'the settings of a saved namespace');
   try {
-    const { name, config, id, storage } = JSON.parse(new TextDecoder().decode(value)) as SavedHeader;
+    const { name, config, id, storage, serial } = JSON.parse(new TextDecoder().decode(value)) as SavedHeader;
     if (typeof name === 'string' && typeof config === 'object')
-      return { name, config, id, storage, savedAt: timestamp };
+      return { name, config, id, storage, serial, savedAt: timestamp };
   } catch (error) {
     throw snapshotDamaged(path, 'it is not a namespace snapshot', error);
   }

@@ -97,14 +97,15 @@ export class SnapshotFiles {
     }
   }
 
-  /** Removes the oldest files whose names match, by their names, until `count` are left; 0 keeps all. */
-  async keepNewest(matches: (name: string) => boolean | Promise<boolean>, count: number): Promise<void> {
-    if (count === 0) return;
+  /** Removes the oldest files whose names match, by their names, until `count` are left; 0 keeps all. Resolves with their names. */
+  async keepNewest(matches: (name: string) => boolean | Promise<boolean>, count: number): Promise<string[]> {
+    if (count === 0) return [];
     const names: string[] = [];
     for (const name of await readdir(this.#required))
       if (await matches(name.replace(CASE_SUFFIX, ''))) names.push(name);
-    for (const name of names.toSorted().slice(0, -count))
-      await retriedAsync(() => rm(join(this.#required, name), { force: true }));
+    const oldest = names.toSorted().slice(0, -count);
+    for (const name of oldest) await retriedAsync(() => rm(join(this.#required, name), { force: true }));
+    return oldest.map((name) => name.replace(CASE_SUFFIX, ''));
   }
 
   /** With the suffix if such a file exists, or if the plain path leads to the file of another name. */

@@ -181,7 +181,7 @@ test('an unrelated store, shards, views and a second backup are refused', async 
   await backup.flush();
   await expect(trial.start(trial.open())).rejects.toMatchObject({
     code: 'BACKUP_UNRELATED',
-    message: expect.stringContaining('move the data directory aside and restore'),
+    message: expect.stringMatching(/new backup location\. Moving .* without any write of this store/),
   });
   await expect(trial.start(engine, { to: new MemoryObjects() })).rejects.toMatchObject({
     code: 'BACKUP_RUNNING',

@@ -103,7 +103,8 @@ export function familyIn(
   const family = ofCluster === undefined ? recorded : parseLine(ofCluster).family;
   if (!isUnrelated(catalog, family)) return { family, ofCluster };
   const advice =
-    'to continue from that backup, move the data directory aside and restore the backup; to keep this store, give it a location of its own';
+    'to keep the data of this store, as after htkvctl copy, give it a new backup location. ' +
+    "Moving its directory aside and restoring instead serves the backup's data, without any write of this store";
   throw backupFailure(
     'BACKUP_UNRELATED',
     `${location} already contains the backup of another store; ${advice}`,

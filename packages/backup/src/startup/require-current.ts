@@ -70,7 +70,8 @@ export async function requireCurrent(store: KvStore, options: RestoreOptions): P
     throw backupFailure(
       'BACKUP_UNRELATED',
       `${bucket.location} contains the backup of another store, and the process that owns ${options.dataDir} runs no backup. ` +
-        'If it created the store instead of restoring it, stop it, move the directory aside, and give all processes the same backup option; otherwise check the location',
+        "To keep that store's data, give all processes a new backup location. To serve the backup's data instead, without any write of that store, " +
+        'stop it, move the directory aside, and give all processes the same backup option',
     );
   if (standing === 'outdated')
     throw backupFailure(

@@ -1,6 +1,6 @@
 /** Proves that the option `backup` restores once, ships for every handle, and never replaces a backup with an empty store. */
 import { execFile } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
@@ -63,6 +63,24 @@ test('a backup that cannot be read creates no store', async () => {
     await expect(add(wrong, directory)).rejects.toMatchObject({ code });
   await expect(add(backup, ':memory:')).rejects.toThrow('requires a directory');
   expect(await add(backup, directory)).toBe(2);
+});
+
+test('a missing volume stops only a directory that has never been backed up', async () => {
+  const [directory, other, volume, away] = [newPath(), newPath(), freshDirectory(), newPath()];
+  const onFailure = vi.fn<(error: Error) => void>();
+  const backup = { to: join(volume, 'backup'), onFailure };
+  await add(backup, directory);
+  await add(undefined, other);
+  renameSync(volume, away);
+  await expect(add(backup, other)).rejects.toMatchObject({ code: 'TIERING_BUCKET_MISSING' });
+  {
+    await using db = await open(directory, { ...SMALL, backup });
+    await db.put('count', 5);
+    expect(onFailure).toHaveBeenCalledWith(expect.objectContaining({ code: 'TIERING_BUCKET_MISSING' }));
+    expect(existsSync(volume)).toBe(false);
+    renameSync(away, volume);
+  }
+  expect(await add(backup)).toBe(6);
 });
 
 test.runIf(IS_FULL_SCALE)('processes that start together create or restore the store once', async () => {

@@ -14,9 +14,11 @@ import {
   type Bucket,
   type BucketOptions,
 } from '../bucket/open-bucket.ts';
+import { prepareLocation } from '../bucket/prepare-location.ts';
 import { OBJECT_BYTES } from '../format/piece.ts';
 import { KEEP_MS } from '../timelines/expiry.ts';
 import { Claim, holderOf, holderOfDirectory } from './claim.ts';
+import { hasOwnTimeline } from './progress-record.ts';
 import type { Job, ShipperContext } from './shipper-context.ts';
 import { Shipper } from './shipper.ts';
 
@@ -113,7 +115,13 @@ export async function startBackup(
   running.add(engine);
   let bucket: Bucket | undefined;
   try {
-    bucket = await openBucket(options.to, options, port.dataDir);
+    const isResuming = seat === undefined && hasOwnTimeline(port);
+    if (isResuming)
+      await prepareLocation(options.to, options, port.dataDir).catch((error: unknown) => {
+        // The first listing reports it.
+        if (errorCode(error) !== 'TIERING_BUCKET_MISSING') throw error;
+      });
+    bucket = await openBucket(options.to, options, isResuming ? undefined : port.dataDir);
     const holder = seat === undefined ? holderOfDirectory(port.dataDir) : holderOf(seat.logId);
     const claim = new Claim(bucket, { holder, environment: port.environment }, intervalMs);
     const backup = new RunningBackup({
@@ -127,7 +135,7 @@ export async function startBackup(
       intervalMs,
       onFailure,
     });
-    await backup.start();
+    await backup.start(isResuming);
     return backup;
   } catch (error) {
     bucket?.close();
@@ -193,7 +201,8 @@ class RunningBackup implements ClaimingBackup {
     });
   }
 
-  async start(): Promise<void> {
+  /** A store that `isResuming` its own backup also starts while its location is missing. */
+  async start(isResuming: boolean): Promise<void> {
     const { hasRun } = this.#shipper;
     const { claim, port } = this.#setup;
     const patience = Promise.withResolvers<void>();
@@ -217,8 +226,10 @@ class RunningBackup implements ClaimingBackup {
         });
       })
       .catch((error: Error) => {
+        const code = errorCode(error) ?? '';
         const mayPass =
-          hasRun && ['TIERING_UNAVAILABLE', 'BACKUP_INCOMPLETE'].includes(errorCode(error) ?? '');
+          (hasRun && ['TIERING_UNAVAILABLE', 'BACKUP_INCOMPLETE'].includes(code)) ||
+          (isResuming && code === 'TIERING_BUCKET_MISSING');
         if (isAwaited && !mayPass) throw error;
         this.#noteResult('changes', error);
       })

@@ -96,6 +96,12 @@ export class ProgressRecord {
   }
 }
 
+/** Whether the store has begun a timeline itself, unlike a new or restored one. */
+export function hasOwnTimeline(port: ShippingPort): boolean {
+  const record = port.record();
+  return record?.isOwn === true && (record.note as ShippingProgress | undefined)?.line !== undefined;
+}
+
 /** The parent of a store that cannot continue its record: it has founded or left a cluster, or was filled from a snapshot. */
 function parentIn(
   { note, isOwn, sequence, heldAfter }: NonNullable<ReturnType<ShippingPort['record']>>,

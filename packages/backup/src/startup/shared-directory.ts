@@ -1,22 +1,17 @@
 /** Lets one of several processes that start together create or restore the store of a directory, while the others wait. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { dirname, isAbsolute, join } from 'node:path';
-import { nodeEnvironment, type KvStore } from '@htkv/engine';
-import {
-  existsIfVisible,
-  makeDirectory,
-  parseStoreFileName,
-  UNFINISHED_FILE_NAME,
-} from '@htkv/engine/internal';
-import type { ObjectStore } from '@htkv/object-store/internal';
+import { join } from 'node:path';
+import { nodeEnvironment, SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { makeDirectory, parseStoreFileName, ShippingPort, UNFINISHED_FILE_NAME } from '@htkv/engine/internal';
 import { CodedError, errorCode } from '@htkv/state';
-import { hasMembers, realTime, reasonOf } from '@htkv/store/internal';
+import { realTime, reasonOf } from '@htkv/store/internal';
 
 import { backupFailure, objectDamaged } from '../base/failure.ts';
-import { openBucket } from '../bucket/open-bucket.ts';
+import { prepareLocation } from '../bucket/prepare-location.ts';
 import { clockWarnings } from '../restore/restore-run.ts';
 import { checkBackupOptions, reporterOf, type ContinuousBackupOptions } from '../ship/continuous-backup.ts';
+import { hasOwnTimeline } from '../ship/progress-record.ts';
 import { openOrRestore, type Opener } from './open-or-restore.ts';
 
 /** Stores ignore names that begin with a dot. */
@@ -33,7 +28,10 @@ export async function openSharedDirectory<Store extends KvStore>(
   open: Opener<Store>['open'],
 ): Promise<Store> {
   checkBackupOptions(backup);
-  await prepareLocation(backup, dataDir);
+  await prepareLocation(backup.to, backup, dataDir).catch(async (error: unknown) => {
+    // The running backup reports it. At a first start, the location may just be wrong.
+    if (errorCode(error) !== 'TIERING_BUCKET_MISSING' || !(await wasBackedUp(dataDir))) throw error;
+  });
   const lock = await lockStart(dataDir);
   const { to: from, s3, masterKey, onFailure } = backup;
   const { warn, systemTime } = nodeEnvironment();
@@ -63,18 +61,11 @@ export async function openSharedDirectory<Store extends KvStore>(
   }
 }
 
-/** Creates the directory of a backup, but not its parent: a volume that is not mounted must not pass for an empty backup. */
-async function prepareLocation(backup: ContinuousBackupOptions, dataDir: string): Promise<void> {
-  const bucket = await openBucket(backup.to, backup);
-  bucket.close();
-  if (hasMembers<ObjectStore>(backup.to, 'put') || !isAbsolute(bucket.location)) return;
-  const parent = dirname(bucket.location);
-  if (existsIfVisible(parent) === false)
-    throw new CodedError(
-      'TIERING_BUCKET_MISSING',
-      `the parent directory of the backup location, ${parent}, does not exist; mount or create it`,
-    );
-  (await openBucket(backup.to, backup, dataDir)).close();
+/** Whether a backup has run in this directory. */
+async function wasBackedUp(dataDir: string): Promise<boolean> {
+  if (!hasStore(dataDir)) return false;
+  await using engine = await SingleNodeEngine.open({ dataDir, readOnly: true });
+  return hasOwnTimeline(new ShippingPort(engine));
 }
 
 /** An existing store, which has its own lock, also opens without this one, as on a full disk. */

@@ -29,6 +29,11 @@ import { ballastFor, roomForFiles, SHORT_SEGMENTS, spaceForManifests, spaceToEmp
 
 type SizedSegment = Pick<SegmentFigures, 'bytes'>;
 
+interface Neighbour {
+  readonly space: StoreSpace;
+  readonly writing: { checkNextWrite(): void };
+}
+
 type Attempt = 'done' | 'noRoom' | 'failed';
 
 /** Result of {@link StoreSpace.regain}. */
@@ -66,6 +71,12 @@ export class StoreSpace {
   #isCompacting = false;
   /** The number of commits when this thread last found no space. Only without a ballast, when {@link isOut} stays false. */
   #commitsWhenFull: number | undefined;
+  /** @internal Whether this thread's writes may use all of the ballast, because they must not be refused any more. */
+  isOwed = false;
+  /** @internal The stores of this thread that may be on the same device, and how often each was named. Writes leave their loans alone. */
+  readonly neighbours: Map<Neighbour, number> = new Map();
+  /** Whether a neighbour has reduced its ballast since the last {@link lookAhead}. */
+  #isLookDue = false;
 
   constructor(context: SegmentContext) {
     this.#context = context;
@@ -190,6 +201,7 @@ export class StoreSpace {
     if (!this.isGrowing) return false;
     const held = this.#held;
     const bytes = Math.min(BALLAST_SLICE_BYTES, this.#wanted - held);
+    if (this.#takesFromOthers(bytes)) return false;
     let sync: Promise<void> | undefined;
     const result = this.#attempt(() => (sync = this.#ballast.extend(held, bytes, withLock !== undefined)));
     if (result !== 'done') return false;
@@ -218,13 +230,15 @@ export class StoreSpace {
    * byte position of the log's end, and `openBytes` is the amount not yet written. Never throws.
    */
   lookAhead(position: number, openBytes: number): void {
-    if (position < this.lookAt || this.isOut) return;
+    if ((position < this.lookAt && !this.#isLookDue) || this.isOut) return;
+    this.#isLookDue = false;
     const quarter = this.#context.identity.maxSegmentSize / 4;
     this.#control.set(Field.lookAt, position + quarter);
     if (this.#free === undefined) return;
     const missing = this.#wanted - this.#held;
-    if (missing > 0 && this.#free < GROWTH_AHEAD * (missing + quarter)) this.#makeWhole();
-    const left = this.#free - openBytes - this.roomForFiles;
+    if (missing > 0 && this.#free < GROWTH_AHEAD * (missing + quarter) && !this.#takesFromOthers(missing))
+      this.#makeWhole();
+    const left = this.#free - this.#lentByOthers - openBytes - this.roomForFiles;
     if (left < 0 && this.#held > 0) this.note();
     if (left < 4 * quarter) this.#control.set(Field.lookAt, position + Math.max(0, left) / 4);
   }
@@ -275,8 +289,21 @@ export class StoreSpace {
   ): void {
     if (!this.isOut || this.regain() === 'whole') return;
     const bytes = this.roomForFiles + bytesOfWrites(writes, this.#context.segments.addresses);
-    if (!canSpare(bytes)) throw stillFull(this.#context.directory);
+    if (!(this.isOwed ? bytes <= this.available : canSpare(bytes))) throw stillFull(this.#context.directory);
     this.lend(bytes);
+  }
+
+  /**
+   * @internal Throws `STORAGE_NO_SPACE` unless `bytes` will fit once other stores have taken `takenBytes` of the free space. With
+   * `canSpare`, they may use the ballast. A device that does not report its free space passes.
+   */
+  requireAhead(bytes: number, takenBytes: number, canSpare: ((bytes: number) => boolean) | undefined): void {
+    const free = this.#free;
+    if (free === undefined || this.#context.identity.volatile !== undefined) return;
+    const needed = bytes + this.roomForFiles;
+    if (this.regain() === 'whole' && this.spareBytes - this.#lentByOthers >= takenBytes + needed) return;
+    if (!this.isOut) this.note();
+    if (canSpare?.(needed + Math.min(takenBytes, free)) !== true) throw stillFull(this.#context.directory);
   }
 
   /** Shrinks the ballast to make space for `bytes`, or for as much of it as possible. */
@@ -287,6 +314,10 @@ export class StoreSpace {
     const left = Math.max(0, held - missing);
     this.#ballast.cut(left);
     this.#hold(left);
+    for (const { space, writing } of this.neighbours.keys()) {
+      space.#isLookDue = true;
+      writing.checkNextWrite();
+    }
   }
 
   /**
@@ -410,6 +441,7 @@ export class StoreSpace {
     const headroom = this.roomForFiles + Math.min(BALLAST_SLICE_BYTES, Math.ceil(wanted * HEADROOM_SHARE));
     const copies = this.#isCompacting ? this.#context.identity.maxSegmentSize : 0;
     const needed = wanted - this.#held + headroom + copies;
+    if (this.#takesFromOthers(needed)) return 'none';
     if (this.#lacks(needed)) {
       if ((this.#reportedFree ?? 0) < needed) return 'none';
       this.#tryFree(headroom);
@@ -422,6 +454,22 @@ export class StoreSpace {
       if (result === 'done' && this.isGrowing) return 'more';
     }
     return this.#attempt(() => this.#ballast.probe(this.#held, headroom)) === 'noRoom' ? 'none' : 'whole';
+  }
+
+  /** The free space that belongs to the ballasts of neighbours. O(their segments) while they are full. */
+  get #lentByOthers(): number {
+    let bytes = 0;
+    for (const { space } of this.neighbours.keys()) {
+      if (!space.isOut) continue;
+      const wanted = space.#wantedFor(space.#context.segments.list());
+      bytes += Math.max(0, wanted - space.#control.peek(Field.ballastBytes));
+    }
+    return bytes;
+  }
+
+  #takesFromOthers(bytes: number): boolean {
+    const lent = this.#lentByOthers;
+    return lent > 0 && this.#lacks(lent + bytes);
   }
 
   /** Extends the ballast by up to a slice. */

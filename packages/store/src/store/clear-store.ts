@@ -11,13 +11,14 @@ import { trackCommit } from '../transaction/outside-writes.ts';
 import type { KvStore } from './kv-store.ts';
 import { finishBeforeClose, type StoreHooks } from './store-hooks.ts';
 
-/** `root` is the store below that gets the commits. For `areCostly`, see {@link clearInBatches}. */
+/** `root` is the store below that gets the commits. For `areCostly`, see {@link clearInBatches}. `through` gets each batch. */
 export async function clearStore(
   store: KvStore,
   range: RangeOptions | undefined,
   options: DurabilityOption,
   root: StoreHooks = store as StoreHooks,
   areCostly = false,
+  through = (submit: SubmitDeletes): SubmitDeletes => submit,
 ): Promise<number> {
   checkDefinedBounds(range);
   checkSubmitOptions(options);
@@ -30,7 +31,7 @@ export async function clearStore(
     return (await trackCommit(store, deletes, store.commit(deletes, perItem))).outcomes;
   };
   const keys = keysToClear(store, range);
-  const steps = clearInBatches(keys, submit, areCostly);
+  const steps = clearInBatches(keys, through(submit), areCostly);
   return finishBeforeClose(store, Promise.resolve(run(steps)));
 }
 

@@ -1,6 +1,7 @@
 /**
- * Writes the parts of one batch to their shards. Each part remembers all others, so the batch is committed when the first is
- * written; a shard that then fails is marked as unfinished. Requires that nothing else writes to these shards.
+ * Writes the parts of one batch to their shards. It is refused whole unless all fit. Each part remembers all others, so the batch
+ * is committed when the first is written; a shard that fails nevertheless is marked as unfinished. Requires that nothing else
+ * writes to these shards.
  */
 import type { Commit } from '@htkv/engine';
 import { keyText, type SingleCommand } from '@htkv/state';
@@ -70,14 +71,23 @@ function* applyAll(
   for (const { shard } of parts) board.beginBatch(shard.index);
   const batch = newBatch(writing, encoded, isMove ? parts[0]!.shard : undefined);
   const commits: (Commit | undefined)[] = [];
-  let isRefused = false;
+  let isRefused = true;
   try {
+    const records = parts.map(({ shard }) => [setRecord(slot.name, encodeBatchRecord(batch, shard.index))]);
+    // Shards cannot tell whether they share a device, so each leaves space for the parts before its own.
+    let takenBytes = 0;
     for (const [at, { shard, commands }] of parts.entries()) {
-      const records = [setRecord(slot.name, encodeBatchRecord(batch, shard.index))];
+      const options = { atomic, records: records[at], freesRoom: freesRoom || (isMove && at > 0) } as const;
+      takenBytes += shard.requireSpace(commands, options, takenBytes);
+    }
+    for (const [at, { shard, commands }] of parts.entries()) {
       const isResultKnown = shard.nextVersion() !== undefined;
       try {
         // Once the batch is committed, its parts may use the reserve of a full device.
-        commits.push(yield* wait(shard.apply(commands, { atomic, records, freesRoom: freesRoom || at > 0 })));
+        const isOwed = freesRoom || at > 0;
+        commits.push(
+          yield* wait(shard.apply(commands, { atomic, records: records[at], freesRoom: isOwed, isOwed })),
+        );
       } catch (error) {
         isRefused = at === 0 && isOutOfSpace(error);
         // A write that has to move its key first is not made, whatever becomes of the move.

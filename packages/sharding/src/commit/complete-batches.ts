@@ -101,7 +101,10 @@ function* writePart({ shard, batch, slot, commands }: MissingPart): Steps<Delete
   const records = [setRecord(slot, encodeBatchRecord(record, shard.index))];
   const lost = batch.isMove ? yield* lostBy(shard, commands) : [];
   const all = [...commands.map(unconditional), ...(yield* withVersion(shard, commands, batch.targetVersion))];
-  yield* wait(shard.apply(all, { atomic: 'perItem', records, freesRoom: true }));
+  const options = { atomic: 'perItem', records, freesRoom: true } as const;
+  // An attempt that fails would cost the shard its reserve for deletes.
+  shard.requireSpace(all, options, 0);
+  yield* wait(shard.apply(all, { ...options, isOwed: true }));
   return lost;
 }
 

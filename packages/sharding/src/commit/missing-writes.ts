@@ -59,11 +59,15 @@ export class MissingWrites {
 
   /** Likewise, if one is of these keys or in these ranges, which cover the system keys of `rangesOf` or user keys. */
   requireNoneOf(keys: readonly RoutedKey[], ranges: readonly RangeOptions[] = [], rangesOf?: string): void {
+    if (this.hasAny(keys, ranges, rangesOf)) throw this.#failure;
+  }
+
+  hasAny(keys: readonly RoutedKey[], ranges: readonly RangeOptions[] = [], rangesOf?: string): boolean {
     for (const patches of this.#patches.values()) {
       const hasKey = keys.map(inSpace).some(({ name, key }) => patches.get(name)?.has(key) === true);
-      if (hasKey || ranges.some((range) => (patches.get(rangesOf)?.keys(range).length ?? 0) > 0))
-        throw this.#failure;
+      if (hasKey || ranges.some((range) => (patches.get(rangesOf)?.keys(range).length ?? 0) > 0)) return true;
     }
+    return false;
   }
 
   /** As in the shard, a write takes effect only if its version is higher. */

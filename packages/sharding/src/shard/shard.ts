@@ -1,4 +1,5 @@
 /** One of the stores that a sharded store is made of: an engine or any other store, or a prefixed view of either. */
+import { commitCommand } from '@htkv/engine';
 import type {
   Awaitable,
   ChangeFilter,
@@ -11,7 +12,14 @@ import type {
   SourceOptions,
   SyncStore,
 } from '@htkv/engine';
-import { flushEngineOf, pendingWritesOf, type KeySpace, type PendingWrites } from '@htkv/engine/internal';
+import {
+  flushEngineOf,
+  pendingWritesOf,
+  requireSpaceFor,
+  withOwedSpace,
+  type KeySpace,
+  type PendingWrites,
+} from '@htkv/engine/internal';
 import { keyBytes, type KeyPrefix } from '@htkv/engine/store';
 import { systemKey } from '@htkv/state';
 import { isPrefixedView, PrefixedSnapshot } from '@htkv/store/internal';
@@ -31,6 +39,11 @@ export interface Shard {
   apply(commands: readonly SingleInput[], options?: ApplyOptions): Awaitable<Commit>;
   /** A commit that writes nothing: it has only conditions, or is certain to be cancelled. */
   test(commands: readonly SingleInput[], options: ApplyOptions): Awaitable<Commit>;
+  /**
+   * Throws `STORAGE_NO_SPACE` if the commit is known not to fit once other shards have taken `takenBytes` of the device. Returns
+   * the space that it takes.
+   */
+  requireSpace(commands: readonly SingleInput[], options: ApplyOptions, takenBytes: number): number;
   /** A version that wins over every write so far, and over none that comes later; undefined if the store does not know. */
   nextVersion(): number | undefined;
   /** The last position in its commit order; of another store than an engine, that of this object's last batch. */
@@ -50,6 +63,8 @@ export interface Shard {
 export interface ApplyOptions extends CommitOptions {
   /** Commands for the system keys of the sharded store, in the same commit and after the others. */
   readonly records?: readonly SingleInput[] | undefined;
+  /** Whether the commit has passed `requireSpace`, and may use all of the reserve of a full device. */
+  readonly isOwed?: boolean | undefined;
 }
 
 /** Where the keys of a shard are. It may be a prefixed view; then calls that concern several keys go to the store below. */
@@ -81,8 +96,9 @@ export class ShardLocation {
 
   inBase(
     commands: readonly SingleInput[],
-    { records = [], ...options }: ApplyOptions,
+    given: ApplyOptions,
   ): [commands: readonly SingleInput[], options: CommitOptions] {
+    const { records = [], isOwed: _, ...options } = given;
     const own = records.map((record) => ({ ...record, system: RECORDS }));
     const all = own.length === 0 ? commands : [...commands, ...own];
     const { keys } = this;
@@ -115,7 +131,13 @@ export class EngineShard implements Shard {
 
   apply(commands: readonly SingleInput[], options: ApplyOptions = {}): Commit {
     const given = { ...options, durability: options.durability ?? 'os' } as const;
-    return this.engine.commitSync(...this.location.inBase(commands, given));
+    const commit = (): Commit => this.engine.commitSync(...this.location.inBase(commands, given));
+    return options.isOwed === true ? withOwedSpace(this.engine, commit) : commit();
+  }
+
+  requireSpace(commands: readonly SingleInput[], options: ApplyOptions, takenBytes: number): number {
+    const batch = commitCommand(...this.location.inBase(commands, options));
+    return requireSpaceFor(this.engine, batch.commands, takenBytes, options.freesRoom === true);
   }
 
   test(commands: readonly SingleInput[], options: ApplyOptions): Commit {
@@ -189,6 +211,10 @@ export class StoreShard implements Shard {
 
   test(commands: readonly SingleInput[], options: ApplyOptions): Promise<Commit> {
     return this.apply(commands, options);
+  }
+
+  requireSpace(): number {
+    return 0;
   }
 
   /** Does nothing: the commits of such a store resolve when they are durable. */

@@ -3,7 +3,7 @@
  * them.
  */
 import type { Awaitable, KvStore } from '@htkv/engine';
-import { isEngine, isKeySpace, withWriterLock } from '@htkv/engine/internal';
+import { isEngine, isKeySpace, shareDevice, withWriterLock } from '@htkv/engine/internal';
 import { ArgumentTypeError } from '@htkv/state';
 import { run, runAtOnce, type Steps } from '@htkv/store/internal';
 
@@ -13,6 +13,7 @@ import { EngineShard, ShardLocation, StoreShard, type Shard } from './shard.ts';
 export class Shards {
   readonly #shards: Shard[] = [];
   readonly #gate = new Gate();
+  readonly #stops: (() => void)[] = [];
   /** Whether all of them are engines, which are synchronous and can take snapshots. */
   areEngines = true;
   /** Whether other threads may write to them. */
@@ -37,7 +38,14 @@ export class Shards {
           'either all SingleNodeEngine instances (or prefixed views of them), or none',
       );
     }
+    if (isKeySpace(base))
+      for (const { engine } of this.#shards as EngineShard[]) this.#stops.push(shareDevice(engine, base));
     this.#shards.push(shard);
+  }
+
+  /** Separates the engines, which outlive views of them. */
+  end(): void {
+    for (const stop of this.#stops.splice(0)) stop();
   }
 
   get all(): readonly Shard[] {

@@ -59,6 +59,8 @@ export async function absentShards(stores: readonly KvStore[]): Promise<number[]
 export async function restoreLayout(stores: readonly KvStore[]): Promise<Layout> {
   const shards = new Shards();
   for (const store of stores) shards.add(store);
+  // The store that is being opened has joined the engines already.
+  shards.end();
   // The rest of an interrupted batch may move keys.
   const { missing, failure } = await run(completeBatches(shards.all));
   if (missing.length > 0) throw failure;

@@ -90,6 +90,7 @@ export class ShardGroup implements WatchedShards {
   end(): void {
     this.isOpen = false;
     this.#unfinished.end();
+    this.shards.end();
     for (const wake of this.#waiting) wake();
   }
 

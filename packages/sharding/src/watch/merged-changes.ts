@@ -7,7 +7,7 @@
  *   old one.
  *
  * The last two follow from one rule: a part of a batch waits until the other shards of the batch have reached
- * theirs.
+ * theirs. A part that was written late may follow those of later batches; then all of them come together.
  */
 import type { Change, ChangeFilter, ChangeSource, Position } from '@htkv/engine';
 import { CodedError } from '@htkv/state';
@@ -41,6 +41,10 @@ export class MergedChanges implements ChangeSource<Item, Position> {
   readonly #shards: ShardChanges[] = [];
   /** The serial of the layout whose shards are followed. */
   #serial: number;
+  /** Shards whose part of a passed batch may still come, each up to a sequence. */
+  #late: [shard: ShardChanges, sequence: number][] = [];
+  /** The changes that wait for those parts, and the position before them. */
+  #held: { readonly items: Item[]; readonly position: Position } | undefined;
 
   /**
    * Throws `ENGINE_SEQUENCE_COMPACTED` if `since` has shards that are gone, and what the change source of an
@@ -64,12 +68,15 @@ export class MergedChanges implements ChangeSource<Item, Position> {
   read(): readonly Item[] {
     this.#followLayout();
     for (const shard of this.#shards) shard.read();
-    const items: Item[] = [];
-    while (this.#shards.some((shard) => this.#passFirst(shard, items)));
-    return items;
+    const held = this.#held ?? { items: [], position: this.position };
+    while (this.#shards.some((shard) => this.#passFirst(shard, held.items)));
+    this.#late = this.#late.filter(([shard, sequence]) => shard.position < sequence);
+    this.#held = this.#late.length > 0 ? held : undefined;
+    return this.#held === undefined ? held.items : [];
   }
 
   get position(): Position {
+    if (this.#held !== undefined) return this.#held.position;
     return positionText({ serial: this.#serial, sequences: this.#shards.map(({ position }) => position) });
   }
 
@@ -129,7 +136,11 @@ export class MergedChanges implements ChangeSource<Item, Position> {
     if (others.some((other) => this.#store.lacks(other.shard, batch))) return false;
     const sequences = shard.othersAt(this.#shards);
     if (!others.every((other) => hasReached(other, batch, sequences[other.shard.index]!))) return false;
-    for (const other of others) if (compareBatches(other.first?.batch, batch) === 0) this.#take(other, items);
+    for (const other of others) {
+      if (compareBatches(other.first?.batch, batch) === 0) this.#take(other, items);
+      else if (other.first !== undefined && !batch.isMove)
+        this.#late.push([other, sequences[other.shard.index]!]);
+    }
     return true;
   }
 

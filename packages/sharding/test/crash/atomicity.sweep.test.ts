@@ -1,10 +1,16 @@
 /**
  * Proves with a seeded model that shards are as atomic as one engine, through full devices, kills and power failures: no state
- * shows a part of a commit, a refused one, or one without what it has read, and reads never fail.
+ * shows a part of a commit, a refused one, or one without what it has read, no watch splits one, and reads never fail.
  */
 import { resultOf } from '@htkv/development/results';
 import { forSeeds } from '@htkv/development/trials';
-import { errorCode, type Durability, type SingleInput, type SingleNodeEngine } from '@htkv/engine';
+import {
+  errorCode,
+  type Durability,
+  type KvSnapshot,
+  type SingleInput,
+  type SingleNodeEngine,
+} from '@htkv/engine';
 import { ShardedStore } from '@htkv/sharding';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
@@ -41,6 +47,8 @@ class Life {
   readonly #crashes: { machine: Machine; history: Operation[]; isKill: boolean }[] = [];
   /** The operations that have resolved since the last flush. */
   #unflushed: Operation[] = [];
+  /** Snapshots that were taken after a flush. */
+  readonly #snapshots: KvSnapshot[] = [];
   #store!: Store;
 
   constructor(random: SeededRandom, open: Open) {
@@ -51,6 +59,7 @@ class Life {
   async live(resizes: boolean): Promise<void> {
     const [random, machine] = [this.#random, this.#machine];
     const store = (this.#store = await this.#open(machine));
+    const watching = checkWatch(store);
     const steps: (() => unknown)[] = [
       () => this.#batch(false),
       () => this.#batch(true),
@@ -77,7 +86,9 @@ class Life {
     await machine.heal();
     await Promise.all(this.#running);
     await checkReads(store, this.#history);
+    for (const snapshot of this.#snapshots) checkKept(snapshot, this.#history);
     await resultOf(store.close());
+    await watching;
     machine.onCall = undefined;
     this.#crash();
     for (const { machine: after, history, isKill } of this.#crashes) {
@@ -176,6 +187,7 @@ class Life {
     this.#unflushed = [];
     const failure = await resultOf(this.#store.flush());
     if (failure === undefined) for (const operation of flushed) operation.fate = 'power failure';
+    if (failure === undefined) this.#snapshots.push(this.#store.snapshot());
   }
 
   /** Crashes a copy of the machine at one of its next calls to a device, which may be in the middle of a commit. */
@@ -196,6 +208,21 @@ class Life {
     );
     this.#crashes.push({ machine: new Machine(disks), history: structuredClone(this.#history), isKill });
   }
+}
+
+/** No commit comes in several groups. Resolves when the store is closed. */
+async function checkWatch(store: Store): Promise<void> {
+  const ids: string[] = [];
+  for await (const changes of store.watch().batches())
+    ids.push(
+      ...new Set(changes.flatMap((change) => (change.type === 'set' ? text.decode(change.value) : []))),
+    );
+  expect(ids.filter((id, at) => ids.indexOf(id) !== at)).toEqual([]);
+}
+
+function checkKept(kept: KvSnapshot, history: readonly Operation[]): void {
+  using snapshot = kept;
+  expect(faultsOf(stateOf(snapshot.getMany(KEYS)), history, [])).toEqual([]);
 }
 
 /** Every kind of read gives the same state. */

@@ -1,4 +1,4 @@
-/** Shards on devices in memory. Their timers fire only when time is made to pass. */
+/** Shards on devices in memory, or all on one. Their timers fire only when time is made to pass. */
 import { SingleNodeEngine, type Environment, type StoreConfig } from '@htkv/engine';
 import { ShardedStore } from '@htkv/sharding';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
@@ -20,12 +20,12 @@ export class Machine {
   }
 
   engine(index: number, config: StoreConfig = { ballastBytes: 0 }): SingleNodeEngine {
-    const own = { dataDir: '/shard', memoryBudget: 2 ** 21, workerThreads: 0, ...config };
-    return SingleNodeEngine.openSync(own, this.#environment(this.devices[index]!));
+    const own = { dataDir: `/shard${index}`, memoryBudget: 2 ** 21, workerThreads: 0, ...config };
+    return SingleNodeEngine.openSync(own, this.#environment(this.devices[index] ?? this.devices[0]!));
   }
 
   open(count: number, config?: StoreConfig): Promise<ShardedStore> {
-    const engines = this.devices.map((_, index) => this.engine(index, config));
+    const engines = Array.from({ length: SHARDS_MAX }, (_, index) => this.engine(index, config));
     return ShardedStore.open(engines.slice(0, count), { open: (index) => engines[index]! });
   }
 

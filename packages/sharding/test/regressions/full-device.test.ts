@@ -98,6 +98,73 @@ test('a store with an unfinished batch opens while the device is full', async ()
   await reopened.close();
 });
 
+test('a watch does not split a batch that a later one has overtaken', async () => {
+  const [machine, store, first, second] = await threeShards();
+  const groups: string[][] = [];
+  const watching = (async () => {
+    for await (const changes of store.watch().batches()) {
+      groups.push(changes.map(({ key }) => text.decode(key)));
+      if (groups.flat().length === 4) return;
+    }
+  })();
+  machine.fill(1);
+  await store.commit([set(first, ''), set(second, 'v'.repeat(100_000))]);
+  machine.disks[1]!.capacity = machine.disks[1]!.usedBytes + 90_000;
+  machine.devices[1]!.heal();
+  await store.commit([set(`${first} a`, ''), set(`${second} a`, '')]);
+  await machine.pass(2000);
+  expect(await store.shards[1]!.has(second)).toBe(false);
+  machine.disks[1]!.capacity = Infinity;
+  await store.commit([{ type: 'delete', key: `${second} absent` }]);
+  await store.flush();
+  await watching;
+  expect(groups.find((keys) => keys.includes(first))).toContain(second);
+  await store.close();
+});
+
+test('a refused write does not revoke a snapshot of an unfinished batch', async () => {
+  const [machine, store, first, second] = await threeShards();
+  await store.put(`${second} a`, 'old');
+  machine.fill(1);
+  await store.commit([set(first, 'new'), set(second, 'new')]);
+  {
+    using snapshot = store.snapshot();
+    expect(await resultOf(store.put(second, ''))).toBe(NO_SPACE);
+    expect(snapshot.getString(`${second} a`)).toBe('old');
+  }
+  await machine.heal();
+  await store.close();
+});
+
+test('clear deletes the keys of an unfinished batch last, so that the others make space for it', async () => {
+  const [machine, store, first, second, third] = await threeShards();
+  const others = Array.from({ length: 10 }, (_, key) => `${third} ${key}`);
+  await store.putMany(others.map((key) => [key, '']));
+  machine.fill(1);
+  await store.commit([set(first, 'new'), set(second, 'new')]);
+  expect(await resultOf(store.clear())).toBe(NO_SPACE);
+  expect(await store.count()).toBe(1);
+  await machine.heal();
+  expect(await store.clear()).toBe(1);
+  await store.close();
+});
+
+test('no kill shows a part of a clear', async () => {
+  const [machine, store] = await threeShards();
+  await store.putMany(Array.from({ length: 3000 }, (_, key) => [`key ${key}`, '']));
+  const kills: Machine[] = [];
+  machine.onCall = () => void kills.push(new Machine(machine.disks.map((disk) => disk.killed())));
+  expect(await store.clear({ prefix: 'key ' })).toBe(3000);
+  machine.onCall = undefined;
+  const counts = new Set<number>();
+  for (const killed of kills) {
+    await using found = await killed.open(3);
+    counts.add(await found.count());
+  }
+  expect(counts).toEqual(new Set([3000, 0]));
+  await store.close();
+});
+
 test('flush reports a rollback once', async () => {
   const [machine, store, , second] = await threeShards();
   machine.fill(1);

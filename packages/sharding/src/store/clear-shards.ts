@@ -1,0 +1,82 @@
+/** The `clear` of shards that are engines: in one batch if the range fits, and otherwise in batches that are atomic each. */
+import type { DurabilityOption, KvStore, RangeOptions } from '@htkv/engine';
+import { spareMemoryIn } from '@htkv/engine/internal';
+import { withOwnBytes, type ApplyOutcome, type DeleteCommand } from '@htkv/state';
+import {
+  checkDefinedBounds,
+  checkSubmitOptions,
+  clearAtOnce,
+  clearInBatches,
+  clearStore,
+  durabilityOf,
+  run,
+  runAtOnce,
+  trackCommit,
+  wait,
+  type SubmitDeletes,
+} from '@htkv/store/internal';
+
+import { isOutOfSpace } from '../base/failure.ts';
+import type { ShardGroup } from './shard-group.ts';
+import type { ShardedSnapshot } from '../snapshot/sharded-snapshot.ts';
+
+type Store = KvStore & { snapshot(): ShardedSnapshot };
+
+export async function clearShards(
+  store: Store,
+  group: ShardGroup,
+  lent: RangeOptions | undefined,
+  options: DurabilityOption,
+): Promise<number> {
+  checkDefinedBounds(lent);
+  checkSubmitOptions(options);
+  const range = withOwnBytes(lent);
+  const perItem = { ...durabilityOf(options), atomic: 'perItem' } as const;
+  const submit: SubmitDeletes = async (deletes) =>
+    (await trackCommit(store, deletes, store.commit(deletes, perItem))).outcomes;
+  function* keys(): Generator<Uint8Array> {
+    using snapshot = store.snapshot();
+    yield* snapshot.keys(range);
+  }
+  // The result is wrapped, because the steps of engines must not wait.
+  const withLocks = <Result>(step: () => Result): Result => runAtOnce(group.still(() => wait([step()])))[0]!;
+  // Each shard remembers the whole batch.
+  const spareBytes = (): number => spareMemoryIn(group.all[0]!.engine) / group.all.length;
+  try {
+    const count = await run(clearAtOnce(keys(), submit, withLocks, spareBytes));
+    if (count !== undefined) return count;
+  } catch (error) {
+    if (!isOutOfSpace(error)) throw error;
+  }
+  // The keys of an unfinished batch come last: deleting the others makes space to finish it.
+  const missing = runAtOnce(group.still((_, found) => wait(found)));
+  const last: Uint8Array[] = [];
+  const through =
+    (submitOthers: SubmitDeletes): SubmitDeletes =>
+    (deletes) => {
+      for (const command of deletes) if (missing.hasAny([command])) last.push(command.key);
+      return inHalves(
+        submitOthers,
+        deletes.filter((command) => !missing.hasAny([command])),
+      );
+    };
+  const count = await clearStore(store, range, options, undefined, false, through);
+  return count + (await run(clearInBatches(last.values(), async (deletes) => inHalves(submit, deletes))));
+}
+
+/** The reserve of a full device may take only some of the deletes at a time. */
+async function inHalves(
+  submit: SubmitDeletes,
+  deletes: readonly DeleteCommand[],
+): Promise<readonly ApplyOutcome[]> {
+  try {
+    return deletes.length === 0 ? [] : await submit(deletes);
+  } catch (error) {
+    if (deletes.length === 1 || !isOutOfSpace(error)) throw error;
+    const half = Math.ceil(deletes.length / 2);
+    return [
+      ...(await inHalves(submit, deletes.slice(0, half))),
+      ...(await inHalves(submit, deletes.slice(half))),
+    ];
+  }
+}

@@ -289,7 +289,7 @@ export class StoreSpace {
   ): void {
     if (!this.isOut || this.regain() === 'whole') return;
     const bytes = this.roomForFiles + bytesOfWrites(writes, this.#context.segments.addresses);
-    if (!(this.isOwed ? bytes <= this.available : canSpare(bytes))) throw stillFull(this.#context.directory);
+    if (!this.isOwed && !canSpare(bytes)) throw stillFull(this.#context.directory);
     this.lend(bytes);
   }
 

@@ -243,8 +243,8 @@ async function sampleDocuments(
 ): Promise<void> {
   try {
     const last = await documents.entries({ reverse: true, limit: SAMPLED_DOCUMENTS }).toArray();
-    const found = last.map(([, value]) => format.hasKeyOf(value));
-    writerKeys.hasForeignDocuments = found.includes(false) && !found.includes(true);
+    const found = new Set(last.map(([, value]) => format.hasKeyOf(value)));
+    writerKeys.hasForeignDocuments = found.has(false) && !found.has(true);
   } catch {
     // A document may be damaged, or the store may have no ranges.
   }

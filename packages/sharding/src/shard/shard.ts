@@ -13,7 +13,6 @@ import type {
   SyncStore,
 } from '@htkv/engine';
 import {
-  flushEngineOf,
   pendingWritesOf,
   requireSpaceFor,
   withOwedSpace,
@@ -164,7 +163,7 @@ export class EngineShard implements Shard {
   }
 
   flush(): Promise<void> {
-    return flushEngineOf(this.engine);
+    return this.engine.flush();
   }
 
   settle(): void {

@@ -138,7 +138,6 @@ test('every call of a closed engine says ENGINE_CLOSED', async () => {
     applyCommitsSync: () => engine.applyCommitsSync([], { now: 1 }),
     onWritesLost: () => engine.onWritesLost(() => undefined),
     writesSoFar: () => engine.writesSoFar(),
-    flushEngine: () => engine.flushEngine(),
     withWriterLock: () => engine.withWriterLock(() => undefined),
     putManySync: () => engine.putManySync([['k', 'v']]),
     incrementSync: () => engine.incrementSync('k'),

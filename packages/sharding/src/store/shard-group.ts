@@ -167,6 +167,15 @@ export class ShardGroup implements WatchedShards {
     return yield* this.still(steps);
   }
 
+  /** {@link betweenBatches} for steps that iterate over a range, which shows the commits of other threads in its own shard as they come. */
+  *betweenCommits<Result>(steps: (layout: Layout, missing: MissingWrites) => Steps<Result>): Steps<Result> {
+    if (!this.shards.isShared) return yield* this.betweenBatches(steps);
+    const { all } = this.shards;
+    const before = all.map(({ position }) => position);
+    const result = yield* this.betweenBatches(steps);
+    return before.every((position, at) => all[at]!.position === position) ? result : yield* this.still(steps);
+  }
+
   /** Checked arguments that stay valid until the shards have used them: engines do so at once, other stores get a copy. */
   kept<Input>(lent: Input): Input {
     return this.shards.areEngines ? lent : withOwnBytes(lent);

@@ -14,6 +14,8 @@ const SYSTEM = 'test';
 const MINUTE = 60_000;
 /** Far from the present, so that the two clocks agree on what has expired. */
 const [PAST, FUTURE] = [1_000_000_000_000, 9_000_000_000_000];
+/** Above the versions of an engine, and below those of PostgreSQL, so that neither gives it to an earlier commit of the group. */
+const UNASSIGNED = 2 ** 40;
 /** Maintenance would remove what has expired by the time of the commands, although it is still readable by the clock. */
 const REFERENCE = {
   tombstoneGraceBy: 'commands',
@@ -43,7 +45,8 @@ async function callsFor(store: KvStore, mode: Mode, random: Random, round: numbe
     const expiresAt = rarely(
       mode === 'given' ? timestamp + MINUTE * random.below(3) : random.pick([PAST, FUTURE]),
     );
-    const conditions = [{ ifVersion: current ?? 1 }, { ifPresent: true }, isSet ? { ifAbsent: true } : {}];
+    const ifVersion = current ?? (mode === 'given' ? 1 : UNASSIGNED);
+    const conditions = [{ ifVersion }, { ifPresent: true }, isSet ? { ifAbsent: true } : {}];
     const stamp =
       mode === 'given' ? { version: round + 1 + random.below(12), timestamp } : { version: rarely(current) };
     const write = isSet ? { type: 'set', value: String(random.below(100)), expiresAt } : { type: 'delete' };

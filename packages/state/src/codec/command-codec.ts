@@ -200,6 +200,8 @@ function readBatch(reader: ByteReader, isWithConditions: boolean): BatchCommand 
   }
   const batch: BatchCommand = { type: 'batch', commands, ...conditions };
   const atomic = MODES[mode];
+  if (atomic === undefined && atomicityOf(batch) !== undefined)
+    throw malformed(modeOffset, 'mode 0 or 1 without both conditions and versions', String(mode));
   const isImplied = atomic === undefined || (atomic === 'perItem' && atomicityOf(batch) === atomic);
   return isImplied ? batch : { ...batch, atomic };
 }

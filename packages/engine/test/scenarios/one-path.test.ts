@@ -78,7 +78,7 @@ test.for(['one', 'two', 'three', 'four', 'five', 'six'])('seed %s: the files are
 
 test('nearly all puts and deletes of a loop only append', () => {
   const machine = new SimulatedMachine({ isManual: true });
-  const engine = machine.open();
+  const engine = machine.open({ durability: 'memory' });
   const reachLevelNow = vi.spyOn(Committer.prototype, 'reachLevelNow');
   onTestFinished(() => reachLevelNow.mockRestore());
   for (let count = 0; count < 1000; count += 1) {

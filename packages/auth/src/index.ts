@@ -1,12 +1,11 @@
 export type { Access, Grant, Role } from './rules/access.ts';
-export { AUTH_PREFIX, isAllowed, scopeOf } from './rules/access.ts';
+export { isAllowed, scopeOf } from './rules/access.ts';
 export type {
   ApiKeyChanges,
   ApiKeyOptions,
   AuthenticateOptions,
   RotateOptions,
 } from './options/api-key-options.ts';
-export { LABEL_BYTES_MAX, SCOPE_BYTES_MAX, SCOPES_MAX } from './options/api-key-options.ts';
 export type { ApiKeyRecord } from './records/api-key-record.ts';
 export type { IssuedApiKey } from './api-keys/api-keys.ts';
 export type { Argon2AuthOptions } from './service/argon2-aes-gcm-auth.ts';
@@ -17,7 +16,6 @@ export type { AuthStore, ReplicatedAuthStore } from './base/auth-store.ts';
 export type { AuthEvent, AuthEventType } from './base/event.ts';
 export type { RandomBytes } from './base/identifier.ts';
 export { parseMasterKey } from './base/master-key-text.ts';
-export { METADATA_BYTES_MAX } from './records/metadata.ts';
 export type {
   ChangePasswordOptions,
   LoginOptions,
@@ -26,13 +24,10 @@ export type {
   PasswordForm,
 } from './rules/password.ts';
 export type { IsKnownBadPassword, PasswordPolicy } from './rules/password-policy.ts';
-export { PASSWORD_BYTES_MAX } from './rules/password.ts';
 export type { AuthRange } from './rules/record-ranges.ts';
 export { AUTH_RANGES } from './rules/record-ranges.ts';
 export type { RewrapFailure, RewrapOptions, RewrapReport } from './service/rewrap.ts';
-export { readUsers } from './login/user-lookup.ts';
 export type { UserRecord } from './records/user-record.ts';
-export { USERNAME_BYTES_MAX } from './rules/username.ts';
 
 // Types of the crypto package that appear in the interface.
 export type { EnvelopeEncryptor, MasterKeys, SecretHasher } from '@htkv/crypto';

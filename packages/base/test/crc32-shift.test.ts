@@ -3,7 +3,7 @@
  * length that a record can have, and that the checksums of two byte runs combine to that of their
  * concatenation.
  */
-import { behindZeros, crc32 } from '@htkv/base';
+import { behindZeros, crc32 } from '@htkv/base/internal';
 import { expect, test } from 'vitest';
 
 const LENGTHS = [4, 5, 16, 63, 64, 320, 4096, 65_537, 2 ** 20 - 1];

@@ -5,13 +5,13 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
-import type * as engineModule from '@htkv/engine';
-import { checkFiles } from '@htkv/engine';
+import type * as engineModule from '@htkv/engine/internal';
+import { checkFiles } from '@htkv/engine/internal';
 import { expect, test, vi } from 'vitest';
 
 import { buildStore } from '../src/store/build-store.ts';
 
-vi.mock('@htkv/engine', async (original) => {
+vi.mock('@htkv/engine/internal', async (original) => {
   const engine = await original<typeof engineModule>();
   return { ...engine, checkFiles: vi.fn(engine.checkFiles) };
 });

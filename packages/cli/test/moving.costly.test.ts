@@ -12,7 +12,7 @@ import { has } from '@htkv/development/platform';
 import { HAS_POSTGRES, sharedPostgres } from '@htkv/development/postgres-server';
 import { jitter, until } from '@htkv/development/real-time';
 import { forSeeds, numberOf } from '@htkv/development/trials';
-import { lockHolderOf } from '@htkv/engine';
+import { lockHolderOf } from '@htkv/engine/internal';
 import { StorageManager } from '@htkv/namespaces';
 import { open } from '@htkv/open';
 import { expect, onTestFinished, test } from 'vitest';

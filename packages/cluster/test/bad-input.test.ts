@@ -3,7 +3,8 @@ import { ClusterStore, leaveCluster, type ClusterOptions } from '@htkv/cluster';
 import { MemoryLog } from '@htkv/cluster/testing';
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { KEY_BYTES_MAX, type SingleInput } from '@htkv/engine';
-import { systemKey, utf8 } from '@htkv/state';
+import { utf8 } from '@htkv/state';
+import { systemKey } from '@htkv/state/internal';
 import { expect, test } from 'vitest';
 
 import { isEngineNearLimits, shortageOf } from '../src/peers/space.ts';

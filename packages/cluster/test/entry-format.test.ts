@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 
 import { numberOf, RUN_SEED, scaled } from '@htkv/development/trials';
-import { encodeCommand, errorCode, toHex, utf8 } from '@htkv/state';
+import { encodeCommand, errorCode, utf8 } from '@htkv/state';
+import { toHex } from '@htkv/state/internal';
 import { assert, property, uint8Array } from 'fast-check';
 import { expect, test } from 'vitest';
 

@@ -1,6 +1,6 @@
 /** Proves in virtual time what read leases save and cost, that every kind of node honours them, and how they are switched on. */
 import type { ClusterOptions, ClusterStore } from '@htkv/cluster';
-import { firstForm } from '@htkv/state';
+import { firstForm } from '@htkv/state/internal';
 import { expect, test } from 'vitest';
 
 import { decodeLease, encodeLease } from '../src/log/entry.ts';

@@ -1,12 +1,9 @@
 /** Proves that a commit is decided as an engine decides it, and applied once, at every node alike. */
 import { encodeCommand, utf8 } from '@htkv/state';
-import {
-  SingleNodeEngine,
-  SubmittedWrites,
-  type Commit,
-  type CommitOptions,
-  type SingleInput,
-} from '@htkv/engine';
+import { SingleNodeEngine, type Commit, type CommitOptions, type SingleInput } from '@htkv/engine';
+import { SubmittedTransactions } from '@htkv/engine/internal';
+import type { KvTransaction } from '@htkv/store';
+import { Reservations } from '@htkv/store/internal';
 import { expect, test } from 'vitest';
 
 import { encodeEntry } from '../src/log/entry.ts';
@@ -130,7 +127,16 @@ test('a request id is decided once within ten minutes, at any node, also if it w
 test('transactions at several nodes keep a sum, also those of a `CommandSubmitter`', () =>
   simulate(async (cluster) => {
     const stores = await cluster.openAll(['a', 'b', 'c']);
-    const submitted = new SubmittedWrites(stores[2].replica, stores[2]);
+    const third = stores[2];
+    const ofThird = new SubmittedTransactions(
+      third.replica,
+      (batch, options) => third.submit(batch, options),
+      { now: () => third.now() },
+      new Reservations(),
+    );
+    const submitted = {
+      transaction: (body: (transaction: KvTransaction) => Promise<void>) => ofThird.run(body, {}),
+    };
     await stores[2].putMany(['n0', 'n1', 'n2'].map((key) => [key, '0']));
     cluster.log.faults = { delayMs: 3 };
     const transfers = [stores[0], stores[1].local, submitted].map(async (store, at) => {

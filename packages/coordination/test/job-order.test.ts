@@ -3,7 +3,7 @@ import { openQueue, type Queue } from '@htkv/coordination';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { until } from '@htkv/development/real-time';
 import { SingleNodeEngine, type KvStore } from '@htkv/engine';
-import { BaseStore } from '@htkv/engine/store';
+import { BaseStore } from '@htkv/store';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 const JOBS = Array.from({ length: 24 }, (_, job) => job);

@@ -5,7 +5,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { ENVELOPE_OVERHEAD_BYTES } from '@htkv/crypto';
+import { ENVELOPE_OVERHEAD_BYTES } from '@htkv/crypto/internal';
 
 import { decodeEnvelope, encodeEnvelope } from '../src/envelope/envelope-format.ts';
 import { ARGON2_DEFAULT, encodeArgon2 } from '../src/hash/argon2-parameters.ts';

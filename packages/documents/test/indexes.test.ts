@@ -1,5 +1,5 @@
 /** Proves what indexes find and refuse on an engine. `server/test/layers` has the model, on every kind of store. */
-import { indexed, structured, type IndexedDocuments, type IndexedStore } from '@htkv/documents';
+import { indexed, structured, type IndexedDocuments } from '@htkv/documents';
 import {
   encoded,
   prefixed,
@@ -225,7 +225,6 @@ test('the result has a short type, the long one of earlier releases, and is an e
   const people = await indexed(usersIn(trialEngine()), { email: EMAIL });
   type Key = readonly [id: number];
   expectTypeOf(people).toExtend<IndexedDocuments<Key, User, 'email'>>();
-  expectTypeOf(people).toExtend<IndexedStore<EngineView, Key, [id: number], User, User, 'email'>>();
   expectTypeOf(people).toExtend<EncodedStore<EngineView, Key, [id: number], User, User>>();
   await people.put([1], { email: 'a' });
   const error: unknown = await people.put([2], { email: 'a' }).catch((thrown: unknown) => thrown);

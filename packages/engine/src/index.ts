@@ -13,38 +13,19 @@ export type {
 } from './engine/engine-stats.ts';
 export type { Environment } from './base/environment.ts';
 export { nodeEnvironment } from './base/environment.ts';
-export {
-  checkFiles,
-  formatOfFiles,
-  lockHolderOf,
-  readCheckpointFile,
-  readSegmentFile,
-  removeLockFile,
-  salvageWrites,
-  spaceOfSegments,
-  surveyFiles,
-} from './engine/offline-inspection.ts';
-export type { ReadMarks } from './base/read-marks.ts';
 export type { PortableSnapshot } from './portable-snapshot/portable-snapshots.ts';
 export type { BackupOptions, BackupReport } from './portable-snapshot/backup-file.ts';
 export type { SkippedKeys } from './portable-snapshot/skipped-keys.ts';
 export type { SkipDamagedOption, TakeSnapshotOptions } from './portable-snapshot/replaced-values.ts';
-export { FOLLOWER_ONLY } from './engine/open-engine-store.ts';
 export { SingleNodeEngine } from './engine/single-node-engine.ts';
 export { DEFAULT_CONFIG } from './config/store-config.ts';
 export type { CheckedConfig, StoreConfig } from './config/store-config.ts';
 export type { Checkpoint } from './maintenance/checkpointer.ts';
 export type { VerifyOptions } from './maintenance/verify.ts';
-export { SourceStream } from './watch/source-stream.ts';
-export type { StreamOptions } from './watch/source-stream.ts';
-export type { AppliedEntry, EntryOutcomes, ExtraWrites } from './write/log-entry.ts';
-export type { ApplyCommitsOptions } from './write/log-entry.ts';
 export type { FollowUp } from './engine/key-space.ts';
-export type { WritesLost } from './commit/lost-writes.ts';
-export { SubmittedWrites } from './transaction/submitted-writes.ts';
 
 // The interface that every store has.
-export { BaseStore, commitCommand, encoded, encodings, json, prefixed, tuple } from '@htkv/store';
+export { BaseStore, encoded, encodings, json, prefixed, tuple } from '@htkv/store';
 export type {
   Awaitable,
   BatchInput,
@@ -61,7 +42,6 @@ export type {
   CommitOptions,
   CommittedChange,
   ConditionInput,
-  DeadlineOptions,
   DeleteChange,
   DeleteOptions,
   DurabilityOption,
@@ -127,21 +107,4 @@ export type {
   StateView,
 } from '@htkv/state';
 export { CodedError, errorCode, KEY_BYTES_MAX, restoreSnapshot, VALUE_BYTES_MAX } from '@htkv/state';
-export type { EntryHead, VerifyFinding, VerifyProgress, VerifyReport } from '@htkv/storage';
-
-// Results of the offline inspection.
-export type {
-  CheckFinding,
-  CheckStep,
-  CheckTotals,
-  LockSurvey,
-  PlacedRecord,
-  SalvagedWrite,
-  SalvageStep,
-  CheckpointReading,
-  FormatSurvey,
-  SegmentReading,
-  SegmentSpace,
-  StoreSurvey,
-} from '@htkv/storage';
-export { recordAt, recordsOf, STATE_NAMES } from '@htkv/storage';
+export type { EntryHead, VerifyFinding, VerifyProgress, VerifyReport } from '@htkv/storage/internal';

@@ -3,7 +3,8 @@ import { text } from '@htkv/development/text';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { localStoreOf } from '@htkv/engine/internal';
 import { utf8 } from '@htkv/state';
-import { checkRange, type RangeOptions } from '@htkv/store';
+import type { RangeOptions } from '@htkv/store';
+import { checkRange } from '@htkv/store/internal';
 
 export function lentValue(engine: SingleNodeEngine, key: string): string | undefined {
   return textOf(localStoreOf(engine)!.takeValue(utf8(key), take));

@@ -2,10 +2,11 @@
  * Random commands for a replicated log: sets and deletes with and without versions, conditions and expiry times, batches,
  * and transactions. The log's clock begins at 1,000 and ticks once a command, so some expiry times come while commands run.
  */
-import { SubmittedWrites, type SingleNodeEngine } from '@htkv/engine';
+import type { SingleNodeEngine } from '@htkv/engine';
 import type { ReplicationHandle } from '@htkv/replication';
 import { errorCode, type SingleCommand } from '@htkv/state';
 import * as fc from 'fast-check';
+import { SubmittedWrites } from './submitted-writes.ts';
 
 const key = fc.constantFrom('', 'a', 'ab', 'b', 'c', 'zz').map((text) => new TextEncoder().encode(text));
 const value = fc.oneof(

@@ -9,7 +9,8 @@
 import { scaled } from '@htkv/development/trials';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { LocalReplication } from '@htkv/replication';
-import { decodeCommand, digestState, isStamped, KvState } from '@htkv/state';
+import { decodeCommand, digestState, KvState } from '@htkv/state';
+import { isStamped } from '@htkv/state/internal';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 

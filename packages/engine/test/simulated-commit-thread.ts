@@ -6,8 +6,13 @@
  * memory, so it writes what the frame holds when it is made, as a stalled `pwrite` does.
  */
 import { errorCode } from '@htkv/state';
-import type { CommitMemory, CommitRunner, File, FileSystem } from '@htkv/storage';
-import { CommitWork, type PerformedCommit } from '@htkv/storage/internal';
+import {
+  CommitWork,
+  type CommitMemory,
+  type CommitRunner,
+  type PerformedCommit,
+} from '@htkv/storage/internal';
+import type { File, FileSystem } from '@htkv/storage';
 import type { SeededRandom } from '@htkv/storage/testing';
 
 /** The time of the machine. */

@@ -3,8 +3,12 @@
  * caller waits. Each job is lost on the way, so the engine's own thread redoes it when it applies the result,
  * on the simulated disk.
  */
-import type { CommitRunner, StartCommitRunner } from '@htkv/storage';
-import { CommitJobCell, ControlMemory } from '@htkv/storage/testing';
+import {
+  CommitJobCell,
+  ControlMemory,
+  type CommitRunner,
+  type StartCommitRunner,
+} from '@htkv/storage/internal';
 
 type Memory = Parameters<StartCommitRunner>[0];
 

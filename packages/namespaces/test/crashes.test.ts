@@ -3,7 +3,7 @@ import { cpSync, rmSync } from 'node:fs';
 
 import { SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { localStoreOf } from '@htkv/engine/internal';
-import { firstForm } from '@htkv/state';
+import { firstForm } from '@htkv/state/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { Totals } from '../src/namespace/totals.ts';

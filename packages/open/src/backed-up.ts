@@ -2,7 +2,7 @@
 import type { ContinuousBackupOptions } from '@htkv/backup';
 import { joinBackup, openSharedDirectory } from '@htkv/backup/internal';
 import { openShared, type SharedOptions } from '@htkv/shared-store';
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { hasMembers } from '@htkv/store/internal';
 
 import type { OpenOptions } from './database.ts';

@@ -5,7 +5,7 @@
 
 import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { isSource, listFiles, parseJson, read, root } from './repository.ts';
+import { listFiles, parseJson, read, root } from './repository.ts';
 
 const INDEX = 'docs/README.md';
 const ENTRY = /^[*-] \[(.+?)\]\((.+?)\): (.+)$/gm;
@@ -14,8 +14,6 @@ const ENTRY = /^[*-] \[(.+?)\]\((.+?)\): (.+)$/gm;
 const index = read(INDEX).replaceAll(/(?<=.)\n(?![*-] |\n|$) */g, ' ');
 const listed = Array.from(index.matchAll(ENTRY), ([, , target = '']) => posix.join('docs', target));
 const pages = listFiles((path) => /^docs\/.*\.md$/.test(path) && path !== INDEX);
-/** These only forward to other pages. Messages of 0.2.0 and 0.3.0 name them. */
-const forwarding = ['docs/buckets.md', 'docs/cluster.md', 'docs/server.md'];
 
 /** In the format of llmstxt.org: a title, a summary as a quotation, and sections that are lists of links. */
 function llmsText(): string {
@@ -31,10 +29,8 @@ function llmsText(): string {
   return `${['# Hightower KV', summary, 'Links are relative to this file.', ...lists].join('\n\n')}\n`;
 }
 
-test('the index lists every page once, except those that forward', () => {
-  expect(listed.filter((path) => path.startsWith('docs/')).toSorted()).toEqual(
-    pages.filter((path) => !forwarding.includes(path)),
-  );
+test('the index lists every page once', () => {
+  expect(listed.filter((path) => path.startsWith('docs/')).toSorted()).toEqual(pages);
 });
 
 test('the pages to start with never name the class of the engine', () => {
@@ -68,13 +64,4 @@ test('the package ships llms.txt, and every page that it names', () => {
 test('shipped pages link only to shipped files', () => {
   const links = listFiles((path) => path.endsWith('.md') && isShipped(path)).flatMap(linksOf);
   expect(links.filter(({ page }) => !isShipped(page))).toEqual([]);
-});
-
-test('no page links to a page that only forwards, and no source names one', () => {
-  expect(pages).toEqual(expect.arrayContaining(forwarding));
-  const links = listFiles((path) => path.endsWith('.md')).flatMap(linksOf);
-  const mentions = listFiles(isSource).flatMap((path) =>
-    Array.from(read(path).matchAll(/docs\/[\w-]+\.md/g), ([page]) => ({ path, page })),
-  );
-  expect([...links, ...mentions].filter(({ page }) => forwarding.includes(page))).toEqual([]);
 });

@@ -4,8 +4,8 @@
  */
 
 import { expect, test } from 'vitest';
-import { surfaceOf } from './public-surface.ts';
-import { listFiles, workspacePackages } from './repository.ts';
+import { exportedValuesOf, surfaceOf } from './public-surface.ts';
+import { listFiles, read, workspacePackages } from './repository.ts';
 
 const libraries = workspacePackages().filter(
   ({ manifest }) => manifest.private !== true && manifest.exports !== undefined,
@@ -24,15 +24,19 @@ test('there is a report for each library, and no other', () => {
   );
 });
 
-/** What this test counts at 0.3.0. It may only fall. */
-const RELEASED_WORDS_OF_STORAGE = 4313;
+/** The README, the pages for users, and the READMEs of the libraries. */
+const MANUAL = /^(?:README|docs\/(?!internals|develop).*|packages\/(?!repo-tests|build)[^/]+\/README)\.md$/;
 
-test('no more of the inside of storage is reached than was released: a new member or parameter is `@internal`', () => {
-  const report = surfaceOf(libraries.find(({ label }) => label === 'storage')!);
-  const declarations = report.split(/^# Not exported.*/m)[1]!.split('\n\n');
-  // It names only members of the released `NodeImage`.
-  const inside = declarations.filter((text) => !text.startsWith('interface NodeContent '));
-  expect(inside.join('\n').match(/\w+/g)!.length).toBeLessThanOrEqual(RELEASED_WORDS_OF_STORAGE);
+test('the manual names every exported value; one that only our packages need belongs in `/internal`', () => {
+  const code = listFiles((path) => MANUAL.test(path)).flatMap(
+    (path) => read(path).match(/```[^]*?```|`[^`]+`/g) ?? [],
+  );
+  const named = new Set(code.join(' ').match(/\w+/g));
+  const values = libraries.flatMap((library) =>
+    exportedValuesOf(library).map((name) => ({ library: library.label, name })),
+  );
+  expect(values).toContainEqual({ library: 'open', name: 'open' });
+  expect(values.filter(({ name }) => !named.has(name))).toEqual([]);
 });
 
 test('a report has values, types, inherited members and no internals', () => {

@@ -69,6 +69,14 @@ export function surfaceOf({ directory, manifest }: WorkspacePackage): string {
   return `${sections.join('\n\n')}\n`;
 }
 
+/** The names that the public entry points export at run time. */
+export function exportedValuesOf({ directory, manifest }: WorkspacePackage): string[] {
+  return Object.entries(manifest.exports ?? {})
+    .filter(([key]) => key !== INTERNAL)
+    .flatMap(([, source]) => [...moduleAt(join(directory, source.default)).reexported])
+    .flatMap(([name, { isType }]) => (isType ? [] : [name]));
+}
+
 function textsOf(declarations: readonly Declaration[]): string[] {
   return declarations
     .map(({ name, text }) => `${name} ${text}`)
@@ -106,8 +114,12 @@ function moduleAt(path: string): Module {
         module.imported.set(each.local.name, { from: node.source.value, name, isType: true });
       }
     } else if (node.type === 'ExportNamedDeclaration' && node.source !== null) {
-      for (const { local, exported } of node.specifiers) {
-        const link = { from: node.source.value, name: nameOf(local), isType: node.exportKind === 'type' };
+      for (const { local, exported, exportKind } of node.specifiers) {
+        const link = {
+          from: node.source.value,
+          name: nameOf(local),
+          isType: [node.exportKind, exportKind].includes('type'),
+        };
         module.reexported.set(nameOf(exported), link);
       }
     } else declare(module, code.slice(node.start, node.end).replace(/^(?:export )?(?:declare )?/, ''));

@@ -1,8 +1,6 @@
 export { runServer } from './program/run-server.ts';
 export type { Surroundings } from './program/surroundings.ts';
 export type { Environment } from './program/variables.ts';
-export { openShared } from '@htkv/shared-store';
-export type { SharedOptions, SharedStore } from '@htkv/shared-store';
 export { serveStore } from './serve/serve-store.ts';
 export type { KvServer, LogLevel, ServerLimits, ServerOptions } from './base/server-options.ts';
 export type { ServedStore } from './base/served-store.ts';

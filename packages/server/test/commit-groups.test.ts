@@ -3,7 +3,8 @@ import { HttpStore } from '@htkv/client';
 import { until } from '@htkv/development/real-time';
 import { forSeeds, numberOf } from '@htkv/development/trials';
 import { SingleNodeEngine } from '@htkv/engine';
-import { openShared, serveStore, type ServerOptions } from '@htkv/server';
+import { serveStore, type ServerOptions } from '@htkv/server';
+import { openShared } from '@htkv/shared-store';
 import { realTime } from '@htkv/store/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 

@@ -10,7 +10,7 @@ import { someOf } from '@htkv/development/trials';
 import { indexed } from '@htkv/documents';
 import { encoded, prefixed, SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
-import { openShared } from '@htkv/server';
+import { openShared } from '@htkv/shared-store';
 import { ShardedStore } from '@htkv/sharding';
 import { TieredStore } from '@htkv/tiering';
 import { MemoryObjects } from '@htkv/tiering/testing';

@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { someOf } from '@htkv/development/trials';
 import { SingleNodeEngine } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
-import { openShared, serveStore } from '@htkv/server';
+import { serveStore } from '@htkv/server';
+import { openShared } from '@htkv/shared-store';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 
 import { freshDirectory } from './fresh-directory.ts';

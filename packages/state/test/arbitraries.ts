@@ -3,7 +3,7 @@
  * collide; lengths and numbers also go to their limits where only the codec looks at them.
  */
 
-import { toHex } from '@htkv/base';
+import { toHex } from '@htkv/base/internal';
 import * as fc from 'fast-check';
 
 import type {

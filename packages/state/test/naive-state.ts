@@ -3,7 +3,7 @@
  * from the start and replaced by another list with every change.
  */
 
-import { toHex } from '@htkv/base';
+import { toHex } from '@htkv/base/internal';
 
 import type { KeyBounds, StampedBatch, StampedCommand, StampedSingle } from '../src/command/command.ts';
 

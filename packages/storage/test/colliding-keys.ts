@@ -1,6 +1,6 @@
 /** Finds keys whose hashes collide. */
 import { utf8 } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 
 /** Pairs of keys of one length that have the same hash. */
 export function collidingKeys(store: LogStore, count: number): Uint8Array[][] {

@@ -2,7 +2,7 @@
  * Stores for tests: on an in-memory file system, with small segments and little memory, where time stands
  * still and every byte that should be random follows from a seed.
  */
-import { openStore, type CompactionOptions, type LogStore, type StoreOptions } from '@htkv/storage';
+import { openStore, type CompactionOptions, type LogStore, type StoreOptions } from '@htkv/storage/internal';
 import { SeededRandom } from '@htkv/storage/testing';
 
 import { RecycledMemory } from './recycled-memory.ts';

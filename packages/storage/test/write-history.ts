@@ -5,8 +5,9 @@
  *
  * Values are not kept. They follow from the version of their record, so a wrong byte is seen without them.
  */
-import { compareBytes, equalBytes, utf8 } from '@htkv/base';
-import type { KeyReads, LogStore, RecordWrite, StoredEntry } from '@htkv/storage';
+import { compareBytes, utf8 } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
+import type { KeyReads, LogStore, RecordWrite, StoredEntry } from '@htkv/storage/internal';
 import { SeededRandom } from '@htkv/storage/testing';
 
 import { crc32 } from '../src/base/crc32.ts';

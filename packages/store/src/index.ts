@@ -1,6 +1,5 @@
 export type { Awaitable } from './base/awaitable.ts';
 export type { Commit, Position } from './base/commit.ts';
-export type { DeadlineOptions } from './compat/deadline-options.ts';
 export { encodings, json, tuple } from './encoding/encoding.ts';
 export type { Encoding, Encodings } from './encoding/encoding.ts';
 export type { EncodedRange } from './encoding/entry-codec.ts';
@@ -56,17 +55,9 @@ export type {
 } from './watch/change.ts';
 
 // Of the layers below.
-export { CodedError, errorCode, firstForm, KEY_BYTES_MAX, VALUE_BYTES_MAX } from '@htkv/state';
+export { CodedError, errorCode, KEY_BYTES_MAX, VALUE_BYTES_MAX } from '@htkv/state';
 export type { ApplyOutcome, Entry } from '@htkv/state';
 
 // What stores that are made of others check their arguments with.
 export { checkKnownOptions } from './base/known-options.ts';
-export { commandFrom } from './input/command-input.ts';
-export { commitCommand } from './input/commit-input.ts';
 export { keyBytes, valueBytes } from './input/key-bytes.ts';
-export { allKeyBytes } from './input/many-input.ts';
-export { boundsOf, checkRange } from './input/range.ts';
-export type { CheckedRange, KeyRange } from './input/range.ts';
-export type { KeyPrefix } from './views/key-prefix.ts';
-export { PrefixedStore as PartOfStore } from './views/prefixed-store.ts';
-export { checkFollow } from './watch/watch-options.ts';

@@ -5,7 +5,8 @@
  */
 import { until } from '@htkv/development/real-time';
 import { errorCode, type SingleInput } from '@htkv/engine';
-import { decodePlace, type Place, type TieredStore } from '@htkv/tiering';
+import type { TieredStore } from '@htkv/tiering';
+import { decodePlace, type Place } from '@htkv/tiering/internal';
 import type { ObjectStoreFault } from '@htkv/tiering/testing';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 

@@ -1,5 +1,5 @@
 /** Reads values as UTF-8. A byte order mark is part of the text; invalid bytes become U+FFFD. */
-import { encodings, type Awaitable, type BytesLike, type KvStore, type SyncStore } from '@htkv/engine/store';
+import { encodings, type Awaitable, type BytesLike, type KvStore, type SyncStore } from '@htkv/store';
 
 export function decodeText(bytes: Uint8Array): string {
   return encodings.text.decode(bytes);

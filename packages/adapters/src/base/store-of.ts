@@ -1,5 +1,5 @@
 /** The store on which an adapter works. */
-import { prefixed, type KvStore } from '@htkv/engine/store';
+import { prefixed, type KvStore } from '@htkv/store';
 
 /** A store, or a database of `open`. */
 export type StoreOrDatabase = KvStore | { readonly store: KvStore };

@@ -3,7 +3,7 @@
  * `useKeyPrefix: false`, which its store cannot see. Then the namespace is added here, followed by a marker
  * byte.
  */
-import { keyBytes, type BytesLike } from '@htkv/engine/store';
+import { keyBytes, type BytesLike } from '@htkv/store';
 
 import { decodeText } from '../base/decode-text.ts';
 

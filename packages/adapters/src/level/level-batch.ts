@@ -1,5 +1,5 @@
 /** The operations of a batch of `abstract-level` as commands of a store. */
-import type { BytesLike, SingleInput } from '@htkv/engine/store';
+import type { BytesLike, SingleInput } from '@htkv/store';
 
 import { checkUnconditional, type Conditions } from './level-options.ts';
 

@@ -2,7 +2,7 @@
  * Keys and values as `abstract-level` passes them to a database: text for the encoding `utf8`, else bytes. The store takes both,
  * and returns bytes unless it is asked for text.
  */
-import type { BytesLike } from '@htkv/engine/store';
+import type { BytesLike } from '@htkv/store';
 
 import { decodeText } from '../base/decode-text.ts';
 

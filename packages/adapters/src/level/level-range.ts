@@ -1,5 +1,5 @@
 /** The range options of `abstract-level` as those of a store. */
-import type { BytesLike, RangeOptions } from '@htkv/engine/store';
+import type { BytesLike, RangeOptions } from '@htkv/store';
 
 export interface LevelRange {
   readonly gt?: BytesLike;

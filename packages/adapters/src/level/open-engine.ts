@@ -1,6 +1,6 @@
 /** Opens the engine of a database that was given a path. */
 import type { SingleNodeEngine } from '@htkv/engine';
-import { CodedError, errorCode } from '@htkv/engine/store';
+import { CodedError, errorCode } from '@htkv/store';
 
 /** The options of `open` in `abstract-level`. */
 export interface OpenOptions {

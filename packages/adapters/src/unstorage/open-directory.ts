@@ -2,7 +2,7 @@
  * `#htkv-open-directory` under the condition `node`: the only module of the driver that imports the engine.
  */
 import { CodedError, SingleNodeEngine } from '@htkv/engine';
-import type { KvStore } from '@htkv/engine/store';
+import type { KvStore } from '@htkv/store';
 
 /** The engine's own advice names options that the driver does not have. */
 const REMEDIES: Readonly<Record<string, string>> = {

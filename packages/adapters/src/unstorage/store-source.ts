@@ -2,7 +2,7 @@
  * Where a driver gets its store. A directory is opened at the first call that needs its data: Nitro makes the driver while it
  * builds, too, and that process must not take the lock from the server.
  */
-import { prefixed, type Awaitable, type KvStore } from '@htkv/engine/store';
+import { prefixed, type Awaitable, type KvStore } from '@htkv/store';
 
 import { canonicalPath } from './canonical-path.ts';
 

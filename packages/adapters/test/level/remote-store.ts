@@ -2,7 +2,7 @@
  * A stand-in for a remote store: each of its reads returns a promise, and it has neither snapshots nor
  * synchronous calls.
  */
-import type { KvStore, StoreRange } from '@htkv/engine/store';
+import type { KvStore, StoreRange } from '@htkv/store';
 
 /** The calls that an adapter of Level makes. */
 type UsedCalls = Pick<

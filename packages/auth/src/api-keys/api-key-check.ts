@@ -2,7 +2,7 @@
  * Checks tokens. A check takes microseconds: a format check, a few reads and one keyed hash. An unknown id and a
  * wrong secret give the same result after the same work, whatever metadata a key has.
  */
-import { equalConstantTime } from '@htkv/crypto';
+import { equalConstantTime } from '@htkv/crypto/internal';
 
 import { catchUp, mayBeOutdated } from '../base/auth-store.ts';
 import { change } from '../base/change.ts';

@@ -1,5 +1,5 @@
 /** Checks the arguments of API key calls: ids, labels, scopes, expiry times. */
-import { checkKnownOptions } from '@htkv/engine/store';
+import { checkKnownOptions } from '@htkv/store';
 
 import { kindOf, outOfRange, wrongType } from '../base/failure.ts';
 import { checkWhole } from '../base/option-checks.ts';

@@ -1,7 +1,7 @@
 /** The options of an `AuthService`, checked when it is created. An unknown option is an error. */
 import { randomBytes } from 'node:crypto';
 
-import { checkKnownOptions } from '@htkv/engine/store';
+import { checkKnownOptions } from '@htkv/store';
 
 import type { AuthEvent } from '../base/event.ts';
 import { kindOf, wrongType } from '../base/failure.ts';

@@ -3,7 +3,7 @@
  * work that grows with them. Bytes are taken as they are. Text is only normalised on request, and each record says
  * how its password was normalised, so that changing the option locks no user out.
  */
-import { checkKnownOptions } from '@htkv/engine/store';
+import { checkKnownOptions } from '@htkv/store';
 
 import { kindOf, outOfRange, wrongType } from '../base/failure.ts';
 

@@ -5,7 +5,7 @@
  */
 import type { EnvelopeEncryptor } from '@htkv/crypto';
 import { errorCode } from '@htkv/engine';
-import { checkKnownOptions } from '@htkv/engine/store';
+import { checkKnownOptions } from '@htkv/store';
 
 import { catchUp, type AuthStore } from '../base/auth-store.ts';
 import { change } from '../base/change.ts';

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 
 import { AuthService, type AuthStore, type ReplicatedAuthStore } from '@htkv/auth';
 import { AesGcmEncryptor } from '@htkv/crypto';
-import { CodedError, errorCode, salvageWrites, SingleNodeEngine } from '@htkv/engine';
+import { CodedError, errorCode, SingleNodeEngine } from '@htkv/engine';
+import { salvageInto } from '@htkv/engine/internal';
 import { expect, test } from 'vitest';
 
 import { freshDirectory } from '../fresh-directory.ts';
@@ -226,12 +227,7 @@ test.for(Object.entries(REVOCATIONS))(
     await damaged.close();
 
     await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory(), ...CONFIG });
-    for (const { writes } of salvageWrites(dataDir)) {
-      for (const { key, value } of writes) {
-        if (value === undefined) engine.deleteSync(key);
-        else engine.putSync(key, value);
-      }
-    }
+    await salvageInto(engine, dataDir);
     expect(engine.has(`auth/apikey/${keyId}`)).toBe(false);
     expect(await authOf(engine).authenticateApiKey(token)).toBeUndefined();
   },

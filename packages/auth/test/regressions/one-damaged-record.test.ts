@@ -2,7 +2,8 @@
  * One damaged record used to keep all others from being listed and from getting another master key, and could
  * not even be deleted. Now it is reported, and the others are not affected.
  */
-import { readUsers, type UserRecord } from '@htkv/auth';
+import type { UserRecord } from '@htkv/auth';
+import { readUsers } from '@htkv/auth/internal';
 import { AesGcmEncryptor } from '@htkv/crypto';
 import { AuthService } from '@htkv/auth';
 import { expect, test } from 'vitest';

@@ -3,7 +3,8 @@
  * bytes and ranges of any bounds, and by the cases that a server relies on.
  */
 import { scaled } from '@htkv/development/trials';
-import { AUTH_PREFIX, isAllowed, scopeOf, type Access, type Grant, type Role } from '@htkv/auth';
+import { isAllowed, scopeOf, type Access, type Grant, type Role } from '@htkv/auth';
+import { AUTH_PREFIX } from '@htkv/auth/internal';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 

@@ -10,12 +10,11 @@ import { AesGcmEncryptor } from '@htkv/crypto';
 import {
   AuthService,
   createArgon2AesGcmAuth,
-  METADATA_BYTES_MAX,
-  SCOPES_MAX,
   type AuthOptions,
   type AuthStore,
   type SecretHasher,
 } from '@htkv/auth';
+import { METADATA_BYTES_MAX, SCOPES_MAX } from '@htkv/auth/internal';
 import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 

@@ -4,7 +4,8 @@
  */
 
 import { BcryptSecretHasher, AesGcmEncryptor } from '@htkv/crypto';
-import { AuthService, PASSWORD_BYTES_MAX, type AuthOptions } from '@htkv/auth';
+import { AuthService, type AuthOptions } from '@htkv/auth';
+import { PASSWORD_BYTES_MAX } from '@htkv/auth/internal';
 import { expect, test } from 'vitest';
 
 import { QuickHasher } from '../quick-hasher.ts';

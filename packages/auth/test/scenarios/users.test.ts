@@ -3,7 +3,7 @@
  * smallest engine, so nothing here needs more than point reads, a read by prefix and atomic batches.
  */
 
-import { readUsers } from '@htkv/auth';
+import { readUsers } from '@htkv/auth/internal';
 import { expect, test } from 'vitest';
 
 import { rejection } from '../rejection.ts';

@@ -1,5 +1,5 @@
 /** Checks of options that several calls share. */
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { shown } from '@htkv/store/internal';
 
 /** Throws a `TypeError`, or the reason of an aborted signal. */

@@ -1,6 +1,7 @@
 /** Fills the directory of a restore completely or not at all. */
 import { fillDirectory } from '@htkv/engine/internal';
-import { ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
+import { CodedError, errorCode } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { reasonOf, shown } from '@htkv/store/internal';
 
 import { backupFailure } from './failure.ts';

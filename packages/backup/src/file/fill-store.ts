@@ -1,5 +1,6 @@
 /** Fills a new store, and reads it back. */
-import { checkFiles, CodedError, SingleNodeEngine } from '@htkv/engine';
+import { checkFiles } from '@htkv/engine/internal';
+import { CodedError, SingleNodeEngine } from '@htkv/engine';
 import { Slices } from '@htkv/store/internal';
 
 export interface NewStore {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 import { CodedError, errorCode, type BackupReport, type SingleNodeEngine } from '@htkv/engine';
 import { installBackup, type BackupContents } from '@htkv/engine/internal';
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { checkKnownOptions } from '@htkv/store';
 import { AUTH_KEYS } from '@htkv/store/internal';
 

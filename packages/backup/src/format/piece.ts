@@ -9,7 +9,8 @@
  */
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
 import { crc32 } from 'node:zlib';
-import { ArgumentTypeError, CodedError } from '@htkv/state';
+import { CodedError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { Slices } from '@htkv/store/internal';
 
 import { backupFailure, objectDamaged } from '../base/failure.ts';

@@ -1,7 +1,7 @@
 /** Copies one range of a restored state into a store that is in use. */
 import { Buffer } from 'node:buffer';
 import type { KvStore, SingleInput } from '@htkv/engine';
-import { firstForm, joinBytes } from '@htkv/state';
+import { firstForm, joinBytes } from '@htkv/state/internal';
 import { AUTH_KEY_RANGES, clockOf, MEDIA_TYPE_KEYS } from '@htkv/store/internal';
 
 import { scopeOf } from './scope.ts';

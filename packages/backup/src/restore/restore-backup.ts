@@ -1,7 +1,8 @@
 /** The three uses of a restore: a new directory, a trial, and one range for a running store. */
 import { prefixed, type KvStore } from '@htkv/engine';
 import type { KeySpace } from '@htkv/engine/internal';
-import { ArgumentTypeError, CodedError } from '@htkv/state';
+import { CodedError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { checkKnownOptions, keyBytes, type BytesLike } from '@htkv/store';
 import { hasMembers, shown, wholeOf } from '@htkv/store/internal';
 import { TieredStore, type TieringOptions } from '@htkv/tiering';

@@ -2,7 +2,8 @@
 import { setMaxListeners } from 'node:events';
 import { nodeEnvironment, SingleNodeEngine, type Environment, type StoreConfig } from '@htkv/engine';
 import { applyShipped } from '@htkv/engine/internal';
-import { ArgumentRangeError, ArgumentTypeError, CodedError, errorCode, restoreSnapshot } from '@htkv/state';
+import { CodedError, errorCode, restoreSnapshot } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state/internal';
 import { shown, untilAborted } from '@htkv/store/internal';
 
 import { checkBoolean, checkSignal } from '../base/check-options.ts';

@@ -1,6 +1,7 @@
 /** Where the keys of a view or a namespace are within its root store, and the same keys within a restored store. */
 import { prefixed, type KvStore } from '@htkv/engine';
-import { CodedError, splitSystemKey } from '@htkv/state';
+import { CodedError } from '@htkv/state';
+import { splitSystemKey } from '@htkv/state/internal';
 import {
   hasMembers,
   isPrefixedView,

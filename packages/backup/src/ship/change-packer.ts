@@ -1,6 +1,7 @@
 /** Packs the commits of the log into the blocks of one object, and gives each its time. */
 import type { BorrowedWrite, WriteSink } from '@htkv/engine/internal';
-import { equalBytes, startsWith, systemKey, utf8 } from '@htkv/state';
+import { startsWith, utf8 } from '@htkv/state';
+import { equalBytes, systemKey } from '@htkv/state/internal';
 import { BACKUP_KEYS, RECEIPT_KEYS } from '@htkv/store/internal';
 
 import { backupFailure } from '../base/failure.ts';

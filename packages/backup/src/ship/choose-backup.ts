@@ -1,7 +1,7 @@
 /** Which kind of backup a store gets. */
 import type { KvStore } from '@htkv/engine';
 import { backupPortOf, isEngine } from '@htkv/engine/internal';
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { hasMembers, isShardSet, type EngineOwner, type OffloadingStore } from '@htkv/store/internal';
 
 import { useBundledS3 } from '../base/bundled-s3.ts';

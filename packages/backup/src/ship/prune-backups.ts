@@ -1,5 +1,5 @@
 /** Deletes whole timelines on request. */
-import { ArgumentRangeError } from '@htkv/state';
+import { ArgumentRangeError } from '@htkv/state/internal';
 import { checkKnownOptions } from '@htkv/store';
 import { checkNumber, shown } from '@htkv/store/internal';
 

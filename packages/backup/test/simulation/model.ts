@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 
 import type { SingleInput, SingleNodeEngine } from '@htkv/engine';
 import { systemKeysOf } from '@htkv/engine/internal';
-import { systemKey, utf8 } from '@htkv/state';
+import { utf8 } from '@htkv/state';
+import { systemKey } from '@htkv/state/internal';
 import type { SeededRandom } from '@htkv/storage/testing';
 
 interface ModelEntry {

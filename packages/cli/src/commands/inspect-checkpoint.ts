@@ -1,6 +1,6 @@
 /** `inspect checkpoint`: prints the contents of a checkpoint file, and whether all of it is valid. */
 import type { Command } from 'commander';
-import type { CheckpointReading } from '@htkv/engine';
+import type { CheckpointReading } from '@htkv/engine/internal';
 
 import { positiveNumber } from '../arguments/range-options.ts';
 import {
@@ -38,7 +38,7 @@ export function describeInspectCheckpoint(inspect: Command, context: CommandCont
     .addOption(jsonOption('the checkpoint as one line of JSON'))
     .action(async (directory: string | undefined, options: CheckpointCommandOptions, command: Command) => {
       const dataDir = dataDirOf(command, context, directory);
-      const { readCheckpointFile, surveyFiles } = await import('@htkv/engine');
+      const { readCheckpointFile, surveyFiles } = await import('@htkv/engine/internal');
       const { files, manifest } = surveyFiles(dataDir);
       if (manifest === undefined && options.id === undefined) throw noManifest(dataDir);
       const id = options.id ?? manifest?.checkpointId ?? 0;

@@ -25,7 +25,7 @@ export function describeInspectManifest(inspect: Command, context: CommandContex
     .addOption(jsonOption('the manifest as one line of JSON'))
     .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const { stdout, style } = context;
-      const { STATE_NAMES, surveyFiles } = await import('@htkv/engine');
+      const { STATE_NAMES, surveyFiles } = await import('@htkv/engine/internal');
       const survey = surveyFiles(dataDirOf(command, context, directory));
       const { manifest, damagedManifest } = survey;
       // Without a valid manifest, only a damaged or missing one can be reported.

@@ -2,7 +2,7 @@
 import { Buffer } from 'node:buffer';
 
 import { InvalidArgumentError, type Command } from 'commander';
-import type { PlacedRecord } from '@htkv/engine';
+import type { PlacedRecord } from '@htkv/engine/internal';
 
 import { keyArgument } from '../arguments/key-argument.ts';
 import {
@@ -72,7 +72,7 @@ async function* recordsWithKey(
   dataDir: string,
   key: Uint8Array,
 ): AsyncGenerator<readonly [segmentId: number, record: PlacedRecord], void, undefined> {
-  const { readSegmentFile, recordsOf, surveyFiles } = await import('@htkv/engine');
+  const { readSegmentFile, recordsOf, surveyFiles } = await import('@htkv/engine/internal');
   const { manifest } = surveyFiles(dataDir);
   if (manifest === undefined) throw noManifest(dataDir);
   const wanted = Buffer.from(key);
@@ -87,7 +87,7 @@ async function* recordAtOffset(
   dataDir: string,
   { segmentId, offset }: Place,
 ): AsyncGenerator<readonly [segmentId: number, record: PlacedRecord], void, undefined> {
-  const { readSegmentFile, recordAt, surveyFiles } = await import('@htkv/engine');
+  const { readSegmentFile, recordAt, surveyFiles } = await import('@htkv/engine/internal');
   const isThere = surveyFiles(dataDir).files.some(({ kind, id }) => kind === 'segment' && id === segmentId);
   const record = isThere ? recordAt(readSegmentFile(dataDir, segmentId), offset) : undefined;
   if (record === undefined) throw notInStore(`record at byte ${offset} of segment ${segmentId}`);

@@ -1,6 +1,6 @@
 /** `inspect segment`: prints the commit groups or the records of one segment file. */
 import type { Command } from 'commander';
-import type { SegmentReading } from '@htkv/engine';
+import type { SegmentReading } from '@htkv/engine/internal';
 
 import { positiveNumber } from '../arguments/range-options.ts';
 import {
@@ -35,7 +35,7 @@ export function describeInspectSegment(inspect: Command, context: CommandContext
     .action(
       async (id: number, directory: string | undefined, options: SegmentCommandOptions, command: Command) => {
         const dataDir = dataDirOf(command, context, directory);
-        const { readSegmentFile, surveyFiles } = await import('@htkv/engine');
+        const { readSegmentFile, surveyFiles } = await import('@htkv/engine/internal');
         const isThere = surveyFiles(dataDir).files.some((file) => file.kind === 'segment' && file.id === id);
         if (!isThere) throw notInStore(`segment ${id}`);
         const reading = readSegmentFile(dataDir, id);
@@ -120,7 +120,7 @@ async function printRecords(
   segmentId: number,
   reading: SegmentReading,
 ): Promise<void> {
-  const { recordsOf } = await import('@htkv/engine');
+  const { recordsOf } = await import('@htkv/engine/internal');
   for (const record of recordsOf(reading)) {
     const json = (): string => jsonLine(recordAsJson(segmentId, record, 'utf8'));
     await stdout.write(options.json === true ? json() : `${recordLine(record)}\n`);

@@ -49,7 +49,7 @@ export function describeListUsers(command: Command, context: CommandContext): vo
 
 async function usersIn(location: StoreLocation, damaged: unknown[]): Promise<readonly ShownUser[]> {
   if (typeof location !== 'string') return new ServerUsers(location).listUsers();
-  const auth = await import('@htkv/auth');
+  const auth = await import('@htkv/auth/internal');
   return readStore(location, (engine) => auth.readUsers(engine, (error) => damaged.push(error)));
 }
 

@@ -1,6 +1,6 @@
 /** `space`: prints a bar for each segment with its shares of live data, tombstones and garbage. */
 import type { Command } from 'commander';
-import type { SegmentSpace } from '@htkv/engine';
+import type { SegmentSpace } from '@htkv/engine/internal';
 
 import {
   addStoreCommand,
@@ -36,7 +36,7 @@ export const addSpace: CommandDefinition = (program, context) => {
     .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const { stdout, style } = context;
       const dataDir = dataDirOf(command, context, directory);
-      const { spaceOfSegments } = await import('@htkv/engine');
+      const { spaceOfSegments } = await import('@htkv/engine/internal');
       const segments = spaceOfSegments(dataDir);
       if (options.json === true) {
         for (const { segmentId, ...space } of segments) {

@@ -4,7 +4,8 @@
  * removal.
  */
 import type { Command } from 'commander';
-import { CodedError, type LockSurvey } from '@htkv/engine';
+import { CodedError } from '@htkv/engine';
+import type { LockSurvey } from '@htkv/engine/internal';
 
 import {
   addStoreCommand,
@@ -36,7 +37,7 @@ export const addUnlock: CommandDefinition = (program, context) => {
     .action(
       async (directory: string | undefined, options: JsonOption & { yes?: boolean }, command: Command) => {
         const dataDir = dataDirOf(command, context, directory);
-        const { lockHolderOf, removeLockFile } = await import('@htkv/engine');
+        const { lockHolderOf, removeLockFile } = await import('@htkv/engine/internal');
         const seen = lockHolderOf(dataDir);
         const print = async (holder: 'none' | 'gone' | 'removed', text: string): Promise<void> => {
           const { pid, host, since } = seen ?? {};

@@ -5,7 +5,6 @@ import { CodedError, SingleNodeEngine, type EngineStats } from '@htkv/engine';
 import { backupPortOf } from '@htkv/engine/internal';
 import {
   BaseStore,
-  checkRange,
   type BytesLike,
   type Commit,
   type CommitOptions,
@@ -22,7 +21,7 @@ import {
   type StoreWatch,
   type WatchOptions,
 } from '@htkv/store';
-import { BACKUP_PORT, optionsOf } from '@htkv/store/internal';
+import { BACKUP_PORT, checkRange, optionsOf } from '@htkv/store/internal';
 
 import type { DirectoryAccess } from './directory-access.ts';
 

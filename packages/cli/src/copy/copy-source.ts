@@ -2,15 +2,8 @@
  * Reads the source of a copy in visits. A directory is opened read-only for each, as a snapshot: that takes no lock and needs no owner,
  * so the application may stop, restart or change its owner at any time, and may be a server that does not share the store.
  */
-import {
-  CodedError,
-  lockHolderOf,
-  type Change,
-  type KvStore,
-  type Position,
-  type SingleNodeEngine,
-} from '@htkv/engine';
-import { keysOutOfOrder } from '@htkv/engine/internal';
+import { CodedError, type Change, type KvStore, type Position, type SingleNodeEngine } from '@htkv/engine';
+import { keysOutOfOrder, lockHolderOf } from '@htkv/engine/internal';
 import type { PostgresStore } from '@htkv/postgres';
 import { REPLICA_KEYS, SHARD_KEYS } from '@htkv/store/internal';
 

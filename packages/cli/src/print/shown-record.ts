@@ -1,5 +1,5 @@
 /** Formats one record of the log as text and as JSON, with its position. */
-import type { PlacedRecord } from '@htkv/engine';
+import type { PlacedRecord } from '@htkv/engine/internal';
 
 import type { ByteEncoding } from '../terminal/byte-encoding.ts';
 import { printable, printablePieces } from '../terminal/printable.ts';

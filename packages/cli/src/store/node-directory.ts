@@ -1,5 +1,6 @@
 /** The directory of a cluster's node may lack long values, which only other nodes or the cold tier keep. */
-import { FOLLOWER_ONLY, type SingleNodeEngine } from '@htkv/engine';
+import { FOLLOWER_ONLY } from '@htkv/engine/internal';
+import type { SingleNodeEngine } from '@htkv/engine';
 
 import { usage } from '../terminal/failure.ts';
 

@@ -1,7 +1,8 @@
 /** Tells a store from all others, so that interrupted work continues only with the store on which it began. */
 import { Buffer } from 'node:buffer';
 
-import { surveyFiles, type KvStore } from '@htkv/engine';
+import { surveyFiles } from '@htkv/engine/internal';
+import type { KvStore } from '@htkv/engine';
 import type { PostgresStore } from '@htkv/postgres';
 
 import { isPostgres, postgresIdOf, type PostgresLocation } from '../context/postgres-location.ts';

@@ -9,7 +9,7 @@ import {
   ordinalMembersOf,
   type TransferEntry,
 } from '@htkv/transfer/internal';
-import { decodePlace } from '@htkv/tiering';
+import { decodePlace } from '@htkv/tiering/internal';
 
 import { encodingFor, jsonEntry } from '../print/json-entry.ts';
 import { malformedInput } from '../terminal/failure.ts';

@@ -1,6 +1,6 @@
 /** Index entries with their documents, as the server reads them in one request. */
-import { checkRange, CodedError, type RangeOptions } from '@htkv/store';
-import { whenGathered, type Link } from '@htkv/store/internal';
+import { CodedError, type RangeOptions } from '@htkv/store';
+import { checkRange, whenGathered, type Link } from '@htkv/store/internal';
 
 import type { AnswerCheck, Connection } from '../connection/connection.ts';
 import {

@@ -1,6 +1,13 @@
 /** The pages of a range, as the server lists them. */
-import { checkRange, type RangeOptions, type StoreRange } from '@htkv/store';
-import { isInside, MappedRange, PagedRange, rangeAfter, type RangePage } from '@htkv/store/internal';
+import type { RangeOptions, StoreRange } from '@htkv/store';
+import {
+  checkRange,
+  isInside,
+  MappedRange,
+  PagedRange,
+  rangeAfter,
+  type RangePage,
+} from '@htkv/store/internal';
 
 import type { AnswerCheck, Connection } from '../connection/connection.ts';
 import { boundTexts, fromBase64, isEntry, type JsonEntry } from '../wire/wire.ts';

@@ -1,5 +1,6 @@
 /** Entries, ranges and changes in the JSON and the queries of the server. */
-import { boundsOf, keyBytes, type BytesLike, type Entry, type KeyRange } from '@htkv/store';
+import { keyBytes, type BytesLike, type Entry } from '@htkv/store';
+import { boundsOf, type KeyRange } from '@htkv/store/internal';
 
 export interface JsonEntry {
   readonly key: string;

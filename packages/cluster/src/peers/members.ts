@@ -1,6 +1,7 @@
 /** The list of members: a system key that is written through the log, so every node sees each version of it. */
-import { commitCommand } from '@htkv/engine';
-import { ArgumentRangeError, encodeCommand } from '@htkv/state';
+import { commitCommand } from '@htkv/store/internal';
+import { encodeCommand } from '@htkv/state';
+import { ArgumentRangeError } from '@htkv/state/internal';
 
 import type { ClusterNode } from '../node/cluster-node.ts';
 import { CLUSTER, decodeEitherForm, MEMBERS, setRecord, setSecondForm } from '../replica/system-records.ts';

@@ -2,15 +2,9 @@
  * Refuses what must not reach the log. An entry that an engine cannot apply would stop every node, at every start, so all
  * limits are checked here, and are the same on every node.
  */
-import { FOLLOWER_ONLY } from '@htkv/engine';
-import {
-  ArgumentRangeError,
-  ArgumentTypeError,
-  encodeCommand,
-  startsWith,
-  systemPrefix,
-  type BatchCommand,
-} from '@htkv/state';
+import { FOLLOWER_ONLY } from '@htkv/engine/internal';
+import { encodeCommand, startsWith, type BatchCommand } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError, systemPrefix } from '@htkv/state/internal';
 
 import { clusterFailure } from '../base/failure.ts';
 import { MESSAGE_BYTES_MAX } from '../log/log.ts';

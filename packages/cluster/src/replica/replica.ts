@@ -5,22 +5,23 @@
 import { crc32 } from 'node:zlib';
 
 import {
+  applyWithLostKeys,
   FOLLOWER_ONLY,
-  SingleNodeEngine,
+  rewindTime,
+  systemKeysOf,
   type ApplyCommitsOptions,
+  type DamagedKey,
+  type KeySpace,
+} from '@htkv/engine/internal';
+import {
+  SingleNodeEngine,
   type Commit,
   type Environment,
   type StoreConfig,
   type SyncStore,
 } from '@htkv/engine';
-import {
-  applyWithLostKeys,
-  rewindTime,
-  systemKeysOf,
-  type DamagedKey,
-  type KeySpace,
-} from '@htkv/engine/internal';
-import { assert, decodeCommand, encodeCommand, equalBytes, type BatchCommand, type Move } from '@htkv/state';
+import { assert, decodeCommand, encodeCommand, type BatchCommand, type Move } from '@htkv/state';
+import { equalBytes } from '@htkv/state/internal';
 
 import { clusterFailure, LogWentBack } from '../base/failure.ts';
 import { decodeEntry, isClockReset, type WriterEntry } from '../log/entry.ts';

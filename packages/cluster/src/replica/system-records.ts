@@ -1,6 +1,7 @@
 /** The system keys in which a replica keeps its part of the cluster's state. `docs/internals/format.md` lists them. */
 import type { SingleInput } from '@htkv/engine';
-import { firstForm, joinBytes, startsWith } from '@htkv/state';
+import { startsWith } from '@htkv/state';
+import { firstForm, joinBytes } from '@htkv/state/internal';
 import { REPLICA_KEYS } from '@htkv/store/internal';
 
 import { decodeJson, encodeJson } from '../log/json-message.ts';

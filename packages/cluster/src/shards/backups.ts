@@ -3,7 +3,7 @@
  * node first pins its own state. This node keeps every value from then on, and so needs only those that the pins have.
  */
 import type { Entry, KvSnapshot, PortableSnapshot } from '@htkv/engine';
-import { isExpired } from '@htkv/state';
+import { isExpired } from '@htkv/state/internal';
 import { TIER_KEYS } from '@htkv/store/internal';
 
 import { clusterFailure } from '../base/failure.ts';

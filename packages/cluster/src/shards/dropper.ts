@@ -2,7 +2,8 @@
  * Drops the values that are not this node's own, once their owners have them on disk. It scans the store once
  * for each version of the member list, and from then on tracks the keys that entries write.
  */
-import { copyBytes, keyText, type BatchCommand } from '@htkv/state';
+import type { BatchCommand } from '@htkv/state';
+import { copyBytes, keyText } from '@htkv/state/internal';
 
 import type { ClusterNode } from '../node/cluster-node.ts';
 import type { ValueMove } from '../replica/replica.ts';

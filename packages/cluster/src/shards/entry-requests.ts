@@ -4,7 +4,7 @@
  */
 import type { Entry } from '@htkv/engine';
 import { isDamage } from '@htkv/engine/internal';
-import { joinBytes } from '@htkv/state';
+import { joinBytes } from '@htkv/state/internal';
 
 import { decodeJson, encodeJson } from '../log/json-message.ts';
 import { MESSAGE_BYTES_MAX, timeoutFor, type Log } from '../log/log.ts';

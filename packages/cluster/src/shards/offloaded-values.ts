@@ -1,7 +1,8 @@
 /** Reads the values that a cold tier has offloaded. Every node has their pointers, and reads them with a tier of its own. */
 import type { Entry } from '@htkv/engine';
 import type { OffloadedReader } from '@htkv/engine/internal';
-import { errorCode, valueOutside, type BatchCommand } from '@htkv/state';
+import { errorCode, type BatchCommand } from '@htkv/state';
+import { valueOutside } from '@htkv/state/internal';
 
 import type { ClusterNode } from '../node/cluster-node.ts';
 import { isUnchanged } from './value-stub.ts';

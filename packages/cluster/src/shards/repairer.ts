@@ -8,13 +8,8 @@
  */
 import type { RangeOptions } from '@htkv/engine';
 import { damagedKeysOf, isDamage, repairEntry } from '@htkv/engine/internal';
-import {
-  decodeCommand,
-  equalBytes,
-  splitSystemKey,
-  type BatchCommand,
-  type SingleCommand,
-} from '@htkv/state';
+import { decodeCommand, type BatchCommand, type SingleCommand } from '@htkv/state';
+import { equalBytes, splitSystemKey } from '@htkv/state/internal';
 import { backOff, mayBeRefused, pagesOf } from '@htkv/store/internal';
 
 import { clusterFailure, NeedsRefill } from '../base/failure.ts';

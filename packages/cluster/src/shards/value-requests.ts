@@ -4,7 +4,8 @@
  */
 import type { Entry, KvSnapshot } from '@htkv/engine';
 import { isDamage } from '@htkv/engine/internal';
-import { errorCode, joinBytes, valueOutside } from '@htkv/state';
+import { errorCode } from '@htkv/state';
+import { joinBytes, valueOutside } from '@htkv/state/internal';
 
 import { timeoutFor, type Log } from '../log/log.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';

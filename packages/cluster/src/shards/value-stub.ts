@@ -5,7 +5,7 @@
 import { crc32 } from 'node:zlib';
 
 import type { Entry } from '@htkv/engine';
-import { equalBytes } from '@htkv/state';
+import { equalBytes } from '@htkv/state/internal';
 
 const STUB_BYTES = 8;
 

@@ -1,6 +1,7 @@
 /** What the steps of a node's start share, and how they wait for log servers and other nodes. */
 import { isDamage } from '@htkv/engine/internal';
-import { errorCode, InvariantError, toHex } from '@htkv/state';
+import { errorCode, InvariantError } from '@htkv/state';
+import { toHex } from '@htkv/state/internal';
 
 import type { ClusterEnvironment } from '../base/environment.ts';
 import { LogWentBack, messageOf, NeedsRefill } from '../base/failure.ts';

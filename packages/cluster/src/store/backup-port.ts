@@ -2,7 +2,8 @@
  * Which node ships a continuous backup: the one that the system key `shipper` names. The others ask it for its figures, and
  * replace it when it stops responding. So keeping the turn takes no write, which would have to be shipped in its turn.
  */
-import { commitCommand, type KvStore, type SingleInput, type SingleNodeEngine } from '@htkv/engine';
+import type { KvStore, SingleInput, SingleNodeEngine } from '@htkv/engine';
+import { commitCommand } from '@htkv/store/internal';
 import type { BackupPort, BackupRequest, BackupResponder, ClusterSeat } from '@htkv/engine/internal';
 import { encodeCommand } from '@htkv/state';
 

@@ -24,21 +24,26 @@ import {
   type WatchOptions,
 } from '@htkv/engine';
 import { isDamage, systemKeysOf } from '@htkv/engine/internal';
-import { allKeyBytes, checkKnownOptions, checkRange, commandFrom } from '@htkv/engine/store';
-import { commitCommand, keyBytes, PartOfStore } from '@htkv/engine/store';
-import { ArgumentTypeError, withOwnBytes, type BatchCommand } from '@htkv/state';
+import { checkKnownOptions, keyBytes } from '@htkv/store';
+import type { BatchCommand } from '@htkv/state';
+import { ArgumentTypeError, withOwnBytes } from '@htkv/state/internal';
 import {
+  allKeyBytes,
+  checkRange,
+  commandFrom,
+  commitCommand,
   countInSlices,
-  skipKeys,
-  type SkippedRange,
   followLinks,
   inMilliseconds,
   NOT_JSON,
   optionsOf,
+  PartOfStore,
+  skipKeys,
   wholeOf,
   type Clocked,
   type Link,
   type ReplicatedKeys,
+  type SkippedRange,
 } from '@htkv/store/internal';
 
 import { clusterFailure } from '../base/failure.ts';

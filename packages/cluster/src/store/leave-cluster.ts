@@ -1,8 +1,8 @@
 /** Makes the directory of a stopped node a plain store again, with the cluster's entries and their versions. */
-import { FOLLOWER_ONLY, type SingleInput } from '@htkv/engine';
-import { skipAhead } from '@htkv/engine/internal';
-import { checkKnownOptions } from '@htkv/engine/store';
-import { ArgumentTypeError } from '@htkv/state';
+import { FOLLOWER_ONLY, skipAhead } from '@htkv/engine/internal';
+import type { SingleInput } from '@htkv/engine';
+import { checkKnownOptions } from '@htkv/store';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { BACKUP_KEYS, countersAfter, Slices, type RestoredReplica } from '@htkv/store/internal';
 
 import { clusterEnvironment, type ClusterEnvironment } from '../base/environment.ts';

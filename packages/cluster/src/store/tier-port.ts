@@ -1,8 +1,9 @@
 /** What a cold tier needs of a node beyond `KvStore`. `TierPort` documents the members. */
 import type { Commit, CommitOptions, PortableSnapshot, SingleInput, SingleNodeEngine } from '@htkv/engine';
 import type { OffloadedReader, TierPort } from '@htkv/engine/internal';
-import { commitCommand } from '@htkv/engine/store';
-import { ArgumentTypeError, KEY_BYTES_MAX } from '@htkv/state';
+import { commitCommand } from '@htkv/store/internal';
+import { KEY_BYTES_MAX } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 
 import { clusterFailure } from '../base/failure.ts';
 import { COMMIT_BYTES_MAX, encodeCommit } from '../replica/check-commit.ts';

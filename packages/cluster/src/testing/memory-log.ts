@@ -1,6 +1,6 @@
 /** Log servers in memory, for tests of programs that use a cluster: pass one as `log` to each `ClusterStore.open`. */
 import { nodeEnvironment } from '@htkv/engine';
-import { checkKnownOptions } from '@htkv/engine/store';
+import { checkKnownOptions } from '@htkv/store';
 
 import type { Log, LogServers } from '../log/log.ts';
 import { MemoryConnection, type MemoryServers } from './memory-connection.ts';

@@ -1,7 +1,8 @@
 /** Waits for a lock: the key `locks/<name>`, which is written only if it is absent. */
-import { ArgumentTypeError, CodedError, utf8 } from '@htkv/state';
-import { checkKnownOptions, checkRange, type KvStore } from '@htkv/store';
-import { checkInteger, checkStore, TIMER_MS_MAX, untilAborted } from '@htkv/store/internal';
+import { CodedError, utf8 } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
+import { checkKnownOptions, type KvStore } from '@htkv/store';
+import { checkInteger, checkRange, checkStore, TIMER_MS_MAX, untilAborted } from '@htkv/store/internal';
 
 import { waitInLine } from './line.ts';
 import { tryClaim, type Claim, type Lock } from './lock.ts';

@@ -2,7 +2,8 @@
  * A lock that is held: an entry with an expiry time, which its holder writes again after a third of that time. Its value has a
  * random id, by which the holder recognises it after a write whose outcome it has not learned.
  */
-import { CodedError, equalBytes, utf8, withOwnBytes } from '@htkv/state';
+import { CodedError, utf8 } from '@htkv/state';
+import { equalBytes, withOwnBytes } from '@htkv/state/internal';
 import { type Commit, type CommitOptions, type KvStore, type SingleInput } from '@htkv/store';
 import {
   addLastStep,

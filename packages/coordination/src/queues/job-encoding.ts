@@ -2,7 +2,7 @@
  * The encoding of job data. Nothing records it, but JSON and the CBOR of `structured()` can be told apart, except for a few short numbers:
  * `5` in JSON is -22 in CBOR. Those are written in a longer form that only their own encoding accepts.
  */
-import { ArgumentTypeError, joinBytes } from '@htkv/state';
+import { ArgumentTypeError, joinBytes } from '@htkv/state/internal';
 import { encodings, valueBytes, type Encoding } from '@htkv/store';
 import { warnOnce } from '@htkv/store/internal';
 

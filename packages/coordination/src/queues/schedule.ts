@@ -1,5 +1,6 @@
 /** When a repeating job runs: checks a schedule, stores it in front of the job's data, and finds its occurrences. */
-import { ArgumentRangeError, ArgumentTypeError, CodedError, joinBytes } from '@htkv/state';
+import { CodedError } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError, joinBytes } from '@htkv/state/internal';
 import { checkKnownOptions, valueBytes, type BytesLike } from '@htkv/store';
 import { checkInteger } from '@htkv/store/internal';
 import type * as Croner from 'croner';

@@ -11,7 +11,7 @@ import {
   type StoreSupport,
   type StoreWatch,
 } from '@htkv/engine';
-import { BaseStore } from '@htkv/engine/store';
+import { BaseStore } from '@htkv/store';
 
 export class MortalStore extends BaseStore {
   state: 'alive' | 'cut off' | 'killed' = 'alive';

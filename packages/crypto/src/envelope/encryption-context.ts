@@ -1,6 +1,7 @@
 /** Encodes the record and the field to which an envelope is bound. */
 
-import { ArgumentRangeError, ArgumentTypeError, utf8 } from '@htkv/base';
+import { utf8 } from '@htkv/base';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/base/internal';
 import { kindOf } from '../keys/check-options.ts';
 import type { EncryptionContext } from './envelope-encryptor.ts';
 

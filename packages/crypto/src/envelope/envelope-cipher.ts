@@ -13,7 +13,8 @@
  */
 
 import { createSecretKey, type KeyObject, randomFillSync } from 'node:crypto';
-import { CodedError, toHex } from '@htkv/base';
+import { CodedError } from '@htkv/base';
+import { toHex } from '@htkv/base/internal';
 import { checkBytes } from '../keys/check-options.ts';
 import { equalConstantTime } from '../keys/equal-constant-time.ts';
 import { deriveBytes } from '../keys/key-derivation.ts';

@@ -5,7 +5,7 @@
  * for minutes, so all parameters are bounded before any work.
  */
 
-import { ArgumentRangeError } from '@htkv/base';
+import { ArgumentRangeError } from '@htkv/base/internal';
 import { checkInteger } from '../keys/check-options.ts';
 import {
   checkHashRange,

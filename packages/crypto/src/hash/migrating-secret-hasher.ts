@@ -3,7 +3,7 @@
  * are still verified, and `needsRehash` is true for them.
  */
 
-import { ArgumentRangeError } from '@htkv/base';
+import { ArgumentRangeError } from '@htkv/base/internal';
 import { checkHashText, malformedHash } from './phc-string.ts';
 import type { SecretHasher } from './secret-hasher.ts';
 

@@ -7,7 +7,7 @@
  */
 
 import { createHmac, type KeyObject } from 'node:crypto';
-import { toHex } from '@htkv/base';
+import { toHex } from '@htkv/base/internal';
 import { deriveKey } from '../keys/key-derivation.ts';
 import { KEY_ID_BYTES, KeyRing, unknownKey } from '../keys/key-ring.ts';
 import type { Peppers } from '../keys/key-set.ts';

@@ -6,7 +6,8 @@
  * algorithm, and no error shows the string.
  */
 
-import { ArgumentTypeError, CodedError } from '@htkv/base';
+import { CodedError } from '@htkv/base';
+import { ArgumentTypeError } from '@htkv/base/internal';
 import { kindOf } from '../keys/check-options.ts';
 
 /** Maximum length of a string, in characters. */

@@ -1,6 +1,6 @@
 /** The parameters of scrypt (RFC 7914): their encoding in a hash, and their limits. */
 
-import { ArgumentRangeError } from '@htkv/base';
+import { ArgumentRangeError } from '@htkv/base/internal';
 import { checkInteger } from '../keys/check-options.ts';
 import { checkHashRange, decodeInteger, decodePhc, encodePhc, malformedHash } from './phc-string.ts';
 

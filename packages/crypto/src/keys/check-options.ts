@@ -3,7 +3,7 @@
  * secret.
  */
 
-import { ArgumentRangeError, ArgumentTypeError } from '@htkv/base';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/base/internal';
 
 /** Throws a `TypeError` unless `options` is an object with no other properties than `known`. */
 export function checkOptions(options: unknown, known: readonly string[]): void {

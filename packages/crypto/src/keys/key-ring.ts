@@ -7,7 +7,8 @@
  */
 
 import { createSecretKey, type KeyObject } from 'node:crypto';
-import { ArgumentTypeError, CodedError, toHex } from '@htkv/base';
+import { CodedError } from '@htkv/base';
+import { ArgumentTypeError, toHex } from '@htkv/base/internal';
 import { checkBytes, checkOptions, kindOf } from './check-options.ts';
 import { deriveBytes } from './key-derivation.ts';
 import type { KeySet } from './key-set.ts';

@@ -1,6 +1,7 @@
 /** Converts secrets to bytes, in one place: checked, never truncated, never normalised, and copied. */
 
-import { ArgumentTypeError, CodedError, utf8 } from '@htkv/base';
+import { CodedError, utf8 } from '@htkv/base';
+import { ArgumentTypeError } from '@htkv/base/internal';
 import { kindOf } from './check-options.ts';
 
 /** Maximum length of a secret, in bytes as UTF-8. */

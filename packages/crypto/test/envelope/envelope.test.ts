@@ -12,12 +12,8 @@ import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { describe, expect, test } from 'vitest';
 import { utf8 } from '@htkv/base';
-import {
-  AesGcmEncryptor,
-  ENVELOPE_OVERHEAD_BYTES,
-  masterKeyId,
-  XChaCha20Poly1305Encryptor,
-} from '@htkv/crypto';
+import { AesGcmEncryptor, masterKeyId, XChaCha20Poly1305Encryptor } from '@htkv/crypto';
+import { ENVELOPE_OVERHEAD_BYTES } from '@htkv/crypto/internal';
 
 import { fromHex, readVectors } from '../read-vectors.ts';
 

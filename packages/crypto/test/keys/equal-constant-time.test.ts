@@ -5,7 +5,7 @@
 import { scaled } from '@htkv/development/trials';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { equalConstantTime } from '@htkv/crypto';
+import { equalConstantTime } from '@htkv/crypto/internal';
 
 import { SEED } from '../read-vectors.ts';
 

@@ -4,7 +4,7 @@
 
 import { expect, test } from 'vitest';
 import { errorCode } from '@htkv/base';
-import { SECRET_BYTES_MAX } from '@htkv/crypto';
+import { SECRET_BYTES_MAX } from '@htkv/crypto/internal';
 
 import { secretBytes } from '../../src/keys/secret-bytes.ts';
 

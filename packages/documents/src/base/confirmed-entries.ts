@@ -1,5 +1,5 @@
 /** Index entries that are known to match their documents, so that a pass over an index decodes a document with many terms once. */
-import { keyText } from '@htkv/state';
+import { keyText } from '@htkv/state/internal';
 
 /** With fewer terms, decoding the document again is cheap. */
 const TERMS_MIN = 8;

@@ -1,5 +1,5 @@
 /** Remembers which document an error of a write concerns. The error may be the application's own, even a frozen one. */
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 
 /** The keys of the documents that were being written. */
 export const culprits: WeakMap<object, Uint8Array> = new WeakMap();

@@ -1,14 +1,7 @@
 /** Cursors of pages: a form byte and the key at which a page has ended, in base64url. */
 import { Buffer } from 'node:buffer';
-import {
-  ArgumentRangeError,
-  ArgumentTypeError,
-  compareBytes,
-  joinBytes,
-  KEY_BYTES_MAX,
-  prefixEnd,
-} from '@htkv/state';
-import type { CheckedRange } from '@htkv/store';
+import { compareBytes, KEY_BYTES_MAX, prefixEnd } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError, joinBytes } from '@htkv/state/internal';
 import {
   checkInteger,
   isInside,
@@ -16,6 +9,7 @@ import {
   plainRange,
   rangeAfter,
   shown,
+  type CheckedRange,
   type StoreHooks,
 } from '@htkv/store/internal';
 

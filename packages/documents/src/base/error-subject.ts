@@ -2,7 +2,8 @@
  * Names the collection and the index in the errors that concern them, and starts their stacks at the failed call. All of it happens
  * in `catch` blocks and rejection handlers, where V8 also finds the functions that await the call.
  */
-import { errorCode, withoutControls } from '@htkv/state';
+import { errorCode } from '@htkv/state';
+import { withoutControls } from '@htkv/state/internal';
 
 import { rejectedWith } from './rejected-with.ts';
 

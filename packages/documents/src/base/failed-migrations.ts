@@ -1,5 +1,6 @@
 /** A document that fails to migrate must not affect the others: queries and index builds skip it, with a warning. */
-import { CodedError, errorCode, keyText } from '@htkv/state';
+import { CodedError, errorCode } from '@htkv/state';
+import { keyText } from '@htkv/state/internal';
 
 /** Each collection warns of this many documents per interval. */
 const WARNINGS_MAX = 10;

@@ -1,6 +1,6 @@
 /** The `signal` and `onProgress` of a call that passes over all documents, or waits for work that does. */
-import { checkKnownOptions, checkRange } from '@htkv/store';
-import { checkFunction, isPromise, realTime, untilAborted } from '@htkv/store/internal';
+import { checkKnownOptions } from '@htkv/store';
+import { checkFunction, checkRange, isPromise, realTime, untilAborted } from '@htkv/store/internal';
 
 /** Counts documents and index entries. `total` is their number when the work began. */
 export interface Progress {

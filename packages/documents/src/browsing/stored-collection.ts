@@ -1,6 +1,7 @@
 /** Reads a collection without its schema, key function and index definitions, for the command line and the console. */
 import { Buffer } from 'node:buffer';
-import { joinBytes, KEY_BYTES_MAX, utf8 } from '@htkv/state';
+import { KEY_BYTES_MAX, utf8 } from '@htkv/state';
+import { joinBytes } from '@htkv/state/internal';
 import { encodings, type KeyPart, type KvStore } from '@htkv/store';
 import { countInSlices, encodeTuple, pagesOf } from '@htkv/store/internal';
 

@@ -1,5 +1,6 @@
 /** The catalog: the indexes that a store has for some documents. Every write of a document has its version as a condition. */
-import { CodedError, firstForm } from '@htkv/state';
+import { CodedError } from '@htkv/state';
+import { firstForm } from '@htkv/state/internal';
 
 /** An index as the catalog has it. Ids are never used again, so a new index meets no entry of an old one. */
 export interface StoredIndex {

@@ -1,5 +1,5 @@
 /** What a program says about its indexes. */
-import { ArgumentTypeError, withoutControls } from '@htkv/state';
+import { ArgumentTypeError, withoutControls } from '@htkv/state/internal';
 import { checkKnownOptions, type KeyPart } from '@htkv/store';
 import { checkFunction, isPromise, kindOf, lendTuple, withoutHoles } from '@htkv/store/internal';
 

@@ -1,5 +1,6 @@
 /** Decides which entries of indexes a change of documents writes and deletes. The caller commits only if all that it reads is unchanged. */
-import { equalBytes, errorCode, KEY_BYTES_MAX, keyText } from '@htkv/state';
+import { errorCode, KEY_BYTES_MAX } from '@htkv/state';
+import { equalBytes, keyText } from '@htkv/state/internal';
 import type { Awaitable, KeyPart, TransactionEntry } from '@htkv/store';
 import { ByKey, catchDamage, plainSet, whenReady } from '@htkv/store/internal';
 

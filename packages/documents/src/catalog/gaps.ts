@@ -1,5 +1,5 @@
 /** The documents that a failed build has left out of an index. All others have their entries, so a write checks only these. */
-import { keyText } from '@htkv/state';
+import { keyText } from '@htkv/state/internal';
 
 export class IndexGaps {
   /** The keys of the documents whose terms are unknown, by their text. */

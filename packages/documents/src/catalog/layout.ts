@@ -12,16 +12,14 @@
  *
  * They are ordinary keys, so transactions read them, and they work over HTTP.
  */
+import { CodedError, KEY_BYTES_MAX, utf8 } from '@htkv/state';
 import {
   ArgumentRangeError,
   ArgumentTypeError,
-  CodedError,
   copyBytes,
   equalBytes,
   joinBytes,
-  KEY_BYTES_MAX,
-  utf8,
-} from '@htkv/state';
+} from '@htkv/state/internal';
 import type { KeyPart, KvStore } from '@htkv/store';
 import {
   isPrefixedView,

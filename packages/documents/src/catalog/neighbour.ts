@@ -1,7 +1,7 @@
 /** The indexes of the documents under `c/` are among the documents under `c#/`. This keeps them out of the ranges of those. */
-import { keyText } from '@htkv/state';
-import { checkRange, type Awaitable, type KvStore, type RangeOptions, type RangeReader } from '@htkv/store';
-import { NOT_JSON, mappedReader, whenReady } from '@htkv/store/internal';
+import { keyText } from '@htkv/state/internal';
+import type { Awaitable, KvStore, RangeOptions, RangeReader } from '@htkv/store';
+import { checkRange, mappedReader, NOT_JSON, whenReady } from '@htkv/store/internal';
 
 import { asCatalog } from './catalog.ts';
 

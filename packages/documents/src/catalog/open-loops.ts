@@ -3,9 +3,9 @@
  * ahead against its `WriteLog`. Only the place that a document had before its first change cannot be found out afterwards, so
  * writers of indexed documents note that. A loop needs memory only for the documents that are written in its range while it runs.
  */
-import { compareBytes, keyText, startsWith } from '@htkv/state';
-import type { CheckedRange } from '@htkv/store';
-import { clockOf, identityOf, WriteLog } from '@htkv/store/internal';
+import { compareBytes, startsWith } from '@htkv/state';
+import { keyText } from '@htkv/state/internal';
+import { clockOf, identityOf, WriteLog, type CheckedRange } from '@htkv/store/internal';
 
 import type { SeenKeys } from '../base/seen-keys.ts';
 import type { IndexLayout } from './layout.ts';

@@ -1,7 +1,8 @@
 /** Refuses ranges with which `clear` would delete more than the caller has meant. */
-import { ArgumentTypeError, prefixEnd } from '@htkv/state';
-import { boundsOf, checkRange, encodings, type RangeOptions } from '@htkv/store';
-import { encodeTuple } from '@htkv/store/internal';
+import { prefixEnd } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
+import { encodings, type RangeOptions } from '@htkv/store';
+import { boundsOf, checkRange, encodeTuple } from '@htkv/store/internal';
 
 import { restOf } from '../base/cursor.ts';
 import { copyOf } from '../encodings/structured.ts';

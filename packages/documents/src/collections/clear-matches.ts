@@ -1,14 +1,8 @@
 /** The `clear` calls that select documents by their contents: with a filter, or by an index. */
-import { compareBytes, joinBytes } from '@htkv/state';
-import {
-  checkKnownOptions,
-  checkRange,
-  keyBytes,
-  prefixed,
-  type DurabilityOption,
-  type RangeOptions,
-} from '@htkv/store';
-import { checkSubmitOptions, durabilityOf, plainRange } from '@htkv/store/internal';
+import { compareBytes } from '@htkv/state';
+import { joinBytes } from '@htkv/state/internal';
+import { checkKnownOptions, keyBytes, prefixed, type DurabilityOption, type RangeOptions } from '@htkv/store';
+import { checkRange, checkSubmitOptions, durabilityOf, plainRange } from '@htkv/store/internal';
 
 import { positionOf, type CursorOptions, type DocumentPage } from '../base/cursor.ts';
 import { rejectedWith } from '../base/rejected-with.ts';

@@ -1,5 +1,5 @@
 /** A collection: indexed documents with a schema, keys of their own, and a stored form that can change. */
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import {
   prefixed,
   type ChangeStream,

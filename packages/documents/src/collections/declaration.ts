@@ -1,5 +1,5 @@
 /** What a program says about a collection, and what `indexed` is given for that. */
-import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state/internal';
 import { checkKnownOptions, type KeyPart } from '@htkv/store';
 import { checkFunction, checkInteger, isPromise, kindOf, shown } from '@htkv/store/internal';
 

@@ -4,7 +4,7 @@
  */
 import { Buffer } from 'node:buffer';
 import { isDeepStrictEqual, types } from 'node:util';
-import { equalBytes } from '@htkv/state';
+import { equalBytes } from '@htkv/state/internal';
 import { encodings, type KeyPart } from '@htkv/store';
 
 import { membersOf } from '../schemas/comparison.ts';

@@ -6,7 +6,7 @@ import { encodeTuple, run, runAtOnce, type Steps } from '@htkv/store/internal';
 import { readBeforeClose } from '../base/reads.ts';
 import type { Terms } from '../catalog/definitions.ts';
 import type { IndexLayout } from '../catalog/layout.ts';
-import { compareShape, ISO_DATE, shapeError, typeOf, type Mismatch } from '../read/tuple-shapes.ts';
+import { compareShape, ISO_DATE, shapeError, typeOf, typesOf, type Mismatch } from '../read/tuple-shapes.ts';
 import { BOUNDS, partsOf } from './keys.ts';
 
 const SHAPES_MAX = 1_000;
@@ -101,10 +101,6 @@ function allOf(checks: readonly (Promise<undefined> | undefined)[]): Promise<und
   const checked = Promise.all(pending).then(() => undefined);
   checked.catch(() => undefined);
   return checked;
-}
-
-function typesOf(parts: Terms): string {
-  return parts.length === 1 ? typeOf(parts[0]!) : parts.map(typeOf).join();
 }
 
 /** Whether it is a string that stands for no other type. */

@@ -1,5 +1,6 @@
 /** One call of a collection's `reencode()`. */
-import { CodedError, equalBytes, errorCode, keyText } from '@htkv/state';
+import { CodedError, errorCode } from '@htkv/state';
+import { equalBytes, keyText } from '@htkv/state/internal';
 import type { BytesLike, Entry } from '@htkv/store';
 
 import { isMigrationFailure } from '../base/failed-migrations.ts';

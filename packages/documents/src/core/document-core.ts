@@ -2,7 +2,8 @@
  * The documents under one prefix, with their indexes. Plain values, collections and `indexed` convert their arguments to
  * bytes, and leave the rest to this class. While the engine is in this thread, a call waits only for its commit.
  */
-import { ArgumentTypeError, CodedError, errorCode, withOwnBytes } from '@htkv/state';
+import { CodedError, errorCode } from '@htkv/state';
+import { ArgumentTypeError, withOwnBytes } from '@htkv/state/internal';
 import type { Awaitable, DurabilityOption, StoreTransaction, TransactionOptions } from '@htkv/store';
 import {
   checkFunction,

@@ -1,5 +1,5 @@
 /** An encoded store whose writes keep indexes of its documents. */
-import { ArgumentTypeError, copyBytes } from '@htkv/state';
+import { ArgumentTypeError, copyBytes } from '@htkv/state/internal';
 import {
   keyBytes,
   valueBytes,
@@ -42,25 +42,6 @@ export interface IndexedTransaction<Key, KeyRead, Value, ValueRead, Name extends
   readonly by: Indexes<Name, KeyRead, ValueRead>;
   put(key: Key, value: Value, options?: Omit<TransactionPutOptions, 'system'>): Awaitable<void>;
   delete(key: Key): Awaitable<void>;
-}
-
-/** A subset of {@link IndexedDocuments}, which has more methods and needs fewer type arguments. */
-export interface IndexedStore<
-  Store extends KvStore,
-  Key,
-  KeyRead,
-  Value,
-  ValueRead,
-  Name extends string,
-> extends Omit<EncodedStore<Store, Key, KeyRead, Value, ValueRead>, 'in' | 'transaction'> {
-  readonly by: Indexes<Name, KeyRead, ValueRead>;
-  transaction<Result>(
-    body: (transaction: IndexedTransaction<Key, KeyRead, Value, ValueRead, Name>) => Result | Promise<Result>,
-    options?: TransactionOptions,
-  ): Promise<Result>;
-  in(transaction: AnyTransaction): IndexedTransaction<Key, KeyRead, Value, ValueRead, Name>;
-  ready(): Promise<void>;
-  dropIndex(name: string): Promise<boolean>;
 }
 
 interface DocumentsTransaction<

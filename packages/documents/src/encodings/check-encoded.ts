@@ -1,5 +1,5 @@
 /** Recognises an encoded store. This package uses its internals, so one made by another version of `@htkv/store` will not do. */
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { EncodedStore } from '@htkv/store/internal';
 
 /** Throws a `TypeError`, which names the remedy if two copies of `@htkv/store` are installed. */

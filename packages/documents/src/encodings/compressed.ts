@@ -1,6 +1,7 @@
 /** Compresses the values of another encoding. The first byte says how; the rest is those bytes, or their raw DEFLATE stream. */
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
-import { CodedError, joinBytes } from '@htkv/state';
+import { CodedError } from '@htkv/state';
+import { joinBytes } from '@htkv/state/internal';
 import { encodings, VALUE_BYTES_MAX, valueBytes, type Encoding } from '@htkv/store';
 import {
   encodingOf,

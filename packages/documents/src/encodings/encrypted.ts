@@ -1,7 +1,7 @@
 /** Encrypts the values of another encoding, each as an envelope of `@htkv/crypto`, and rewrites them for a new master key. */
 import type { MasterKeys } from '@htkv/crypto';
 import { AesGcmEncryptor, masterKeyId } from '@htkv/crypto/internal';
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { checkKnownOptions, type Encoding, type KvStore } from '@htkv/store';
 import type { EncodedStore, EncodingOption, InputOf, OutputOf } from '@htkv/store/internal';
 

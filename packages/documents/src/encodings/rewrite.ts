@@ -1,5 +1,6 @@
 /** Replaces values of a store in batches, beside other writers. */
-import { copyBytes, type ApplyOutcome, type SetCommand } from '@htkv/state';
+import type { ApplyOutcome, SetCommand } from '@htkv/state';
+import { copyBytes } from '@htkv/state/internal';
 import { valueBytes, type BytesLike, type Entry, type KvStore } from '@htkv/store';
 import { BatchSplitter, run } from '@htkv/store/internal';
 

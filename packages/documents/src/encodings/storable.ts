@@ -1,6 +1,7 @@
 /** Decides which values the structured encoding accepts, and finds what in them needs a special form. */
 import { types } from 'node:util';
-import { ArgumentRangeError, ArgumentTypeError, VALUE_BYTES_MAX } from '@htkv/state';
+import { VALUE_BYTES_MAX } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state/internal';
 
 import { ARRAY_LENGTH_MAX, DEPTH_MAX, excessOf, leafBytes, UNMEASURED_BYTES } from './extent.ts';
 import { isTaggedBytes } from './typed-arrays.ts';

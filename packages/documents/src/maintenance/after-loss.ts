@@ -2,7 +2,8 @@
  * Indexes after a store has lost keys. Queries and unique constraints check each entry against its document, so only a
  * missing entry does harm: an index is repaired by building it again over the entries that it has.
  */
-import { equalBytes, errorCode, joinBytes, utf8 } from '@htkv/state';
+import { errorCode, utf8 } from '@htkv/state';
+import { equalBytes, joinBytes } from '@htkv/state/internal';
 import type { KvStore } from '@htkv/store';
 import { catchDamage } from '@htkv/store/internal';
 

@@ -2,7 +2,8 @@
  * Checks the indexes that a new version of a collection has kept, while they are in use. It adds the entries that the migrated
  * documents lack, and then deletes those that match no document. Writers add only right entries, so each key is passed once.
  */
-import { CodedError, errorCode, joinBytes, keyText } from '@htkv/state';
+import { CodedError, errorCode } from '@htkv/state';
+import { joinBytes, keyText } from '@htkv/state/internal';
 import type { StoreTransaction } from '@htkv/store';
 import { backOff, realTime, Slices, warnOnce } from '@htkv/store/internal';
 

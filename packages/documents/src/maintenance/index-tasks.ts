@@ -1,5 +1,6 @@
 /** How far the builds and checks of indexes are. It needs only what they have stored, so any process can tell. */
-import { joinBytes, utf8 } from '@htkv/state';
+import { utf8 } from '@htkv/state';
+import { joinBytes } from '@htkv/state/internal';
 import type { KvStore } from '@htkv/store';
 
 import type { Progress } from '../base/long-call.ts';

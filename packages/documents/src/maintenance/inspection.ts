@@ -2,7 +2,8 @@
  * Compares an index with its documents, a few at a time and each time in a transaction, so writers can continue. A build, a check,
  * `verify` and `repair` are made of these steps.
  */
-import { compareBytes, equalBytes, errorCode, joinBytes } from '@htkv/state';
+import { compareBytes, errorCode } from '@htkv/state';
+import { equalBytes, joinBytes } from '@htkv/state/internal';
 import {
   prefixed,
   type Awaitable,

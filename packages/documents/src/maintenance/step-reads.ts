@@ -2,15 +2,10 @@
  * The reads of one step of long work. Each takes the first of some keys, until their values have {@link STEP_BYTES}. No store tells
  * a size beforehand, so a local one is read key by key, and any other by ranges, whose pages are cut by bytes where they are served.
  */
-import { compareBytes, equalBytes } from '@htkv/state';
-import {
-  checkRange,
-  type Awaitable,
-  type RangeOptions,
-  type StoreTransaction,
-  type TransactionEntry,
-} from '@htkv/store';
-import { hashOfKey, isUnreadableKey, optionsOf } from '@htkv/store/internal';
+import { compareBytes } from '@htkv/state';
+import { equalBytes } from '@htkv/state/internal';
+import type { Awaitable, RangeOptions, StoreTransaction, TransactionEntry } from '@htkv/store';
+import { checkRange, hashOfKey, isUnreadableKey, optionsOf } from '@htkv/store/internal';
 
 import { readOnePastDamage, readPastDamage, type VersionedReader } from '../base/reads.ts';
 import type { IndexLayout } from '../catalog/layout.ts';

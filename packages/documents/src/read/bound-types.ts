@@ -3,13 +3,13 @@
  * text, as JSON makes them.
  */
 import { types } from 'node:util';
-import { joinBytes } from '@htkv/state';
+import { joinBytes } from '@htkv/state/internal';
 import { encodings, type KvStore } from '@htkv/store';
 import { run } from '@htkv/store/internal';
 
 import type { Terms } from '../catalog/definitions.ts';
 import { termBytesOf, type Index } from '../catalog/layout.ts';
-import { compareShape, ISO_DATE, shapeError, typeOf } from './tuple-shapes.ts';
+import { compareShape, ISO_DATE, shapeError, typesOf } from './tuple-shapes.ts';
 
 /** Bounds by name, and other options of a range. */
 export type TermRange = Readonly<Record<string, unknown>>;
@@ -70,8 +70,4 @@ export class BoundTypes {
       return [];
     }
   }
-}
-
-function typesOf(bound: Terms): string {
-  return bound.length === 1 ? typeOf(bound[0]!) : bound.map(typeOf).join();
 }

@@ -2,11 +2,12 @@
  * Fetches from a local store in one step, and without an array for each key and value. It decides nothing: its callers treat what
  * it returns as they do the arrays of any other store. They call it between `markCopies` and `releaseCopies`.
  */
-import type { Awaitable, CheckedRange } from '@htkv/store';
+import type { Awaitable } from '@htkv/store';
 import {
   endOfParts,
   lendJoined,
   lendTuple,
+  type CheckedRange,
   type LentRanges,
   type LocalReader,
   type LocalStore,

@@ -1,7 +1,6 @@
 /** Queries by an index, of a store or in a transaction. */
-import { ArgumentTypeError, joinBytes } from '@htkv/state';
+import { ArgumentTypeError, joinBytes } from '@htkv/state/internal';
 import {
-  checkRange,
   encodings,
   tuple,
   type Awaitable,
@@ -11,14 +10,15 @@ import {
   type StoreRange,
 } from '@htkv/store';
 import {
+  checkRange,
   encodeTuple,
   EntryCodec,
   isInside,
   isPromise,
   NOT_JSON,
   plainRange,
-  shown,
   ReadSlices,
+  shown,
   whenReady,
 } from '@htkv/store/internal';
 

@@ -1,6 +1,6 @@
 /** The `filter` of a query. With one, `offset` counts its matches, so a scan cannot skip entries without their documents. */
 import { types } from 'node:util';
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { checkFunction, isPromise } from '@htkv/store/internal';
 
 export interface FilterOption<Document> {

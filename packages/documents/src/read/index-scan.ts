@@ -2,8 +2,9 @@
  * Reads the documents of a range of an index: a request for some entries, and one for their documents. An entry that does not match
  * its document is stale, or has changed between the two. Where that matters, both are read again, as links.
  */
-import { compareBytes, equalBytes, joinBytes, keyText, startsWith } from '@htkv/state';
-import type { Awaitable, CheckedRange, KvStore, StoreTransaction } from '@htkv/store';
+import { compareBytes, startsWith } from '@htkv/state';
+import { equalBytes, joinBytes, keyText } from '@htkv/state/internal';
+import type { Awaitable, KvStore, StoreTransaction } from '@htkv/store';
 import {
   all,
   encodeTuple,
@@ -14,6 +15,7 @@ import {
   pooledCopy,
   ReadSlices,
   whenReady,
+  type CheckedRange,
 } from '@htkv/store/internal';
 
 import { ConfirmedEntries } from '../base/confirmed-entries.ts';

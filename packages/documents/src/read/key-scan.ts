@@ -1,5 +1,5 @@
 /** Reads the documents of a range of keys. */
-import type { Awaitable, CheckedRange, KvStore, RangeReader, StoreRange } from '@htkv/store';
+import type { Awaitable, KvStore, RangeReader, StoreRange } from '@htkv/store';
 import {
   catchDamage,
   isInside,
@@ -8,6 +8,7 @@ import {
   optionsOf,
   ReadSlices,
   visitInSlices,
+  type CheckedRange,
   type LentRanges,
   type PrefixedTransaction,
 } from '@htkv/store/internal';

@@ -3,7 +3,7 @@
  * matches everything or nothing. This compares a query with samples of what is stored, so that it can be refused.
  */
 import { types } from 'node:util';
-import { ArgumentTypeError, joinBytes } from '@htkv/state';
+import { ArgumentTypeError, joinBytes } from '@htkv/state/internal';
 import type { Awaitable, KeyPart } from '@htkv/store';
 import { all, encodeTuple, wait, type Steps } from '@htkv/store/internal';
 
@@ -88,4 +88,8 @@ function startsOf(part: KeyPart): Uint8Array[] {
   return (typeof part === 'boolean' ? [false, true] : [part]).map((each) =>
     encodeTuple([each]).subarray(0, 1),
   );
+}
+
+export function typesOf(parts: Terms): string {
+  return parts.length === 1 ? typeOf(parts[0]!) : parts.map(typeOf).join();
 }

@@ -1,6 +1,6 @@
 /** Finds the stored values that a schema has altered, in time linear in the size of the document. */
 import { isDeepStrictEqual, types } from 'node:util';
-import { keyText } from '@htkv/state';
+import { keyText } from '@htkv/state/internal';
 
 import { isSparse } from '../encodings/extent.ts';
 import { isPlainObject } from '../encodings/structured.ts';

@@ -1,6 +1,7 @@
 /** Validates documents with any library that implements Standard Schema, version 1. */
 import { isDeepStrictEqual } from 'node:util';
-import { ArgumentTypeError, CodedError } from '@htkv/state';
+import { CodedError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import type { Awaitable } from '@htkv/store';
 import { isPromise } from '@htkv/store/internal';
 

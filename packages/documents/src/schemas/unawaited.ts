@@ -1,5 +1,5 @@
 /** What the schema libraries have in common when they do not await a part of a schema. */
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { isPromise } from '@htkv/store/internal';
 
 export interface Promises {

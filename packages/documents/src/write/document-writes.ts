@@ -2,7 +2,8 @@
  * Writes of documents outside a transaction, with their index entries in the same commit. One plan decides them. A local store
  * reads, decides and commits in one step; with any other, and in every rare case, what was read is a condition of the commit.
  */
-import { equalBytes, type SingleCommand } from '@htkv/state';
+import type { SingleCommand } from '@htkv/state';
+import { equalBytes } from '@htkv/state/internal';
 import type {
   ApplyOutcome,
   Awaitable,

@@ -1,8 +1,8 @@
 /** The documents as a store of bytes, whose commits also write their index entries. */
-import { copyBytes, type ApplyOutcome, type SingleCommand } from '@htkv/state';
+import type { ApplyOutcome, SingleCommand } from '@htkv/state';
+import { copyBytes } from '@htkv/state/internal';
 import {
   BaseStore,
-  commitCommand,
   type Awaitable,
   type BytesLike,
   type Commit,
@@ -15,7 +15,14 @@ import {
   type StoreSupport,
   type StoreWatch,
 } from '@htkv/store';
-import { clearStore, finishBeforeClose, pooledCopy, sliceOf, Slices } from '@htkv/store/internal';
+import {
+  clearStore,
+  commitCommand,
+  finishBeforeClose,
+  pooledCopy,
+  sliceOf,
+  Slices,
+} from '@htkv/store/internal';
 
 import type { IndexLayout } from '../catalog/layout.ts';
 import { DocumentWrite, type DocumentWrites } from './document-writes.ts';

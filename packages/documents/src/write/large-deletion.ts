@@ -2,7 +2,7 @@
  * Deletes a document whose index entries do not fit into one commit. The document goes first: queries and unique terms ignore the
  * entries of an absent document, whereas a document without its entries could be missed or duplicated.
  */
-import { keyText } from '@htkv/state';
+import { keyText } from '@htkv/state/internal';
 import type { Commit, CommitOptions, SingleInput } from '@htkv/store';
 import { BatchSplitter, emitWarning, reasonOf, run, trackCommit } from '@htkv/store/internal';
 

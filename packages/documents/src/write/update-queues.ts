@@ -3,7 +3,7 @@
  * share the next commit, instead of conflicting with each other.
  */
 import { AsyncResource } from 'node:async_hooks';
-import { keyText } from '@htkv/state';
+import { keyText } from '@htkv/state/internal';
 import { holders, realTime } from '@htkv/store/internal';
 
 import type { Revise } from './transaction-scope.ts';

@@ -1,5 +1,5 @@
 /** The calls that write in a transaction, as steps. They keep the bytes that they are given. */
-import { equalBytes } from '@htkv/state';
+import { equalBytes } from '@htkv/state/internal';
 import type { Awaitable } from '@htkv/store';
 import { isPromise, whenReady } from '@htkv/store/internal';
 

@@ -1,6 +1,7 @@
 /** Makes the entries that readers get from stored records. */
-import { valueOutside, type Entry } from '@htkv/state';
-import type { EntryHead } from '@htkv/storage';
+import type { Entry } from '@htkv/state';
+import { valueOutside } from '@htkv/state/internal';
+import type { EntryHead } from '@htkv/storage/internal';
 
 /** Throws `STORAGE_VALUE_OUTSIDE` if the value was offloaded to a tier. */
 export function entryOf(header: EntryHead, value: Uint8Array): Entry {

@@ -1,5 +1,5 @@
 /** Whether an engine is open, and the asynchronous calls for which its `close` waits. */
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 
 import type { Environment } from './environment.ts';
 import { engineClosed } from './failure.ts';

@@ -2,8 +2,8 @@
  * What a worker thread needs to join an engine: plain data over shared memory. It can be cloned, but not
  * stored.
  */
-import { ArgumentTypeError } from '@htkv/state';
-import type { StoreHandle } from '@htkv/storage';
+import { ArgumentTypeError } from '@htkv/state/internal';
+import type { StoreHandle } from '@htkv/storage/internal';
 import { shown } from '@htkv/store/internal';
 
 import type { CheckedConfig } from './store-config.ts';

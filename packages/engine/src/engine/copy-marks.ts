@@ -1,7 +1,7 @@
 /** Refuses to open the unfinished target of a copy, and to write to a source that was sealed. */
-import { firstForm, systemKey, utf8 } from '@htkv/state';
-import type { LogStore } from '@htkv/storage';
-import { isDamage, storeIdOf } from '@htkv/storage/internal';
+import { utf8 } from '@htkv/state';
+import { firstForm, systemKey } from '@htkv/state/internal';
+import { isDamage, storeIdOf, type LogStore } from '@htkv/storage/internal';
 import { COPY_KEYS, copyUnfinished, storeSealed } from '@htkv/store/internal';
 
 import type { CheckedConfig } from '../config/store-config.ts';

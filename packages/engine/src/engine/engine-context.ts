@@ -1,5 +1,5 @@
 /** What both key spaces of an engine share. */
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import type { Reservations } from '@htkv/store/internal';
 
 import type { Clock } from '../base/clock.ts';

@@ -1,6 +1,5 @@
 /** Statistics of an engine at one moment. Sizes are in bytes. */
-import type { RecoveryReport, SegmentStats, StoreStats } from '@htkv/storage';
-import type { CommitThreadStats } from '@htkv/storage/internal';
+import type { CommitThreadStats, RecoveryReport, SegmentStats, StoreStats } from '@htkv/storage/internal';
 
 import type { BackgroundFailure, BackgroundStats } from '../maintenance/background-tasks.ts';
 import type { SweepStats } from '../maintenance/expiry-sweeper.ts';

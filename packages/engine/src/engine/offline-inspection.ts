@@ -9,7 +9,6 @@ import {
   readCheckpoint,
   readSegment,
   removeLock,
-  salvageRecords,
   spaceMap,
   surveyFormat,
   surveyLock,
@@ -20,11 +19,10 @@ import {
   type CheckTotals,
   type FormatSurvey,
   type LockSurvey,
-  type SalvageStep,
   type SegmentReading,
   type SegmentSpace,
   type StoreSurvey,
-} from '@htkv/storage';
+} from '@htkv/storage/internal';
 
 import { nodeEnvironment, type Environment } from '../base/environment.ts';
 import { SingleNodeEngine } from './single-node-engine.ts';
@@ -85,14 +83,6 @@ function orderFinding(engine: SingleNodeEngine, path: string): CheckFinding | un
   if (step.value === undefined) return undefined;
   const actual = `${step.value.actual}; run htkvctl checkpoint to rebuild the ordered index`;
   return { severity: 'damage', path, offset: 0, expected: step.value.expected, actual };
-}
-
-/**
- * Every write that can still be read, segment by segment. Throws `STORAGE_NOT_FOUND`, `STORAGE_FOREIGN_FILE`,
- * `STORAGE_FORMAT_UNSUPPORTED` or `STORAGE_IO`. O(bytes).
- */
-export function salvageWrites(dataDir: string): Generator<SalvageStep, void, undefined> {
-  return salvageRecords(new NodeFileSystem(), dataDir);
 }
 
 /**

@@ -1,6 +1,5 @@
 /** An engine without a directory. Its data lasts until it is closed or garbage-collected. */
-import { SEGMENT_SIZE_MAX } from '@htkv/storage';
-import { VolatileFileSystem } from '@htkv/storage/internal';
+import { SEGMENT_SIZE_MAX, VolatileFileSystem } from '@htkv/storage/internal';
 
 import { nodeEnvironment, type Environment } from '../base/environment.ts';
 import type { StoreConfig } from '../config/store-config.ts';

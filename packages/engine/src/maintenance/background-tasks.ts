@@ -11,7 +11,7 @@
  * | any other | reported in `stats().background`, and the task tries again later |
  */
 import { errorCode } from '@htkv/state';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { backOff } from '@htkv/store/internal';
 
 import type { Environment } from '../base/environment.ts';

@@ -2,7 +2,7 @@
  * Lets a running continuous backup ship the writes that a requested compaction is about to remove from the log. The backup runs in
  * the thread that opened the store, so another thread asks that one through shared memory.
  */
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 
 import type { Environment } from '../base/environment.ts';
 

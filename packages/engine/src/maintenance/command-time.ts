@@ -2,7 +2,8 @@
  * The time according to commands, for stores in which commands rather than the clock decide the age of a
  * deletion.
  */
-import { isConditional, type Command } from '@htkv/state';
+import type { Command } from '@htkv/state';
+import { isConditional } from '@htkv/state/internal';
 
 import type { CheckedConfig } from '../config/store-config.ts';
 

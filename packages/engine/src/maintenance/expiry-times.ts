@@ -1,5 +1,5 @@
 /** A store that was opened from a checkpoint has to read its log for the expiry times. Long work does that first, in slices. */
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { Slices, type SliceClock } from '@htkv/store/internal';
 
 /** No promise if the first slice suffices. It ends early if the store is closed. */

@@ -3,8 +3,7 @@
  * compacts and retries until they succeed. Every thread whose write has hit a full device does so. A store
  * that is short of space, of segments or of cells of the index is compacted too.
  */
-import type { LogStore } from '@htkv/storage';
-import { recheckSpace, shortageOf } from '@htkv/storage/internal';
+import { recheckSpace, shortageOf, type LogStore } from '@htkv/storage/internal';
 
 import type { Environment } from '../base/environment.ts';
 import type { BackgroundTask, BackgroundTasks, Rest } from './background-tasks.ts';

@@ -1,6 +1,5 @@
 /** Takes the steps of what runs in the store beside writes: a checkpoint, or a pass of compaction. */
-import type { LogStore } from '@htkv/storage';
-import { isSynced } from '@htkv/storage/internal';
+import { isSynced, type LogStore } from '@htkv/storage/internal';
 
 import { applyFailure, engineClosed } from '../base/failure.ts';
 import type { Committer } from '../commit/committer.ts';

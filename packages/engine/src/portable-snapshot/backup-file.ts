@@ -1,14 +1,13 @@
 /** A backup is a portable snapshot in a file that was synced, read back and verified before it got its name. */
 import type { SnapshotStream } from '@htkv/replication';
 import {
-  ArgumentTypeError,
   CodedError,
-  isExpired,
   restoreSnapshot,
   type SnapshotChunks,
   type SnapshotSink,
   type SnapshotSummary,
 } from '@htkv/state';
+import { ArgumentTypeError, isExpired } from '@htkv/state/internal';
 import { writeNewFile, type WrittenFile } from '@htkv/storage/internal';
 import { checkKnownOptions } from '@htkv/store';
 import { shown } from '@htkv/store/internal';

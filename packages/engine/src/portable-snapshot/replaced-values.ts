@@ -1,11 +1,6 @@
 /** Serializes a snapshot whose values a caller replaces, such as with those that it fetches from other machines. */
-import {
-  ArgumentTypeError,
-  assert,
-  type Entry,
-  type SnapshotPosition,
-  type SnapshotRecord,
-} from '@htkv/state';
+import { assert, type Entry, type SnapshotPosition, type SnapshotRecord } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { isDamage } from '@htkv/storage/internal';
 import { checkKnownOptions } from '@htkv/store';
 import { checkFunction } from '@htkv/store/internal';

@@ -4,7 +4,6 @@
  */
 import {
   serializeSnapshot,
-  splitSystemKey,
   type CodedError,
   type Entry,
   type RecordSource,
@@ -12,6 +11,7 @@ import {
   type SnapshotRecord,
   type Tombstone,
 } from '@htkv/state';
+import { splitSystemKey } from '@htkv/state/internal';
 
 export interface SkippedKeys {
   /** The skipped keys. If `system` is set, the key belongs to `engine.system(system)`. */

@@ -3,8 +3,7 @@
  * records are read on demand, while other threads write.
  */
 import { CodedError, type RecordSource, type SnapshotPosition, type SnapshotRecord } from '@htkv/state';
-import type { KeyReads, LogStore, StoredEntry } from '@htkv/storage';
-import { StoreCensus } from '@htkv/storage/internal';
+import { StoreCensus, type KeyReads, type LogStore, type StoredEntry } from '@htkv/storage/internal';
 
 import { withSkipHint, type SkipList } from './skipped-keys.ts';
 import { storedRecords } from './stored-records.ts';

@@ -3,9 +3,15 @@
  * neither memory nor the time under the writer lock depends on their number. A store without an ordered index
  * returns all its keys at once; values are read one by one there too.
  */
-import { compareBytes, errorCode, isExpired, type SnapshotRecord } from '@htkv/state';
-import type { LogStore, StoredEntry, StoredHead } from '@htkv/storage';
-import { isDamage, type KeyCount } from '@htkv/storage/internal';
+import { compareBytes, errorCode, type SnapshotRecord } from '@htkv/state';
+import { isExpired } from '@htkv/state/internal';
+import {
+  isDamage,
+  type KeyCount,
+  type LogStore,
+  type StoredEntry,
+  type StoredHead,
+} from '@htkv/storage/internal';
 
 import { localEntryOf } from '../base/entry-of.ts';
 import { withSkipHint } from './skipped-keys.ts';

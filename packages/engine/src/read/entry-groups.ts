@@ -1,7 +1,6 @@
 /** One pass over a range, a group of entries at a time. It keeps only its last key. */
-import type { CollectedEntries, EntryParts, KeyRange } from '@htkv/storage';
-import type { CheckedRange } from '@htkv/store';
-import { rangeAfter, type SkippedRange } from '@htkv/store/internal';
+import type { CollectedEntries, EntryParts, KeyRange } from '@htkv/storage/internal';
+import { rangeAfter, type CheckedRange, type SkippedRange } from '@htkv/store/internal';
 
 import type { EntrySource } from './entry-source.ts';
 

@@ -6,8 +6,8 @@
  * Reads throw `ENGINE_SNAPSHOT_DISPOSED` once it is disposed, `ENGINE_CLOSED` once the engine is closed, and
  * `STORAGE_SNAPSHOT_REVOKED` if writes that it shows were rolled back since, because the disk was full.
  */
-import { ArgumentTypeError } from '@htkv/state';
-import type { StoreSnapshot } from '@htkv/storage';
+import { ArgumentTypeError } from '@htkv/state/internal';
+import type { StoreSnapshot } from '@htkv/storage/internal';
 import type { KvSnapshot } from '@htkv/store';
 import { isPromise } from '@htkv/store/internal';
 

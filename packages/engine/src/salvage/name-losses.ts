@@ -2,9 +2,9 @@
  * Says what each loss of a salvage means for keys. The log names those whose bytes can be read. For a stretch without any, the
  * checkpoint of the damaged store knows which keys had their newest record there, and its ordered index knows their names.
  */
-import { CodedError, splitSystemKey } from '@htkv/state';
-import type { LogStore } from '@htkv/storage';
-import { isDamage, nameOf, type LogLoss, type SpacedKey } from '@htkv/storage/internal';
+import { CodedError } from '@htkv/state';
+import { splitSystemKey } from '@htkv/state/internal';
+import { isDamage, nameOf, type LogLoss, type LogStore, type SpacedKey } from '@htkv/storage/internal';
 
 import { keysInOrder } from '../portable-snapshot/stored-records.ts';
 

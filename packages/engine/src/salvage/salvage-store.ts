@@ -3,8 +3,7 @@
  * anything again: versions may have wrapped, or have started over after a deletion was forgotten.
  */
 import type { VersionCounter } from '@htkv/state';
-import type { LogStore, RecordWrite, SalvagedWrite } from '@htkv/storage';
-import { LogSalvage } from '@htkv/storage/internal';
+import { LogSalvage, type LogStore, type RecordWrite, type SalvagedWrite } from '@htkv/storage/internal';
 import { Slices } from '@htkv/store/internal';
 
 import type { Environment } from '../base/environment.ts';

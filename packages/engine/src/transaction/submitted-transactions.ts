@@ -1,5 +1,6 @@
 /** Serializable transactions over any store that has snapshots: each reads one, and is submitted as one batch with conditions. */
-import { changesState, type ApplyOutcome, type BatchCommand } from '@htkv/state';
+import type { ApplyOutcome, BatchCommand } from '@htkv/state';
+import { changesState } from '@htkv/state/internal';
 import type { DurabilityOption, KvEngine, KvTransaction, TransactionOptions } from '@htkv/store';
 import {
   NO_OPTIONS,

@@ -1,19 +1,18 @@
 /** Watches and the commit log of an engine. */
-import type { LogFeed } from '@htkv/storage';
-import {
-  boundsOf,
-  type Change,
-  type ChangeSource,
-  type ChangeStream,
-  type CommitLog,
-  type CommitLogOptions,
-  type CommittedChange,
-  type ExpiryWatch,
-  type ExpiryWatchOptions,
-  type RangeOptions,
-  type SourceOptions,
+import type { LogFeed } from '@htkv/storage/internal';
+import type {
+  Change,
+  ChangeSource,
+  ChangeStream,
+  CommitLog,
+  CommitLogOptions,
+  CommittedChange,
+  ExpiryWatch,
+  ExpiryWatchOptions,
+  RangeOptions,
+  SourceOptions,
 } from '@htkv/store';
-import { ExpiringSource, type ExpiringStore } from '@htkv/store/internal';
+import { boundsOf, ExpiringSource, type ExpiringStore } from '@htkv/store/internal';
 
 import type { Environment } from '../base/environment.ts';
 import { checkRead, checkSource, checkWatch, type FeedOptions } from './feed-options.ts';

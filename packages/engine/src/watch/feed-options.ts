@@ -1,15 +1,8 @@
 /** Checks the options of watches and of the commit log, and translates them for the log. */
-import { ArgumentRangeError, ArgumentTypeError, checkTimestamp } from '@htkv/state';
-import type { ChangeQuery, FeedBounds, KeyRange } from '@htkv/storage';
-import {
-  checkFollow,
-  checkKnownOptions,
-  checkRange,
-  type CommitLogOptions,
-  type SourceOptions,
-  type WatchOptions,
-} from '@htkv/store';
-import { BOUND_NAMES, checkFilter, shown } from '@htkv/store/internal';
+import { ArgumentRangeError, ArgumentTypeError, checkTimestamp } from '@htkv/state/internal';
+import type { ChangeQuery, FeedBounds, KeyRange } from '@htkv/storage/internal';
+import { checkKnownOptions, type CommitLogOptions, type SourceOptions, type WatchOptions } from '@htkv/store';
+import { BOUND_NAMES, checkFilter, checkFollow, checkRange, shown } from '@htkv/store/internal';
 
 /** Checked options. */
 export interface FeedOptions {

@@ -1,7 +1,12 @@
 /** The log of an engine as a source of changes. */
 import { CodedError } from '@htkv/state';
-import { HistoryCompacted, type ChangeReader, type KeyRange, type LogFeed } from '@htkv/storage';
-import { isShortage } from '@htkv/storage/internal';
+import {
+  HistoryCompacted,
+  isShortage,
+  type ChangeReader,
+  type KeyRange,
+  type LogFeed,
+} from '@htkv/storage/internal';
 import type { Change, ChangeSource } from '@htkv/store';
 
 import type { OpenSource, OpenSources } from './open-sources.ts';

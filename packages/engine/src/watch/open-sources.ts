@@ -3,8 +3,7 @@
  * before it removes them. So it first lets the sources of all threads read ahead, and only a stream that lags by more than it can
  * buffer loses its history.
  */
-import type { LogStore } from '@htkv/storage';
-import { followReaders, readerThreadsOf, type ReaderThreads } from '@htkv/storage/internal';
+import { followReaders, readerThreadsOf, type LogStore, type ReaderThreads } from '@htkv/storage/internal';
 
 import type { Environment } from '../base/environment.ts';
 import { UnreadHistory } from './unread-history.ts';

@@ -3,7 +3,7 @@
  * read, unless they lag far behind. And a source reads a burst without a pause, since another may come in each turn of the
  * event loop. A store in a directory counts no bursts, and leaves what is unread only when it gives up its history for memory.
  */
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 
 import type { Environment } from '../base/environment.ts';
 

@@ -3,8 +3,8 @@
  * of them, and only the streams with a matching key are woken: a commit costs the same however many streams
  * wait for other keys.
  */
-import { keyText } from '@htkv/state';
-import type { ChangeQuery, ChangeReader, KeyRange, LogFeed } from '@htkv/storage';
+import { keyText } from '@htkv/state/internal';
+import type { ChangeQuery, ChangeReader, KeyRange, LogFeed } from '@htkv/storage/internal';
 import { isInside } from '@htkv/store/internal';
 
 import type { Environment } from '../base/environment.ts';

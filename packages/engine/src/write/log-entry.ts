@@ -1,16 +1,6 @@
 /** The entries of a replicated log: each is decided as a whole, and then applied as one atomic unit. */
 import {
-  isCancelled,
-  ArgumentTypeError,
-  batchConditionsHold,
-  changesState,
-  checkTimestamp,
   compareBytes,
-  decide,
-  isPresent,
-  isStamped,
-  keyText,
-  StateMachine,
   type ApplyOutcome,
   type BatchCommand,
   type Command,
@@ -23,15 +13,25 @@ import {
   type StatePort,
 } from '@htkv/state';
 import {
+  isCancelled,
+  ArgumentTypeError,
+  batchConditionsHold,
+  changesState,
+  checkTimestamp,
+  decide,
+  isPresent,
+  isStamped,
+  keyText,
+  StateMachine,
+} from '@htkv/state/internal';
+import {
   checkKnownOptions,
-  checkRange,
-  commandFrom,
   type BatchInput,
   type CommandInput,
   type Commit,
   type SingleInput,
 } from '@htkv/store';
-import { checkFunction, isInside, withoutHoles } from '@htkv/store/internal';
+import { checkFunction, checkRange, commandFrom, isInside, withoutHoles } from '@htkv/store/internal';
 
 /** The outcome of each command. A batch has an array with one outcome per item. */
 export type EntryOutcomes = readonly (ApplyOutcome | readonly ApplyOutcome[])[];

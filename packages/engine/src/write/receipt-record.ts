@@ -1,11 +1,13 @@
 /** Adds the record of a receipt to the batch of its commit. */
-import { ArgumentRangeError, joinBytes, type ApplyOutcome, type SetCommand } from '@htkv/state';
-import type { LogStore } from '@htkv/storage';
-import { commandFrom, type Commit, type Receipt } from '@htkv/store';
+import type { ApplyOutcome, SetCommand } from '@htkv/state';
+import { ArgumentRangeError, joinBytes } from '@htkv/state/internal';
+import type { LogStore } from '@htkv/storage/internal';
+import type { Commit, Receipt } from '@htkv/store';
 import {
   bucketOf,
   bucketWith,
   checkFunction,
+  commandFrom,
   receiptIn,
   sliceOf,
   type BucketedReceipt,

@@ -2,9 +2,9 @@
  * The system key in which a continuous backup says how far it has shipped. The engine reads it when it opens, so the
  * history after that point is held also before the backup runs again.
  */
-import { firstForm, systemKey, utf8, type Mutation } from '@htkv/state';
-import type { LogStore } from '@htkv/storage';
-import { holdHistory, storeIdOf } from '@htkv/storage/internal';
+import { utf8, type Mutation } from '@htkv/state';
+import { firstForm, systemKey } from '@htkv/state/internal';
+import { holdHistory, storeIdOf, type LogStore } from '@htkv/storage/internal';
 import { BACKUP_KEYS } from '@htkv/store/internal';
 
 import type { LogEntry } from './log-entry.ts';

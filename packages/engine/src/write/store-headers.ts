@@ -1,7 +1,6 @@
 /** The newest records of the store, for checking the conditions of a batch. Requires the writer lock. */
 import type { Command, EntryHead, KeyBounds, StatePort } from '@htkv/state';
-import type { KeyRange, LogStore } from '@htkv/storage';
-import { EVERY_KEY } from '@htkv/storage/internal';
+import { EVERY_KEY, type KeyRange, type LogStore } from '@htkv/storage/internal';
 
 /** Keys of a range that are looked up at a time. */
 const KEYS_PER_STEP = 1024;

@@ -4,12 +4,13 @@
  */
 import { errorOf, resultOf, resultOfSync } from '@htkv/development/results';
 import { text, textEntries } from '@htkv/development/text';
-import { SubmittedWrites, type SingleNodeEngine } from '@htkv/engine';
+import type { SingleNodeEngine } from '@htkv/engine';
 import { digestState } from '@htkv/state';
 import { beforeEach, describe, expect, test } from 'vitest';
 
 import { ReplicatedLog } from '../replicated-log.ts';
 import { SimulatedMachine } from '../simulated-machine.ts';
+import { SubmittedWrites } from '../submitted-writes.ts';
 
 let machine: SimulatedMachine;
 let engine: SingleNodeEngine;

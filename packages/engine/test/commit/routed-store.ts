@@ -3,8 +3,7 @@
  * from outside, by who makes the call, so the record does not depend on what the policy believes.
  */
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
-import type { CommitMemory, CommitRunner } from '@htkv/storage';
-import { CommitWork } from '@htkv/storage/internal';
+import { CommitWork, type CommitMemory, type CommitRunner } from '@htkv/storage/internal';
 import { SeededRandom, type FileCallKind } from '@htkv/storage/testing';
 
 import { LateSyncFileSystem } from '../late-sync-file-system.ts';

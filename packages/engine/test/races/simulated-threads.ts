@@ -3,8 +3,7 @@
  * its own event loop and its own faults. The commit thread does its real work, when a test says so or a thread waits for it.
  */
 import { SingleNodeEngine, type EngineHandle, type Environment, type StoreConfig } from '@htkv/engine';
-import type { CommitMemory, CommitRunner } from '@htkv/storage';
-import { CommitWork, joinStore } from '@htkv/storage/internal';
+import { CommitWork, joinStore, type CommitMemory, type CommitRunner } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem, type FileCallKind } from '@htkv/storage/testing';
 
 import { continuations, DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';

@@ -3,7 +3,7 @@ import { AT_MEMORY } from '@htkv/development/durability';
 import { resultOfSync } from '@htkv/development/results';
 import { forSeeds } from '@htkv/development/trials';
 import { SingleNodeEngine, type RangeOptions, type StoreConfig } from '@htkv/engine';
-import { LogStore } from '@htkv/storage';
+import { LogStore } from '@htkv/storage/internal';
 import { SeededRandom } from '@htkv/storage/testing';
 import { collectInSlices, skipInSlices } from '@htkv/store/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';

@@ -2,7 +2,7 @@
 import { AT_MEMORY } from '@htkv/development/durability';
 import { resultOf, resultOfSync } from '@htkv/development/results';
 import type { StoreConfig } from '@htkv/engine';
-import { checkStore } from '@htkv/storage';
+import { checkStore } from '@htkv/storage/internal';
 import { expect, test } from 'vitest';
 
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';

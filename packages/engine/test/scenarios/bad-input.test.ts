@@ -4,10 +4,11 @@
  */
 
 import { errorOf } from '@htkv/development/results';
-import { KEY_BYTES_MAX, SingleNodeEngine, SubmittedWrites, VALUE_BYTES_MAX } from '@htkv/engine';
+import { KEY_BYTES_MAX, SingleNodeEngine, VALUE_BYTES_MAX } from '@htkv/engine';
 import { beforeEach, describe, expect, test } from 'vitest';
 
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
+import { SubmittedWrites } from '../submitted-writes.ts';
 
 /** What no type would let through, for callers without types. */
 const untyped = (value: unknown): never => value as never;

@@ -4,8 +4,8 @@
  */
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 import { endInlineSyncs } from '@htkv/engine/internal';
-import { checkStore, readSegment, type FileSystem } from '@htkv/storage';
-import { LogSalvage } from '@htkv/storage/internal';
+import { checkStore, LogSalvage, readSegment } from '@htkv/storage/internal';
+import type { FileSystem } from '@htkv/storage';
 import { SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test } from 'vitest';
 

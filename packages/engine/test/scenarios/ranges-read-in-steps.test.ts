@@ -5,7 +5,7 @@
  */
 import { resultOf, resultOfSync } from '@htkv/development/results';
 import { text, texts } from '@htkv/development/text';
-import { LogStore } from '@htkv/storage';
+import { LogStore } from '@htkv/storage/internal';
 import { SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test, vi } from 'vitest';
 

@@ -7,8 +7,7 @@ import { deepStrictEqual, match, ok, strictEqual } from 'node:assert';
 import { text } from '@htkv/development/text';
 import type { SingleNodeEngine, StoreConfig, SyncStore } from '@htkv/engine';
 import { installBackup, publicKey, salvageInto } from '@htkv/engine/internal';
-import { checkStore } from '@htkv/storage';
-import { isDamage } from '@htkv/storage/internal';
+import { checkStore, isDamage } from '@htkv/storage/internal';
 
 import { DIRECTORY, type SimulatedMachine } from '../simulated-machine.ts';
 import { SYSTEM } from './life.ts';

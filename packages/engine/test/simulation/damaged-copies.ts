@@ -1,8 +1,9 @@
 /** Ends a life, and damages copies of its store one at a time; `damage-checks.ts` says what must hold of each. */
 import { harmOneFile, kindOf, type DirectoryImage, type Harm } from '@htkv/development/damage';
 import { text } from '@htkv/development/text';
-import { splitSystemKey } from '@htkv/state';
-import { salvageRecords, surveyStore, type File } from '@htkv/storage';
+import { splitSystemKey } from '@htkv/state/internal';
+import { salvageRecords, surveyStore } from '@htkv/storage/internal';
+import type { File } from '@htkv/storage';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';

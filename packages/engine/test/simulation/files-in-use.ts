@@ -1,5 +1,5 @@
 /** Checks the worst power failure after files were removed: the removals have reached the disk, and nothing else has. */
-import { surveyStore } from '@htkv/storage';
+import { surveyStore } from '@htkv/storage/internal';
 import type { SeededRandom } from '@htkv/storage/testing';
 
 import { DIRECTORY, type SimulatedMachine } from '../simulated-machine.ts';

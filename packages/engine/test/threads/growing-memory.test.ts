@@ -10,7 +10,7 @@ const KEYS = 6000;
 
 function indexBytes({ handle }: SharedEngine): number[] {
   const { indexTables, ordered } = handle.store.memory;
-  return [indexTables!.first, indexTables!.second, ordered.buffer].map(({ byteLength }) => byteLength);
+  return [indexTables.first, indexTables.second, ordered.buffer].map(({ byteLength }) => byteLength);
 }
 
 test('both indexes grow in whichever thread needs it', async () => {

@@ -4,11 +4,12 @@
  */
 import { resultOf } from '@htkv/development/results';
 import { text } from '@htkv/development/text';
-import { SubmittedWrites, type KvTransaction, type SingleNodeEngine } from '@htkv/engine';
+import type { KvTransaction, SingleNodeEngine } from '@htkv/engine';
 import { beforeEach, expect, test } from 'vitest';
 
 import { ReplicatedLog } from '../replicated-log.ts';
 import { continuations, SimulatedMachine } from '../simulated-machine.ts';
+import { SubmittedWrites } from '../submitted-writes.ts';
 
 let machine: SimulatedMachine;
 let engine: SingleNodeEngine;

@@ -6,12 +6,13 @@
 import { AT_MEMORY } from '@htkv/development/durability';
 import { errorOf, resultOf, resultOfSync } from '@htkv/development/results';
 import { text, textEntries } from '@htkv/development/text';
-import { SubmittedWrites, type KvTransaction, type SingleNodeEngine } from '@htkv/engine';
+import type { KvTransaction, SingleNodeEngine } from '@htkv/engine';
 import { digestState } from '@htkv/state';
 import { beforeEach, describe, expect, test } from 'vitest';
 
 import { ReplicatedLog } from '../replicated-log.ts';
 import { continuations, SimulatedMachine } from '../simulated-machine.ts';
+import { SubmittedWrites } from '../submitted-writes.ts';
 
 let machine: SimulatedMachine;
 let engine: SingleNodeEngine;

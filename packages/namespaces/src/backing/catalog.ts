@@ -11,7 +11,8 @@ import type {
   SyncStore,
   WatchOptions,
 } from '@htkv/engine';
-import { CodedError, joinBytes, startsWith, type KeyCondition } from '@htkv/state';
+import { CodedError, startsWith, type KeyCondition } from '@htkv/state';
+import { joinBytes } from '@htkv/state/internal';
 import {
   NAMESPACE_COUNTED_FORM,
   NAMESPACE_KEYS,

@@ -1,6 +1,7 @@
 /** The keys of a view and its system keys, in an engine that this thread may reach without waiting. */
 import type { Awaitable, CommitOptions, Entry, KvStore, SingleInput } from '@htkv/engine';
-import { copyBytes, systemKey, type KeyCondition, type SingleCommand } from '@htkv/state';
+import type { KeyCondition, SingleCommand } from '@htkv/state';
+import { copyBytes, systemKey } from '@htkv/state/internal';
 import {
   isPrefixOfSystem,
   pooledKey,

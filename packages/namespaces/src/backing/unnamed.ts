@@ -2,7 +2,7 @@
  * Namespaces that have keys and no name: its record is damaged, or a salvage or an outdated copy lacks it. Only a mark in the
  * catalog deletes keys, so these stay until they are named or deleted on purpose.
  */
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 
 import { unnamedNotFound } from '../base/failure.ts';
 import type { Backing } from './backing.ts';

@@ -1,6 +1,6 @@
 /** The options of the calls of a namespace and of its storage. */
-import { checkKnownOptions, type RangeOptions } from '@htkv/engine/store';
-import { ArgumentRangeError, ArgumentTypeError, checkTimestamp } from '@htkv/state';
+import { checkKnownOptions, type RangeOptions } from '@htkv/store';
+import { ArgumentRangeError, ArgumentTypeError, checkTimestamp } from '@htkv/state/internal';
 import { checkMilliseconds, plainRange } from '@htkv/store/internal';
 
 export interface SetOptions {

@@ -1,5 +1,6 @@
 /** The operating errors of namespaces. */
-import { ArgumentRangeError, CodedError } from '@htkv/state';
+import { CodedError } from '@htkv/state';
+import { ArgumentRangeError } from '@htkv/state/internal';
 
 /** The storage is closed; nothing was done. */
 export function storageClosed(): CodedError {

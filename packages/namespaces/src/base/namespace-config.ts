@@ -1,6 +1,6 @@
 /** The name and the settings of a namespace. */
-import { checkKnownOptions, keyBytes } from '@htkv/engine/store';
-import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+import { checkKnownOptions, keyBytes } from '@htkv/store';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state/internal';
 import { checkInteger } from '@htkv/store/internal';
 
 export interface NamespaceConfig {

@@ -1,7 +1,7 @@
 /** Checks the keys or entries of a call for several keys. Throws a `TypeError` or `RangeError`. */
 import type { BytesLike } from '@htkv/engine';
-import { valueBytes } from '@htkv/engine/store';
-import { ArgumentTypeError } from '@htkv/state';
+import { valueBytes } from '@htkv/store';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { withoutHoles } from '@htkv/store/internal';
 
 export function keysOf(keys: Iterable<BytesLike>): BytesLike[] {

@@ -1,5 +1,5 @@
 /** What the calls for several keys return. */
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 
 /** Whether one failed item fails the whole batch. */
 export type BatchMode = 'allOrNothing' | 'bestEffort';

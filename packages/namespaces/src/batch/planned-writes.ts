@@ -1,6 +1,7 @@
 /** Plans a writing call from the current entries of its keys. It writes nothing itself. */
 import type { BytesLike, Entry } from '@htkv/engine';
-import { keyText, type CodedError } from '@htkv/state';
+import type { CodedError } from '@htkv/state';
+import { keyText } from '@htkv/state/internal';
 
 import { keyAbsent, namespaceFull, totalTooLarge, valueTooLarge } from '../base/failure.ts';
 import type { NamespaceConfig, NamespaceStats } from '../base/namespace-config.ts';

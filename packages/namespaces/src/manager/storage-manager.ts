@@ -3,7 +3,7 @@
  * written is on disk when it resolves; snapshots are for copying, and for going back.
  */
 import type { KvStore } from '@htkv/engine';
-import { checkKnownOptions } from '@htkv/engine/store';
+import { checkKnownOptions } from '@htkv/store';
 import { errorCode } from '@htkv/state';
 import { nextAttempt, WriteLog, type EngineOwner } from '@htkv/store/internal';
 

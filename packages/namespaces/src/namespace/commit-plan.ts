@@ -1,6 +1,6 @@
 /** How the result of a write to a namespace follows from the store's commit, which lacks its refused commands and has the totals. */
 import type { Commit } from '@htkv/engine';
-import { changesState } from '@htkv/state';
+import { changesState } from '@htkv/state/internal';
 import { sliceOf } from '@htkv/store/internal';
 
 /** A server keeps this as JSON. */

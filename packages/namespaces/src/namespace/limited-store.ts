@@ -15,7 +15,8 @@ import type {
   StoreWatch,
   WatchOptions,
 } from '@htkv/engine';
-import { BaseStore, commitCommand, keyBytes } from '@htkv/engine/store';
+import { BaseStore, keyBytes } from '@htkv/store';
+import type { CodedError, SingleCommand } from '@htkv/state';
 import {
   isCancelled,
   changesState,
@@ -23,10 +24,9 @@ import {
   keyText,
   splitSystemKey,
   withOwnBytes,
-  type CodedError,
-  type SingleCommand,
-} from '@htkv/state';
+} from '@htkv/state/internal';
 import {
+  commitCommand,
   countInSlices,
   hasMembers,
   mayBeRefused,

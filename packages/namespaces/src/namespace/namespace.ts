@@ -13,8 +13,9 @@ import type {
   StoreWatch,
   WatchOptions,
 } from '@htkv/engine';
-import { keyBytes, valueBytes } from '@htkv/engine/store';
-import { ArgumentRangeError, errorCode, firstForm, keyText, withOwnBytes } from '@htkv/state';
+import { keyBytes, valueBytes } from '@htkv/store';
+import { errorCode } from '@htkv/state';
+import { ArgumentRangeError, firstForm, keyText, withOwnBytes } from '@htkv/state/internal';
 import { nextAttempt, pooledCopy, pooledValue, whenReady } from '@htkv/store/internal';
 
 import { MEDIA_TYPES } from '../backing/key-layout.ts';

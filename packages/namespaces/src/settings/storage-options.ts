@@ -1,7 +1,7 @@
 /** The options of a storage. */
-import { checkKnownOptions } from '@htkv/engine/store';
+import { checkKnownOptions } from '@htkv/store';
 import type { KvStore } from '@htkv/engine';
-import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state/internal';
 import { checkStore, TIMER_MS_MAX } from '@htkv/store/internal';
 
 import type { EngineOptions } from '../backing/engine-folder.ts';

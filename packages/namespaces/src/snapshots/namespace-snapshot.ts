@@ -10,7 +10,6 @@
  * ```
  */
 import {
-  firstForm,
   errorCode,
   restoreSnapshot,
   serializeSnapshot,
@@ -18,6 +17,7 @@ import {
   type SnapshotChunks,
   type SnapshotRecord,
 } from '@htkv/state';
+import { firstForm } from '@htkv/state/internal';
 
 import { snapshotDamaged } from '../base/failure.ts';
 import type { NamespaceConfig } from '../base/namespace-config.ts';

@@ -10,7 +10,8 @@ import { link, mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 
 import { replaceFile, retriedAsync } from '@htkv/engine/internal';
-import { ArgumentRangeError, ArgumentTypeError, errorCode } from '@htkv/state';
+import { errorCode } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state/internal';
 
 import { noSnapshotDir, saveFailed, snapshotNotFound } from '../base/failure.ts';
 

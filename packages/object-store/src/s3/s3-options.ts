@@ -1,5 +1,5 @@
 /** The options that name a bucket, and say how to talk to it. */
-import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state/internal';
 
 export interface S3Credentials {
   readonly accessKeyId: string;

@@ -2,7 +2,8 @@
 import { resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { makeDirectory } from '@htkv/engine/internal';
-import { ArgumentRangeError, ArgumentTypeError, CodedError } from '@htkv/state';
+import { CodedError } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state/internal';
 import { checkKnownOptions } from '@htkv/store';
 import { hasMembers, reasonOf, shown } from '@htkv/store/internal';
 

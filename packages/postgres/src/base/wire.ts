@@ -1,6 +1,7 @@
 /** Keys, arrays and rows as PostgreSQL takes and returns them. Parameters are binary, and results are text. */
-import { keyText, type Entry } from '@htkv/state';
-import type { KeyRange } from '@htkv/store';
+import type { Entry } from '@htkv/state';
+import { keyText } from '@htkv/state/internal';
+import type { KeyRange } from '@htkv/store/internal';
 
 /** The first byte of a stored key. */
 export type Space = typeof USER_KEYS | typeof SYSTEM_KEYS;

@@ -1,15 +1,10 @@
 /** Checks a commit, and turns it into the items that the database takes. */
 import { createHash } from 'node:crypto';
 
-import {
-  atomicityOf,
-  type BatchCommand,
-  ArgumentRangeError,
-  CodedError,
-  type SingleCommand,
-} from '@htkv/state';
-import { checkRange, keyBytes, type CommitOptions, type RangeContent } from '@htkv/store';
-import { unsupported } from '@htkv/store/internal';
+import { type BatchCommand, CodedError, type SingleCommand } from '@htkv/state';
+import { atomicityOf, ArgumentRangeError } from '@htkv/state/internal';
+import { keyBytes, type CommitOptions, type RangeContent } from '@htkv/store';
+import { checkRange, unsupported } from '@htkv/store/internal';
 
 import { COMMIT_BYTES_MAX, ITEM_BYTES, KEY_BYTES_MAX, VALUE_BYTES_MAX, VERSION_MAX } from '../base/limits.ts';
 import {

@@ -1,5 +1,5 @@
 /** Reads the URL of a store. No error repeats any part of it, because a mistyped URL may have its password anywhere. */
-import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state/internal';
 import { kindOf } from '@htkv/store/internal';
 
 import { checkedSchema, DEFAULT_SCHEMA } from '../schema/schema-sql.ts';

@@ -2,7 +2,8 @@
  * Loads the optional package `pg`. The main entry reaches this module, so the import is hidden from bundlers, which would warn
  * about it in programs that have no use for it. A bundled program passes the package as an option.
  */
-import { ArgumentTypeError, CodedError, errorCode } from '@htkv/state';
+import { CodedError, errorCode } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import type pg from 'pg';
 
 export type Library = Pick<typeof pg, 'Client'>;

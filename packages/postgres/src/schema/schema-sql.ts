@@ -1,5 +1,5 @@
 /** The script that creates a store, or brings it to the format of this release. */
-import { ArgumentRangeError } from '@htkv/state';
+import { ArgumentRangeError } from '@htkv/state/internal';
 
 import { CHANGES } from './changes.ts';
 import { COMMIT_RULES } from './commit-rules.ts';

@@ -1,13 +1,9 @@
 /** One handle of a store in a schema of a PostgreSQL database. Any number of processes on any number of machines may have one. */
-import { atomicityOf, CodedError, copyBytes, type ApplyOutcome, type Entry } from '@htkv/state';
+import { CodedError, type ApplyOutcome, type Entry } from '@htkv/state';
+import { atomicityOf, copyBytes } from '@htkv/state/internal';
 import {
-  commitCommand,
-  allKeyBytes,
   BaseStore,
-  checkFollow,
-  checkRange,
   keyBytes,
-  PartOfStore,
   valueBytes,
   type BytesLike,
   type Commit,
@@ -25,11 +21,16 @@ import {
   type WatchOptions,
 } from '@htkv/store';
 import {
+  allKeyBytes,
+  checkFollow,
+  checkRange,
+  commitCommand,
   commitWithoutStale,
-  inMilliseconds,
   durabilityOf,
   GatheredReads,
+  inMilliseconds,
   MappedRange,
+  PartOfStore,
   prefixOfSystem,
   setCommand,
   STORE_IDENTITY,

@@ -1,5 +1,5 @@
 /** Opens a store in PostgreSQL. */
-import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state/internal';
 import { checkKnownOptions } from '@htkv/store';
 import { checkInteger, checkNumber, isForCopy, kindOf, TIMER_MS_MAX } from '@htkv/store/internal';
 

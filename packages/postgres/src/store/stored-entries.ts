@@ -1,7 +1,15 @@
 /** The reads of one key space. No reply is much larger than {@link REPLY_BYTES}, or than one value. */
 import type { Entry } from '@htkv/state';
-import { checkRange, type CheckedRange, type RangeOptions, type StoreRange } from '@htkv/store';
-import { PagedRange, untilAborted, type KeyHead, type Link, type SkippedRange } from '@htkv/store/internal';
+import type { RangeOptions, StoreRange } from '@htkv/store';
+import {
+  checkRange,
+  PagedRange,
+  untilAborted,
+  type CheckedRange,
+  type KeyHead,
+  type Link,
+  type SkippedRange,
+} from '@htkv/store/internal';
 
 import {
   byteaArray,

@@ -1,5 +1,5 @@
 /** A watch: a position in the history, for which the feed reads while the watch waits. A lost connection costs it only time. */
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import type { Change, ExpireChange, ExpiryWatchOptions, Position } from '@htkv/store';
 import {
   BufferedStream,

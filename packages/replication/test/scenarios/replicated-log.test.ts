@@ -17,12 +17,12 @@ import {
   decodeCommand,
   digestState,
   encodeCommand,
-  isStamped,
   KvState,
   stampCommand,
   utf8,
   VersionCounter,
 } from '@htkv/state';
+import { isStamped } from '@htkv/state/internal';
 import { expect, test } from 'vitest';
 
 import { KvStore } from '../kv-store.ts';

@@ -4,7 +4,7 @@
  */
 import type { ClusterStore } from '@htkv/cluster';
 import type { KvStore, RangeOptions, SingleNodeEngine, StoreSupport } from '@htkv/engine';
-import { BaseStore } from '@htkv/engine/store';
+import { BaseStore } from '@htkv/store';
 import { hasMembers, skipKeys, type SkippedRange } from '@htkv/store/internal';
 import type { TieredStore } from '@htkv/tiering';
 

@@ -2,7 +2,7 @@
 import { Buffer } from 'node:buffer';
 
 import type { Commit, CommitOptions, Entry, KvStore, SingleInput, StoreSupport } from '@htkv/engine';
-import { BaseStore } from '@htkv/engine/store';
+import { BaseStore } from '@htkv/store';
 
 import { conditionFailed, notSupported } from '../base/http-failure.ts';
 import { holds } from '../wire/entity-tag.ts';

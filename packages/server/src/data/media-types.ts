@@ -5,7 +5,7 @@
  */
 import type { Awaitable, Commit, Entry, KvStore, RangeOptions, SingleInput } from '@htkv/engine';
 import { catchDamage } from '@htkv/engine/internal';
-import { firstForm } from '@htkv/engine/store';
+import { firstForm } from '@htkv/store/internal';
 
 import { canHaveType, MEDIA_TYPES } from './system-keys.ts';
 

@@ -1,8 +1,6 @@
 /** The keys of one request as a `KvStore`, so that the code of collections and queues runs within the request's permissions. */
 import {
   BaseStore,
-  checkRange,
-  commitCommand,
   keyBytes,
   type BytesLike,
   type Commit,
@@ -13,7 +11,7 @@ import {
   type StoreRange,
   type StoreSupport,
 } from '@htkv/store';
-import { PagedRange, unsupported } from '@htkv/store/internal';
+import { checkRange, commitCommand, PagedRange, unsupported } from '@htkv/store/internal';
 
 import type { Access, UserData } from './user-data.ts';
 

@@ -20,8 +20,8 @@ import type {
 } from '@htkv/engine';
 import { errorCode } from '@htkv/engine';
 import { isDamage } from '@htkv/engine/internal';
-import { checkRange } from '@htkv/store';
 import {
+  checkRange,
   countInSlices,
   definedBounds,
   nextAttempt,

@@ -1,6 +1,6 @@
 /** What the server keeps of a write with an `Idempotency-Key`, as JSON. */
 import type { Commit } from '@htkv/engine';
-import { firstForm } from '@htkv/engine/store';
+import { firstForm } from '@htkv/store/internal';
 import type { CommitPlan } from '@htkv/namespaces/internal';
 
 export interface KeptWrite {

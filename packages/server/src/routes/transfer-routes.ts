@@ -1,8 +1,7 @@
 /** `/export`, `/import` and `/admin/backup`: many entries as a stream of any length. */
 import { Readable } from 'node:stream';
 
-import { checkRange } from '@htkv/store';
-import { isInside, TIER_KEYS } from '@htkv/store/internal';
+import { checkRange, isInside, TIER_KEYS } from '@htkv/store/internal';
 import { isLostValue } from '@htkv/tiering/internal';
 import {
   COUNTER_KEY,

@@ -6,8 +6,7 @@ import { Buffer } from 'node:buffer';
 import { createHash } from 'node:crypto';
 
 import type { RangeOptions } from '@htkv/engine';
-import { checkRange } from '@htkv/store';
-import { PagedRange } from '@htkv/store/internal';
+import { checkRange, PagedRange } from '@htkv/store/internal';
 
 import { HttpFailure, invalidRequest } from '../base/http-failure.ts';
 

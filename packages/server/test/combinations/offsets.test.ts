@@ -3,7 +3,7 @@ import { HttpStore } from '@htkv/client';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { Resources } from '@htkv/development/resources';
 import { collection } from '@htkv/documents';
-import { LogStore } from '@htkv/storage';
+import { LogStore } from '@htkv/storage/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { served } from '../served.ts';

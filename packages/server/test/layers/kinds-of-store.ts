@@ -8,7 +8,7 @@ import { ClusterStore } from '@htkv/cluster';
 import { MemoryLog } from '@htkv/cluster/testing';
 import { HAS_POSTGRES } from '@htkv/development/postgres-server';
 import type { KvStore } from '@htkv/engine';
-import { openShared } from '@htkv/server';
+import { openShared } from '@htkv/shared-store';
 import { onTestFinished } from 'vitest';
 
 import { freshDirectory } from '../fresh-directory.ts';

@@ -6,7 +6,8 @@ import { stallWatches } from '@htkv/development/failing-watches';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { until } from '@htkv/development/real-time';
 import { StorageManager } from '@htkv/namespaces';
-import { openShared, serveStore } from '@htkv/server';
+import { serveStore } from '@htkv/server';
+import { openShared } from '@htkv/shared-store';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { request } from '../request.ts';

@@ -4,7 +4,8 @@
  * writes to these shards.
  */
 import type { Commit } from '@htkv/engine';
-import { keyText, type SingleCommand } from '@htkv/state';
+import type { SingleCommand } from '@htkv/state';
+import { keyText } from '@htkv/state/internal';
 import { wait, type Steps } from '@htkv/store/internal';
 
 import { batchUnfinished, isOutOfSpace } from '../base/failure.ts';

@@ -3,15 +3,8 @@
  * its part. Requires that nothing else writes to these shards.
  */
 import type { ApplyOutcome, Commit } from '@htkv/engine';
-import {
-  isCancelled,
-  isConditional,
-  changesState,
-  digestVersions,
-  type BatchCommand,
-  type KeyCondition,
-  type SingleCommand,
-} from '@htkv/state';
+import { digestVersions, type BatchCommand, type KeyCondition, type SingleCommand } from '@htkv/state';
+import { isCancelled, isConditional, changesState } from '@htkv/state/internal';
 import { catchDamage, mayBeRefused, wait, type Steps } from '@htkv/store/internal';
 
 import { notSupported } from '../base/failure.ts';

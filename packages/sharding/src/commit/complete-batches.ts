@@ -3,7 +3,8 @@
  * thread, and after a shard has failed to write its part. Requires that nothing else writes to the shards.
  */
 import type { Awaitable, SingleInput } from '@htkv/engine';
-import { firstForm, type DeleteCommand, type SetCommand, type SingleCommand } from '@htkv/state';
+import type { DeleteCommand, SetCommand, SingleCommand } from '@htkv/state';
+import { firstForm } from '@htkv/state/internal';
 import { catchDamage, isUnreadableKey, wait, type Steps } from '@htkv/store/internal';
 
 import {

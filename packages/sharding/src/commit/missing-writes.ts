@@ -3,9 +3,9 @@
  * other writes of their keys are refused, so that no call can tell an unfinished batch from a finished one.
  */
 import type { Entry, RangeOptions } from '@htkv/engine';
-import { checkRange } from '@htkv/engine/store';
-import { compareBytes, isExpired, keyText, splitSystemKey, type SingleCommand } from '@htkv/state';
-import { isInside } from '@htkv/store/internal';
+import { compareBytes, type SingleCommand } from '@htkv/state';
+import { isExpired, keyText, splitSystemKey } from '@htkv/state/internal';
+import { checkRange, isInside } from '@htkv/store/internal';
 
 import type { RoutedKey } from '../placement/routed-key.ts';
 import type { BatchRecord } from '../records/batch-record.ts';

@@ -1,6 +1,6 @@
 /** Keys as commands have them: those of users, and system keys, which name their package. */
 import type { KvStore } from '@htkv/engine';
-import { splitSystemKey, systemKey } from '@htkv/state';
+import { splitSystemKey, systemKey } from '@htkv/state/internal';
 
 import { keyHash } from './key-hash.ts';
 

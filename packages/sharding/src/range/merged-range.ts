@@ -1,6 +1,7 @@
 /** Reads a range of several shards as one, in key order. */
 import type { Awaitable, KvStore, RangeOptions } from '@htkv/engine';
-import { compareBytes, equalBytes, type Entry } from '@htkv/state';
+import { compareBytes, type Entry } from '@htkv/state';
+import { equalBytes } from '@htkv/state/internal';
 import { wait, type RangePage, type Steps } from '@htkv/store/internal';
 
 import type { Shard } from '../shard/shard.ts';

@@ -3,9 +3,15 @@
  * earliest of their ends is the next position. Keys are spread evenly, so a few rounds suffice.
  */
 import type { KvStore, RangeOptions } from '@htkv/engine';
-import { checkRange } from '@htkv/engine/store';
 import { compareBytes } from '@htkv/state';
-import { countInSlices, optionsOf, ReadSlices, skipKeys, type SkippedRange } from '@htkv/store/internal';
+import {
+  checkRange,
+  countInSlices,
+  optionsOf,
+  ReadSlices,
+  skipKeys,
+  type SkippedRange,
+} from '@htkv/store/internal';
 
 /** A shard lists fewer keys as quickly as it counts them. */
 const SHARE_MIN = 256;

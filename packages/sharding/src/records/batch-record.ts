@@ -12,7 +12,8 @@
  */
 import { Buffer } from 'node:buffer';
 
-import { firstForm, decodeCommand, encodeCommand, type SingleCommand } from '@htkv/state';
+import { decodeCommand, encodeCommand, type SingleCommand } from '@htkv/state';
+import { firstForm } from '@htkv/state/internal';
 
 import { recordCorrupt } from '../base/failure.ts';
 import { Layout } from '../placement/layout.ts';

@@ -1,6 +1,6 @@
 /** The system keys that say which stores are the shards, and which of them has a key. */
 import type { Entry, KvStore } from '@htkv/engine';
-import { firstForm } from '@htkv/state';
+import { firstForm } from '@htkv/state/internal';
 import { catchDamage, SHARD_KEYS } from '@htkv/store/internal';
 
 import { recordCorrupt } from '../base/failure.ts';

@@ -1,5 +1,4 @@
 /** One of the stores that a sharded store is made of: an engine or any other store, or a prefixed view of either. */
-import { commitCommand } from '@htkv/engine';
 import type {
   Awaitable,
   ChangeFilter,
@@ -19,9 +18,9 @@ import {
   type KeySpace,
   type PendingWrites,
 } from '@htkv/engine/internal';
-import { keyBytes, type KeyPrefix } from '@htkv/engine/store';
-import { systemKey } from '@htkv/state';
-import { isPrefixedView, PrefixedSnapshot } from '@htkv/store/internal';
+import { keyBytes } from '@htkv/store';
+import { systemKey } from '@htkv/state/internal';
+import { commitCommand, isPrefixedView, PrefixedSnapshot, type KeyPrefix } from '@htkv/store/internal';
 
 import { isOutOfSpace } from '../base/failure.ts';
 import { BATCHES, RECORDS } from '../records/records.ts';

@@ -4,7 +4,7 @@
  */
 import type { Awaitable, KvStore } from '@htkv/engine';
 import { isEngine, isKeySpace, shareDevice, withWriterLock } from '@htkv/engine/internal';
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { run, runAtOnce, type Steps } from '@htkv/store/internal';
 
 import { notSupported, shardUncertain } from '../base/failure.ts';

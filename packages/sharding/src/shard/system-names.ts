@@ -2,7 +2,8 @@
  * The names of packages that have system keys in the store: a resize has to move those keys too. The first
  * shard records each name before its first key is written.
  */
-import { splitSystemKey, type BatchCommand } from '@htkv/state';
+import type { BatchCommand } from '@htkv/state';
+import { splitSystemKey } from '@htkv/state/internal';
 
 import { setRecord } from '../records/records.ts';
 import type { Shard } from './shard.ts';

@@ -1,7 +1,7 @@
 /** A snapshot of a shard with the writes that it lacks. */
 import type { BytesLike, Entry, KvSnapshot, RangeOptions, RangeReader } from '@htkv/engine';
-import { allKeyBytes, keyBytes } from '@htkv/engine/store';
-import { decodeText, mappedReader } from '@htkv/store/internal';
+import { keyBytes } from '@htkv/store';
+import { allKeyBytes, decodeText, mappedReader } from '@htkv/store/internal';
 
 import type { Patch } from '../commit/missing-writes.ts';
 import { MergedReader } from './merged-reader.ts';

@@ -1,7 +1,8 @@
 /** The `clear` of shards that are engines: in one batch if the range fits, and otherwise in batches that are atomic each. */
 import type { DurabilityOption, KvStore, RangeOptions } from '@htkv/engine';
 import { spareMemoryIn } from '@htkv/engine/internal';
-import { withOwnBytes, type ApplyOutcome, type DeleteCommand } from '@htkv/state';
+import type { ApplyOutcome, DeleteCommand } from '@htkv/state';
+import { withOwnBytes } from '@htkv/state/internal';
 import {
   checkDefinedBounds,
   checkSubmitOptions,

@@ -3,7 +3,8 @@ import { BroadcastChannel, receiveMessageOnPort } from 'node:worker_threads';
 
 import { SingleNodeEngine, type EngineHandle, type KvStore } from '@htkv/engine';
 import { isEngine } from '@htkv/engine/internal';
-import { ArgumentTypeError, assert, CodedError } from '@htkv/state';
+import { assert, CodedError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 
 import type { Shards } from '../shard/shards.ts';
 

@@ -1,6 +1,6 @@
 /** Opens the shards of a store: finds out how many there are, and completes what a crash has interrupted. */
 import type { Awaitable, KvStore } from '@htkv/engine';
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { realTime, run } from '@htkv/store/internal';
 
 import { isOutOfSpace, shardMissing, shardUncertain, wrongShard } from '../base/failure.ts';

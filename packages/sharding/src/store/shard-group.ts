@@ -7,7 +7,7 @@
  */
 import type { Awaitable, Commit, CommitOptions, Durability, KvStore, SingleInput } from '@htkv/engine';
 import type { PendingWrites } from '@htkv/engine/internal';
-import { withOwnBytes } from '@htkv/state';
+import { withOwnBytes } from '@htkv/state/internal';
 import { isUnreadableKey, mayBeRefused, run, runAtOnce, wait, type Steps } from '@htkv/store/internal';
 
 import { notSupported } from '../base/failure.ts';

@@ -2,15 +2,8 @@
  * The system keys of a package in a sharded store. A system key is stored in the shard of the same user key, so that one commit to
  * both concerns one shard.
  */
-import {
-  commitCommand,
-  type Commit,
-  type CommitOptions,
-  type KvStore,
-  type SingleInput,
-  type StoreSupport,
-  type StoreWatch,
-} from '@htkv/engine';
+import type { Commit, CommitOptions, KvStore, SingleInput, StoreSupport, StoreWatch } from '@htkv/engine';
+import { commitCommand } from '@htkv/store/internal';
 
 import { notSupported } from '../base/failure.ts';
 import type { ShardGroup } from './shard-group.ts';

@@ -1,6 +1,6 @@
 /** A position in the commit order of each shard, and its text form: `serial:position.position...` */
 import type { Position } from '@htkv/engine';
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 
 export interface ShardPositions {
   /** The serial of the layout whose shards these are. */

@@ -1,6 +1,6 @@
 /** The keys and ranges of a guest's calls that have no reply yet. A read from the files must not overtake a call with its key. */
-import { checkRange, keyBytes, type BytesLike, type CheckedRange, type RangeOptions } from '@htkv/store';
-import { isInside } from '@htkv/store/internal';
+import { keyBytes, type BytesLike, type RangeOptions } from '@htkv/store';
+import { checkRange, isInside, type CheckedRange } from '@htkv/store/internal';
 
 import type { Request } from '../protocol/requests.ts';
 

@@ -1,6 +1,5 @@
 /** What a request reads or writes, in the terms of reservations. */
-import { boundsOf, checkRange } from '@htkv/store';
-import type { UsedKeys } from '@htkv/store/internal';
+import { boundsOf, checkRange, type UsedKeys } from '@htkv/store/internal';
 
 import type { Read, Write } from '../protocol/requests.ts';
 

@@ -18,7 +18,7 @@ export function atomicityOf({ atomic, commands }: BatchCommand): Atomicity | und
   return commands.some(({ version }) => version !== undefined) ? undefined : 'allOrNothing';
 }
 
-function hasCondition(command: SingleCommand): boolean {
+export function hasCondition(command: SingleCommand): boolean {
   if (command.ifVersion !== undefined || command.ifPresent === true) return true;
   return command.type === 'set' && command.ifAbsent === true;
 }

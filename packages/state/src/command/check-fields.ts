@@ -1,5 +1,5 @@
 /** Checks the fields of commands: keys, values, versions and times. Messages never contain a key or a value. */
-import { ArgumentRangeError, ArgumentTypeError } from '@htkv/base';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/base/internal';
 
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from './command.ts';
 

@@ -36,8 +36,6 @@ export interface EntryHead {
 
 /** A time before every expiry time: a state read at this time also shows expired entries. */
 export const BEFORE_EVERY_EXPIRY: number = Number.NEGATIVE_INFINITY;
-/** An alias of {@link BEFORE_EVERY_EXPIRY}. */
-export const BEFORE_EVERY_DEADLINE: number = BEFORE_EVERY_EXPIRY;
 
 /** Whether the entry has expired: true from `expiresAt` on, inclusive. */
 export function isExpired(header: { readonly expiresAt?: number | undefined }, now: number): boolean {

@@ -8,7 +8,7 @@
  *         name
  *         key of the package
  */
-import { ArgumentRangeError, ArgumentTypeError } from '@htkv/base';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/base/internal';
 
 import { keyText } from '../bytes/key-text.ts';
 import { KEY_BYTES_MAX } from './command.ts';

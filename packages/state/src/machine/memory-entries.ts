@@ -5,7 +5,8 @@
  * Lookups cost O(length of the key). Iterating sorts the keys again only if there are new ones since the last time.
  */
 
-import { assert, compareBytes, copyBytes, valueOutside } from '@htkv/base';
+import { assert, compareBytes } from '@htkv/base';
+import { copyBytes, valueOutside } from '@htkv/base/internal';
 
 import { keyText } from '../bytes/key-text.ts';
 import type { KeyBounds } from '../command/command.ts';

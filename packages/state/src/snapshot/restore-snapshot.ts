@@ -3,7 +3,7 @@
  * end of the snapshot proves that it is complete, so a sink must not use what it got before `finish`.
  */
 
-import { ArgumentTypeError } from '@htkv/base';
+import { ArgumentTypeError } from '@htkv/base/internal';
 
 import type { Entry, Tombstone } from '../command/entry.ts';
 import { SnapshotDecoder } from './snapshot-decoder.ts';

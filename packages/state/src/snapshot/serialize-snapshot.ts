@@ -6,7 +6,8 @@
  * Memory: two blocks, and what the view holds for the current record.
  */
 
-import { ArgumentRangeError, compareBytes, valueOutside } from '@htkv/base';
+import { compareBytes } from '@htkv/base';
+import { ArgumentRangeError, valueOutside } from '@htkv/base/internal';
 
 import { checkKey, checkTimestamp, checkValue, checkVersion } from '../command/check-fields.ts';
 import type { Entry, Tombstone } from '../command/entry.ts';

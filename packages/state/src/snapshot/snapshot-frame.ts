@@ -1,6 +1,6 @@
 /** Encodes and decodes the header and the trailer of a portable snapshot. */
 
-import { crc32, equalBytes, toHex } from '@htkv/base';
+import { crc32, equalBytes, toHex } from '@htkv/base/internal';
 
 import { malformedSnapshot, unsupportedSnapshot } from './malformed-snapshot.ts';
 import {

@@ -3,7 +3,8 @@
  * ascend.
  */
 
-import { assert, compareBytes, copyBytes } from '@htkv/base';
+import { assert, compareBytes } from '@htkv/base';
+import { copyBytes } from '@htkv/base/internal';
 
 import type { Entry, Tombstone } from '../command/entry.ts';
 import { RecordDigest } from '../machine/digest.ts';

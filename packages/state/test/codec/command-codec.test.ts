@@ -4,7 +4,8 @@
  */
 
 import { scaled } from '@htkv/development/trials';
-import { toHex, utf8 } from '@htkv/base';
+import { utf8 } from '@htkv/base';
+import { toHex } from '@htkv/base/internal';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 

@@ -5,7 +5,7 @@
  */
 
 import { scaled } from '@htkv/development/trials';
-import { toHex } from '@htkv/base';
+import { toHex } from '@htkv/base/internal';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 

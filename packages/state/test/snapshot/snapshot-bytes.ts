@@ -4,7 +4,7 @@
  */
 
 import { utf8 } from '@htkv/base';
-import { crc32 } from '@htkv/base';
+import { crc32 } from '@htkv/base/internal';
 
 import { KvState } from '../../src/machine/kv-state.ts';
 import { restoreSnapshot, type SnapshotChunks } from '../../src/snapshot/restore-snapshot.ts';

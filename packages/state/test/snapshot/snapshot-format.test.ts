@@ -6,7 +6,8 @@
 
 import { readFileSync } from 'node:fs';
 
-import { toHex, utf8 } from '@htkv/base';
+import { utf8 } from '@htkv/base';
+import { toHex } from '@htkv/base/internal';
 import { expect, test } from 'vitest';
 
 import { VALUE_BYTES_MAX } from '../../src/command/command.ts';

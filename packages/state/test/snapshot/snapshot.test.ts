@@ -6,8 +6,8 @@
 
 import { rejectionOf } from '@htkv/development/results';
 import { scaled } from '@htkv/development/trials';
-import { toHex, utf8 } from '@htkv/base';
-import { crc32 } from '@htkv/base';
+import { utf8 } from '@htkv/base';
+import { crc32, toHex } from '@htkv/base/internal';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 

@@ -8,7 +8,7 @@
  */
 import { crc32 as zlibCrc32 } from 'node:zlib';
 
-import { crc32Range as tablesCrc32Range } from '@htkv/base';
+import { crc32Range as tablesCrc32Range } from '@htkv/base/internal';
 
 /** Up to this length the tables are faster; measured on x64 with Node 24. */
 const TABLES_BYTES_MAX = 256;

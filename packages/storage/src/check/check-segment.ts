@@ -2,7 +2,7 @@
  * Checks the part of a segment that belongs to the log: header and groups; if it is sealed, sections and footer up to the
  * end of the file; and the separate values of its records.
  */
-import { equalBytes } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
 
 import { crc32Range } from '../base/crc32.ts';
 import type { Steps } from '../base/steps.ts';

@@ -74,7 +74,7 @@ export class StoreCheck {
     this.#steps = this.#run();
   }
 
-  /** @internal Before the first step: sets the listener for each damage, and the state to resume from. */
+  /** Before the first step: sets the listener for each damage, and the state to resume from. */
   continuing(onFound: (damage: Damage) => void, state: CheckState = NOT_BEGUN): this {
     this.#onFound = onFound;
     this.#state = state;
@@ -85,7 +85,7 @@ export class StoreCheck {
     return this;
   }
 
-  /** @internal The last state from which the check can be resumed: between two pages, or two separate values. */
+  /** The last state from which the check can be resumed: between two pages, or two separate values. */
   get state(): CheckState {
     return this.#state;
   }

@@ -4,7 +4,8 @@
  * It is overwritten in place and never synced. Nothing depends on it: if it is outdated, torn or damaged, files are
  * checked once more.
  */
-import { errorCode, joinBytes, utf8 } from '@htkv/base';
+import { errorCode, utf8 } from '@htkv/base';
+import { joinBytes } from '@htkv/base/internal';
 
 import { crc32 } from '../base/crc32.ts';
 import { SCRUB_FILE_NAME } from '../format/file-names.ts';

@@ -82,7 +82,7 @@ export class CheckpointKeeper {
     return new CheckpointRun(this.#context, salt);
   }
 
-  /** @internal Like {@link begin}; if the ordered index has not caught up, closing takes another checkpoint with all keys. */
+  /** Like {@link begin}; if the ordered index has not caught up, closing takes another checkpoint with all keys. */
   beginProvisional(): CheckpointRun {
     const { session, index } = this.#context;
     const run = this.begin();

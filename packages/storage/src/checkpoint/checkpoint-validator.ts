@@ -1,5 +1,5 @@
 /** Reads and validates the three parts of a checkpoint file, for recovery, for checks and for tools that show it. */
-import { equalBytes } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
 
 import {
   checkCheckpointBlock,

@@ -14,7 +14,6 @@ export interface CommitMemory extends StoreMemory {
    * responsible for syncs.
    */
   readonly syncIntervalMs?: number | undefined;
-  /** @internal */
   readonly claim?: StoreIdentity['claim'];
 }
 
@@ -32,9 +31,9 @@ export interface CommitRunner {
   rest(): void;
   /** Waits for the posted job to finish, and marks it as lost if no thread can still be running it. */
   wait(): void;
-  /** @internal Waits for a while until the posted job has only its sync left, or has ended. */
+  /** Waits for a while until the posted job has only its sync left, or has ended. */
   waitForWriting?(): void;
-  /** @internal Has the runner preload the pages of the log. Returns whether it is still to finish that. */
+  /** Has the runner preload the pages of the log. Returns whether it is still to finish that. */
   preload?(): boolean;
   /** Completes the posted job if its result is available. */
   poll(): void;

@@ -11,9 +11,9 @@ export interface CommitJob {
   /** Undefined if there is only something to sync. */
   readonly group: ClosedGroup | undefined;
   readonly durable: boolean;
-  /** @internal Without a group: what the segment had when the job was posted. Its sync proves no more. */
+  /** Without a group: what the segment had when the job was posted. Its sync proves no more. */
   readonly written?: { readonly bytes: number; readonly lastSequence: number };
-  /** @internal With a group: the length to which filler extends the segment before the sync. */
+  /** With a group: the length to which filler extends the segment before the sync. */
   readonly fillerEnd?: number | undefined;
 }
 

@@ -39,7 +39,7 @@ export class ExpirySweep {
     return this.#next >= this.#expired.addresses.length;
   }
 
-  /** @internal Whether it had no room for all entries that had expired. */
+  /** Whether it had no room for all entries that had expired. */
   get isPartial(): boolean {
     return this.#expired.addresses.length === KEYS_PER_SWEEP;
   }

@@ -55,7 +55,7 @@ export class ReorderingPass implements CompactionPass {
     return this.#next === 'commit' || this.#pass?.commitsNext === true;
   }
 
-  /** @internal See `PassState`. */
+  /** See `PassState`. */
   get dropsHistoryUpTo(): number {
     return this.#pass?.dropsHistoryUpTo ?? 0;
   }

@@ -2,7 +2,8 @@
  * Follows the records of a damaged log in order, and works out what each loss means in the end: whether it was the last write
  * of its key, and which other keys its commit had.
  */
-import { toHex, type CodedError } from '@htkv/base';
+import type { CodedError } from '@htkv/base';
+import { toHex } from '@htkv/base/internal';
 
 import { corrupt } from '../base/failure.ts';
 import type { RecordHead } from '../format/record.ts';

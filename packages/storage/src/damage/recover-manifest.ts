@@ -3,7 +3,7 @@
  * the other checksums of the file confirm. Otherwise the manifest is rebuilt from the segments, and nothing proves that
  * these are all.
  */
-import { equalBytes } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
 
 import { correctBit, crc32 } from '../base/crc32.ts';
 import { AddressSpace } from '../format/address.ts';

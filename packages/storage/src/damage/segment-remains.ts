@@ -5,7 +5,8 @@
  * A gap has lost no record if the count of records, in a trailer or in the manifest, says so. Otherwise it may have held a
  * write of any key.
  */
-import { equalBytes, errorCode } from '@htkv/base';
+import { errorCode } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
 
 import { counted } from '../base/counted.ts';
 import { isBadSector, wrapFailure } from '../base/failure.ts';

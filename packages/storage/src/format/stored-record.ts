@@ -65,9 +65,6 @@ export interface StoredValueHead extends StoredHead {
   readonly outside?: true | undefined;
 }
 
-/** A writable {@link StoredHead}, for code that reuses one object for many records. */
-export type StoredHeadFields = { -readonly [Name in keyof StoredHead]: StoredHead[Name] };
-
 /** The newest record of a key, with its value: empty for a delete, owned by the caller. */
 export interface StoredEntry extends StoredHead, StoredValueHead {
   readonly value: Uint8Array;

@@ -3,7 +3,7 @@
  * set or a delete, with an expiry time or not. Its header says so if it has survived. Otherwise all keys are counted again,
  * with each such record as a plain set of a user's key, and it is replaced as that. The caller holds the writer lock.
  */
-import { equalBytes } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
 
 import { isDamage, wrapFailure } from '../base/failure.ts';
 import { nameRecord, type NamedRecord } from '../format/damaged-item.ts';

@@ -5,7 +5,8 @@
  * A run is a range in which this thread has found only expired entries. Before it is used again, the log since then is checked
  * for a write into it. The caller holds the writer lock.
  */
-import { CodedError, compareBytes, joinBytes } from '@htkv/base';
+import { CodedError, compareBytes } from '@htkv/base';
+import { joinBytes } from '@htkv/base/internal';
 
 import type { LogImage } from '../format/page-walk.ts';
 import { decodeRecordHeader, recordKey, RecordType } from '../format/record.ts';

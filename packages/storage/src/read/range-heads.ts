@@ -5,7 +5,7 @@
  *
  * Heads are private to a thread, so its death leaves nothing to repair. The caller holds the writer lock.
  */
-import { equalBytes } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
 
 import type { LogImage } from '../format/page-walk.ts';
 import { isDeleteAt, keyLengthAt, keyWordAt, systemAt } from '../format/record.ts';

@@ -42,7 +42,7 @@ export class RangeReads {
     return this.#read(() => this.#entries.collect(range, reverse, limit, query));
   }
 
-  /** @internal See {@link skipKeys}. Throws what {@link entries} throws. */
+  /** See {@link skipKeys}. Throws what {@link entries} throws. */
   *skip(range: KeyRange, query: SkipQuery): SkipSteps {
     const { ordered } = this.#context.index;
     const steps = skipKeys(this.#context, range, query);
@@ -51,13 +51,13 @@ export class RangeReads {
     return step.value;
   }
 
-  /** @internal Whether {@link entries} of the present state would not need the ordered index; see `range-heads.ts`. */
+  /** Whether {@link entries} of the present state would not need the ordered index; see `range-heads.ts`. */
   hasHead(range: KeyRange, reverse: boolean, limit: number): boolean {
     if (limit > HEAD_LIMIT_MAX) return false;
     return this.#session.run(() => this.#entries.heads.known(range, reverse, limit) !== undefined);
   }
 
-  /** @internal For the counts of a snapshot that is taken next. */
+  /** For the counts of a snapshot that is taken next. */
   trackWrites(): WrittenKeys {
     return this.#session.run(() => new WrittenKeys(this.#context));
   }

@@ -2,7 +2,8 @@
  * Finds files that no manifest and no record refers to. Most are leftovers of an interrupted step; but some
  * prove that a manifest was lost, and then the store is refused.
  */
-import { equalBytes, errorCode } from '@htkv/base';
+import { errorCode } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
 
 import { corrupt, foreignFile, REMOVED_FILE_CODES } from '../base/failure.ts';
 import { CHECKPOINT_HEADER_BYTES } from '../format/checkpoint.ts';

@@ -6,7 +6,8 @@
  * With a checkpoint, it starts where the checkpoint began. Of earlier segments, it only checks header and
  * length; their records are verified when they are read. So are footers, which a lookup can do without.
  */
-import { assert, equalBytes, errorCode } from '@htkv/base';
+import { assert, errorCode } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
 import { Buffer } from 'node:buffer';
 
 import { counted } from '../base/counted.ts';

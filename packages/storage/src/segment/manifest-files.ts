@@ -2,7 +2,8 @@
  * The files of the manifest, one per generation. A new generation is written beside the old one and synced
  * before older ones are removed, so the newest valid manifest is always the current one.
  */
-import { equalBytes, errorCode, type CodedError } from '@htkv/base';
+import { errorCode, type CodedError } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
 
 import { corrupt, foreignFile } from '../base/failure.ts';
 import { storeFileName } from '../format/file-names.ts';

@@ -4,7 +4,7 @@
  *
  * The filler is neither 0x00 nor 0xff, which is what lost sectors read as. So it is never confused with lost commits.
  */
-import { equalBytes } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
 
 import { isNoSpaceFailure } from '../base/failure.ts';
 import { COMMIT_TRAILER_BYTES } from '../format/commit-trailer.ts';

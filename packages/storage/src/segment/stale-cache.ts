@@ -5,7 +5,8 @@
  * Only the ends of files are compared: a file changes by growing, or where its zeros are overwritten. The names in the directory
  * are current, since the writer has just made its `LOCK` there.
  */
-import { CodedError, equalBytes, errorCode } from '@htkv/base';
+import { CodedError, errorCode } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
 
 import { REMOVED_FILE_CODES } from '../base/failure.ts';
 import { storeFileName } from '../format/file-names.ts';

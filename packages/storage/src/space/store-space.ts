@@ -71,9 +71,9 @@ export class StoreSpace {
   #isCompacting = false;
   /** The number of commits when this thread last found no space. Only without a ballast, when {@link isOut} stays false. */
   #commitsWhenFull: number | undefined;
-  /** @internal Whether this thread's writes may use all of the ballast, because they must not be refused any more. */
+  /** Whether this thread's writes may use all of the ballast, because they must not be refused any more. */
   isOwed = false;
-  /** @internal The stores of this thread that may be on the same device, and how often each was named. Writes leave their loans alone. */
+  /** The stores of this thread that may be on the same device, and how often each was named. Writes leave their loans alone. */
   readonly neighbours: Map<Neighbour, number> = new Map();
   /** Whether a neighbour has reduced its ballast since the last {@link lookAhead}. */
   #isLookDue = false;
@@ -91,7 +91,7 @@ export class StoreSpace {
   }
 
   /**
-   * @internal Whether writes find no space: {@link isOut}, and also before the first write has noticed, and without a ballast. Any
+   * Whether writes find no space: {@link isOut}, and also before the first write has noticed, and without a ballast. Any
    * thread may read it at any time.
    */
   get isFull(): boolean {
@@ -254,7 +254,7 @@ export class StoreSpace {
     this.#tryFree(this.roomForFiles);
   }
 
-  /** @internal Finds out without a write what only a write would show: that space is back, or that the last of it is unusable. Never throws. */
+  /** Finds out without a write what only a write would show: that space is back, or that the last of it is unusable. Never throws. */
   recheck(): void {
     if (this.#held > 0 && !this.isOut && this.#isInDoubt) this.#tryFree(this.roomForFiles);
     if (this.#commitsWhenFull !== this.#control.get(Field.commits)) return;
@@ -294,7 +294,7 @@ export class StoreSpace {
   }
 
   /**
-   * @internal Throws `STORAGE_NO_SPACE` unless `bytes` will fit once other stores have taken `takenBytes` of the free space. With
+   * Throws `STORAGE_NO_SPACE` unless `bytes` will fit once other stores have taken `takenBytes` of the free space. With
    * `canSpare`, they may use the ballast. A device that does not report its free space passes.
    */
   requireAhead(bytes: number, takenBytes: number, canSpare: ((bytes: number) => boolean) | undefined): void {
@@ -367,12 +367,11 @@ export class StoreSpace {
     this.#hold(held);
   }
 
-  /** @internal {@link retake}, unless the device has plenty of space, so that the ballast can grow in the background. */
+  /** {@link retake}, unless the device has plenty of space, so that the ballast can grow in the background. */
   repay(): void {
     if (this.#isBorrowed) this.retake();
   }
 
-  /** @internal */
   get shortage(): Shortage {
     const { identity, segments, shared } = this.#context;
     const spareBytes = Math.max(0, this.spareBytes);

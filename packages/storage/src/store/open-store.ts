@@ -240,13 +240,15 @@ function commitRunnerStart(
   return (onDone) => {
     const { ring, pageTable, control } = memory;
     // Both indexes may move to other memory while the runner exists; it only uses the log.
+    const nothing = new ArrayBuffer(0);
     const given = {
       ring,
       pageTable,
       control,
       index: NO_ARRAY,
       ordered: NO_ARRAY,
-      cacheCells: new ArrayBuffer(0),
+      indexTables: { first: nothing, second: nothing },
+      cacheCells: nothing,
     };
     return startCommitRunner({ ...given, pageLog2, directory, store: name, syncIntervalMs, claim }, onDone);
   };

@@ -1,5 +1,3 @@
-export { ControlMemory } from '../threads/shared-memory.ts';
-export { CommitJobCell } from '../commit/commit-job.ts';
 export { CrashSignal } from './crash-signal.ts';
 export type { CrashKeep, CrashOptions, PendingOperation } from './crash-survival.ts';
 export { FaultyFileSystem } from './faulty-file-system.ts';

@@ -53,7 +53,7 @@ export class BatchSeqlock {
     if (this.isPending) this.#count();
   }
 
-  /** @internal Makes the reads that are under way begin again, before addresses that they may hold are reused. */
+  /** Makes the reads that are under way begin again, before addresses that they may hold are reused. */
   invalidate(): void {
     Atomics.add(this.#words, Word.seqlock, 2);
     fence();

@@ -84,12 +84,11 @@ export class StoreSession {
     return true;
   }
 
-  /** @internal As {@link tryEnter}, for a reader: it does not spin while another thread holds the lock. */
+  /** As {@link tryEnter}, for a reader: it does not spin while another thread holds the lock. */
   enterIfFree(): boolean {
     return (this.isEntered || loadAcquire(this.#words, LOCK) === 0) && this.tryEnter();
   }
 
-  /** @internal */
   get isEntered(): boolean {
     return this.#depth > 0;
   }

@@ -1,5 +1,5 @@
 /**
- * Snapshot install, or filling in released names: loads the state of another store into an empty one, such that an incomplete copy is never
+ * Snapshot install: loads the state of another store into an empty one, such that an incomplete copy is never
  * mistaken for a complete one: before the first write, a durable manifest marks the store as incomplete,
  * until everything is durable. Meanwhile there are no other writes, and a store that was left incomplete does
  * not open.
@@ -102,7 +102,7 @@ export class StoreFilling {
   }
 
   /**
-   * @internal Continues the commit order and the versions from a higher position, durably. The changes up to there count as compacted.
+   * Continues the commit order and the versions from a higher position, durably. The changes up to there count as compacted.
    * Throws what writing throws.
    */
   skipTo(position: Omit<FilledPosition, 'time'>): void {

@@ -4,7 +4,7 @@
  */
 import { utf8 } from '@htkv/base';
 import { MemoryFileSystem } from '@htkv/storage/testing';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { expect, test } from 'vitest';
 
 import { countedRecord } from '../../src/index/expiry/key-counts.ts';

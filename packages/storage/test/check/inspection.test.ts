@@ -6,8 +6,16 @@
 import { scaled } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
-import { checkStore, readSegment, recordsOf, salvageRecords, spaceMap, surveyStore } from '@htkv/storage';
-import type { CheckFinding, SalvagedWrite } from '@htkv/storage';
+import {
+  checkStore,
+  readSegment,
+  recordsOf,
+  salvageRecords,
+  spaceMap,
+  surveyStore,
+  type CheckFinding,
+  type SalvagedWrite,
+} from '@htkv/storage/internal';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 
 import { DIRECTORY, openTrialStore } from '../trial-store.ts';

@@ -5,7 +5,7 @@
  */
 import { chooseSome } from '@htkv/development/trials';
 import { utf8 } from '@htkv/base';
-import type { LogStore, VerifyReport } from '@htkv/storage';
+import type { LogStore, VerifyReport } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

@@ -3,7 +3,7 @@
  * that a sync that fails so late does no harm.
  */
 import { utf8 } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { SeededRandom } from '@htkv/storage/testing';
 import { beforeEach, expect, test } from 'vitest';
 
@@ -81,7 +81,7 @@ test('a step that is taken with syncs of its own leaves none behind', () => {
 test('the ballast counts what is durable, unless it was lent meanwhile', async () => {
   const { space } = store;
   const grow = (): boolean | Promise<boolean> =>
-    store.exclusively(() => space.growSoon((step) => store.exclusively(step)));
+    store.withLock(() => space.growSoon((step) => store.withLock(step)));
   const before = store.stats().space.ballastBytes;
   const first = grow();
   expect(store.stats().space.ballastBytes).toBe(before);
@@ -93,7 +93,7 @@ test('the ballast counts what is durable, unless it was lent meanwhile', async (
   store.commit(true);
   const second = grow();
   disk.capacity = disk.usedBytes;
-  store.exclusively(() => space.lend(4096));
+  store.withLock(() => space.lend(4096));
   const { ballastBytes } = store.stats().space;
   disk.land();
   expect(await second).toBe(true);

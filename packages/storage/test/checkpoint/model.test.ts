@@ -6,7 +6,7 @@
 import { scaled } from '@htkv/development/trials';
 import { expect, test } from 'vitest';
 
-import type { CheckpointRun, LogStore } from '@htkv/storage';
+import type { CheckpointRun, LogStore } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 
 import { withTrialStore } from '../trial-store.ts';

@@ -1,7 +1,7 @@
 /**
  * Opens the same files twice, with the checkpoint that they hold and without, and compares everything that can be seen.
  */
-import type { RecoveryReport } from '@htkv/storage';
+import type { RecoveryReport } from '@htkv/storage/internal';
 import { SeededRandom, type MemoryFileSystem } from '@htkv/storage/testing';
 
 import { DIRECTORY, withTrialStore } from '../trial-store.ts';

@@ -3,7 +3,7 @@
  * leave the index, tables that grow, writes that are rolled back. What it shows is what the log shows.
  */
 import { errorCode } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

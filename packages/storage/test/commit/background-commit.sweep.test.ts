@@ -7,12 +7,13 @@
 import { forSeeds } from '@htkv/development/trials';
 import { describe, expect, it } from 'vitest';
 
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 
 import { openTrialStore } from '../trial-store.ts';
 import { WriteHistory } from '../write-history.ts';
 import { SteppedCommitRunner } from './stepped-commit-runner.ts';
+import { commitInBackground } from '../commit-in-background.ts';
 
 interface Opened {
   readonly store: LogStore;
@@ -49,7 +50,7 @@ describe('a commit in the background', () => {
   it('is not begun before commits come often', () => {
     const { store } = open(new MemoryFileSystem());
     put(store, 1);
-    expect(store.commitInBackground(true, () => {})).toBe(false);
+    expect(commitInBackground(store, true, () => {})).toBe(false);
     store.commit(true);
     store.close();
   });
@@ -59,7 +60,7 @@ describe('a commit in the background', () => {
     const { store, runner } = warm(disk);
     put(store, 9);
     const failures: unknown[] = [];
-    expect(store.commitInBackground(true, (failure) => failures.push(failure))).toBe(true);
+    expect(commitInBackground(store, true, (failure) => failures.push(failure))).toBe(true);
     put(store, 10);
     expect(store.progress.durableSequence).toBe(8);
     runner().land();
@@ -79,11 +80,11 @@ describe('a commit in the background', () => {
   it('is one at a time', () => {
     const { store, runner } = warm(new MemoryFileSystem());
     put(store, 9);
-    expect(store.commitInBackground(false, () => {})).toBe(true);
+    expect(commitInBackground(store, false, () => {})).toBe(true);
     put(store, 10);
-    expect(store.commitInBackground(false, () => {})).toBe(false);
+    expect(commitInBackground(store, false, () => {})).toBe(false);
     runner().land();
-    expect(store.commitInBackground(false, () => {})).toBe(true);
+    expect(commitInBackground(store, false, () => {})).toBe(true);
     store.close();
   });
 
@@ -91,7 +92,7 @@ describe('a commit in the background', () => {
     const { store, runner } = warm(new MemoryFileSystem());
     put(store, 9);
     let settled = 0;
-    store.commitInBackground(true, () => (settled += 1));
+    commitInBackground(store, true, () => (settled += 1));
     put(store, 10);
     store.commit(true);
     runner().land();
@@ -103,7 +104,7 @@ describe('a commit in the background', () => {
     const disk = new MemoryFileSystem();
     const { store, runner } = warm(disk);
     put(store, 9);
-    store.commitInBackground(true, (failure) => expect(failure).toBeUndefined());
+    commitInBackground(store, true, (failure) => expect(failure).toBeUndefined());
     runner().lose();
     expect(store.progress.durableSequence).toBe(9);
     const survivor = openTrialStore({
@@ -118,12 +119,12 @@ describe('a commit in the background', () => {
     const { store, runner } = warm(disk);
     put(store, 9);
     const failures: unknown[] = [];
-    store.commitInBackground(true, (failure) => failures.push(failure));
+    commitInBackground(store, true, (failure) => failures.push(failure));
     put(store, 10);
     disk.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', isSticky: true });
     runner().land();
     expect(failures).toEqual([expect.objectContaining({ code: 'STORAGE_NO_SPACE' })]);
-    expect([store.read(key)?.version, store.progress.revokedSequence]).toEqual([8, 10]);
+    expect([store.read(key)?.version, store.progress.rolledBackSequence]).toEqual([8, 10]);
     disk.heal();
     put(store, 11);
     store.commit(true);
@@ -135,7 +136,7 @@ describe('a commit in the background', () => {
     const disk = new FaultyFileSystem(new MemoryFileSystem());
     const { store } = warm(disk);
     put(store, 9);
-    store.commitInBackground(true, () => {});
+    commitInBackground(store, true, () => {});
     put(store, 10);
     disk.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', isSticky: true });
     expect(() => store.commit(true)).toThrow(expect.objectContaining({ code: 'STORAGE_NO_SPACE' }));
@@ -148,7 +149,7 @@ describe('a commit in the background', () => {
     const { store, runner } = warm(disk);
     put(store, 9);
     const failures: unknown[] = [];
-    store.commitInBackground(true, (failure) => failures.push(failure));
+    commitInBackground(store, true, (failure) => failures.push(failure));
     disk.plan({ at: 1, kinds: ['sync'], code: 'EIO' });
     runner().land();
     expect(failures).toEqual([expect.objectContaining({ code: 'STORAGE_IO' })]);
@@ -175,7 +176,7 @@ describe('a power cut at any moment of a store whose commits run in the backgrou
         store.apply(writes);
         const choice = random.below(8);
         if (choice === 0) store.commit(random.chance(0.5));
-        else if (choice < 4) store.commitInBackground(random.chance(0.7), () => {});
+        else if (choice < 4) commitInBackground(store, random.chance(0.7), () => {});
         else if (choice === 4) runner()?.write();
         else if (choice === 5) runner()?.land();
         else if (choice === 6 && random.chance(0.3)) runner()?.lose();

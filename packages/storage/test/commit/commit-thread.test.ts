@@ -9,11 +9,12 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { utf8 } from '@htkv/base';
-import { CommitThread, type LogStore } from '@htkv/storage';
+import { CommitThread, type LogStore } from '@htkv/storage/internal';
 
 import type { CommitMemory } from '../../src/commit/commit-runner.ts';
 import { NodeFileSystem } from '../../src/fs/lock/node-file-system.ts';
 import { openTrialStore } from '../trial-store.ts';
+import { commitInBackground } from '../commit-in-background.ts';
 
 let directory: string;
 let thread: CommitThread | undefined;
@@ -50,7 +51,7 @@ async function begin(store: LogStore, from: number): Promise<{ next: number; don
   for (let index = from; ; index += 1) {
     put(store, index);
     const { promise, resolve } = Promise.withResolvers<unknown>();
-    if (store.commitInBackground(true, resolve)) return { next: index + 1, done: promise };
+    if (commitInBackground(store, true, resolve)) return { next: index + 1, done: promise };
     store.commit(true);
     await new Promise((resume) => setImmediate(resume));
   }
@@ -85,7 +86,7 @@ describe('the commit thread', () => {
     ).done;
     put(store, 1000);
     let settled = 0;
-    expect(store.commitInBackground(true, () => (settled += 1))).toBe(true);
+    expect(commitInBackground(store, true, () => (settled += 1))).toBe(true);
     while (settled === 0) store.pollBackground();
     expect(store.progress.isDirty).toBe(false);
     await new Promise((resume) => setImmediate(resume));
@@ -108,7 +109,7 @@ describe('the commit thread', () => {
     }
     unlinkSync(store.stats().segments.at(-1)!.path);
     const { promise, resolve } = Promise.withResolvers<unknown>();
-    expect(store.commitInBackground(true, resolve)).toBe(true);
+    expect(commitInBackground(store, true, resolve)).toBe(true);
     expect(await promise).toMatchObject({ code: 'STORAGE_IO' });
     expect(() => put(store, index)).toThrow(expect.objectContaining({ code: 'STORAGE_POISONED' }));
     store.close();
@@ -120,12 +121,12 @@ describe('the commit thread', () => {
     await done;
     for (let index = next; index < next + 1000; index += 1) put(store, index);
     const { promise, resolve } = Promise.withResolvers<unknown>();
-    expect(store.commitInBackground(true, resolve)).toBe(true);
+    expect(commitInBackground(store, true, resolve)).toBe(true);
     thread!.close();
     expect(await promise).toBeUndefined();
     expect(store.progress.durableSequence).toBe(next + 1000);
     put(store, next + 1000);
-    expect(store.commitInBackground(true, () => {})).toBe(false);
+    expect(commitInBackground(store, true, () => {})).toBe(false);
     store.commit(true);
     store.close();
     const again = open();
@@ -181,7 +182,7 @@ describe('the commit thread', () => {
     let commits = 0;
     do {
       put(store, commits);
-      expect(store.commitInBackground(true, () => undefined)).toBe(false);
+      expect(commitInBackground(store, true, () => undefined)).toBe(false);
       store.commit(true);
       commits += 1;
       await new Promise((resume) => setImmediate(resume));

@@ -19,6 +19,7 @@ function withPostedJob(syncIntervalMs?: number): { work: CommitWork; notices: un
     pageTable: new Int32Array(new SharedArrayBuffer(4)),
     index: NO_ARRAY,
     ordered: NO_ARRAY,
+    indexTables: { first: new ArrayBuffer(0), second: new ArrayBuffer(0) },
     cacheCells: new ArrayBuffer(0),
     control: new SharedArrayBuffer(controlBytes(1)),
   };

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { CommitThread, NodeFileSystem, type CommitMemory, type LogStore } from '@htkv/storage';
-import { hasManyThreads } from '@htkv/storage/internal';
+import { CommitThread, hasManyThreads, type CommitMemory, type LogStore } from '@htkv/storage/internal';
+import { NodeFileSystem } from '@htkv/storage';
 import { expect, onTestFinished, test } from 'vitest';
 
 import { openTrialStore } from '../trial-store.ts';

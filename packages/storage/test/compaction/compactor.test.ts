@@ -4,7 +4,7 @@
  * indefinitely, and damage is never copied.
  */
 import { utf8 } from '@htkv/base';
-import type { CompactionReport, LogStore } from '@htkv/storage';
+import type { CompactionReport, LogStore } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

@@ -3,7 +3,7 @@
  * looks at it, leaves alone what it cannot empty: writing continues, and the other segments are emptied.
  */
 import { utf8 } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
@@ -53,9 +53,9 @@ test('expiry times that cannot be read hold up neither writing nor compaction', 
   store.noteTime(1_000_000);
   // A survey is all that may be due.
   const pass = store.compactor.begin(false);
-  while (store.exclusively(() => store.compactor.isDue) && pass.step());
+  while (store.withLock(() => store.compactor.isDue) && pass.step());
   expect(pass.report).toMatchObject({ segmentsRemoved: 0, damages: [] });
-  expect(store.exclusively(() => store.compactor.isDue)).toBe(false);
+  expect(store.withLock(() => store.compactor.isDue)).toBe(false);
   expect(compact(store)).toEqual([]);
 });
 
@@ -117,7 +117,7 @@ test('a sweep leaves alone what was written again and cannot be read', () => {
     fileSystem: memory,
   });
   store.apply([set('soon', 1, 1800, 100)]);
-  const sweep = store.exclusively(() => store.compactor.beginSweep(1_000_000))!;
+  const sweep = store.withLock(() => store.compactor.beginSweep(1_000_000))!;
   store.apply([set('a', 2, 1800), set('b', 3, 1800)]);
   store.apply([set('soon', 4, 1800)]);
   const { path } = store.stats().segments.at(-1)!;

@@ -3,7 +3,7 @@
  * value of another one, nor the ordered index.
  */
 import { utf8 } from '@htkv/base';
-import type { CompactionReport, LogStore } from '@htkv/storage';
+import type { CompactionReport, LogStore } from '@htkv/storage/internal';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

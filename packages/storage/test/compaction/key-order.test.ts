@@ -3,7 +3,7 @@
  * found twice or replaced by an older one meanwhile: not by writes between the steps, a full device, or a crash.
  */
 import { utf8 } from '@htkv/base';
-import type { LogStore, RecordWrite } from '@htkv/storage';
+import type { LogStore, RecordWrite } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

@@ -3,7 +3,7 @@
  * snapshots and crashes, nor if the device fills up at any step.
  */
 import { compareBytes, errorCode, utf8 } from '@htkv/base';
-import type { CompactionReport, LogStore, RecordWrite } from '@htkv/storage';
+import type { CompactionReport, LogStore, RecordWrite } from '@htkv/storage/internal';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
@@ -139,7 +139,7 @@ test('if the device fills up at some step, it stops or fails, and can be repeate
     const fileSystem = new MemoryFileSystem();
     const store = openTrialStore({ ...OPTIONS, fileSystem, ballastBytes: 2 ** 30 });
     const model = new Model().fill(store);
-    while (store.exclusively(() => store.space.grow()));
+    while (store.withLock(() => store.space.grow()));
     try {
       const { isReordered } = reorder(store, (step) => {
         if (step === fullAt) fileSystem.capacity = fileSystem.usedBytes + (fullAt % 2) * 3 * SEGMENT_BYTES;

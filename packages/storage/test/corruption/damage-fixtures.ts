@@ -1,7 +1,7 @@
 /**
  * Small stores to be damaged: one of each way to end, together with files of every kind and segments in every state.
  */
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 
 import { openTrialStore } from '../trial-store.ts';

@@ -2,7 +2,7 @@
  * Damages each file of a store by flipping bits, truncating it and zeroing sectors, and checks each outcome.
  */
 import { chooseSome } from '@htkv/development/trials';
-import { surveyStore } from '@htkv/storage';
+import { surveyStore } from '@htkv/storage/internal';
 import { SeededRandom, type MemoryFileSystem } from '@htkv/storage/testing';
 
 import { storeFileName } from '../../src/format/file-names.ts';

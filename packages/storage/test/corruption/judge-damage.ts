@@ -1,8 +1,9 @@
 /**
  * The verdict on a store that was opened in spite of damage, or refused because of it.
  */
-import { CodedError, equalBytes, errorCode } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import { CodedError, errorCode } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
+import type { LogStore } from '@htkv/storage/internal';
 import type { MemoryFileSystem } from '@htkv/storage/testing';
 
 import { withTrialStore } from '../trial-store.ts';

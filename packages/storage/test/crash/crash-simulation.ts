@@ -5,7 +5,7 @@
  */
 import { noteCoverage, timeOfTest } from '@htkv/development/long-run';
 import { RUN_SEED, tryWithSeed } from '@htkv/development/trials';
-import type { StoreOptions } from '@htkv/storage';
+import type { StoreOptions } from '@htkv/storage/internal';
 import { MemoryFileSystem, SeededRandom, type CrashOptions } from '@htkv/storage/testing';
 import { expect } from 'vitest';
 

@@ -4,7 +4,7 @@
  * that covers it, and the manifest before the removal of what it makes obsolete.
  */
 import { utf8 } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { MemoryFileSystem, SeededRandom, TraceFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

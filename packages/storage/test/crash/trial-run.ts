@@ -2,7 +2,7 @@
  * A life of a store in a simulated process: it is opened, written to at random, and ends by closing, by a kill, or by
  * dying in the middle of a call, in recovery too. The history says what the next life has to find.
  */
-import type { LogStore, StoreOptions } from '@htkv/storage';
+import type { LogStore, StoreOptions } from '@htkv/storage/internal';
 import {
   CrashSignal,
   FaultyFileSystem,
@@ -13,6 +13,7 @@ import {
 import { SteppedCommitRunner } from '../commit/stepped-commit-runner.ts';
 import { withTrialStore } from '../trial-store.ts';
 import type { WriteHistory } from '../write-history.ts';
+import { commitInBackground } from '../commit-in-background.ts';
 
 export interface LifePlan {
   readonly random: SeededRandom;
@@ -91,7 +92,7 @@ function step(store: LogStore, history: WriteHistory, { random, lengths, hasRunn
   store.apply(writes);
   const choice = random.below(4);
   if (choice < 2) store.commit(choice === 0);
-  else if (hasRunner === true) store.commitInBackground(choice === 2, () => undefined);
+  else if (hasRunner === true) commitInBackground(store, choice === 2, () => undefined);
   if (random.chance(0.1)) compact(store, random);
   history.acknowledged = Math.max(history.acknowledged, store.progress.durableSequence);
 }

@@ -4,7 +4,7 @@
  * opened again.
  */
 import { CodedError, errorCode } from '@htkv/base';
-import type { LogStore, RecordWrite } from '@htkv/storage';
+import type { LogStore, RecordWrite } from '@htkv/storage/internal';
 import {
   FaultyFileSystem,
   SeededRandom,
@@ -77,7 +77,7 @@ export class FaultyRun {
 
   #use(store: LogStore, life: FaultyLife): void {
     this.#check(store);
-    this.#revocations = store.progress.revocations;
+    this.#revocations = store.progress.rollbacks;
     this.#history.restartAt(store.progress.lastSequence);
     for (const step of life.steps) {
       if ('apply' in step) this.#apply(store, step.apply);
@@ -121,7 +121,11 @@ export class FaultyRun {
   /** Records a failure, and what it implies for the open group. */
   #recordFailure(store: LogStore, error: unknown): void {
     this.#note(error);
-    const { revocations, revokedAfter, revokedSequence } = store.progress;
+    const {
+      rollbacks: revocations,
+      rolledBackAfter: revokedAfter,
+      rolledBackSequence: revokedSequence,
+    } = store.progress;
     if (revocations !== this.#revocations) this.#history.revoke(revokedAfter, revokedSequence);
     this.#revocations = revocations;
   }

@@ -5,7 +5,7 @@
  */
 import { utf8 } from '@htkv/base';
 import { codeOf } from '@htkv/development/results';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

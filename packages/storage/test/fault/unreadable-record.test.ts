@@ -5,7 +5,7 @@
  */
 import { utf8 } from '@htkv/base';
 import { codeOf } from '@htkv/development/results';
-import type { LogStore, RecordWrite } from '@htkv/storage';
+import type { LogStore, RecordWrite } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem } from '@htkv/storage/testing';
 import { beforeEach, expect, test } from 'vitest';
 

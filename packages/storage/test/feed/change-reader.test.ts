@@ -4,7 +4,7 @@
  */
 import { errorCode } from '@htkv/base';
 import { codeOf } from '@htkv/development/results';
-import { HistoryCompacted, type LogStore, type RecordWrite, type StoredChange } from '@htkv/storage';
+import { HistoryCompacted, type LogStore, type RecordWrite, type StoredChange } from '@htkv/storage/internal';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test } from 'vitest';
 

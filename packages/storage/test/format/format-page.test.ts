@@ -4,7 +4,8 @@
  * kinds, types, flags and states; and the worked example is what a store really writes.
  */
 import { readdirSync } from 'node:fs';
-import { toHex, utf8 } from '@htkv/base';
+import { utf8 } from '@htkv/base';
+import { toHex } from '@htkv/base/internal';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { beforeAll, expect, test } from 'vitest';
 

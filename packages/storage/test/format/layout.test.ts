@@ -2,7 +2,7 @@
  * Proves that a layout puts its fields side by side, that numbers of every width survive in it, and that mistakes in
  * using one are noticed.
  */
-import { toHex } from '@htkv/base';
+import { toHex } from '@htkv/base/internal';
 import { expect, test } from 'vitest';
 
 import { defineLayout, LayoutView } from '../../src/format/layout.ts';

@@ -2,7 +2,8 @@
  * Proves that records of every shape come back as they were written, take the bytes that the format says, are
  * bound to their offset, and that inconsistent headers are refused.
  */
-import { toHex, utf8 } from '@htkv/base';
+import { utf8 } from '@htkv/base';
+import { toHex } from '@htkv/base/internal';
 import { SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test } from 'vitest';
 

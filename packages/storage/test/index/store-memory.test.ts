@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 
 import { PAGE_LOG2_MIN, PAGES_MIN } from '../../src/format/geometry.ts';
-import { planMemory, tablesOf, type StoreMemory } from '../../src/index/store-memory.ts';
+import { planMemory, type StoreMemory } from '../../src/index/store-memory.ts';
 
 const MEBIBYTE = 2 ** 20;
 
@@ -44,7 +44,7 @@ test('each page of 64 GiB has its two entries in the table, beside those of the 
 test('both indexes begin small, and with no more than they may take', () => {
   const bytes = (indexBytesMax: number, orderedBytesMax: number): number[] => {
     const memory = plan(17, 1, indexBytesMax, orderedBytesMax);
-    const { first, second } = tablesOf(memory);
+    const { first, second } = memory.indexTables;
     return [first.byteLength, second.byteLength, memory.ordered.buffer.byteLength];
   };
   expect(bytes(10_240, 0)).toEqual([8192, 8192, 0]);

@@ -3,7 +3,7 @@
  * does not: a read of one of its records fails with that damage, and every other read is served.
  */
 import { utf8 } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
@@ -41,7 +41,7 @@ function closedStore(keys: number, deleted?: number): MemoryFileSystem {
 }
 
 function warm(store: LogStore, stepBytes = PAGE_BYTES): number {
-  const warming = store.warming();
+  const warming = store.preload();
   let steps = 1;
   while (warming.step(stepBytes)) steps += 1;
   return steps;
@@ -90,7 +90,7 @@ test('what was compacted away meanwhile does not come back', () => {
   const keys = 70;
   const memory = closedStore(keys);
   const store = open(memory);
-  const warming = store.warming();
+  const warming = store.preload();
   expect(warming.step(1)).toBe(true);
   for (let number = 0; number < keys; number += 1) {
     const value = new Uint8Array(VALUE_BYTES).fill(number);

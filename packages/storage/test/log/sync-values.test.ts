@@ -3,13 +3,14 @@
  * is written, and that a failure so late is one of the commit: the value and its record stay or go together.
  */
 import { errorCode, utf8 } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom, TraceFileSystem } from '@htkv/storage/testing';
 import { beforeEach, expect, test } from 'vitest';
 
 import { SteppedCommitRunner } from '../commit/stepped-commit-runner.ts';
 import { SharedStoreTemplate } from '../threads/shared-store.ts';
 import { DIRECTORY, openTrialStore } from '../trial-store.ts';
+import { commitInBackground } from '../commit-in-background.ts';
 
 const VALUE_BYTES = 600_000;
 const VALUE = '/data/value-0000000000000001';
@@ -43,7 +44,7 @@ function put(name: string, on: LogStore = store): void {
 
 function commitSoon(): unknown[] {
   const settled: unknown[] = [];
-  expect(store.commitInBackground(true, (failure) => settled.push(errorCode(failure)))).toBe(true);
+  expect(commitInBackground(store, true, (failure) => settled.push(errorCode(failure)))).toBe(true);
   return settled;
 }
 
@@ -91,7 +92,7 @@ test('the files of values are closed when their group is written', () => {
   expect(whileWriting - memory.openFileCount).toBe(2);
   store.commit(true);
   const afterCommit = memory.openFileCount;
-  store.exclusively(() => undefined);
+  store.withLock(() => undefined);
   expect(afterCommit - memory.openFileCount).toBe(1);
   store.close();
   // The segment, which the runner of this test leaves open.

@@ -3,7 +3,7 @@
  * itself there: whatever their lengths, values and histories, in memory and on disk.
  */
 import { compareBytes, utf8 } from '@htkv/base';
-import type { EntryHead, LogStore, StoreSnapshot } from '@htkv/storage';
+import type { EntryHead, LogStore, StoreSnapshot } from '@htkv/storage/internal';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
@@ -30,7 +30,7 @@ function inBulk(store: LogStore, reader: Reader, reverse: boolean, step: number,
     for (let index = 0; index < entries.count; index += 1) {
       const key = entries.keys[index]!;
       const head = entries.headAt(index);
-      expect(entries.deadlineAt(index)).toBe(head.expiresAt ?? 0);
+      expect(entries.expiresAt(index)).toBe(head.expiresAt ?? 0);
       found.push(described(key, entries.values[index] ?? reader.entry(key)!.value, head));
     }
     const { lastKey } = entries;

@@ -4,7 +4,7 @@
  * meanwhile is in `threads/readers.sweep.test.ts`, which reads all keys together as well.
  */
 import { utf8 } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test } from 'vitest';
 

@@ -5,8 +5,9 @@
  * wrong keys.
  */
 import { scaled } from '@htkv/development/trials';
-import { compareBytes, toHex, utf8 } from '@htkv/base';
-import type { LogStore, RecordWrite } from '@htkv/storage';
+import { compareBytes, utf8 } from '@htkv/base';
+import { toHex } from '@htkv/base/internal';
+import type { LogStore, RecordWrite } from '@htkv/storage/internal';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

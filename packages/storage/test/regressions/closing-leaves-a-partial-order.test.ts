@@ -3,8 +3,7 @@
  * nothing knew the keys of a block that was lost later, and all ranges failed.
  */
 import { utf8 } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
-import { beginProvisionalCheckpoint } from '@htkv/storage/internal';
+import { beginProvisionalCheckpoint, type LogStore } from '@htkv/storage/internal';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

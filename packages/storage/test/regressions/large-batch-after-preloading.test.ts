@@ -3,7 +3,7 @@
  * free frames could evict none of them, and ended all writing with a violated invariant.
  */
 import { utf8 } from '@htkv/base';
-import type { RecordWrite } from '@htkv/storage';
+import type { RecordWrite } from '@htkv/storage/internal';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

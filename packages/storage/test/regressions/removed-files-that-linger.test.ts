@@ -1,6 +1,6 @@
 /** Proves that a store opens, and is written, while Windows still lists the files that it has removed, since something has them open. */
 import { utf8 } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

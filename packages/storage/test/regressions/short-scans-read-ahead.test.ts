@@ -2,7 +2,7 @@
  * A range that found a few neighbours in each of many sorted segments read 64 KiB ahead in all of them: 800 KiB for a result of 13.
  * Proves that ranges read little more than their records, and that a popular one still enters the read cache.
  */
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { MemoryFileSystem, TraceFileSystem } from '@htkv/storage/testing';
 import { beforeAll, expect, test } from 'vitest';
 

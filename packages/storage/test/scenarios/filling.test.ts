@@ -6,7 +6,7 @@
 import { codeOf } from '@htkv/development/results';
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { errorCode, utf8 } from '@htkv/base';
-import type { LogStore, RecordWrite } from '@htkv/storage';
+import type { LogStore, RecordWrite } from '@htkv/storage/internal';
 import { CrashSignal, FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

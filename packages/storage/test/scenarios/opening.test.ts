@@ -3,7 +3,7 @@
  * what it had taken when it refuses, and reports what it found and did.
  */
 import { errorCode, utf8 } from '@htkv/base';
-import type { StoreOptions } from '@htkv/storage';
+import type { StoreOptions } from '@htkv/storage/internal';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { describe, expect, test } from 'vitest';
 

@@ -3,7 +3,7 @@
  * that batches, deletes, expiry times and values of every size are what was put in.
  */
 import { utf8 } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { beforeEach, expect, test } from 'vitest';
 

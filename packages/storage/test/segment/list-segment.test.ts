@@ -4,7 +4,7 @@
  * opens, and what happens to a manifest that was never completed.
  */
 import { utf8 } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import {
   CrashSignal,
   FaultyFileSystem,
@@ -16,6 +16,7 @@ import { beforeEach, expect, test } from 'vitest';
 
 import { SteppedCommitRunner } from '../commit/stepped-commit-runner.ts';
 import { DIRECTORY, openTrialStore } from '../trial-store.ts';
+import { commitInBackground } from '../commit-in-background.ts';
 
 let memory: MemoryFileSystem;
 let faulty: FaultyFileSystem;
@@ -71,7 +72,7 @@ test('the write that begins a segment syncs nothing but the footer of the last o
     'write manifest-3',
     'remove manifest-1',
   ]);
-  store.commitInBackground(true, () => undefined);
+  commitInBackground(store, true, () => undefined);
   runner.land();
   expect(calls()).toEqual([
     'write segment-2',
@@ -95,7 +96,7 @@ test('before that, a killed process leaves the store as it was', () => {
 test('a manifest that something else needs first is written whole, and replaces the unfinished one', () => {
   put(2500);
   calls();
-  store.exclusively(() => store.writing.publish());
+  store.withLock(() => store.writing.publish());
   expect(calls().slice(0, 3)).toEqual(['write segment-2', 'sync segment-2', 'syncDirectory .']);
   expect(manifests()).toHaveLength(1);
   store.commit(true);

@@ -5,13 +5,14 @@
  */
 import { IS_FULL_SCALE, RUN_SEED, scaled, tryWithSeed } from '@htkv/development/trials';
 import { utf8 } from '@htkv/base';
-import type { CheckpointRun, CompactionPass, LogStore } from '@htkv/storage';
+import type { CheckpointRun, CompactionPass, LogStore } from '@htkv/storage/internal';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
 import type { CommitRunner } from '../../src/commit/commit-runner.ts';
 import { LateSyncs } from '../fs/late-syncs.ts';
 import { openTrialStore } from '../trial-store.ts';
+import { commitInBackground } from '../commit-in-background.ts';
 
 const KEYS = 12;
 const STEPS = 300;
@@ -75,7 +76,8 @@ class BusyStore {
 
   commitSoon(): void {
     const upTo = this.last;
-    this.#store.commitInBackground(
+    commitInBackground(
+      this.#store,
       true,
       (failure) => {
         if (failure !== undefined) throw failure;

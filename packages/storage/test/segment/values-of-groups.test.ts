@@ -4,12 +4,13 @@
  */
 import { utf8 } from '@htkv/base';
 import { codeOf } from '@htkv/development/results';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem } from '@htkv/storage/testing';
 import { beforeEach, expect, test } from 'vitest';
 
 import { SteppedCommitRunner } from '../commit/stepped-commit-runner.ts';
 import { DIRECTORY, openTrialStore } from '../trial-store.ts';
+import { commitInBackground } from '../commit-in-background.ts';
 
 const VALUE_BYTES = 40_000;
 
@@ -100,7 +101,7 @@ test('values of the next group do not stay because the one before was written', 
     store.commit(true);
   }
   put('one');
-  expect(store.commitInBackground(true, () => {})).toBe(true);
+  expect(commitInBackground(store, true, () => {})).toBe(true);
   put('two');
   runner!.land();
   expect(valueIds()).toEqual([1, 2]);
@@ -115,7 +116,7 @@ test('values of both groups go when the one before is not written', () => {
     store.commit(true);
   }
   put('one');
-  expect(store.commitInBackground(true, () => {})).toBe(true);
+  expect(commitInBackground(store, true, () => {})).toBe(true);
   put('two');
   fileSystem.plan({ at: 1, kinds: ['write'], code: 'ENOSPC', isSticky: true });
   runner!.land();

@@ -3,7 +3,7 @@
  * protection on a full device.
  */
 import { errorCode, utf8 } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
@@ -94,7 +94,7 @@ test.for([700, 1200, 1700, 2800, 3100, 5500])(
     }
     const pass = store.compactor.begin(true);
     while (pass.step());
-    while (store.exclusively(() => store.space.regain()) === 'more');
+    while (store.withLock(() => store.space.regain()) === 'more');
     expect(fill(store, 2 * keys, 2 * keys + 20, 'STORAGE_NO_SPACE')).toBe(2 * keys + 20);
     expect(isKept.map((_, key) => store.read(utf8(`key ${key}`))?.value.length === VALUE_BYTES)).toEqual(
       isKept,

@@ -4,7 +4,7 @@
  */
 import { utf8 } from '@htkv/base';
 import { IS_FULL_SCALE } from '@htkv/development/trials';
-import { checkStore, surveyStore, type LogStore } from '@htkv/storage';
+import { checkStore, surveyStore, type LogStore } from '@htkv/storage/internal';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

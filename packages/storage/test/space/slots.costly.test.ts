@@ -3,7 +3,7 @@
  * keys again once those have freed a segment. So does one that an earlier version has left without any free slot.
  */
 import { utf8 } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { assert, beforeAll, expect, test } from 'vitest';
 

@@ -3,7 +3,7 @@
  * refused, and any of them may delete, free space by compaction, and find that there is space again.
  */
 import { errorCode, utf8 } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { expect, test } from 'vitest';
 
 import { DIRECTORY } from '../trial-store.ts';
@@ -61,7 +61,7 @@ test('once one thread finds the device full, all refuse writes without trying', 
 test('another thread than the one that hit the full device finds space again, for all', () => {
   const { disk, threads } = fullStore();
   disk.capacity = Infinity;
-  expect(threads[1].exclusively(() => threads[1].space.regain())).toBe('whole');
+  expect(threads[1].withLock(() => threads[1].space.regain())).toBe('whole');
   expect(threads.map((store) => set(store, 'new'))).toEqual(['applied', 'applied']);
 });
 
@@ -71,12 +71,12 @@ test('any thread may delete, and free space with what the ballast releases', () 
   remove(other, 'key 1');
   expect(one.stats().space.ballastBytes).toBeLessThan(BALLAST_BYTES);
   expect(set(one, 'new')).toBe('STORAGE_NO_SPACE');
-  expect(other.exclusively(() => other.compactor.canFree && other.space.release())).toBe(true);
+  expect(other.withLock(() => other.compactor.canFree && other.space.release())).toBe(true);
   expect(disk.list(DIRECTORY)).not.toContain('BALLAST');
   const pass = one.compactor.begin(true);
   while (pass.step());
   expect(pass.report.segmentsRemoved).toBeGreaterThan(2);
-  while (other.exclusively(() => other.space.regain()) === 'more');
+  while (other.withLock(() => other.space.regain()) === 'more');
   expect(threads.map((store) => store.stats().readOnlyReason)).toEqual([undefined, undefined]);
   expect(one.stats().space.ballastBytes).toBe(BALLAST_BYTES);
   expect(set(one, 'new')).toBe('applied');

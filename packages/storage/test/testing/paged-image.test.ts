@@ -4,7 +4,7 @@
  */
 
 import { expect, test } from 'vitest';
-import { equalBytes } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
 import { SeededRandom } from '@htkv/storage/testing';
 
 import { pageBytes, PagedImage } from '../../src/testing/paged-image.ts';

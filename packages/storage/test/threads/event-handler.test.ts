@@ -1,6 +1,6 @@
 /** Proves that no error leaves the handler of an event, and that a store whose lock is held keeps its directory. */
 import { InvariantError } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { afterEach, expect, test, vi } from 'vitest';
 

@@ -4,7 +4,7 @@
  */
 import { chooseSome } from '@htkv/development/trials';
 import { CodedError, errorCode, utf8 } from '@htkv/base';
-import type { LogStore, StoreSnapshot } from '@htkv/storage';
+import type { LogStore, StoreSnapshot } from '@htkv/storage/internal';
 import { FaultyFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect } from 'vitest';
 
@@ -166,7 +166,7 @@ function run(
 /** Lets a thread enter, which repairs, and die at instruction `deathAt` if it gets there. */
 function repairAndDie(shared: SharedStore, deathAt: number): void {
   const { thread, dying } = joinDying(shared);
-  if (dying.run(deathAt, () => thread.store.exclusively(() => undefined))) shared.bury(thread.slot);
+  if (dying.run(deathAt, () => thread.store.withLock(() => undefined))) shared.bury(thread.slot);
 }
 
 function acceptRefusal(act: () => void): void {
@@ -207,7 +207,7 @@ function checkSurvivors(
   }
 
   const writer = shared.join().store;
-  writer.exclusively(() => undefined);
+  writer.withLock(() => undefined);
   const repaired = readAll(writer);
   expect(early === after ? [after] : [before, after], 'what the repair makes of it').toContain(repaired);
   expect(readAll(witness), 'what a reader finds after the repair').toBe(repaired);

@@ -3,7 +3,7 @@
  * happens between them; and that one of a damaged file fails, also in a snapshot of an earlier state.
  */
 import { utf8 } from '@htkv/base';
-import type { LogStore, RecordWrite } from '@htkv/storage';
+import type { LogStore, RecordWrite } from '@htkv/storage/internal';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

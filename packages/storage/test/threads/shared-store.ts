@@ -8,7 +8,7 @@ import type { StoreIdentity } from '../../src/base/store-identity.ts';
 import { CommitJobCell } from '../../src/commit/commit-job.ts';
 import type { CommitMemory, CommitRunner } from '../../src/commit/commit-runner.ts';
 import type { FileSystem } from '../../src/fs/file-system.ts';
-import { tablesOf, type StoreMemory } from '../../src/index/store-memory.ts';
+import { type StoreMemory } from '../../src/index/store-memory.ts';
 import { scanDirectory } from '../../src/segment/directory-scan.ts';
 import { scanManifests } from '../../src/segment/manifest-files.ts';
 import { LogStore, type OpenedStore } from '../../src/store/log-store.ts';
@@ -188,6 +188,6 @@ export class SharedStoreTemplate {
 
 function buffersOf(memory: StoreMemory): ArrayBufferLike[] {
   const { ring, cacheCells, pageTable, index, ordered, control } = memory;
-  const { first, second } = tablesOf(memory);
+  const { first, second } = memory.indexTables;
   return [ring, cacheCells, pageTable.buffer, index.buffer, first, second, ordered.buffer, control];
 }

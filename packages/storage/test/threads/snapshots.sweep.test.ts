@@ -5,7 +5,7 @@
  */
 import { someOf, sweep } from '@htkv/development/trials';
 import { errorCode, utf8 } from '@htkv/base';
-import type { LogStore, StoreSnapshot } from '@htkv/storage';
+import type { LogStore, StoreSnapshot } from '@htkv/storage/internal';
 import { MemoryFileSystem, FaultyFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

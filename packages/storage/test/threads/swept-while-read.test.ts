@@ -15,7 +15,7 @@ test('an entry that is swept while its value is read is a deletion', () => {
     onCall: (kind, path) => {
       if (isSwept || kind !== 'open' || !path.includes('value-')) return;
       isSwept = true;
-      const sweep = store.exclusively(() => store.compactor.beginSweep(1_000_000))!;
+      const sweep = store.withLock(() => store.compactor.beginSweep(1_000_000))!;
       while (!sweep.isDone) sweep.step(10);
       const pass = store.compactor.begin(true);
       while (pass.step());

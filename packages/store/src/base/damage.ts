@@ -1,5 +1,6 @@
 /** Damaged keys. Such a key is listed but cannot be read, and only a write without a condition replaces it. */
 import { errorCode, type CodedError, type SingleCommand } from '@htkv/state';
+import { hasCondition } from '@htkv/state/internal';
 
 import { isPromise, type Awaitable } from './awaitable.ts';
 
@@ -32,10 +33,5 @@ export function catchDamage<Result, Other>(
 
 /** Whether the outcome of a command depends on what its key has, so that it fails for a damaged one. */
 export function mayBeRefused(command: SingleCommand): boolean {
-  const { version, ifVersion, ifPresent } = command;
-  return (
-    (version ?? ifVersion) !== undefined ||
-    ifPresent === true ||
-    (command.type === 'set' && command.ifAbsent === true)
-  );
+  return command.version !== undefined || hasCondition(command);
 }

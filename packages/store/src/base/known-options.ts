@@ -1,5 +1,5 @@
 /** Checks the option objects, functions and numbers that callers pass: an unknown property is an error, never ignored. */
-import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state/internal';
 
 /**
  * Throws a `TypeError` unless `options` is an object with no other properties than `known`. `name` describes it

@@ -1,5 +1,5 @@
 /** The keys that this thread's calls on one store have reserved, or asked to reserve, in order to write them. */
-import { keyText } from '@htkv/state';
+import { keyText } from '@htkv/state/internal';
 
 import type { UsedKey } from './footprint.ts';
 

@@ -1,5 +1,6 @@
 /** The keys and ranges that an attempt has read, and the keys that it has tried to write, as spans. */
-import { keyText, type KeyBounds } from '@htkv/state';
+import type { KeyBounds } from '@htkv/state';
+import { keyText } from '@htkv/state/internal';
 
 import { checkRange, type CheckedRange } from '../input/range.ts';
 import { Span } from './span-tree.ts';

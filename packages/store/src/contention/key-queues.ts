@@ -1,5 +1,5 @@
 /** Runs the calls of a thread that read and then write the same key one after the other, in the order in which they were made. */
-import { keyText } from '@htkv/state';
+import { keyText } from '@htkv/state/internal';
 
 import { realTime } from '../base/real-time.ts';
 import type { UsedKey } from './footprint.ts';

@@ -1,5 +1,5 @@
 /** The keys that a thread's attempts on one store wanted to write when they recently lost. */
-import { copyBytes } from '@htkv/state';
+import { copyBytes } from '@htkv/state/internal';
 
 import { ByKey } from '../base/by-key.ts';
 import type { UsedKey } from './footprint.ts';

@@ -1,5 +1,6 @@
 /** How a program's own keys and values become bytes, and back. */
-import { ArgumentTypeError, CodedError } from '@htkv/state';
+import { CodedError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 
 import { kindOf, shown } from '../base/known-options.ts';
 import { decodeText, type BytesLike } from '../input/key-bytes.ts';

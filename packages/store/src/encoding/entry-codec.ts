@@ -1,5 +1,6 @@
 /** The two encodings of an encoded store, with the checks that hold for every encoding, a program's own too. */
-import { ArgumentTypeError, CodedError, copyBytes, errorCode, prefixEnd } from '@htkv/state';
+import { CodedError, errorCode, prefixEnd } from '@htkv/state';
+import { ArgumentTypeError, copyBytes } from '@htkv/state/internal';
 
 import { isPromise } from '../base/awaitable.ts';
 import { keyBytes, type BytesLike } from '../input/key-bytes.ts';

@@ -3,7 +3,8 @@
  * into `null`. Its known conversions stay: `toJSON` is called, as for a `Date`, and an `undefined` member is
  * left out.
  */
-import { ArgumentRangeError, ArgumentTypeError, errorCode, VALUE_BYTES_MAX } from '@htkv/state';
+import { errorCode, VALUE_BYTES_MAX } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state/internal';
 
 import { isPromise } from '../base/awaitable.ts';
 

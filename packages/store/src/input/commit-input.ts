@@ -1,13 +1,12 @@
 /** What `commit` takes beside its commands, and the checked batch that is made of both. */
 import {
-  ArgumentTypeError,
-  checkVersion,
   compareBytes,
   digestVersions,
   type Atomicity,
   type BatchCommand,
   type RangeCondition,
 } from '@htkv/state';
+import { ArgumentTypeError, checkVersion } from '@htkv/state/internal';
 
 import type { Commit } from '../base/commit.ts';
 import { checkKnownOptions, kindOf } from '../base/known-options.ts';

@@ -1,5 +1,6 @@
 /** Refuses arguments that have the right type, but would not do what the caller means. */
-import { ArgumentRangeError, ArgumentTypeError, type Command } from '@htkv/state';
+import type { Command } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state/internal';
 
 import type { Clocked } from '../base/clock.ts';
 

@@ -1,5 +1,5 @@
 /** Refuses a huge sparse array before `map` visits its holes, of which there can be billions. */
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 
 /** Up to this length, the holes cost little, and the check of the items reports them. */
 const UNCHECKED_LENGTH_MAX = 1 << 16;

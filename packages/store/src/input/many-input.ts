@@ -1,5 +1,6 @@
 /** Converts and checks iterables of keys or entries that callers pass. */
-import { ArgumentTypeError, type SetCommand } from '@htkv/state';
+import type { SetCommand } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 
 import { checkKnownOptions, kindOf } from '../base/known-options.ts';
 import { pooledCopy, pooledValue } from './byte-pool.ts';

@@ -1,12 +1,6 @@
 /** Checks key ranges that callers pass, and converts them for the store. */
-import {
-  ArgumentTypeError,
-  checkTimestamp,
-  compareBytes,
-  copyBytes,
-  prefixEnd,
-  type KeyBounds,
-} from '@htkv/state';
+import { compareBytes, prefixEnd, type KeyBounds } from '@htkv/state';
+import { ArgumentTypeError, checkTimestamp, copyBytes } from '@htkv/state/internal';
 
 import { checkKnownOptions, shown } from '../base/known-options.ts';
 import { keyBytes, type BytesLike } from './key-bytes.ts';

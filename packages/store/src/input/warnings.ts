@@ -1,5 +1,5 @@
 /** Process warnings. */
-import { withoutControls } from '@htkv/state';
+import { withoutControls } from '@htkv/state/internal';
 
 /** Messages can contain data of the program, which would otherwise fill both `given` and its log. */
 const WARNINGS_MAX = 1000;

@@ -1,5 +1,6 @@
 /** The options and other arguments of writing calls, and their checks. */
 import type { Durability } from '@htkv/replication';
+import type { Atomicity, Entry } from '@htkv/state';
 import {
   ArgumentRangeError,
   ArgumentTypeError,
@@ -7,9 +8,7 @@ import {
   checkConditions,
   checkTimestamp,
   copyBytes,
-  type Atomicity,
-  type Entry,
-} from '@htkv/state';
+} from '@htkv/state/internal';
 
 import { checkKnownOptions, shown } from '../base/known-options.ts';
 import { valueBytes, type BytesLike } from './key-bytes.ts';

@@ -1,5 +1,6 @@
 /** The names and keys that one layer writes and another reads. All are stored, so none can change; `docs/internals/format.md` has their values. */
-import { firstForm, startsWith, utf8 } from '@htkv/state';
+import { startsWith, utf8 } from '@htkv/state';
+import { firstForm } from '@htkv/state/internal';
 
 /** The system keys of a cold tier. */
 export const TIER_KEYS = {

@@ -1,5 +1,6 @@
 /** The `clear` of a store whose calls are asynchronous. It is long work, so it waits for compaction instead of doing it. */
-import { compareBytes, withOwnBytes } from '@htkv/state';
+import { compareBytes } from '@htkv/state';
+import { withOwnBytes } from '@htkv/state/internal';
 
 import { run } from '../base/awaitable.ts';
 import { Slices } from '../base/slices.ts';

@@ -2,7 +2,8 @@
  * What saves an attempt requests. A first attempt takes the entries that rarely change to be as before, and a retry asks at once for
  * the keys that the lost attempt has read. A guess that the callback uses may be outdated already, so a commit has to check it.
  */
-import { equalBytes, type Entry } from '@htkv/state';
+import type { Entry } from '@htkv/state';
+import { equalBytes } from '@htkv/state/internal';
 
 import type { Awaitable } from '../base/awaitable.ts';
 import { ByKey } from '../base/by-key.ts';

@@ -7,7 +7,8 @@
  * implementations may do so until it has settled. Results belong to the caller. A missing key is `undefined`. Wrong
  * arguments are a `TypeError` or `RangeError` (`VALIDATION_TYPE`, `VALIDATION_RANGE`).
  */
-import { ArgumentTypeError, type ApplyOutcome, type Entry } from '@htkv/state';
+import type { ApplyOutcome, Entry } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 
 import type { Awaitable } from '../base/awaitable.ts';
 import type { Commit, Position } from '../base/commit.ts';

@@ -2,7 +2,8 @@
  * Reads _links_, entries whose values complete the keys of other entries, together with those targets. Read separately, a link that
  * moves in between seems to lead nowhere, and beside a busy writer that happens at every attempt.
  */
-import { joinBytes, keyText, type Entry } from '@htkv/state';
+import type { Entry } from '@htkv/state';
+import { joinBytes, keyText } from '@htkv/state/internal';
 
 import { all, whenReady, type Awaitable } from '../base/awaitable.ts';
 import { nextAttempt } from '../base/failure.ts';

@@ -1,5 +1,5 @@
 /** The default of `atomic`, for a store that can only apply all commands of a batch or each by itself. */
-import { withOwnBytes } from '@htkv/state';
+import { withOwnBytes } from '@htkv/state/internal';
 
 import type { Commit } from '../base/commit.ts';
 import type { SingleInput } from '../input/command-input.ts';

@@ -3,16 +3,8 @@
  * it, and the caller's result. The command carries the condition that the entry has not changed
  * (compare-and-swap), so it does what was decided or nothing, wherever and whenever it is applied.
  */
-import {
-  ArgumentRangeError,
-  ArgumentTypeError,
-  changesState,
-  CodedError,
-  type ApplyOutcome,
-  type Entry,
-  type SetCommand,
-  type SingleCommand,
-} from '@htkv/state';
+import { CodedError, type ApplyOutcome, type Entry, type SetCommand, type SingleCommand } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError, changesState } from '@htkv/state/internal';
 
 import { isPromise, whenReady, type Awaitable } from '../base/awaitable.ts';
 import { nextAttempt } from '../base/failure.ts';

@@ -1,5 +1,6 @@
 /** The writes of a transaction so far, the last one of each key, and how its reads show them. */
-import { compareBytes, copyBytes, isExpired, type SingleCommand } from '@htkv/state';
+import { compareBytes, type SingleCommand } from '@htkv/state';
+import { copyBytes, isExpired } from '@htkv/state/internal';
 
 import { ByKey } from '../base/by-key.ts';
 import type { CheckedRange } from '../input/range.ts';

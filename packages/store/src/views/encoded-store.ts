@@ -1,12 +1,6 @@
 /** A store with the keys and values of the program instead of bytes. */
-import {
-  ArgumentTypeError,
-  copyBytes,
-  errorCode,
-  withOwnBytes,
-  type ApplyOutcome,
-  type Entry,
-} from '@htkv/state';
+import { errorCode, type ApplyOutcome, type Entry } from '@htkv/state';
+import { ArgumentTypeError, copyBytes, withOwnBytes } from '@htkv/state/internal';
 
 import { isPromise } from '../base/awaitable.ts';
 import type { Commit, Position } from '../base/commit.ts';

@@ -1,5 +1,5 @@
 /** A transaction with the keys and values of the program, and how several encoded stores share one. */
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 
 import { whenReady } from '../base/awaitable.ts';
 import { identityOf } from '../base/identity.ts';

@@ -1,5 +1,6 @@
 /** Makes prefixed views of stores. A view of an engine also has its synchronous writes and its snapshots. */
-import { ArgumentTypeError, type ApplyOutcome, type Entry } from '@htkv/state';
+import type { ApplyOutcome, Entry } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 
 import type { BatchInput, CommandInput, SingleInput } from '../input/command-input.ts';
 import type { BytesLike } from '../input/key-bytes.ts';

@@ -3,7 +3,7 @@
  * does not identify a watch, so it stands for the start of the oldest one that has reported it: resuming there may repeat changes,
  * but skips none. This requires that the store's reads and writes wait for starting watches.
  */
-import { ArgumentTypeError } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 
 import type { Position } from '../base/commit.ts';
 

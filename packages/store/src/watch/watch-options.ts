@@ -1,5 +1,5 @@
 /** Checks the options that the watches of all stores share. */
-import { ArgumentTypeError, copyBytes } from '@htkv/state';
+import { ArgumentTypeError, copyBytes } from '@htkv/state/internal';
 
 import { checkKnownOptions, shown } from '../base/known-options.ts';
 import { keyBytes } from '../input/key-bytes.ts';

@@ -1,6 +1,7 @@
 /** The keys whose values a job could not read. It continues with the others, and reports these at its end. */
 import { isDamage } from '@htkv/engine/internal';
-import { CodedError, errorCode, keyText } from '@htkv/state';
+import { CodedError, errorCode } from '@htkv/state';
+import { keyText } from '@htkv/state/internal';
 
 /** Codes of errors that say that values are lost. */
 const DAMAGES: ReadonlySet<string | undefined> = new Set([

@@ -6,3 +6,5 @@ export { bucketFrom, NO_BUCKET, parseBytes, TIER_VARIABLES, TIME_OR_NEVER, TIMEO
 export { KEEP_GARBAGE_MS } from '../settings/options.ts';
 export { tierRecordOf, tierRecordPrefixes } from './tier-records.ts';
 export type { TierRecord } from './tier-records.ts';
+export { decodePlace } from '../format/pointer.ts';
+export type { Place } from '../format/pointer.ts';

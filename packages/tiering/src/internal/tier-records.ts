@@ -1,5 +1,6 @@
 /** What a continuous backup reads in the system keys of the tiers of an engine, also those of prefixed views. */
-import { systemPrefix, utf8 } from '@htkv/state';
+import { utf8 } from '@htkv/state';
+import { systemPrefix } from '@htkv/state/internal';
 import { TIER_KEYS } from '@htkv/store/internal';
 
 import type { ObjectRecord } from '../local/records.ts';

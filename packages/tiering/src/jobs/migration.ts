@@ -1,6 +1,7 @@
 /** Chooses the values that move to the object store: by their age, and under pressure the least recently used. */
 import { errorCode, type EntryHead, type SingleNodeEngine } from '@htkv/engine';
-import { joinBytes, startsWith, utf8 } from '@htkv/state';
+import { startsWith, utf8 } from '@htkv/state';
+import { joinBytes } from '@htkv/state/internal';
 
 import type { MovingValue } from '../format/packed-object.ts';
 import { POINTER_BYTES } from '../format/pointer.ts';

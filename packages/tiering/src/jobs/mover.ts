@@ -12,7 +12,8 @@
  */
 import { randomBytes } from 'node:crypto';
 import { tieringFailure } from '@htkv/object-store/internal';
-import { equalBytes, type SetCommand } from '@htkv/state';
+import type { SetCommand } from '@htkv/state';
+import { equalBytes } from '@htkv/state/internal';
 import { Slices } from '@htkv/store/internal';
 
 import { TRAILER_BYTES } from '../format/object-format.ts';

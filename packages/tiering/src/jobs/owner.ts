@@ -7,7 +7,8 @@
  */
 import { randomBytes, randomUUID } from 'node:crypto';
 import { tieringFailure } from '@htkv/object-store/internal';
-import { errorCode, firstForm, utf8 } from '@htkv/state';
+import { errorCode, utf8 } from '@htkv/state';
+import { firstForm } from '@htkv/state/internal';
 
 import type { PrefixClaim } from '../local/records.ts';
 import { requireObjects } from './location.ts';

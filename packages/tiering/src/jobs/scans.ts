@@ -1,8 +1,7 @@
 /** Scans of the entries below a tier, in key order: their headers, their pointers, and the values that these point to. */
 import { errorCode, type EntryHead } from '@htkv/engine';
 import type { KeySpace } from '@htkv/engine/internal';
-import { checkRange } from '@htkv/engine/store';
-import { PagedRange } from '@htkv/store/internal';
+import { checkRange, PagedRange } from '@htkv/store/internal';
 
 import type { MovingValue } from '../format/packed-object.ts';
 import { decodePlace, isPointer, type Place } from '../format/pointer.ts';

@@ -3,8 +3,9 @@
  * collection, and verification. The last error is kept for {@link TierStats}; the next run tries again.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { checkKnownOptions } from '@htkv/engine/store';
-import { ArgumentTypeError, errorCode } from '@htkv/state';
+import { checkKnownOptions } from '@htkv/store';
+import { errorCode } from '@htkv/state';
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { realTime, TIMER_MS_MAX, untilAborted } from '@htkv/store/internal';
 
 import { enginesOf } from '../local/holders.ts';

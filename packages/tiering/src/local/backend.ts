@@ -1,6 +1,7 @@
 /** How a tier writes to the store below it: directly to engines here, or through the log of a cluster (`cluster-backend.ts`). */
 import type { ApplyOutcome, KvStore, SingleInput } from '@htkv/engine';
-import { changesState, type SetCommand } from '@htkv/state';
+import type { SetCommand } from '@htkv/state';
+import { changesState } from '@htkv/state/internal';
 import { TIER_KEYS } from '@htkv/store/internal';
 
 import { enginesOf, type Holder } from './holders.ts';

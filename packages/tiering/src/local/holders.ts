@@ -4,7 +4,7 @@
  */
 import type { Entry, KvStore, RangeOptions, RangeReader, SingleNodeEngine } from '@htkv/engine';
 import { isEngine, isKeySpace, type KeySpace } from '@htkv/engine/internal';
-import { ArgumentTypeError, joinBytes } from '@htkv/state';
+import { ArgumentTypeError, joinBytes } from '@htkv/state/internal';
 import { isPrefixedView, isShardSet, NAMESPACE_KEYS, type PrefixedView } from '@htkv/store/internal';
 
 /** The keys of a store that one engine has: those of `space` that begin with `prefix`. */

@@ -3,8 +3,8 @@
  * age that was. A key may seem read because others were, and a restart forgets everything; both cost a move or
  * a read more, never a value.
  */
-import type { ReadMarks, SingleNodeEngine } from '@htkv/engine';
-import type { KeySpace } from '@htkv/engine/internal';
+import type { KeySpace, ReadMarks } from '@htkv/engine/internal';
+import type { SingleNodeEngine } from '@htkv/engine';
 import { tierClosed } from '@htkv/object-store/internal';
 import { realTime, TIMER_MS_MAX } from '@htkv/store/internal';
 

@@ -9,7 +9,7 @@
  */
 import type { KvStore } from '@htkv/engine';
 import { tieringFailure } from '@htkv/object-store/internal';
-import { firstForm } from '@htkv/state';
+import { firstForm } from '@htkv/state/internal';
 import { TIER_KEYS } from '@htkv/store/internal';
 
 import type { StoredSettings } from '../settings/options.ts';

@@ -6,7 +6,7 @@
 import { crc32 } from 'node:zlib';
 
 import { tieringFailure, type Requests } from '@htkv/object-store/internal';
-import { behindZeros } from '@htkv/state';
+import { behindZeros } from '@htkv/state/internal';
 import { ReadSlices } from '@htkv/store/internal';
 
 import { fewAtATime } from '../base/few-at-a-time.ts';

@@ -1,7 +1,7 @@
 /** The settings of a tier, with their defaults. */
-import { checkKnownOptions } from '@htkv/engine/store';
+import { checkKnownOptions } from '@htkv/store';
 import { S3_OPTION_NAMES, type ObjectStore, type S3Options } from '@htkv/object-store/internal';
-import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state';
+import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state/internal';
 import { AUTH_KEYS } from '@htkv/store/internal';
 
 export interface TierSettings {

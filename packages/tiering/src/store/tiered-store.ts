@@ -10,11 +10,11 @@ import {
   type PortableSnapshot,
   type SkipDamagedOption,
 } from '@htkv/engine';
-import { checkKnownOptions, PartOfStore } from '@htkv/engine/store';
+import { checkKnownOptions } from '@htkv/store';
 import { runBackup, tierPortOf, type TierPort } from '@htkv/engine/internal';
 import { openS3, Requests, tierClosed } from '@htkv/object-store/internal';
-import { ArgumentTypeError, isExpired } from '@htkv/state';
-import { emitWarning, NAMESPACE_KEYS, type OffloadingStore } from '@htkv/store/internal';
+import { ArgumentTypeError, isExpired } from '@htkv/state/internal';
+import { emitWarning, NAMESPACE_KEYS, PartOfStore, type OffloadingStore } from '@htkv/store/internal';
 
 import { useBundledS3 } from '../base/bundled-s3.ts';
 import { isLostValue, withKeys } from '../base/lost-keys.ts';

@@ -26,9 +26,9 @@ import {
   type StoreWatch,
   type WatchOptions,
 } from '@htkv/engine';
-import { allKeyBytes, keyBytes } from '@htkv/engine/store';
-import { withOwnBytes } from '@htkv/state';
-import { countInSlices, skipKeys, type SkippedRange } from '@htkv/store/internal';
+import { keyBytes } from '@htkv/store';
+import { withOwnBytes } from '@htkv/state/internal';
+import { allKeyBytes, countInSlices, skipKeys, type SkippedRange } from '@htkv/store/internal';
 
 import { decodePlace, isPointer } from '../format/pointer.ts';
 import { buildOrderedIndex } from '../jobs/scans.ts';

@@ -18,7 +18,8 @@
  *
  * Keys with an expiry time are not evicted, because expired keys are found through the table.
  */
-import { CodedError, equalBytes } from '@htkv/base';
+import { CodedError } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
 
 import { UNIT_LOG2 } from '../../format/geometry.ts';
 import { SegmentState } from '../../format/manifest.ts';
@@ -130,13 +131,13 @@ export class ColdKeys implements CellKeeper {
     });
   }
 
-  /** @internal Addresses that the footers have for a hash, from the newest segment on. The caller holds the writer lock. */
+  /** Addresses that the footers have for a hash, from the newest segment on. The caller holds the writer lock. */
   candidates(keyHash: number): number[] {
     this.#updateSearched(this.version);
     return this.#searched.flatMap((asked) => this.#footers.addressesOf(asked, keyHash));
   }
 
-  /** @internal The {@link candidates} that were written after the one at `address`; undefined if that is not one of them. */
+  /** The {@link candidates} that were written after the one at `address`; undefined if that is not one of them. */
   candidatesAfter(keyHash: number, address: number): number[] | undefined {
     const slot = this.#context.ring.addresses.slotOf(address);
     if (!isSearched(this.#states[slot]!)) return undefined;
@@ -152,7 +153,7 @@ export class ColdKeys implements CellKeeper {
   }
 
   /**
-   * @internal Visits some offsets in a segment at which the newest record of an evicted key may begin. Returns `first` for
+   * Visits some offsets in a segment at which the newest record of an evicted key may begin. Returns `first` for
    * the next call; undefined at the end. The caller holds the writer lock.
    */
   visitOffsets({ slot }: Segment, first: number, visit: (offset: number) => void): number | undefined {

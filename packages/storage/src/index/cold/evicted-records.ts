@@ -5,7 +5,7 @@
  * No key is put back into the table. A record costs one read in its segment's footer, and keys are compared only if a
  * later record has the same hash. The caller holds the writer lock.
  */
-import { equalBytes } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
 
 import { isDamage } from '../../base/failure.ts';
 import type { HashIndex } from '../hash/hash-index.ts';

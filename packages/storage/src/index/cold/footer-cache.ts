@@ -83,7 +83,7 @@ export class FooterCache {
     return this.#search(asked, (footer) => footer.addressesOf(keyHash));
   }
 
-  /** @internal See {@link SegmentLookup.visitOffsets}. */
+  /** See {@link SegmentLookup.visitOffsets}. */
   visitOffsets(asked: AskedSegment, first: number, visit: (offset: number) => void): number | undefined {
     return this.#search(asked, (footer) => footer.visitOffsets(first, visit));
   }
@@ -219,7 +219,7 @@ class RecordLookup {
     return addresses;
   }
 
-  /** @internal Visits the offsets of all records in one step. */
+  /** Visits the offsets of all records in one step. */
   visitOffsets(_first: number, visit: (offset: number) => void): undefined {
     const { units, count } = this.#entries;
     for (let entry = 0; entry < count; entry += 1) visit(units[entry]! << UNIT_LOG2);

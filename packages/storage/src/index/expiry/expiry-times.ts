@@ -36,7 +36,6 @@ export class ExpiryTimes implements Iterable<readonly [address: number, expiry: 
     return expiryTimes;
   }
 
-  /** @internal */
   get size(): number {
     return this.#size;
   }
@@ -72,12 +71,7 @@ export class ExpiryTimes implements Iterable<readonly [address: number, expiry: 
     return count;
   }
 
-  /** @deprecated No longer used. Yields the addresses of the records that have expired by `time`, in no order. */
-  *until(time: number): Generator<number, void, undefined> {
-    yield* this.addressesUntil(time);
-  }
-
-  /** @internal False if {@link addressesUntil} would test more than `testsMax` times, or is known to find more than `most`. */
+  /** False if {@link addressesUntil} would test more than `testsMax` times, or is known to find more than `most`. */
   hasFewUntil(time: number, testsMax: number, most: number): boolean {
     let [tests, found] = [this.#parts.size * TESTS_PER_PART, 0];
     for (const part of this.#parts.values()) {
@@ -89,7 +83,7 @@ export class ExpiryTimes implements Iterable<readonly [address: number, expiry: 
   }
 
   /**
-   * @internal Addresses of up to `most` records that have expired by `time`, one part after the other. A few nanoseconds for
+   * Addresses of up to `most` records that have expired by `time`, one part after the other. A few nanoseconds for
    * each time in a part that has any.
    */
   addressesUntil(time: number, most: number = Infinity): Uint32Array {

@@ -113,12 +113,7 @@ export class KeyCounts {
     }
   }
 
-  /** @deprecated No longer used. Yields the addresses of the newest records that have expired by `time`. */
-  *expiredBefore(time: number): Generator<number, void, undefined> {
-    yield* this.expiredAddresses(time);
-  }
-
-  /** @internal Addresses of up to `most` newest records that have expired by `time`. Costs as much as {@link live}. */
+  /** Addresses of up to `most` newest records that have expired by `time`. Costs as much as {@link live}. */
   expiredAddresses(time: number, most?: number): Uint32Array {
     if (this.#control.get(Field.keysWithDeadline) === 0) return new Uint32Array();
     while (this.learnExpiryTimes());
@@ -183,7 +178,7 @@ export class KeyCounts {
     return false;
   }
 
-  /** @internal `ExpiryTimes.hasFewUntil`; also false unless it knows the time of every key that has one. It scans at most one page. */
+  /** `ExpiryTimes.hasFewUntil`; also false unless it knows the time of every key that has one. It scans at most one page. */
   hasFewExpired(time: number, testsMax: number, most: number): boolean {
     const isKnown =
       !this.learnExpiryTimes() && this.#expiryTimes.size === this.#control.get(Field.keysWithDeadline);

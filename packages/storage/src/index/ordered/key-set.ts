@@ -110,7 +110,7 @@ export class KeySet {
     return this.isSettled;
   }
 
-  /** @internal Whether no change is pending. */
+  /** Whether no change is pending. */
   get isSettled(): boolean {
     return this.#added.isEmpty && this.#removed.isEmpty;
   }

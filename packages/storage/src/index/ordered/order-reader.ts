@@ -1,5 +1,6 @@
 /** Reads the ordered index that was saved beside a checkpoint, a block at a time. */
-import { CodedError, equalBytes } from '@htkv/base';
+import { CodedError } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
 
 import { crc32 } from '../../base/crc32.ts';
 import { corrupt, wrapFailure } from '../../base/failure.ts';

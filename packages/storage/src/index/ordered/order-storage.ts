@@ -15,7 +15,7 @@ export interface OrderStorage {
 
 /** Both calls need the writer lock, and neither needs memory for nodes. */
 export interface SavableOrder {
-  /** @internal Whether it may lack keys whose records are damaged. Then no later opening may use its file. */
+  /** Whether it may lack keys whose records are damaged. Then no later opening may use its file. */
   readonly hasOmitted?: boolean;
   /** How far the index has followed the log, for a save that begins; undefined if it was not built. */
   beginSave(): OrderProgress | undefined;

@@ -21,7 +21,7 @@ const FEW_CELLS = 1 << 14;
 /** Looking up a record takes as long as scanning this number of cells. */
 const CELLS_PER_RECORD = 16;
 
-/** @internal What a walk needs to know about keys that the hash table has evicted; see `cold/evicted-records.ts`. */
+/** What a walk needs to know about keys that the hash table has evicted; see `cold/evicted-records.ts`. */
 export interface EvictedKeys extends Pick<HashIndex, 'holdAll'> {
   readonly cold: {
     readonly version: number;
@@ -71,7 +71,7 @@ export class LiveMarks {
   }
 
   /**
-   * @internal Continues to mark the records that may be the newest of evicted keys, after the scan is complete. Returns
+   * Continues to mark the records that may be the newest of evicted keys, after the scan is complete. Returns
    * true once all are marked.
    */
   addEvicted(cold: EvictedKeys['cold'], segment: Segment): boolean {

@@ -47,7 +47,7 @@ export type VisitDamaged = (key: LookupKey) => void;
 /** The log and the hash index, which determines which of its records are live. */
 export interface WalkContext extends SegmentContext {
   readonly table: HashIndex;
-  /** @internal Takes the place of the table if that evicts keys. */
+  /** Takes the place of the table if that evicts keys. */
   readonly evicted?: EvictedKeys | undefined;
 }
 
@@ -63,7 +63,7 @@ export class LogWalk {
   #markedAt = 0;
   readonly #group: RecordGroup;
   #damagedKey: LookupKey | undefined;
-  /** @internal Gets the first record of each segment that is omitted. */
+  /** Gets the first record of each segment that is omitted. */
   onOmitted: ((error: CodedError) => void) | undefined;
   #omittedIn = '';
 

@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { utf8 } from '@htkv/base';
-import { removeLock, surveyLock } from '@htkv/storage';
+import { removeLock, surveyLock } from '@htkv/storage/internal';
 
 import { lockDirectory } from '../../../src/fs/lock/directory-lock.ts';
 import { loadSqlite } from '../../../src/fs/lock/node-file-lock.ts';

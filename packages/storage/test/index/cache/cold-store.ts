@@ -1,6 +1,6 @@
 /** A store with the smallest budget, whose records of 256 bytes have all left the ring of seven pages. */
 import { utf8 } from '@htkv/base';
-import type { LogStore, RecordWrite } from '@htkv/storage';
+import type { LogStore, RecordWrite } from '@htkv/storage/internal';
 
 import { DyingThread } from '../../threads/dying-thread.ts';
 import { SharedStoreTemplate, type SharedStore } from '../../threads/shared-store.ts';

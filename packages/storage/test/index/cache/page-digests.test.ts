@@ -1,7 +1,6 @@
 /** Proves that overwrites of records on disk need few reads, and leave the same store as overwrites that read. */
 import { forSeeds } from '@htkv/development/trials';
-import { checkStore, type LogStore, type RecordWrite } from '@htkv/storage';
-import { EVERY_KEY } from '@htkv/storage/internal';
+import { checkStore, EVERY_KEY, type LogStore, type RecordWrite } from '@htkv/storage/internal';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

@@ -2,8 +2,7 @@
  * Proves that the read cache spares repeated reads of files, keeps what is read often through scans, and never returns
  * another record than the file has: not after a slot or a position was reused, or a thread died or was overtaken inside it.
  */
-import type { LogStore, RecordWrite } from '@htkv/storage';
-import { EVERY_KEY } from '@htkv/storage/internal';
+import { EVERY_KEY, type LogStore, type RecordWrite } from '@htkv/storage/internal';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

@@ -5,7 +5,7 @@
 import { deepStrictEqual } from 'node:assert';
 
 import { utf8 } from '@htkv/base';
-import type { CheckpointRun, LogStore, RecordWrite, StoredHead, StoreSnapshot } from '@htkv/storage';
+import type { CheckpointRun, LogStore, RecordWrite, StoredHead, StoreSnapshot } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 
 import { EVERY_KEY } from '../../../src/index/ordered/key-tree/key-range.ts';

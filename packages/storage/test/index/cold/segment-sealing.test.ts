@@ -4,7 +4,7 @@
  */
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { utf8 } from '@htkv/base';
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

@@ -2,7 +2,7 @@
  * Proves that a store which was opened from a checkpoint finds out the expiry times of its keys, whatever is written, deleted,
  * rolled back and compacted between the pages that it goes through.
  */
-import type { LogStore } from '@htkv/storage';
+import type { LogStore } from '@htkv/storage/internal';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
@@ -58,7 +58,7 @@ test.for(['a', 'b', 'c', 'd'])('with seed %s', (seed) => {
   first.close();
   const store = openTrialStore(options);
   expect(store.report.checkpointId).not.toBe(0);
-  const warming = store.warming();
+  const warming = store.preload();
   const pass = store.compactor.begin(false);
   let steps = 0;
   for (; warming.step(1); steps += 1) {

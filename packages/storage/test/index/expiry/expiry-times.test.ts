@@ -24,7 +24,7 @@ test('it holds what a map would', () => {
     const expected = [...model].toSorted(byAddress);
     expect([...expiryTimes].toSorted(byAddress)).toEqual(expected);
     const due = expected.filter(([, expiry]) => expiry <= step / 2).map(([address]) => address);
-    expect([...expiryTimes.until(step / 2)].toSorted((left, right) => left - right)).toEqual(due);
+    expect([...expiryTimes.addressesUntil(step / 2)].toSorted((left, right) => left - right)).toEqual(due);
     expect(expiryTimes.countUntil(step / 2, undefined)).toBe(due.length);
     expect([...ExpiryTimes.from(expected)].toSorted(byAddress)).toEqual(expected);
   }

@@ -1,8 +1,7 @@
 /** Proves that the ordered index follows overwrites with a few new and deleted keys among them without walking the log. */
 import { utf8 } from '@htkv/base';
 import { forSeeds } from '@htkv/development/trials';
-import type { LogStore } from '@htkv/storage';
-import { EVERY_KEY } from '@htkv/storage/internal';
+import { EVERY_KEY, type LogStore } from '@htkv/storage/internal';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test, vi } from 'vitest';
 

@@ -3,7 +3,8 @@
  * of the same keys holds, through every change: blocks of one leaf are beside blocks of several, and keys are
  * added and removed on either side of what is not loaded. What would be saved of it is the same.
  */
-import { compareBytes, toHex } from '@htkv/base';
+import { compareBytes } from '@htkv/base';
+import { toHex } from '@htkv/base/internal';
 import { SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

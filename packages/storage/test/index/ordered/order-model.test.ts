@@ -4,8 +4,9 @@
  * reopen; ranges are rare, so that most of this happens to an index that is not loaded yet, lags, is full or
  * is being spilled.
  */
-import { compareBytes, errorCode, toHex } from '@htkv/base';
-import type { CheckpointRun, LogStore, RecordWrite } from '@htkv/storage';
+import { compareBytes, errorCode } from '@htkv/base';
+import { toHex } from '@htkv/base/internal';
+import type { CheckpointRun, LogStore, RecordWrite } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

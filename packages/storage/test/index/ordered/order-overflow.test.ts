@@ -3,8 +3,9 @@
  * more memory where it cannot write one; that it can always be saved; and that the one state in which ranges fail, shared
  * memory on a full device, ends by itself.
  */
-import { CodedError, compareBytes, toHex } from '@htkv/base';
-import type { LogStore, RecordWrite } from '@htkv/storage';
+import { CodedError, compareBytes } from '@htkv/base';
+import { toHex } from '@htkv/base/internal';
+import type { LogStore, RecordWrite } from '@htkv/storage/internal';
 import { FaultyFileSystem, MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test, vi } from 'vitest';
 

@@ -3,7 +3,7 @@
  * in turn, and that damage next to a record changes nothing about it.
  */
 import { utf8 } from '@htkv/base';
-import type { LogStore, RecordWrite } from '@htkv/storage';
+import type { LogStore, RecordWrite } from '@htkv/storage/internal';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 

@@ -1,5 +1,6 @@
 /** A range of keys; an `undefined` bound is open. */
-import { compareBytes, copyBytes } from '@htkv/base';
+import { compareBytes } from '@htkv/base';
+import { copyBytes } from '@htkv/base/internal';
 
 import { compareKeys } from './compare-keys.ts';
 

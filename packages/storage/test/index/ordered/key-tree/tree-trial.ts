@@ -1,5 +1,6 @@
 /** A tree beside a sorted list of the same keys: what is done is done to both, and has to come to the same. */
-import { compareBytes, equalBytes } from '@htkv/base';
+import { compareBytes } from '@htkv/base';
+import { equalBytes } from '@htkv/base/internal';
 import { expect } from 'vitest';
 
 import type { KeyRange } from '../../../../src/index/ordered/key-tree/key-range.ts';

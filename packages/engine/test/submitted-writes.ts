@@ -3,8 +3,10 @@
  * store that its commands reach. Each operation is a command with a condition, so it takes effect as decided or
  * not at all, in every replica alike. One that lost against another command is decided again.
  */
+import { SubmittedTransactions, type SubmitBatch } from '@htkv/engine/internal';
 import type { CommandSubmitter } from '@htkv/replication';
-import { copyBytes, type Entry } from '@htkv/state';
+import type { Entry } from '@htkv/state';
+import { copyBytes } from '@htkv/state/internal';
 import {
   keyBytes,
   type Awaitable,
@@ -35,8 +37,6 @@ import {
   type StepTarget,
   type SubmitDeletes,
 } from '@htkv/store/internal';
-
-import { SubmittedTransactions, type SubmitBatch } from './submitted-transactions.ts';
 
 export class SubmittedWrites {
   readonly #reader: KvReader;

@@ -4,7 +4,7 @@
  */
 import { once } from 'node:events';
 import * as fs from 'node:fs';
-import { createServer } from 'node:net';
+import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
@@ -61,8 +61,8 @@ test('a peer that can only read the directory is not served', async () => {
   await open(dataDir);
   const copy = join(freshDirectory(), 'endpoint');
   fs.copyFileSync(fileOf(dataDir), copy);
-  const [before, socket] = [fs.readFileSync(copy), endpointOf(dataDir).connect(copy)];
-  await expect(socket).rejects.toThrow('did not prove');
+  const [before, endpoint] = [fs.readFileSync(copy), endpointOf(dataDir)];
+  await expect(endpoint.enter(connect(endpoint.path), copy)).rejects.toThrow('did not prove');
   expect(fs.readFileSync(fileOf(dataDir))).toEqual(before);
 });
 
@@ -76,7 +76,7 @@ test('a program that has read the file and taken the name of an ended owner is n
       .write(Buffer.alloc(17, 1)),
   );
   await once(server.listen(endpoint.path), 'listening');
-  await expect(endpoint.connect(file)).rejects.toThrow('did not prove');
+  await expect(endpoint.enter(connect(endpoint.path), file)).rejects.toThrow('did not prove');
 });
 
 test('a guest that may not write is told so', async () => {
@@ -93,12 +93,14 @@ test('a guest that may not write is told so', async () => {
   });
 });
 
-test('an owner of an earlier release is named', async () => {
+test('an owner with another protocol is refused before the proofs, whose form may differ', async () => {
   const dataDir = freshDirectory();
   await open(dataDir);
   fs.truncateSync(fileOf(dataDir), 48);
-  await expect(open(dataDir, 0)).rejects.toMatchObject({
+  fs.writeFileSync(join(dataDir, '.htkv-shared', 'protocol-3'), '3');
+  await expect(open(dataDir, Infinity)).rejects.toMatchObject({
     code: 'STORAGE_LOCKED',
-    message: expect.stringContaining('0.9.0 or earlier'),
+    message: expect.stringContaining('another protocol'),
   });
+  expect(fs.statSync(fileOf(dataDir)).size).toBe(48);
 });

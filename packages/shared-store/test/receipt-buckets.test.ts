@@ -6,9 +6,8 @@ import { processMemory } from '@htkv/engine/internal';
 import { openShared } from '@htkv/shared-store';
 import { afterEach, expect, test, vi } from 'vitest';
 
-import { withoutBuckets } from '../src/member/older-owner.ts';
 import { Session } from '../src/owner/session.ts';
-import type { Request, Write } from '../src/protocol/requests.ts';
+import type { Write } from '../src/protocol/requests.ts';
 
 const BUCKETS = 4096;
 
@@ -49,20 +48,3 @@ test('overwrites add no more keys than there are buckets, and the next owner rep
   await owner.close();
   expect(await unanswered).toEqual(Array.from({ length: 100 }, (_, index) => answered + index + 1));
 });
-
-test.for([0, 1])(
-  'an older owner of a store with %i buckets gets repeated writes in order, and dated back if it has any',
-  async (count) => {
-    const sent: unknown[] = [];
-    const call = withoutBuckets(async (request) => {
-      const { once } = request as Write;
-      sent.push(once === undefined ? request.type : `${once.id} at ${once.sentAt}`);
-      return count;
-    });
-    const write = (id: string, isRepeated: boolean): Promise<unknown> =>
-      call({ type: 'increment', once: { id, sentAt: 5, isRepeated } } as Request);
-    await Promise.all([write('a', false), write('b', true), write('c', false), write('d', true)]);
-    const at = count === 0 ? 5 : 0;
-    expect(sent).toEqual(['a at 5', 'count', `b at ${at}`, 'c at 5', `d at ${at}`]);
-  },
-);

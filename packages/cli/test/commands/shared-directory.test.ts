@@ -1,7 +1,5 @@
 /** Proves that commands write to a directory that processes share, and that `watch` reports expiry. */
 import { EventEmitter } from 'node:events';
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
@@ -52,19 +50,10 @@ test.for([[], ['--whole'], ['--reorder']])(
   },
 );
 
-test('the owner takes a checkpoint; one of an earlier version only compacts', async () => {
+test('the owner takes a checkpoint', async () => {
   const dataDir = freshDirectory();
   await using _ = await application(dataDir);
   expect(JSON.parse((await runCommand(['checkpoint', '--json', dataDir])).stdout)).toMatchObject({ keys: 2 });
-
-  writeFileSync(join(dataDir, '.htkv-shared', 'protocol-3'), '1');
-  using checkpoint = vi.spyOn(SingleNodeEngine.prototype, 'checkpoint');
-  expect(await runCommand(['checkpoint', dataDir])).toMatchObject({
-    code: 4,
-    stderr: expect.stringContaining('upgrade or stop that process'),
-  });
-  expect(await runCommand(['compact', dataDir])).toMatchObject({ code: 0 });
-  expect(checkpoint).not.toHaveBeenCalled();
 });
 
 test('damage that the owner finds is reported with its code and place, each time', async () => {

@@ -3,7 +3,7 @@
  * name says nothing about the result: an engine returns its statistics, a shared store a promise of them, and an HTTP client or
  * an application's own store something else.
  */
-import { errorCode, type EngineStats, type KvStore } from '@htkv/engine';
+import type { EngineStats, KvStore } from '@htkv/engine';
 import { enginesBelow, isEngine } from '@htkv/engine/internal';
 import { hasMembers, isPrefixedView, storesBelow } from '@htkv/store/internal';
 
@@ -47,11 +47,5 @@ function asEngines(stats: unknown): EngineStats[] {
 }
 
 async function anyStats(store: KvStore): Promise<unknown> {
-  try {
-    return await (store as { stats?: () => unknown }).stats?.();
-  } catch (error) {
-    // A process of an earlier release has taken over a shared store.
-    if (errorCode(error) === 'ENGINE_UNSUPPORTED') return undefined;
-    throw error;
-  }
+  return (store as { stats?: () => unknown }).stats?.();
 }

@@ -81,7 +81,7 @@ export class LinkedReserver implements Reserver {
 
   #dropEarlyRead(id: string): void {
     const read = this.takeEarlyRead(id);
-    if (read !== undefined) this.#membership.lastLink?.releaseSnapshot?.(read.snapshot, false);
+    if (read !== undefined) this.#membership.lastLink?.releaseSnapshot(read.snapshot);
   }
 }
 

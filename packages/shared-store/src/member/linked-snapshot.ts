@@ -86,8 +86,8 @@ export class LinkedSnapshot implements SnapshotSource {
     return false;
   }
 
-  release(willCommit: boolean): void {
-    this.#membership.lastLink?.releaseSnapshot?.(this.#id, willCommit);
+  release(): void {
+    this.#membership.lastLink?.releaseSnapshot(this.#id);
   }
 }
 

@@ -1,7 +1,7 @@
 /** What a request reads or writes, in the terms of reservations. */
-import { boundsOf, checkRange, type UsedKeys } from '@htkv/store/internal';
+import { boundsOf, checkRange, type SnapshotRead, type UsedKeys } from '@htkv/store/internal';
 
-import type { Read, Write } from '../protocol/requests.ts';
+import type { Write } from '../protocol/requests.ts';
 
 /** A process checks a write before it sends it, so all its keys are bytes. */
 export function keysOfWrite(write: Write, isSystem: boolean): UsedKeys {
@@ -11,11 +11,9 @@ export function keysOfWrite(write: Write, isSystem: boolean): UsedKeys {
 }
 
 /** With `reached`, a range counts only up to that key. */
-export function keysOfRead(read: Read, isSystem: boolean, reached: Uint8Array | undefined): UsedKeys {
-  if (!('range' in read)) {
-    const conditions = 'key' in read ? [read] : read.keys.map((key) => ({ key }));
-    return inSpace({ commands: [], conditions }, isSystem);
-  }
+export function keysOfRead(read: SnapshotRead, isSystem: boolean, reached: Uint8Array | undefined): UsedKeys {
+  if (!('range' in read))
+    return inSpace({ commands: [], conditions: read.keys.map((key) => ({ key })) }, isSystem);
   const { keys, reverse } = checkRange(read.range);
   const end = reverse ? { lower: reached, lowerInclusive: true } : { upper: reached, upperInclusive: true };
   return inSpace({ commands: [], ranges: [boundsOf({ ...keys, ...(reached && end) })] }, isSystem);

@@ -2,14 +2,13 @@
 import type { SingleNodeEngine } from '@htkv/engine';
 import { repairOrder } from '@htkv/engine/internal';
 
-import type { CompactionReply, Upkeep } from '../protocol/requests.ts';
+import type { CompactionReply } from '../protocol/requests.ts';
 
 export async function compact(
   engine: SingleNodeEngine,
-  { options, withFacts }: Upkeep & { readonly type: 'compact' },
+  options: Parameters<SingleNodeEngine['runCompactionNow']>[0],
 ): Promise<CompactionReply> {
   const report = await engine.runCompactionNow(options);
-  if (withFacts !== true) return report;
   return { ...report, damageFacts: report.damages.map(({ code, details }) => ({ code, details })) };
 }
 

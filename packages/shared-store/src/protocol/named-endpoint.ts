@@ -7,7 +7,7 @@
 import { Buffer } from 'node:buffer';
 import { hash, randomBytes } from 'node:crypto';
 import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
-import { connect, type Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -33,12 +33,6 @@ export class NamedEndpoint {
 
   /** A new endpoint, unless the `bytes` of a file are given. */
   constructor(bytes: Buffer = Buffer.concat([randomBytes(HEADER_BYTES)], FILE_BYTES)) {
-    if (bytes.length !== FILE_BYTES)
-      throw new CodedError(
-        'STORAGE_LOCKED',
-        'the process that owns the store runs a release that cannot share it with this one on this system, ' +
-          'such as 0.9.0 or earlier; upgrade or stop that process',
-      );
     this.bytes = bytes;
   }
 
@@ -61,17 +55,15 @@ export class NamedEndpoint {
     });
   }
 
-  /** The guest's side. Rejects unless the peer has written to `file`. */
-  async connect(file: string): Promise<Socket> {
-    const socket = connect(this.path);
-    await greet(socket, async () => {
+  /** The guest's side. Rejects, and closes `socket`, unless the peer has written to `file`. */
+  enter(socket: Socket, file: string): Promise<void> {
+    return greet(socket, async () => {
       this.#prove(file, 'guest', await receive(socket, PART_BYTES));
       const challenge = randomBytes(PART_BYTES);
       socket.write(challenge);
       await receive(socket, PROVEN.length);
       this.#verify(file, 'owner', challenge);
     });
-    return socket;
   }
 
   #prove(file: string, role: Role, challenge: Buffer): void {

@@ -1,8 +1,10 @@
 /** Proves what a store asks of its server: one request for many keys, with the caller's limit, and no longer than its signal allows. */
+import { json as bodyOf } from 'node:stream/consumers';
+
 import { HttpStore } from '@htkv/client';
 import { expect, test } from 'vitest';
 
-import { answering, json } from './answering.ts';
+import { ANSWER, answering, json } from './answering.ts';
 
 test('reads that start together are one request, and a refused key fails alone', async () => {
   const paths: string[] = [];
@@ -34,4 +36,18 @@ test.for(['count', 'entries'] as const)('%s sends its limit, and its signal ends
   const reading =
     call === 'count' ? store.count(range) : store.transaction((tx) => tx.entries(range).toArray());
   await expect(reading).rejects.toThrow('limit=7');
+});
+
+test('a commit has freesRoom in its first request, unless the server would refuse that for its size', async () => {
+  const bodies: unknown[] = [];
+  const url = await answering((request, response) => {
+    void bodyOf(request).then((body) => {
+      bodies.push((body as { freesRoom?: true }).freesRoom);
+      json(ANSWER)(request, response);
+    });
+  });
+  await using store = new HttpStore(url);
+  for (const bytes of [65_536, 65_537])
+    await store.commit([{ type: 'set', key: 'a', value: new Uint8Array(bytes) }], { freesRoom: true });
+  expect(bodies).toEqual([true, undefined]);
 });

@@ -30,7 +30,7 @@ export class Features {
   }
 
   /**
-   * Leaves a feature unused for a while after its request has failed: a proxy may not know it, or a balancer may have an older server.
+   * Leaves a feature unused for a while after its request has failed: a proxy may not know it.
    * That is brief at first if the failure may be one of all requests, as in a restart.
    */
   suspend(url: string, feature: Feature, mayPass: boolean): void {

@@ -11,7 +11,7 @@ import {
   type WatchStart,
 } from '@htkv/store/internal';
 
-import { foreign, isForeign, unreachable, watchNotStarted } from '../connection/client-failure.ts';
+import { foreign, isForeign, unreachable } from '../connection/client-failure.ts';
 import { canRetry, pause, type Connection } from '../connection/connection.ts';
 import { readEvents, type EventBlock } from '../wire/event-reader.ts';
 import { fromBase64, isEntry, membersOf, parsed } from '../wire/wire.ts';
@@ -124,21 +124,18 @@ export class HttpWatch extends BufferedStream<Item, Position> {
     const failed = new Set<string>();
     while (!over.aborted) {
       const { url, moved } = this.#connection;
-      // An older server in front of a shared store starts with an empty id, and would take that for the present.
-      if (since === '') throw watchNotStarted(url, 'it was disconnected before it had a position');
       let isUnreachable = false;
       try {
         let items: Item[] = [];
         for await (const block of readEvents((alive) => this.#connect(since, alive, over, moved))) {
           if (block.id === undefined || block.event !== undefined || block.data !== '') {
-            const change = changeOf(block);
-            items.push({ ...change, sequence: this.#notBefore(since, change.sequence) });
+            items.push(changeOf(block));
             continue;
           }
-          since = this.#notBefore(since, positionOf(block.id));
+          since = positionOf(block.id);
           if (typeof since === 'number') this.#connection.notePosition(since);
           hasBegun = true;
-          this.#begin(since === '' ? undefined : since);
+          this.#begin(since);
           if (items.length > 0) yield { items, position: since };
           else this.buffer([], since);
           items = [];
@@ -162,20 +159,13 @@ export class HttpWatch extends BufferedStream<Item, Position> {
     else void this.#askForStart().then(this.#begin, () => this.#begin(undefined));
   }
 
-  /** An older node of a cluster reports only what it has synced. A single server does so for a reason: it may lose the rest. */
-  #notBefore(since: Position | undefined, position: Position): Position {
-    const isComparable =
-      this.#connection.isCluster && typeof since === 'number' && typeof position === 'number';
-    return isComparable ? Math.max(since, position) : position;
-  }
-
   /** For a watch that has reported `''` and ended before it started. One attempt, short enough that no waiting call times out. */
   async #askForStart(): WatchStart {
     const limit = AbortSignal.timeout(Math.ceil(this.#connection.timeoutMs / 2));
     for await (const { id } of readEvents((alive) =>
       this.#connect(undefined, alive, limit, this.#connection.closing),
     ))
-      if (id !== undefined && id !== '') return positionOf(id);
+      if (id !== undefined) return positionOf(id);
     return undefined;
   }
 

@@ -35,7 +35,7 @@ export class ServedLinks {
     this.#connection = connection;
   }
 
-  /** Undefined if the server refuses: an older one lacks the route, and the ordinary reads have wider limits. */
+  /** Undefined if the request is refused: a proxy may not know the route, and the ordinary reads have wider limits. */
   async read(range: RangeOptions, prefix: Uint8Array): Promise<Link[] | undefined> {
     try {
       return (await this.#ask(bodyOf(range, prefix), range.signal))[0];

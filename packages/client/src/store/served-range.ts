@@ -32,7 +32,7 @@ export function servedRange<Item>(
   return new MappedRange(pages, convert);
 }
 
-/** The key at an index of a range; undefined if the range is shorter. A server before 0.8.0 refuses the request. */
+/** The key at an index of a range; undefined if the range is shorter. */
 export async function servedKeyAt(
   connection: Connection,
   range: RangeOptions,

@@ -6,7 +6,6 @@ import { expect, test } from 'vitest';
 
 import { ANSWER, answering, json } from '../answering.ts';
 
-const STREAM = { 'content-type': 'text/event-stream' };
 const UNREACHABLE = { code: 'CLIENT_UNREACHABLE' };
 /** Longer than a test may take. */
 const NEVER = { timeoutMs: 3_600_000 };
@@ -102,11 +101,4 @@ test('a watch that waits for the meaning of an empty position can be ended', asy
   const next = watch.next();
   await watch.return();
   expect(await next).toMatchObject({ done: true });
-});
-
-test('a watch does not reconnect with the empty id of an older server', async () => {
-  await using store = new HttpStore(
-    await serverWith((_request, response) => response.writeHead(200, STREAM).end('id: \n\n')),
-  );
-  await expect(store.watch().next()).rejects.toMatchObject(UNREACHABLE);
 });

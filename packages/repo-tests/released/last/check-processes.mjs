@@ -1,4 +1,7 @@
-/** Processes of the last release and of the checkout have different protocols. Each refuses the other as its guest, and nothing is lost. */
+/**
+ * Processes of the last release and of the checkout have different protocols. Each refuses the other as its guest, and nothing is lost.
+ * A client of the last release gets the right result or an error from the checkout's server.
+ */
 import assert from 'node:assert/strict';
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
@@ -7,6 +10,7 @@ import { lockHolderOf } from 'hightower-kv';
 
 import { ENTRIES } from '../5ecbe38f/values.ts';
 import { finish, freshFolder, holds, includes } from '../lib/checks.mjs';
+import { withServer } from '../lib/server.mjs';
 import { unpack } from './bundles.mjs';
 
 const RELEASE = 'the last release';
@@ -77,4 +81,38 @@ for (const versions of [[RELEASE, 'the checkout'], ['the checkout', RELEASE]]) {
   });
 }
 
+await withServer(['--open'], { DATA_DIR: freshFolder(), HTTP_HOST: '127.0.0.1' }, async ({ url }) => {
+  const { open } = await import(BUNDLE);
+  await using db = await open(url);
+
+  await holds('a client of the last release: values, transactions, queues and watches', async () => {
+    await db.putMany(ENTRIES);
+    assert.deepEqual(await db.entries().toArray(), ENTRIES);
+    await using watch = db.watch({ key: 'count' });
+    await Promise.all([1, 2, 3].map(() => db.transaction(async (tx) => tx.put('count', ((await tx.get('count')) ?? 0) + 1))));
+    includes([await db.get('count'), (await watch.next()).value], [3, { value: 1 }]);
+    const [mails, job] = [db.queue('mails'), Promise.withResolvers()];
+    await mails.add('hello');
+    await using _ = mails.work(job.resolve);
+    assert.equal(await job.promise, 'hello');
+    assert.equal(await db.clear(), ENTRIES.length + 1);
+  });
+
+  await holds('a client of the last release: clear() fails if a concurrent delete cancels its batch', async () => {
+    let isArmed = false;
+    const deleteFirst = async (target, init) => {
+      if (isArmed && String(target).endsWith('/batch')) {
+        isArmed = false;
+        await db.delete('a');
+      }
+      return fetch(target, init);
+    };
+    await using clearing = await open(url, { fetch: deleteFirst });
+    await db.putMany([['a', 1], ['b', 2]]);
+    isArmed = true;
+    await assert.rejects(clearing.clear(), { code: 'SERVER_BATCH_CANCELLED' });
+    assert.deepEqual(await db.getMany(['a', 'b']), [undefined, 2]);
+    assert.equal(await clearing.clear(), 1);
+  });
+});
 finish();

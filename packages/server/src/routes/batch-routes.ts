@@ -1,7 +1,7 @@
 /** `/batch`, `/batch/group`, `/read` and `/read/links`: several keys in one request, which may be any bytes of any length. */
 import { Buffer } from 'node:buffer';
 
-import type { Commit, RangeContent } from '@htkv/engine';
+import type { ApplyOutcome, Commit, RangeContent } from '@htkv/engine';
 import { Type } from 'typebox';
 
 import { NeedsBarrier } from '../access/assumed-callers.ts';
@@ -80,7 +80,8 @@ const BatchBody = Type.Object(
         enum: ['perItem', 'allOrNothing'],
         description:
           'What happens if a command is rejected: `perItem` applies the others, and `allOrNothing` applies none. ' +
-          'By default, a failed condition applies none, and a command with an outdated `version` is skipped.',
+          'By default, a command with an outdated `version` is skipped, and a failed condition applies none; ' +
+          'if that cancels other commands, the status is 409.',
       }),
     ),
     conditions: Type.Optional(
@@ -256,7 +257,7 @@ export function addBatchRoutes(server: HttpServer, context: ServerContext): void
       const commit = await (isConditional || commands.length === 0
         ? write()
         : asyncWrites.commit(request, reply, write));
-      return commit === undefined ? reply : resultOf(commit);
+      return commit === undefined ? reply : resultOf(body, commit);
     },
   });
 
@@ -280,7 +281,7 @@ export function addBatchRoutes(server: HttpServer, context: ServerContext): void
       const run = parts.of(request, {
         check: checkerOfBatches(isBatch),
         handle: async (part, batch) =>
-          resultOf(await decoded(context, part, batch, batch.durability).write()),
+          resultOf(batch, await decoded(context, part, batch, batch.durability).write()),
       });
       const lines = request.body.batches.map(async ({ idempotencyKey, batch }, index) => {
         const { status, body } = await run({ index, idempotencyKey, body: batch });
@@ -364,13 +365,19 @@ function decoded(
   return { commands: given, write };
 }
 
-function resultOf({
-  applied,
-  outcomes,
-  existed,
-  versions,
-  sequence,
-}: Commit): Type.Static<typeof BatchResponse> {
+function resultOf(
+  { atomic }: Batch,
+  { applied, outcomes, existed, versions, sequence }: Commit,
+): Type.Static<typeof BatchResponse> {
+  // A caller who has not chosen a mode could take `['conflict', 'applied']` for a partial success.
+  if (atomic === undefined && !applied && outcomes.includes('conflict') && outcomes.some(isChange)) {
+    throw new HttpFailure(
+      409,
+      'SERVER_BATCH_CANCELLED',
+      `the condition of commands[${outcomes.indexOf('conflict')}] failed, so nothing was applied; ` +
+        'set atomic to "allOrNothing" to get the outcomes, or to "perItem" to apply the other commands',
+    );
+  }
   return {
     applied,
     outcomes: [...outcomes],
@@ -378,6 +385,10 @@ function resultOf({
     versions: versions.map((version) => version ?? null),
     sequence,
   };
+}
+
+function isChange(outcome: ApplyOutcome): boolean {
+  return outcome === 'applied' || outcome === 'removed';
 }
 
 /** Checks the batches of one group, which together may have no more commands than one alone. */

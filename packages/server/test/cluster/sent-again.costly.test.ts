@@ -16,7 +16,8 @@ test.for([
   ['a delete', 'DELETE /values/there', undefined, 204],
   ['a delete of nothing', 'DELETE /values/absent', undefined, 404],
   ['an increment', 'POST /counters/n?by=5', undefined, 200],
-  ['a batch of which a part is refused', 'POST /batch', { commands: [set('new'), taken] }, 200],
+  ['a batch of which a part is refused', 'POST /batch', { commands: [set('new'), taken] }, 409],
+  ['such a batch with a mode', 'POST /batch', { commands: [set('new'), taken], atomic: 'allOrNothing' }, 200],
   ['a range of several commits', 'DELETE /entries?prefix=many', undefined, 200],
 ] as const)(
   '%s gets the same answer at another node, and changes nothing there',
@@ -104,7 +105,8 @@ test.for([
   ['a delete', 'DELETE /values/there', undefined, 204],
   ['a delete of nothing', 'DELETE /values/absent', undefined, 404],
   ['an increment', 'POST /counters/n?by=5', undefined, 200],
-  ['a batch of which a part is refused', 'POST /batch', { commands: [taken, set('new')] }, 200],
+  ['a batch of which a part is refused', 'POST /batch', { commands: [taken, set('new')] }, 409],
+  ['such a batch with a mode', 'POST /batch', { commands: [taken, set('new')], atomic: 'allOrNothing' }, 200],
   ['a range', 'DELETE /entries?prefix=there', undefined, 200],
 ] as const)(
   '%s in a namespace is answered as without a key, and again at another node',

@@ -58,23 +58,17 @@ test('over HTTP and in a client', async () => {
   expect(await firstId(`${b.url}/watch?key=first&expiry=true&since=${since}`)).toBeGreaterThanOrEqual(since);
 });
 
-test.for([
-  { server: 'an older node', headers: { 'htkv-position': '9' }, resumed: '7' },
-  { server: 'a single server', headers: {}, resumed: '3' },
-])(
-  'a client that gets an earlier position from $server resumes at $resumed',
-  async ({ headers, resumed }) => {
-    const again = Promise.withResolvers<string | null>();
-    let requests = 0;
-    const respond: typeof fetch = async (url) => {
-      if ((requests += 1) === 2) again.resolve(new URL(url).searchParams.get('since'));
-      return new Response('id: 3\n\n', { headers: { 'content-type': 'text/event-stream', ...headers } });
-    };
-    await using client = new HttpStore('http://127.0.0.1:8080', { fetch: respond });
-    await using watch = client.watch({ since: 7 });
-    expect([await again.promise, watch.position]).toEqual([resumed, Number(resumed)]);
-  },
-);
+test('a client that gets an earlier position from a server resumes there', async () => {
+  const again = Promise.withResolvers<string | null>();
+  let requests = 0;
+  const respond: typeof fetch = async (url) => {
+    if ((requests += 1) === 2) again.resolve(new URL(url).searchParams.get('since'));
+    return new Response('id: 3\n\n', { headers: { 'content-type': 'text/event-stream' } });
+  };
+  await using client = new HttpStore('http://127.0.0.1:8080', { fetch: respond });
+  await using watch = client.watch({ since: 7 });
+  expect([await again.promise, watch.position]).toEqual(['3', 3]);
+});
 
 test('a single engine still reports only what a crash cannot undo', async () => {
   const server = await served({}, UNSYNCED);

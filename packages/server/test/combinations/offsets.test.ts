@@ -1,12 +1,10 @@
 /** Proves that an offset finds the right documents on every store, and that an asynchronous store does not list what it passes. */
-import { HttpStore } from '@htkv/client';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { Resources } from '@htkv/development/resources';
 import { collection } from '@htkv/documents';
 import { LogStore } from '@htkv/storage/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
-import { served } from '../served.ts';
 import { SAME_AS_ENGINE, STORE_NAMES, STORES } from './stores.ts';
 
 interface Row {
@@ -43,19 +41,4 @@ test.for(STORE_NAMES.filter((name) => !SAME_AS_ENGINE.has(name)))('%s', async (n
       if (offset > 3000 && !store.supports.synchronous) expect(listed).toBeLessThan(offset);
     }
   }
-});
-
-test('a client lists the keys itself if its server has no offsets', async () => {
-  await using server = await served();
-  let refusals = 0;
-  await using store = new HttpStore(server.url, {
-    fetch: async (url, init) => {
-      const response = await fetch((url as string).replace('offset=', 'unknown='), init);
-      if (response.status === 400) refusals += 1;
-      return response;
-    },
-  });
-  const rows = await collection(store, 'rows', { key: (row: Row) => row.id });
-  await rows.putMany(IDS.slice(0, 10).map((id) => ({ id })));
-  expect([(await rows.page({ offset: 8 })).keys, refusals]).toEqual([[8, 9], 1]);
 });

@@ -1,10 +1,8 @@
 /** Proves in virtual time what read leases save and cost, that every kind of node honours them, and how they are switched on. */
 import type { ClusterOptions, ClusterStore } from '@htkv/cluster';
-import { firstForm } from '@htkv/state/internal';
 import { expect, test } from 'vitest';
 
 import { decodeLease, encodeLease } from '../src/log/entry.ts';
-import { decodeJson, encodeJson } from '../src/log/json-message.ts';
 import type { Log } from '../src/log/log.ts';
 import { simulate, text, type SimulatedCluster } from './simulation/simulated-cluster.ts';
 
@@ -41,40 +39,17 @@ async function leaseRecords(cluster: SimulatedCluster): Promise<Uint8Array[]> {
   return records;
 }
 
-/** Reads the member list as 0.3.0 does. */
-function oldMemberList({ replica }: ClusterStore): unknown {
-  return decodeJson(firstForm(replica.system('cluster').get('members')!, 'the member list'));
-}
-
-/** Changes the reports of a node to those of 0.3.0. */
-function asOldRelease(cluster: SimulatedCluster, name: string): Partial<ClusterOptions> {
-  const servers = cluster.host(name).log;
-  const connect = async (...names: [string, string]): Promise<Log> => {
-    const log = await servers.connect(...names);
-    const serve: Log['serve'] = (subject, respond) =>
-      log.serve(subject, async (request) => {
-        const response = await respond(request);
-        return subject === 'roll'
-          ? encodeJson({ ...(decodeJson(response) as object), knowsLeases: undefined })
-          : response;
-      });
-    return { ...log, serve };
-  };
-  return { log: { connect } };
-}
-
 test('a lease record has the bytes of the format', () => {
   expect([...encodeLease(0x0107)]).toEqual([2, 7, 1, 0, 0, 0, 0]);
 });
 
-test('without the option, the log has no lease records, and 0.3.0 can read the member list', () =>
+test('without the option, the log has no lease records', () =>
   simulate(async (cluster) => {
     const [a] = await cluster.openAll(['a', 'b']);
     const records = await leaseRecords(cluster);
     await cluster.time.sleep(5_000);
     await a.hasMany(['k']);
     expect([records, a.stats().leaseReads]).toEqual([[], 0]);
-    expect(oldMemberList(a)).toMatchObject({ nodes: ['a', 'b'] });
     await expect(cluster.open('c', { readLeases: 'yes' as never })).rejects.toThrow(TypeError);
   }));
 
@@ -239,31 +214,6 @@ test('an entry expires at a holder within a second, and no other node shows that
     await cluster.time.sleep(200);
     expect(await a.has('k')).toBe(false);
     await expect(b.has('k')).rejects.toMatchObject(UNAVAILABLE);
-  }));
-
-test('leases wait for the upgrade of every node, and then 0.3.0 refuses the member list', () =>
-  simulate(async (cluster) => {
-    const { time, warnings } = cluster;
-    const old = await cluster.open('old', asOldRelease(cluster, 'old'));
-    const records = await leaseRecords(cluster);
-    const a = await cluster.open('a', LEASES);
-    const expectWarning = async (ending: string): Promise<void> => {
-      await time.sleep(10_000);
-      await a.has('k');
-      expect(warnings.splice(0)).toEqual([
-        `read leases cannot be enabled yet, so reads are slower; ${ending}`,
-      ]);
-      expect(records).toEqual([]);
-      expect(oldMemberList(a)).toMatchObject({ nodes: ['a', 'old'] });
-    };
-    await expectWarning('upgrade these nodes, which run version 0.3.0: old');
-    await old.close();
-    await expectWarning('start or remove these absent members, which may still run version 0.3.0: old');
-
-    await cluster.open('old');
-    await takeLease(cluster, a);
-    await cluster.open('c');
-    expect(() => oldMemberList(a)).toThrow(expect.objectContaining({ code: 'STATE_RECORD_UNSUPPORTED' }));
   }));
 
 test('a node that is no member does not switch leases on, and says so', () =>

@@ -24,7 +24,7 @@ export interface WriterEntry {
 
 export const BARRIER: Uint8Array = Uint8Array.of(0);
 
-/** Sets the time back to that of this record. 0.3.0 stops at it, so it is sent only if all members know it. */
+/** Sets the time back to that of this record. */
 export const CLOCK_RESET: Uint8Array = Uint8Array.of(3);
 
 export function isClockReset(data: Uint8Array): boolean {
@@ -45,7 +45,7 @@ const COUNTER_BYTES = 6;
 /** The length of the request id in 2 bytes, and that of the batch in 4. */
 const COMMIT_HEADER_BYTES = 6;
 
-/** 0.3.0 stops at a lease record, so one is sent only after the member list allows it. */
+/** A lease record is sent only after the member list allows it. */
 export function encodeLease(epoch: number): Uint8Array {
   const bytes = Buffer.alloc(1 + COUNTER_BYTES, LEASE);
   bytes.writeUIntLE(epoch, 1, COUNTER_BYTES);

@@ -35,14 +35,11 @@ export async function resetClock(node: ClusterNode, members: Members): Promise<n
   if (aheadMs === 0) return 0;
   const { nodes } = members.list;
   const reports = await rollCall(log, replica.mark.index, nodes);
-  const unable = nodes.filter(
-    (member) => !reports.some((each) => each.node === member && each.knowsClockReset),
-  );
-  if (unable.length > 0)
+  const absent = nodes.filter((member) => !reports.some((each) => each.node === member));
+  if (absent.length > 0)
     throw clusterFailure(
       'CLUSTER_CONFIG',
-      'cannot reset the clock while members are stopped or run an older version; ' +
-        `start, upgrade or remove ${unable.join(', ')}`,
+      `cannot reset the clock while members are stopped; start or remove ${absent.join(', ')}`,
     );
   await follower.append(CLOCK_RESET, tasks.now() + timeoutMs).catch((cause: unknown) => {
     throw clusterFailure('CLUSTER_OUTCOME_UNKNOWN', cause);

@@ -4,7 +4,8 @@ import { encodeCommand } from '@htkv/state';
 import { ArgumentRangeError } from '@htkv/state/internal';
 
 import type { ClusterNode } from '../node/cluster-node.ts';
-import { CLUSTER, decodeEitherForm, MEMBERS, setRecord, setSecondForm } from '../replica/system-records.ts';
+import { CLUSTER, decodeForm, MEMBERS, setForm } from '../replica/system-records.ts';
+import { FIRST_PROTOCOL, outdatedNode, PROTOCOL } from './protocol.ts';
 
 interface Membership {
   /** The names of the members, sorted. */
@@ -13,8 +14,10 @@ interface Membership {
   readonly retired: readonly string[];
   /** Set by a cold tier: every node keeps all values that are not offloaded. */
   readonly keepsAllValues?: true | undefined;
-  /** Whether the log may have lease records. 0.3.0 has to refuse such a list, since a snapshot could take it past them. */
+  /** Whether the log may have lease records. */
   readonly allowsLeases?: true | undefined;
+  /** The lowest protocol among the members. It never falls. */
+  readonly protocol: number;
 }
 
 export interface MemberList extends Membership {
@@ -23,30 +26,39 @@ export interface MemberList extends Membership {
 }
 
 const RETIRED_MAX = 64;
+/** The form of a list above `FIRST_PROTOCOL`. Nodes of that protocol do not read the number, but refuse the form. */
+const FORM_WITH_PROTOCOL = 3;
 
 export class Members {
   readonly #node: ClusterNode;
-  #list: MemberList = { nodes: [], retired: [], version: undefined };
+  #list: MemberList = { nodes: [], retired: [], protocol: FIRST_PROTOCOL, version: undefined };
 
   constructor(node: ClusterNode) {
     this.#node = node;
   }
 
-  /** The member list, as far as the replica has applied the log. The same object until the list changes. */
+  /** The member list, as far as the replica has applied the log. The same object until the list changes. Stops a node that is below its protocol. */
   get list(): MemberList {
     if (this.#node.tasks.reason !== undefined) return this.#list;
     const entry = this.#node.replica.records.getEntry(MEMBERS);
     if (entry !== undefined && entry.version !== this.#list.version) {
-      this.#list = { ...(decodeEitherForm(entry.value) as Membership), version: entry.version };
+      const stored = decodeForm(entry.value, FORM_WITH_PROTOCOL) as Partial<Membership>;
+      const list = { protocol: FIRST_PROTOCOL, ...stored, version: entry.version } as MemberList;
+      this.#list = list;
+      if (list.protocol > PROTOCOL) this.#node.tasks.stop(outdatedNode(this.#node.name, list.protocol));
     }
     return this.#list;
   }
 
   /** Adds a node that has started, or that was removed for its absence. */
   async add(name: string): Promise<void> {
-    await this.#change(({ nodes, retired }) => {
+    await this.#change(({ nodes, retired, protocol }) => {
       if (nodes.includes(name)) return undefined;
-      return { nodes: [...nodes, name].sort(), retired: retired.filter((each) => each !== name) };
+      return {
+        nodes: [...nodes, name].sort(),
+        retired: retired.filter((each) => each !== name),
+        protocol: nodes.length === 0 ? PROTOCOL : protocol,
+      };
     });
   }
 
@@ -71,9 +83,15 @@ export class Members {
     await this.#change((list) => (list.keepsAllValues === keepsAllValues ? undefined : { keepsAllValues }));
   }
 
-  /** Allows leases, unless the list has changed since `version`: a node that has joined meanwhile may run 0.3.0. */
-  async allowLeases(version: number | undefined): Promise<void> {
-    await this.#change(() => (this.list.version === version ? { allowsLeases: true } : undefined));
+  async allowLeases(): Promise<void> {
+    await this.#change(({ allowsLeases }) => (allowsLeases ? undefined : { allowsLeases: true }));
+  }
+
+  /** Does nothing if the list has changed since `version`: a node that has joined meanwhile may have a lower protocol. */
+  async raiseProtocol(protocol: number, version: number | undefined): Promise<void> {
+    await this.#change((list) =>
+      this.list.version === version && protocol > list.protocol ? { protocol } : undefined,
+    );
   }
 
   /** Commits a change of the list, and retries after a conflict. False if `change` returns undefined. */
@@ -84,8 +102,8 @@ export class Members {
       if (changed === undefined) return false;
       const conditions = [{ system: CLUSTER, key: MEMBERS, version }];
       const next = { ...list, ...changed };
-      const set = next.allowsLeases ? setSecondForm(MEMBERS, next) : setRecord(MEMBERS, next);
-      const batch = encodeCommand(commitCommand([set], { conditions }));
+      const form = next.protocol > FIRST_PROTOCOL ? FORM_WITH_PROTOCOL : next.allowsLeases ? 2 : 1;
+      const batch = encodeCommand(commitCommand([setForm(MEMBERS, next, form)], { conditions }));
       if ((await this.#node.submit({ batch, requestId: undefined })).applied) return true;
     }
   }

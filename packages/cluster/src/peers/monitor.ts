@@ -3,6 +3,7 @@ import { clusterFailure, NeedsRefill, USE_NEW_DIRECTORY } from '../base/failure.
 import type { ClusterNode } from '../node/cluster-node.ts';
 import { hasMissed } from '../replica/system-records.ts';
 import type { Members } from './members.ts';
+import { FIRST_PROTOCOL } from './protocol.ts';
 import { rollCall, type Digest, type NodeReport } from './roll-call.ts';
 import { shortageOf } from './space.ts';
 
@@ -78,7 +79,7 @@ export class Monitor {
     this.#silent = silent;
     this.valuesMissingElsewhere = reports
       .filter(({ node }) => others.includes(node))
-      .reduce((sum, { valuesMissing = 0 }) => sum + valuesMissing, 0);
+      .reduce((sum, { valuesMissing }) => sum + valuesMissing, 0);
     this.shortage = shortageOf(reports);
     for (const node of this.differing) if (!others.includes(node)) this.differing.delete(node);
   }
@@ -113,6 +114,7 @@ export class Monitor {
 
   async run(): Promise<void> {
     const { name, tasks } = this.#node;
+    const { version } = this.#members.list;
     // Its own report shows that the roll call works, also while it is not a member.
     const reports = await this.compare([...this.#members.list.nodes, name]);
     const present = new Set(reports.map(({ node }) => node));
@@ -120,6 +122,10 @@ export class Monitor {
     const { nodes, retired } = this.#members.list;
     if (retired.includes(name)) return;
     if (!nodes.includes(name)) return this.#members.add(name);
+    if (nodes.every((node) => present.has(node))) {
+      const lowest = Math.min(...reports.map(({ protocol = FIRST_PROTOCOL }) => protocol));
+      await this.#members.raiseProtocol(lowest, version);
+    }
     const now = tasks.now();
     this.#absent = new Map(
       nodes

@@ -3,6 +3,7 @@ import { decodeJson, encodeJson } from '../log/json-message.ts';
 import type { Log } from '../log/log.ts';
 import type { ClusterNode } from '../node/cluster-node.ts';
 import type { Loss } from '../replica/system-records.ts';
+import { PROTOCOL } from './protocol.ts';
 
 /** A checksum of a replica's contents at a record of the log. */
 export interface Digest {
@@ -18,20 +19,19 @@ export interface ReportDetails {
   readonly whole?: number | undefined;
   readonly valuesElsewhere: number;
   readonly shortage?: 'disk' | 'engine' | undefined;
-  /** Nodes of 0.3.0 report none of the following. */
-  readonly valuesMissing?: number | undefined;
+  readonly valuesMissing: number;
   /** The names in the member list that `whole` refers to. */
   readonly members?: readonly string[] | undefined;
-  readonly isDamaged?: boolean | undefined;
-  readonly knowsClockReset?: true | undefined;
-  readonly knowsLeases?: true | undefined;
+  readonly isDamaged: boolean;
   readonly digest?: Digest | undefined;
-  /** The damage for which the node's next record waits. Nodes of 0.4.0 do not report it. */
+  /** The damage for which the node's next record waits. */
   readonly blockedBy?: Loss | undefined;
 }
 
 export interface NodeReport extends ReportDetails {
   readonly node: string;
+  /** Absent for `FIRST_PROTOCOL`. */
+  readonly protocol?: number;
   /** The log index of the node's last mark, which is on disk. */
   readonly index: number;
   readonly position: number;
@@ -45,6 +45,8 @@ interface Question {
 }
 
 const SUBJECT = 'roll';
+/** Nodes of 0.9.0 require these of every member. Delete them in the release after 0.10.0. */
+const FLAGS = { knowsClockReset: true, knowsLeases: true };
 const ROLL_CALL_MS = 1_000;
 /** How long a node waits to reach the index of the question, before it reports what it has. */
 const CATCH_UP_MS = 300;
@@ -58,7 +60,9 @@ export function serveRollCall(node: ClusterNode, details: () => ReportDetails): 
     const { index, position, lastLoss } = replica.mark;
     const report: NodeReport = {
       ...details(),
+      ...FLAGS,
       node: name,
+      protocol: PROTOCOL,
       index,
       position,
       lastLoss,

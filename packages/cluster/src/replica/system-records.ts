@@ -40,7 +40,8 @@ export function hasMissed(
   return loss !== undefined && index >= loss.index && (lastLoss?.index ?? 0) < loss.index;
 }
 
-const SECOND_FORM = Uint8Array.of(0xff, 0x48, 0x54, 0x4b, 0x56, 2);
+/** Begins every form but the first, and is followed by its number. */
+const LATER_FORM = Uint8Array.of(0xff, 0x48, 0x54, 0x4b, 0x56);
 
 export const MARK: string = REPLICA_KEYS.mark;
 export const MEMBERS = 'members';
@@ -60,22 +61,24 @@ export function setRecord(key: string, value: unknown, expiresAt?: number): Sing
   return { type: 'set', system: CLUSTER, key, value: encodeJson(value), expiresAt };
 }
 
-/** 0.3.0 would take the later times of the records before a reset for a log that went back, so it has to refuse such a mark. */
 export function setMark(mark: Mark): SingleInput {
-  return mark.resetIndex === undefined ? setRecord(MARK, mark) : setSecondForm(MARK, mark);
+  return setForm(MARK, mark, mark.resetIndex === undefined ? 1 : 2);
 }
 
 export function decodeMark(value: Uint8Array): Mark {
-  return decodeEitherForm(value) as Mark;
+  return decodeForm(value, 2) as Mark;
 }
 
-/** As {@link setRecord}, in the form that 0.3.0 refuses. */
-export function setSecondForm(key: string, value: unknown): SingleInput {
-  return { type: 'set', system: CLUSTER, key, value: joinBytes(SECOND_FORM, encodeJson(value)) };
+/** As {@link setRecord}, but a release that does not know `form` refuses the value. */
+export function setForm(key: string, value: unknown, form: number): SingleInput {
+  if (form === 1) return setRecord(key, value);
+  const header = joinBytes(LATER_FORM, Uint8Array.of(form));
+  return { type: 'set', system: CLUSTER, key, value: joinBytes(header, encodeJson(value)) };
 }
 
-export function decodeEitherForm(value: Uint8Array): unknown {
-  return decodeRecord(startsWith(value, SECOND_FORM) ? value.subarray(SECOND_FORM.length) : value);
+export function decodeForm(value: Uint8Array, formMax: number): unknown {
+  const isKnown = startsWith(value, LATER_FORM) && value[LATER_FORM.length]! <= formMax;
+  return decodeRecord(isKnown ? value.subarray(LATER_FORM.length + 1) : value);
 }
 
 /** Throws `STATE_RECORD_UNSUPPORTED` for what a later version has written. */

@@ -95,7 +95,7 @@ export class Transfers {
       const isWithheld = mayWithhold && isSharded(key, entry.value.length) && !joined.isOwner(target, key);
       return isWithheld && entry.outside !== true ? { value: stubOf(entry.value), outside: true } : entry;
     };
-    // Without this node's log size: the target has its own, and 0.3.0 refuses a snapshot that states one.
+    // Without this node's log size: the target has its own.
     const { lastSequence, latestVersion } = replica.engine.stats();
     const statedPosition = { lastSequence, latestVersion };
     const snapshot = replica.engine.takeSnapshot({ valueOf, hasValuesOutside: true, statedPosition });

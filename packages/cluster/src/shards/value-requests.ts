@@ -46,7 +46,7 @@ export function serveValues(node: ClusterNode, pinned: () => Iterable<KvSnapshot
   });
 }
 
-/** Asks one node for several values; undefined for each that it lacks. Rejects if it does not respond, as 0.3.0 does not. */
+/** Asks one node for several values; undefined for each that it lacks. Rejects if it does not respond. */
 export async function askForValues(
   log: Log,
   node: string,

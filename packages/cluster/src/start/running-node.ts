@@ -190,8 +190,6 @@ export class RunningNode {
       members: balancer.wholeFor?.nodes,
       isDamaged: this.repairer.isDamaged,
       blockedBy: this.repairer.blockedBy,
-      knowsClockReset: true,
-      knowsLeases: true,
       digest: this.#digests.latest,
     }));
   }

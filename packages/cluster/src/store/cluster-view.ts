@@ -47,6 +47,7 @@ import {
 } from '@htkv/store/internal';
 
 import { clusterFailure } from '../base/failure.ts';
+import { refusalUnder } from '../peers/protocol.ts';
 import { checkRequestId, encodeCommit } from '../replica/check-commit.ts';
 import { KEYS_PER_CHECK } from '../shards/repairer.ts';
 import type { RunningNode } from '../start/running-node.ts';
@@ -262,7 +263,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
       shortage !== undefined && !freesRoom && batch.commands.some(({ type }) => type === 'set');
     const refusal = needsSpace
       ? clusterFailure('CLUSTER_NO_SPACE', shortage)
-      : running.repairer.refusalOf(stored);
+      : (refusalUnder(running.members, stored) ?? running.repairer.refusalOf(stored));
     // A repeated request writes nothing, and must learn that it was applied.
     if (
       refusal !== undefined &&

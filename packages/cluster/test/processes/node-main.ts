@@ -8,11 +8,13 @@ import { TieredStore } from '@htkv/tiering';
 export interface NodeOptions extends ClusterOptions {
   /** The directory of a cold tier that moves every long value, and keeps no garbage. */
   readonly bucket?: string | undefined;
+  /** The URL of a module with the `ClusterStore` of another release. */
+  readonly release?: string | undefined;
 }
 
 export interface Call {
   readonly id: number;
-  readonly method: 'getEntry' | 'commit' | 'nodes' | 'count' | 'stats' | 'peakBytes';
+  readonly method: 'getEntry' | 'commit' | 'nodes' | 'count' | 'stats' | 'peakBytes' | 'getMany';
   readonly words: readonly unknown[];
 }
 
@@ -37,8 +39,11 @@ function failureOf(error: unknown): Failure {
 }
 
 async function serve(): Promise<Error> {
-  const { bucket, ...options } = JSON.parse(process.argv[2]!) as NodeOptions;
-  const store = await ClusterStore.open({
+  const { bucket, release, ...options } = JSON.parse(process.argv[2]!) as NodeOptions;
+  const cluster = (release === undefined ? { ClusterStore } : await import(release)) as {
+    ClusterStore: typeof ClusterStore;
+  };
+  const store = await cluster.ClusterStore.open({
     ...options,
     onWait: (reason) => void send({ event: 'wait', reason }),
     onWarning: () => {},

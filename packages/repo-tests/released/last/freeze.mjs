@@ -1,4 +1,4 @@
-/** Replaces `interfaces.json`, `examples.json` and `open.mjs.gz` with those of the built release that HTKV_SRC names. */
+/** Replaces `interfaces.json`, `examples.json`, `open.mjs.gz` and `cluster.mjs.gz` with those of the built release that HTKV_SRC names. */
 import assert from 'node:assert/strict';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -49,12 +49,12 @@ async function freezeExamples() {
   writeJson(here('examples.json'), { version, examples });
 }
 
-/** The release's `open` and everything that it loads, as one module. */
-async function freezeBundle() {
+/** A package of the release and everything that it loads, as one module. */
+async function freezeBundle(name) {
   const { rolldown } = await load(createRequire(join(source, 'package.json')).resolve('rolldown'));
   const { licenceComment } = await load(join(source, 'packages/build/licences.ts'));
   const bundle = await rolldown({
-    input: join(packages.get('@htkv/open'), 'dist/index.js'),
+    input: join(packages.get(`@htkv/${name}`), 'dist/index.js'),
     platform: 'node',
     external: ['@aws-sdk/client-s3', 'pg'],
     // As in the published package, without the native addon of cbor-x.
@@ -63,9 +63,10 @@ async function freezeBundle() {
   // Functions and classes keep their names, so that stack traces can be read.
   const { output } = await bundle.generate({ codeSplitting: false, minify: { mangle: { toplevel: true, keepNames: true }, compress: false, codegen: { removeWhitespace: true } } });
   const [{ code, moduleIds }] = output;
-  writeFileSync(here('open.mjs.gz'), gzipSync(licenceComment(moduleIds) + code, { level: 9 }));
+  writeFileSync(here(`${name}.mjs.gz`), gzipSync(licenceComment(moduleIds) + code, { level: 9 }));
 }
 
 await freezeInterfaces();
-await freezeBundle();
+await freezeBundle('open');
+await freezeBundle('cluster');
 await freezeExamples();

@@ -3,12 +3,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { CodedError } from '@htkv/state';
 import { ArgumentTypeError } from '@htkv/state/internal';
 import type { Awaitable } from '@htkv/store';
-import { isPromise } from '@htkv/store/internal';
+import { isPromise, whenReady } from '@htkv/store/internal';
 
+import { rejectedWith } from '../base/rejected-with.ts';
 import { copyOf } from '../encodings/structured.ts';
-import { runOfArkType } from './arktype-schema.ts';
-import { handled } from './unawaited.ts';
-import { runOfValibot } from './valibot-schema.ts';
 import { runOfZod3 } from './zod3-schema.ts';
 import { runOfZod } from './zod4-schema.ts';
 
@@ -76,10 +74,19 @@ export function validatorOf(schema: Schema<unknown, unknown> | undefined): Valid
 function runOf(schema: object, standard: Schema<unknown, unknown>['~standard']): Run {
   const run: Run = (value) => standard.validate(value);
   const { vendor } = standard as { readonly vendor?: string };
-  if (vendor === 'valibot') return runOfValibot(schema, run);
-  if (vendor === 'arktype') return runOfArkType<Validation<unknown>>(schema) ?? run;
+  if (vendor === 'valibot') return (value) => whenReady(run(value), ifComplete);
   if (vendor !== 'zod') return run;
   return runOfZod<Validation<unknown>>(schema) ?? runOfZod3<Validation<unknown>>(schema) ?? run;
+}
+
+/**
+ * Valibot reports success, with `undefined` in place of a property, if a synchronous part contains an asynchronous one. Refuses that
+ * with a rejection, so that a migrating read skips the schema, as it does any asynchronous one.
+ */
+function ifComplete(result: Validation<unknown>): Awaitable<Validation<unknown>> {
+  if (result.issues !== undefined || Reflect.get(result, 'typed') !== false) return result;
+  const message = 'the schema does not await one of its parts; use objectAsync(), arrayAsync() and so on';
+  return rejectedWith(new ArgumentTypeError(message));
 }
 
 /** `issues` is not enumerable, and not in the message: what a schema says may quote the value. */
@@ -105,7 +112,7 @@ function outputOf(result: Validation<unknown>): unknown {
 export function present(document: unknown): unknown {
   if (document !== undefined && !isPromise(document)) return document;
   // Avoid an unhandled rejection: the caller gets this error instead.
-  void handled(document);
+  if (document instanceof Promise) document.catch(() => undefined);
   const message =
     document === undefined
       ? 'a document is required, received undefined; to remove one, call delete()'

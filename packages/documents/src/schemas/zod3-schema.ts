@@ -3,11 +3,11 @@
  * first. Its result counts only if no function of the application has returned a promise; otherwise `safeParseAsync` decides. To see
  * those promises, and to mark the ones that zod drops as handled, both calls go to a copy of the schema.
  */
+import { ArgumentTypeError } from '@htkv/state/internal';
 import { isPromise } from '@htkv/store/internal';
 
 import { rejectedWith } from '../base/rejected-with.ts';
 import { copyOf } from '../encodings/structured.ts';
-import { handled, unawaited } from './unawaited.ts';
 import { validationOf, type Parsed, type Run } from './zod-results.ts';
 
 interface Zod3Schema {
@@ -52,7 +52,8 @@ export function runOfZod3<Result>(given: object): Run<Result> | undefined {
     }
     isAsynchronous ||= trial.hasPromise;
     // A migrating read skips a schema that rejects.
-    if (!canWait) return rejectedWith(unawaited('a promise in a read', 'call reencode()'));
+    if (!canWait)
+      return rejectedWith(new ArgumentTypeError('a read cannot await the schema; call reencode()'));
     return parseAsync(trial.original ?? value);
   };
 }
@@ -126,4 +127,10 @@ function watched(effect: Effect, getsInput: boolean): Effect {
     if (trial !== undefined && isPromise(result)) trial.hasPromise = true;
     return handled(result);
   };
+}
+
+/** Keeps a rejection from ending the process, and changes no result. */
+function handled(result: unknown): unknown {
+  if (result instanceof Promise) result.catch(() => undefined);
+  return result;
 }

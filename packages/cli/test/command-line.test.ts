@@ -209,6 +209,6 @@ test.for(['--help', '-h', 'help'])('help %s prints the help', async (word) => {
   expect(await runCommand(['help', word])).toEqual(await runCommand(['--help']));
 });
 
-test.for(['bench', 'check', 'unlock'])('%s says that --tolerate-damage has no effect', async (name) => {
-  expect((await runCommand([name, '--help'])).stdout).toMatch(/--tolerate-damage +has no effect/);
+test.for(['bench', 'check', 'unlock'])('%s has no --tolerate-damage', async (name) => {
+  expect((await runCommand([name, '--tolerate-damage'])).stderr).toContain('unknown option');
 });

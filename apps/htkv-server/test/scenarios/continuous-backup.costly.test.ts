@@ -138,7 +138,17 @@ test('a stop ships the rest, and a range of the server or of a namespace comes b
   for (const base of bases) {
     await second.send(`DELETE ${base}/entries?prefix=order/`);
     await second.send(`PUT ${base}/values/order/2`, '2');
-    const words = ['restore', '--from', BACKUP_URL, '--at', at, '--prefix', 'order/', '--url', second.url];
+    const words = [
+      'restore',
+      '--from',
+      BACKUP_URL,
+      '--at',
+      at,
+      '--key-prefix',
+      'order/',
+      '--url',
+      second.url,
+    ];
     const options = [
       '--yes',
       '--delete-others',

@@ -32,10 +32,9 @@ export function addBucketOptions(command: Command, use: BucketUse = 'read'): Com
   return command;
 }
 
-/** Replaces the help of `--prefix`, for a command in which it could be taken for a prefix of keys. */
-export function describePrefix(command: Command, description: string): Command {
-  command.options.find(({ long }) => long === '--prefix')!.description = description;
-  return command;
+/** The bucket's `--prefix`, for a command in which it could be taken for a prefix of keys. */
+export function prefixOptionOf(command: Command): Option {
+  return command.options.find(({ long }) => long === '--prefix')!;
 }
 
 /** Adds the options that say how any bucket is reached. */
@@ -57,9 +56,9 @@ export function findBucket(env: Io['env'], command?: Command, use: BucketUse = '
   return bucket;
 }
 
-/** The bucket of a cold tier, for a command whose flags are also for a continuous backup, and whose `--prefix` is one of keys. */
+/** The bucket of a cold tier, for a command whose flags are also for a continuous backup. Undefined if it is not fully named. */
 export function findTier(env: Io['env'], command: Command): Bucket | undefined {
-  return bucketFrom(variablesOf(env, command, 'prefix'), variablesFor('read'));
+  return bucketFrom(variablesOf(env, command), variablesFor('read'));
 }
 
 /** How to reach the bucket of a continuous backup. Throws `CLI_USAGE`. */
@@ -94,15 +93,10 @@ export async function openBucket(engine: SingleNodeEngine, bucket: Bucket): Prom
   return TieredStore.open(engine, { ...bucket, intervalMs: 0, returnAtRead: 0 });
 }
 
-function variablesOf(
-  env: Io['env'],
-  command: Command | undefined,
-  withoutFlag?: Variable['option'],
-): VariableSource {
+function variablesOf(env: Io['env'], command: Command | undefined): VariableSource {
   return {
     env,
-    flag: (variable) =>
-      command === undefined || variable.option === withoutFlag ? undefined : flagText(command, variable),
+    flag: (variable) => (command === undefined ? undefined : flagText(command, variable)),
     wrong: (name, expected) => usage(`${name} must be ${expected}`),
   };
 }

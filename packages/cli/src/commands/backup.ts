@@ -16,7 +16,7 @@ import {
 
 import {
   addBucketOptions,
-  describePrefix,
+  prefixOptionOf,
   findBucket,
   findTier,
   hasBucketFlags,
@@ -51,7 +51,8 @@ htkvctl restore kv-2026-11-28.backup ./kv-restored`;
 
 export const addBackup: CommandDefinition = (program, context) => {
   const backup = addBucketOptions(addAnyStoreCommand(program, 'backup', EXAMPLE));
-  describePrefix(backup, "prefix of the cold tier's object names, not of keys (S3_PREFIX)")
+  prefixOptionOf(backup).description = "prefix of the cold tier's object names, not of keys (S3_PREFIX)";
+  backup
     .summary('back up a store to a file')
     .description(
       'Write a point-in-time backup of the store to FILE, including versions and timestamps. Other ' +

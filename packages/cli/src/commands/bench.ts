@@ -10,9 +10,9 @@ import { remove } from '@htkv/engine/internal';
 import { positiveNumber } from '../arguments/range-options.ts';
 import type { LatencySummary } from '../bench/latencies.ts';
 import {
-  addStoreCommand,
+  addCommand,
   directoryOrFolderOf,
-  ignoreTolerance,
+  dataDirOption,
   jsonOption,
   type CommandContext,
   type CommandDefinition,
@@ -39,7 +39,8 @@ const EXAMPLE = `htkvctl bench ./kv-data
 htkvctl bench --milliseconds 5000 --value-bytes 1000 --json ./kv-data`;
 
 export const addBench: CommandDefinition = (program, context) => {
-  ignoreTolerance(addStoreCommand(program, 'bench', EXAMPLE))
+  addCommand(program, 'bench', EXAMPLE)
+    .addOption(dataDirOption())
     .summary('run a quick benchmark')
     .description(
       'Benchmark a temporary store in a subdirectory of DIR. An existing store in DIR is not affected. ' +

@@ -6,7 +6,14 @@ import { Option, type Command } from 'commander';
 import { CodedError, errorCode } from '@htkv/engine';
 import { isPostgresUrl } from '@htkv/store/internal';
 
-import { addBucketOptions, describePrefix, findBucket, findTier, type Bucket } from '../arguments/bucket.ts';
+import {
+  addBucketOptions,
+  findBucket,
+  findTier,
+  noBucket,
+  prefixOptionOf,
+  type Bucket,
+} from '../arguments/bucket.ts';
 import { keyArgument } from '../arguments/key-argument.ts';
 import { fromOption, pointOf, pointOptions, type PointOptions } from '../arguments/restore-point.ts';
 import { restoreFile } from '../backup/restore-file.ts';
@@ -36,12 +43,11 @@ import { counted } from '../terminal/counted.ts';
 import { inputFailure, usage } from '../terminal/failure.ts';
 import { isFile, pathOf, STANDARD_STREAM } from '../terminal/file-argument.ts';
 import { interruptible, untilAborted } from '../terminal/interruption.ts';
-import type { InputStream } from '../terminal/io.ts';
+import type { InputStream, Io } from '../terminal/io.ts';
 import { printSkipped, skippedCounts } from '../terminal/lost-keys.ts';
 import { TargetFile } from '../transfer/target-file.ts';
 
 interface RestoreOptions extends EncodingOptions, JsonOption, LogSizeOption, PointOptions {
-  readonly prefix?: string;
   readonly keyPrefix?: string;
   readonly s3Prefix?: string;
   readonly namespace?: string;
@@ -76,10 +82,8 @@ export const addRestore: CommandDefinition = (program, context) => {
     '--restore-users',
     'with --from: restore the users and API keys of that time too, instead of keeping the latest ones',
   );
-  describePrefix(
-    addBucketOptions(restore),
-    'alias of --key-prefix if --from is given, and of --s3-prefix otherwise',
-  );
+  // Here it could mean keys or objects, so it is only recognised in order to be refused.
+  prefixOptionOf(addBucketOptions(restore)).hideHelp();
   restore.option('--s3-prefix <prefix>', "prefix of the cold tier's object names (S3_PREFIX)");
   addEncodingOptions(addServerOptions(restore.addOption(dataDirOption())), 'the key prefix')
     .option('--key-prefix <prefix>', 'with --from: restore only the keys that start with PREFIX')
@@ -99,8 +103,8 @@ export const addRestore: CommandDefinition = (program, context) => {
     .action(async (first: string | undefined, second: string | undefined, options: RestoreOptions) => {
       if (options.from !== undefined && second !== undefined)
         throw usage('FILE cannot be combined with --from');
-      resolvePrefix(restore);
-      if (options.from !== undefined && restore.getOptionValue('prefix') !== undefined)
+      refuseGiven(restore, ['--prefix'], 'is ambiguous; use --key-prefix or --s3-prefix');
+      if (options.from !== undefined && options.keyPrefix !== undefined)
         return copyBack(context, restore, first);
       if (isPostgresUrl(serverOption(restore, 'url') ?? '')) throw notOnPostgres(restore);
       if (serverOption(restore, 'url') !== undefined)
@@ -136,12 +140,8 @@ async function fromFile(
   const { env, stdin } = context.io;
   const target = pathOf(directory, env);
   const maxLogSize = logSizeOf(options);
-  if (options.prefix !== undefined && options.s3Prefix === undefined && findTier(env, command) === undefined)
-    throw usage(
-      "without --from, --prefix is the prefix of the cold tier's object names, and requires a bucket and credentials; " +
-        'a backup file is restored whole, and restoring a range of keys requires --from and --key-prefix',
-    );
-  const bucket = findBucket(env, command);
+  const bucket = findBucket(withTierPrefix(env, options), command);
+  if (bucket === undefined && options.s3Prefix !== undefined) throw noBucket();
   const {
     entries,
     valuesOutside = 0,
@@ -223,7 +223,7 @@ async function copyBack(
   const restore = {
     point: pointOf(command, context),
     location: storeLocationOf(command, context, directory),
-    prefix: keyArgument(options.prefix!, encodingOf(options), 'PREFIX'),
+    prefix: keyArgument(options.keyPrefix!, encodingOf(options), 'PREFIX'),
     tier: tierOf(context, command),
     namespace,
     deleteOthers,
@@ -243,18 +243,12 @@ async function copyBack(
   await say(context, `${counted(written, 'entries')} written as of ${at.toISOString()}${removal}, on disk`);
 }
 
-/** `--prefix` means `--key-prefix` with `--from`, and `--s3-prefix` without it. */
-function resolvePrefix(command: Command): void {
-  const { from, keyPrefix, s3Prefix } = command.opts<RestoreOptions>();
-  const [alias, value] = from === undefined ? ['--s3-prefix', s3Prefix] : ['--key-prefix', keyPrefix];
-  if (value === undefined) return;
-  refuseGiven(command, ['--prefix'], `cannot be combined with ${alias}`);
-  command.setOptionValue('prefix', value);
+function tierOf({ io: { env } }: CommandContext, command: Command): Bucket | undefined {
+  return findTier(withTierPrefix(env, command.opts<RestoreOptions>()), command);
 }
 
-function tierOf({ io: { env } }: CommandContext, command: Command): Bucket | undefined {
-  const { s3Prefix } = command.opts<RestoreOptions>();
-  return findTier(s3Prefix === undefined ? env : { ...env, S3_PREFIX: s3Prefix }, command);
+function withTierPrefix(env: Io['env'], { s3Prefix }: RestoreOptions): Io['env'] {
+  return s3Prefix === undefined ? env : { ...env, S3_PREFIX: s3Prefix };
 }
 
 function required(argument: string | undefined, name: string): string {

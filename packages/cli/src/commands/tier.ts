@@ -35,7 +35,6 @@ import type { ServerLocation, StoreLocation } from '../context/store-location.ts
 import { factsOf, grouped, readableBytes, readableTime } from '../print/plain-table.ts';
 import { maintainStore } from '../store/maintain-store.ts';
 import { isNodeDirectory } from '../store/node-directory.ts';
-import { askJson } from '../store/server-admin.ts';
 import { askTier, keysOf } from '../store/server-tier.ts';
 import { counted } from '../terminal/counted.ts';
 import { damageFound, usage } from '../terminal/failure.ts';
@@ -160,10 +159,9 @@ async function migrateOnServer(location: ServerLocation): Promise<Pick<MoveRepor
   try {
     return await askTier<MoveReport>(location, 'POST', '/migrate');
   } catch (error) {
-    // An older server, or one without a tier, only has the TieredKV route.
-    if (errorCode(error) !== 'SERVER_ROUTE_NOT_FOUND' && errorCode(error) !== 'SERVER_NOT_SUPPORTED')
-      throw error;
-    return { values: (await askJson<{ migrated: number }>(location, 'POST', 'migrate')).migrated };
+    // A server without a cold tier has nothing to move.
+    if (errorCode(error) !== 'SERVER_NOT_SUPPORTED') throw error;
+    return { values: 0 };
   }
 }
 

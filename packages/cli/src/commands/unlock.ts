@@ -8,9 +8,9 @@ import { CodedError } from '@htkv/engine';
 import type { LockSurvey } from '@htkv/engine/internal';
 
 import {
-  addStoreCommand,
+  addCommand,
   dataDirOf,
-  ignoreTolerance,
+  dataDirOption,
   jsonOption,
   type CommandDefinition,
   type JsonOption,
@@ -22,7 +22,8 @@ import { withoutControls } from '../terminal/printable.ts';
 const EXAMPLE = `htkvctl unlock ./kv-data`;
 
 export const addUnlock: CommandDefinition = (program, context) => {
-  ignoreTolerance(addStoreCommand(program, 'unlock', EXAMPLE))
+  addCommand(program, 'unlock', EXAMPLE)
+    .addOption(dataDirOption())
     .summary('show the lock holder, or remove a stale lock')
     .description(
       "Show which process holds the store's write lock. The lock of a running process is never " +

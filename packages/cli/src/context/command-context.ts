@@ -88,13 +88,6 @@ export function toleranceOption(): Option {
   return new Option('--tolerate-damage', 'open a damaged store and use its intact keys');
 }
 
-/** For a command on which `--tolerate-damage` has no effect. It has been released, so it stays in the help. */
-export function ignoreTolerance(command: Command): Command {
-  command.options.find(({ long }) => long === '--tolerate-damage')!.description =
-    'has no effect on this command';
-  return command;
-}
-
 export function dataDirOption(): Option {
   return new Option('-d, --data-dir <dir>', 'store directory (default: HTKV_DATA_DIR)');
 }

@@ -7,7 +7,7 @@ import { progressOf } from '../context/progress.ts';
 import { say } from '../context/say.ts';
 import { changeStoreAt, isServer, readStoreAt, type KeysLocation } from '../context/store-location.ts';
 import { isForeignAuthRecord } from '../store/auth-keys.ts';
-import { hasDataOfOpen, unlessForbidden } from '../store/raw-writes.ts';
+import { hasDataOfOpen } from '../store/raw-writes.ts';
 import { storeIdOf } from '../store/store-id.ts';
 import { counted } from '../terminal/counted.ts';
 import { keyTaken, usage } from '../terminal/failure.ts';
@@ -101,8 +101,7 @@ export const runImport: Run = async (context, request, notes, signal) => {
         },
       });
       if (signal.aborted) return imported;
-      if (keepsVersions && imported.counter > 0)
-        await keepCounter(context, location, store, imported.counter);
+      if (keepsVersions && imported.counter > 0) await raiseCounterAt(location, store, imported.counter);
       isDone = true;
       if (resume !== undefined) removeResumeFile(resume);
       await folders.requireWhole(store);
@@ -154,20 +153,6 @@ async function checkFile(
   if (!mustBeNew && (request.isRaw || !(await hasDataOfOpen(store)))) return;
   const { existing } = await countEntries(context, request, request.newNotes(), signal, store);
   if (mustBeNew && existing > 0) throw keyTaken();
-}
-
-/** An older server takes the counter for an entry, which a token with a narrow scope may not write. */
-async function keepCounter(
-  context: CommandContext,
-  location: KeysLocation,
-  store: KvStore,
-  counter: number,
-): Promise<void> {
-  if ((await unlessForbidden(raiseCounterAt(location, store, counter).then(() => true))) === undefined)
-    await say(
-      context,
-      'warning: the server refused the version counter, so fencing tokens may repeat; upgrade it',
-    );
 }
 
 async function countEntries(

@@ -153,7 +153,7 @@ test('with a master key, a backup that is not encrypted needs a flag', async () 
 test('a range comes back into a store in use, with its media types and without API keys', async () => {
   const { dataDir, from } = await backedUp();
   await using store = await openShared({ ...CONFIG, dataDir });
-  const words = ['restore', '--from', from, '--at', SECOND, '--prefix', 'a', '-d', dataDir];
+  const words = ['restore', '--from', from, '--at', SECOND, '--key-prefix', 'a', '-d', dataDir];
   expect((await runCommand(words)).stderr).toContain('pass --yes');
   expect(await runCommand([...words, '--yes'])).toMatchObject({
     code: 0,
@@ -179,9 +179,9 @@ test('a range comes back into a store in use, with its media types and without A
 test.for([
   [['file', '--at', FIRST, 'dir'], '--at requires --from'],
   [['file', '--key-prefix', 'a', 'dir'], '--key-prefix requires --from'],
-  [['file', '--prefix', 'a', '--s3-prefix', 'b', 'dir'], '--prefix cannot be combined with --s3-prefix'],
   [['file', '--s3-prefix', 'b', 'dir'], 'S3_BUCKET'],
-  [['file', '--prefix', 'a', 'dir'], 'a backup file is restored whole'],
+  [['file', '--prefix', 'a', 'dir'], 'use --key-prefix or --s3-prefix'],
+  [['--from', 'backup', '--prefix', 'a', 'dir'], 'use --key-prefix or --s3-prefix'],
   [['file', '-d', 'dir'], 'use restore FILE DIR'],
   [['file', '--yes', 'dir'], '--yes requires --from and --key-prefix'],
   [['--from', 'backup', '--delete-others', 'dir'], '--delete-others requires --from and --key-prefix'],
@@ -189,8 +189,14 @@ test.for([
   [['--from', 'backup'], "missing required argument 'dir'"],
   [['--from', '', 'dir'], 'the backup location is missing'],
   [['--from', 'backup', '--url', 'http://127.0.0.1:8080'], '--url requires --from and --key-prefix'],
-  [['--from', 'backup', '--prefix', 'a', '-y', '--url', 'http://127.0.0.1:8080/ns/shop'], 'with --namespace'],
-  [['--from', 'backup', '--prefix', 'a', '--max-log-gb', '1', 'dir'], 'cannot be combined with --key-prefix'],
+  [
+    ['--from', 'backup', '--key-prefix', 'a', '-y', '--url', 'http://127.0.0.1:8080/ns/shop'],
+    'with --namespace',
+  ],
+  [
+    ['--from', 'backup', '--key-prefix', 'a', '--max-log-gb', '1', 'dir'],
+    'cannot be combined with --key-prefix',
+  ],
   [['--from', 's3://bucket/shop', 'dir'], 'set AWS_ACCESS_KEY_ID'],
   [['--from', 'backup', '--at', '2025-06-01T10:00:00', 'dir'], 'with a time zone'],
   [['s3://bucket/shop', 'dir'], 'pass its URL with --from'],

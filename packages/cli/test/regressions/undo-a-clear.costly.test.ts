@@ -42,7 +42,7 @@ test('keys that are a day old come back with their versions raised, and later wr
     to,
     '--at',
     before,
-    '--prefix',
+    '--key-prefix',
     'order/',
     '-y',
     dataDir,

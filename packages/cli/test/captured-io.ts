@@ -1,8 +1,11 @@
 /** The I/O of a command under test: its input is given, and its output is captured. */
 import { Buffer } from 'node:buffer';
 import { Writable } from 'node:stream';
+import { WriteStream } from 'node:tty';
 
 import { run, type Io } from '@htkv/cli';
+import { onTestFinished, vi } from 'vitest';
+
 import { RAW_KEYS_NOTE } from '../src/store/raw-writes.ts';
 
 /** The last line of an import that has written raw keys. */
@@ -53,7 +56,8 @@ export async function runCommand(
   surroundings: Surroundings = {},
 ): Promise<Completed> {
   const { env = {}, stdin, isTerminal = false, isInterrupted = false, signals } = surroundings;
-  const stdout = new CapturedStream(isTerminal);
+  const getColorDepth = (): number => WriteStream.prototype.getColorDepth({ TERM: 'xterm', ...env });
+  const stdout = Object.assign(new CapturedStream(isTerminal), { getColorDepth });
   const stderr = new CapturedStream(isTerminal);
   const on = (signal: string, listener: () => void): void => {
     if (isInterrupted && signal === 'SIGINT') listener();
@@ -62,6 +66,12 @@ export async function runCommand(
   const io: Io = { env, stdin: chunksOf(stdin), stdout, stderr, on, off: () => undefined };
   const code = await run(argv, io, '1.2.3');
   return { code, bytes: stdout.bytes, stdout: stdout.bytes.toString(), stderr: stderr.bytes.toString() };
+}
+
+/** Sets `FORCE_COLOR` for the rest of the test. Node reads it from the process. */
+export function forceColours(): void {
+  vi.stubEnv('FORCE_COLOR', '1').stubEnv('NO_COLOR', undefined);
+  onTestFinished(() => void vi.unstubAllEnvs());
 }
 
 async function* chunksOf(chunks: Surroundings['stdin']): AsyncGenerator<Uint8Array, void> {

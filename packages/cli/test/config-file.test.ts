@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
-import { runCommand } from './captured-io.ts';
+import { forceColours, runCommand } from './captured-io.ts';
 import { storeOf } from './store-of.ts';
 
 function configOf(content: string): { HTKV_CONFIG: string } {
@@ -77,9 +77,11 @@ test('messages are left out where they are not wanted', async () => {
   for (const completed of [
     await runCommand(['segments', dataDir], { isTerminal: true, env }),
     await runCommand(['segments', dataDir, '--no-color'], { isTerminal: true }),
-    await runCommand(['--no-color', 'segments', dataDir], { isTerminal: true, env: { FORCE_COLOR: '1' } }),
     await runCommand(['segments', dataDir], { isTerminal: true, env: { NO_COLOR: '1' } }),
   ]) {
     expect(completed.stdout).not.toContain('\u001b[1m');
   }
+  forceColours();
+  const forced = await runCommand(['--no-color', 'segments', dataDir], { isTerminal: true });
+  expect(forced.stdout).not.toContain('\u001b[1m');
 });

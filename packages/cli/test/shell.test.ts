@@ -11,7 +11,7 @@ import { expect, test } from 'vitest';
 
 import { completeLine } from '../src/shell/complete-line.ts';
 import { escapeWord, quoteWord, splitWords } from '../src/shell/split-words.ts';
-import { runCommand } from './captured-io.ts';
+import { forceColours, runCommand } from './captured-io.ts';
 import { storeOf } from './store-of.ts';
 
 test.for<[line: string, words: string[]]>([
@@ -147,12 +147,20 @@ test('the switches of the shell are those of its lines', async () => {
   const shell = (...switches: string[]): ReturnType<typeof runCommand> =>
     runCommand(['shell', '-d', dataDir, ...switches], {
       stdin: ['scan --limit 1\nsegments --table\n'],
-      env: { FORCE_COLOR: '1' },
     });
+  forceColours();
   await runCommand(['put', '-d', dataDir, 'b', '2']);
   expect(await shell()).toMatchObject({ code: 0, stderr: 'more: --cursor kYQ\n' });
   expect((await shell()).stdout).toContain('\u001b[');
   const plain = await shell('--quiet', '--no-color');
   expect(plain).toMatchObject({ code: 0, stderr: '' });
   expect(plain.stdout).not.toContain('\u001b[');
+});
+
+test('the lines of a shell have the colours of its terminal', async () => {
+  const dataDir = await storeOf([['a', '1']]);
+  const shown = async (env: Record<string, string>): Promise<string> =>
+    (await runCommand(['shell', '-d', dataDir], { stdin: ['segments\n'], isTerminal: true, env })).stdout;
+  expect(await shown({})).toContain('\u001b[');
+  expect(await shown({ NO_COLOR: '1' })).not.toContain('\u001b[');
 });

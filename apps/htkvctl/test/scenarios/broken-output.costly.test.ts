@@ -52,15 +52,14 @@ test('output that cannot be written is one line and exit code 1', async () => {
   });
 });
 
-test.runIf(process.platform === 'linux')(
-  'a watch ends with its reader, also while nothing changes',
-  async () => {
-    const dataDir = freshDirectory();
-    await runBinary(['put', '-d', dataDir, 'key', 'value']);
-    const words = nodeArguments(['watch', '-d', dataDir, '--since', 'oldest', '--interval', '10ms']);
-    const line = [process.execPath, ...words].map((word) => `'${word}'`).join(' ');
-    const child = spawn('sh', ['-c', `${line} | head -n 1`], { env: plainEnvironment(), stdio: 'pipe' });
-    const [shown, said] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
-    expect({ shown, said }).toEqual({ shown: '1\tset\tkey\tvalue\n', said: '' });
-  },
-);
+test('a watch ends at the first change after its reader has gone', async () => {
+  const dataDir = freshDirectory();
+  await runBinary(['put', '-d', dataDir, 'key', 'value']);
+  const child = startBinary(['watch', '-d', dataDir, '--since', 'oldest', '--interval', '10ms']);
+  const said = text(child.stderr);
+  const closed = once(child, 'close');
+  await once(child.stdout, 'readable');
+  child.stdout.destroy();
+  await runBinary(['put', '-d', dataDir, 'key', 'another']);
+  expect([await closed, await said]).toEqual([[0, null], '']);
+});

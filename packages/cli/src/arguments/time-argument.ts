@@ -1,5 +1,6 @@
 /** Parses times and durations into milliseconds. */
 import { InvalidArgumentError, Option } from 'commander';
+import { TIME_OR_NEVER } from '@htkv/tiering/internal';
 
 /** A date, or a date with a time and its zone. */
 const DATE = /^\d{4}-\d{2}-\d{2}(T\d{2}:\d{2}(:\d{2})?(\.\d+)?(Z|[+-]\d{2}:\d{2}))?$/;
@@ -7,13 +8,6 @@ const INSTANT =
   /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:[.,]\d+)?)?) ?(?:Z|UTC|([+-]\d\d)(?::?(\d\d))?)$/i;
 /** Milliseconds, as `--json` prints times; fewer digits are probably a mistake. */
 const MILLISECONDS = /^\d{12,15}$/;
-const UNIT_MS: Readonly<Record<string, number>> = {
-  ms: 1,
-  s: 1000,
-  m: 60_000,
-  h: 3_600_000,
-  d: 86_400_000,
-};
 
 /**
  * Parses a date, a date with time, or milliseconds since the epoch. Throws an error that the parser reports as a
@@ -50,9 +44,7 @@ function isDay(text: string): boolean {
 
 /** Parses a duration such as `90s`, `15m`, `12h` or `7d` into milliseconds. Only 0 needs no unit. */
 export function duration(text: string): number {
-  if (text === '0') return 0;
-  const [, count, unit = ''] = /^(\d{1,15})(ms|s|m|h|d)$/.exec(text) ?? [];
-  const milliseconds = Number(count) * (UNIT_MS[unit] ?? Number.NaN);
+  const milliseconds = Number(TIME_OR_NEVER.parse(text));
   if (Number.isSafeInteger(milliseconds)) return milliseconds;
   throw new InvalidArgumentError('Use a duration with a unit, such as 500ms, 90s, 15m, 12h or 7d.');
 }

@@ -22,7 +22,7 @@ import { isPostgres, withPostgres } from '../context/postgres-location.ts';
 import { folderAt, requireComplete } from '../context/store-folder.ts';
 import { withServer, type KeysLocation } from '../context/store-location.ts';
 import { factsOf, grouped, readableBytes } from '../print/plain-table.ts';
-import { whileRead } from '../terminal/pipe-reader.ts';
+import { untilInterrupted } from '../terminal/interruption.ts';
 
 interface StatsCommandOptions extends JsonOption {
   readonly watch?: boolean;
@@ -71,7 +71,7 @@ export const addStats: CommandDefinition = (program, context) => {
         await print(context, options, await take(location), undefined);
         return;
       }
-      await whileRead(context.io, (signal) => watch(context, location, options, signal));
+      await untilInterrupted(context.io, (signal) => watch(context, location, options, signal));
     });
 };
 

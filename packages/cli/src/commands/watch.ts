@@ -29,8 +29,7 @@ import { jsonEntry } from '../print/json-entry.ts';
 import { printLine } from '../print/print-entry.ts';
 import type { ByteEncoding } from '../terminal/byte-encoding.ts';
 import { needsDirectory, usage } from '../terminal/failure.ts';
-import { interruptible } from '../terminal/interruption.ts';
-import { whileRead } from '../terminal/pipe-reader.ts';
+import { interruptible, untilInterrupted } from '../terminal/interruption.ts';
 
 interface WatchCommandOptions extends EncodingOptions, JsonOption, BoundOptions {
   readonly key?: string;
@@ -86,10 +85,10 @@ export const addWatch: CommandDefinition = (program, context) => {
         if (options.once === true) throw needsDirectory('--once');
         if (options.since === OLDEST) throw needsDirectory(`--since ${OLDEST}`);
         if (command.getOptionValueSource('interval') === 'cli') throw needsDirectory('--interval');
-        await whileRead(context.io, (signal) => watchRemote(context, location, options, signal));
+        await untilInterrupted(context.io, (signal) => watchRemote(context, location, options, signal));
         return;
       }
-      const run = options.once === true ? interruptible : whileRead;
+      const run = options.once === true ? interruptible : untilInterrupted;
       await run(context.io, (signal) => watch(context, location, options, signal));
     });
 };

@@ -38,7 +38,7 @@ async function attempt(
   try {
     const config = readConfigFile(io.env);
     const { isQuiet, isPlain, isTolerant } = switchesOf(argv, config);
-    const style = styleOf(io.stdout, io.env, isPlain);
+    const style = styleOf(io.stdout, isPlain);
     const context: CommandContext = {
       ...world,
       style,

@@ -23,8 +23,8 @@ export class SeparatedOutput implements OutputStream {
     return this.#stream.columns;
   }
 
-  get fd(): number | undefined {
-    return this.#stream.fd;
+  get getColorDepth(): OutputStream['getColorDepth'] {
+    return this.#stream.getColorDepth?.bind(this.#stream);
   }
 
   /** Marks the start of the next command's output. */

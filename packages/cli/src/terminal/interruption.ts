@@ -2,8 +2,12 @@
  * Handles Ctrl-C in commands that must end cleanly. The first one asks the command to stop at a consistent point; a
  * second one ends the process at once, which the store survives like any crash.
  */
+import { errorCode } from '@htkv/engine';
+
+import { ExitCode } from './exit-codes.ts';
 import { interrupted } from './failure.ts';
 import type { InputStream, Io } from './io.ts';
+import { AlreadyReported } from './output.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
@@ -27,6 +31,15 @@ export async function interruptible<Result>(
     return result;
   } finally {
     for (const signal of SIGNALS) io.off?.(signal, abort);
+  }
+}
+
+/** Runs `task` until Ctrl-C. That is its normal end, so no error is printed: only the exit code reports it. */
+export async function untilInterrupted(io: Io, task: (signal: AbortSignal) => Promise<void>): Promise<void> {
+  try {
+    await interruptible(io, task);
+  } catch (error) {
+    throw errorCode(error) === 'CLI_INTERRUPTED' ? new AlreadyReported(ExitCode.interrupted) : error;
   }
 }
 

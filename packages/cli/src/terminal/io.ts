@@ -9,8 +9,8 @@ export interface OutputStream {
   readonly isTTY?: boolean | undefined;
   /** Width of the terminal. */
   readonly columns?: number | undefined;
-  /** Its file descriptor, if it has one. */
-  readonly fd?: number | undefined;
+  /** A terminal's bits of colour. Default: it shows colours. */
+  readonly getColorDepth?: (() => number) | undefined;
   /** Borrows `chunk` until `callback` is called, with an error if writing failed. */
   write(chunk: Uint8Array, callback: (error?: Error | null) => void): boolean;
   on(event: 'error', listener: (error: Error) => void): unknown;

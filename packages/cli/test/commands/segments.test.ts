@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 
 import { expect, test } from 'vitest';
 
-import { runCommand } from '../captured-io.ts';
+import { forceColours, runCommand } from '../captured-io.ts';
 import { storeOf } from '../store-of.ts';
 
 const SEGMENT_BYTES = 4096;
@@ -68,7 +68,8 @@ test('the table is coloured for a person who wants colours', async () => {
   expect(await shown({ NO_COLOR: '1' }, true)).toBe(plain);
   expect(await shown({ TERM: 'dumb' }, true)).toBe(plain);
   expect(await shown({}, false)).toBe(plain);
-  expect(await shown({ FORCE_COLOR: '1' }, false)).toBe(coloured);
+  forceColours();
+  expect(await shown({}, false)).toBe(coloured);
 });
 
 test('JSON is one object a line', async () => {

@@ -128,6 +128,6 @@ export function parseBytes(text: string): number | undefined {
 
 /** Only 0 needs no unit: `TIER_KEEP_GARBAGE=35` must not mean milliseconds. */
 function parseTime(text: string): number | undefined {
-  const [, digits, unit = ''] = /^(\d{1,10})(ms|s|m|h|d)$/.exec(text === '0' ? '0s' : text) ?? [];
+  const [, digits, unit = ''] = /^(\d{1,15})(ms|s|m|h|d)$/.exec(text === '0' ? '0s' : text) ?? [];
   return digits === undefined ? undefined : Number(digits) * UNIT_MS[unit]!;
 }

@@ -3,8 +3,7 @@
  * mark, whatever program has saved it.
  */
 import { Buffer } from 'node:buffer';
-import { Readable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
+import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 
 import { errorCode } from '@htkv/store';
@@ -75,18 +74,15 @@ async function* prepended(
 }
 
 async function* unpacked(chunks: Chunks): AsyncGenerator<Uint8Array, void, undefined> {
-  const gunzip = createGunzip();
-  // The loop gets the error from the stream.
-  const done = pipeline(Readable.from(chunks), gunzip).catch(() => undefined);
   try {
-    yield* gunzip as AsyncIterable<Uint8Array>;
+    // The loop gets any error. `DecompressionStream` would refuse concatenated files, as parallel compressors write them.
+    yield* pipeline(chunks, createGunzip(), () => undefined) as Chunks;
   } catch (error) {
     const code = errorCode(error);
     throw code?.startsWith('Z_') === true
       ? new MalformedFile(`the gzip file is truncated or corrupt (${code})`)
       : error;
   }
-  await done;
 }
 
 async function* decoded(

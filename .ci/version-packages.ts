@@ -16,6 +16,13 @@ import { type Manifest, read, workspacePackages } from '../packages/repo-tests/t
 const BUMPS = ['major', 'minor', 'patch'] as const;
 type Bump = (typeof BUMPS)[number];
 
+/** The sources that name the version of their package. */
+const VERSION_FILES = {
+  open: 'src/version.ts',
+  server: 'src/serve/package-version.ts',
+  store: 'src/base/version.ts',
+};
+
 interface Release {
   readonly name: string;
   readonly type: Bump | 'none';
@@ -39,10 +46,12 @@ await runScript(() => {
   const all = readPlan().releases;
   runCommand('changeset', ['version'], { show: true });
   if (all.length > 0) versionWholePackage({ releases: all, changesets });
-  const { version: ofLibrary } = readManifest(join(root, 'packages/server'));
+  for (const [folder, path] of Object.entries(VERSION_FILES)) {
+    const { version } = readManifest(join(root, 'packages', folder));
+    replaceIn(`packages/${folder}/${path}`, /(?<=VERSION = ')[^']+/, version);
+  }
   // The image is built from the whole package, and reports its version.
   const { version: ofImage } = readManifest(root);
-  replaceIn('packages/server/src/serve/package-version.ts', /(?<=PACKAGE_VERSION = ')[^']+/, ofLibrary);
   replaceIn('k8s/kustomization.yaml', /(?<=name: htkv-server\n +newTag: ).+/, ofImage);
 });
 

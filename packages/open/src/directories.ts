@@ -10,20 +10,21 @@ import { backupPortOf } from '@htkv/engine/internal';
 import { openShared, type SharedOptions, type SharedStore } from '@htkv/shared-store';
 
 import type { Connection } from './handle-store.ts';
+import { VERSION } from './version.ts';
 
 interface Member {
   readonly store: SharedStore;
   handles: number;
 }
 
-/** Other bundles and versions of this package use it too. If its shape changes, change the name of the symbol. */
+/** Other bundles of this version use it too. Another version opens the directory itself, and becomes a guest. */
 interface Registry {
   readonly members: Map<string, Member>;
   /** By absolute path. */
   readonly opening: Map<string, Promise<unknown>>;
 }
 
-const REGISTRY = Symbol.for('htkv.open.directories.1');
+const REGISTRY = Symbol.for(`htkv.open.directories@${VERSION}`);
 
 export async function connectToDirectory(
   path: string,

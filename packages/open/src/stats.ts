@@ -2,15 +2,15 @@
 import type { BackupStats } from '@htkv/backup';
 import type { ServerStats } from '@htkv/client';
 import type { TaskList } from '@htkv/documents/internal';
-import type { EngineStats, KvStore } from '@htkv/engine';
+import type { EngineStats } from '@htkv/engine';
 import { askBackupStats } from '@htkv/engine/internal';
 import type { PostgresStats } from '@htkv/postgres';
-import type { StoreHooks } from '@htkv/store/internal';
 
 import type { BackupState, DatabaseStats } from './database.ts';
+import type { HandleStore } from './handle-store.ts';
 
-export async function statsOf(store: KvStore & StoreHooks, taskList: TaskList): Promise<DatabaseStats> {
-  const stats = (await store.stats!()) as EngineStats | ServerStats | PostgresStats;
+export async function statsOf(store: HandleStore, taskList: TaskList): Promise<DatabaseStats> {
+  const stats = (await store.stats()) as EngineStats | ServerStats | PostgresStats;
   const { writes } = store.supports;
   if ('tableBytes' in stats) {
     const sizes = { keys: stats.size, storedBytes: stats.tableBytes, cachedBytes: 0 };

@@ -11,7 +11,7 @@ import { collection } from '@htkv/documents';
 import { SingleNodeEngine } from '@htkv/engine';
 import { open } from '@htkv/open';
 import { openShared } from '@htkv/shared-store';
-import { BACKUP_PORT, realTime } from '@htkv/store/internal';
+import { backendOf, realTime } from '@htkv/store/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 async function run(cwd: string, program: string): Promise<string> {
@@ -188,6 +188,6 @@ test('ranges work with indexMemoryBudget', async () => {
 
 test('a proxy of the store has its backup port', async () => {
   await using db = await open(freshDirectory());
-  expect(Reflect.get(db.store, BACKUP_PORT)).toBeDefined();
-  expect(Reflect.get(new Proxy(db.store, {}), BACKUP_PORT)).toBe(Reflect.get(db.store, BACKUP_PORT));
+  expect(backendOf(db.store).backupPort()).toBeDefined();
+  expect(backendOf(new Proxy(db.store, {})).backupPort()).toBe(backendOf(db.store).backupPort());
 });

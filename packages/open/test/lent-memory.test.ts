@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { rejectionOf } from '@htkv/development/results';
 import { open, type Database } from '@htkv/open';
-import type { StoreHooks } from '@htkv/store/internal';
+import { backendOf } from '@htkv/store/internal';
 import { expect, test } from 'vitest';
 
 interface Item {
@@ -159,7 +159,7 @@ test('a document of an earlier version is migrated and validated', async () => {
 
 /** From now on, the engine lends one array, between bytes that look like CBOR, and overwrites it after each use. */
 function overwriteLentMemory(db: Database): { readonly count: number } {
-  const reader = (db.store as StoreHooks).freeLocalStore!;
+  const reader = backendOf(db.store).local()!;
   const memory = new Int32Array(100_000);
   const lent = { count: 0 };
   const lending =

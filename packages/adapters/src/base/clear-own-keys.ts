@@ -1,6 +1,7 @@
 /** The `clear` of all adapters: that of a store, without the keys that the library maintains. */
 import type { DurabilityOption, KvStore, RangeOptions, StoreRange } from '@htkv/store';
 import {
+  backendOf,
   checkSubmitOptions,
   clearAtOnce,
   clearInBatches,
@@ -8,7 +9,6 @@ import {
   isPrefixedView,
   run,
   type Steps,
-  type StoreHooks,
   type SubmitDeletes,
 } from '@htkv/store/internal';
 
@@ -27,7 +27,7 @@ export async function clearOwnKeys(
   if (limit === 0) return;
   const own = new OwnKeys(store);
   const submit: SubmitDeletes = (deletes) => store.submitBatch(deletes, { ...options, atomic: 'perItem' });
-  const whole: KvStore & StoreHooks = isPrefixedView(store) ? store.whole.store : store;
+  const whole = isPrefixedView(store) ? store.whole.store : store;
   const steps = store.supports.synchronous
     ? clearSynchronous(() => selectNow(keys as unknown as Iterable<Uint8Array>, own, limit), submit, whole)
     : clearInBatches(select(keys, own, limit), submit);
@@ -38,9 +38,9 @@ export async function clearOwnKeys(
 function* clearSynchronous(
   keys: () => Generator<Uint8Array>,
   submit: SubmitDeletes,
-  whole: StoreHooks,
+  whole: KvStore,
 ): Steps<number> {
-  const spareBytes = (): number | undefined => whole.spareMemoryBytes;
+  const spareBytes = (): number => backendOf(whole).spareMemoryBytes();
   const count = yield* clearAtOnce(keys(), submit, (step) => step(), spareBytes);
   return count ?? (yield* clearInBatches(keys(), submit));
 }

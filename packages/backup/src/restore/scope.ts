@@ -3,15 +3,14 @@ import { prefixed, type KvStore } from '@htkv/engine';
 import { CodedError } from '@htkv/state';
 import { splitSystemKey } from '@htkv/state/internal';
 import {
+  backendOf,
   hasMembers,
   isPrefixedView,
   isPrefixOfSystem,
   NAMESPACE_KEYS,
   namespaceJsonOf,
-  type NamespacedStore,
-  type OffloadingStore,
-  type RemoteStore,
   wholeOf,
+  type OffloadingStore,
 } from '@htkv/store/internal';
 
 import { backupFailure } from '../base/failure.ts';
@@ -35,19 +34,20 @@ export function scopeOf(store: KvStore): Scope {
     ];
   }
   if (hasMembers<OffloadingStore>(store, 'below')) return [...scopeOf(store.below), { kind: 'tier' }];
-  if (!hasMembers<NamespacedStore>(store, 'namespaceScope') || store.namespaceScope === undefined) return [];
-  const { name, parent } = store.namespaceScope;
+  const namespace = backendOf(store).namespace();
+  if (namespace === undefined) return [];
+  const { name, parent } = namespace;
   return [...(parent === undefined ? [] : scopeOf(parent)), { kind: 'namespace', name }];
 }
 
 /** A client does not know where the keys of a served view or namespace are in the backup. Rejects with `BACKUP_UNSUPPORTED`. */
 export async function requireKnownScope(target: KvStore, prefix: Uint8Array): Promise<void> {
   const range = prefixed(target, prefix);
-  const { store } = wholeOf(range);
-  if (!hasMembers<RemoteStore>(store, 'isServedPart')) return;
+  const backend = backendOf(wholeOf(range).store);
+  if (!backend.isServed) return;
   // A refusal, as for a token that may only write, has the header too.
   await Promise.allSettled([range.count({ limit: 1 })]);
-  if (store.isServedPart)
+  if (backend.isServedPart())
     throw backupFailure(
       'BACKUP_UNSUPPORTED',
       "nothing was restored, because the server serves only a view or a namespace of its store; call restorePrefix in the server's process",

@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto';
 import { nodeEnvironment, type KvStore } from '@htkv/engine';
 import { backupPortOf } from '@htkv/engine/internal';
+import { sharedSymbol } from '@htkv/store/internal';
 
 import { backupFailure } from '../base/failure.ts';
 import { openBucket } from '../bucket/open-bucket.ts';
@@ -19,7 +20,7 @@ import { startRelay } from '../ship/relayed-backup.ts';
 import { awaitFirstUpload } from './first-upload.ts';
 import { shipAtExit } from './ship-at-exit.ts';
 
-/** Other bundles and versions of this package use it too. If its shape changes, change the name of the symbol. */
+/** Other bundles of this version use it too. */
 interface Shared {
   readonly backup: Promise<ClaimingBackup>;
   /** The location, and a digest of the key. */
@@ -29,7 +30,7 @@ interface Shared {
   cancelAtExit?: () => void;
 }
 
-const REGISTRY = Symbol.for('htkv.backup.shared.2');
+const REGISTRY: unique symbol = sharedSymbol('backups') as never;
 
 /**
  * Starts the backup of a shared store, or joins the one that runs. Resolves with a function that ships all writes so far, and ends the

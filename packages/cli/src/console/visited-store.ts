@@ -21,7 +21,7 @@ import {
   type StoreWatch,
   type WatchOptions,
 } from '@htkv/store';
-import { BACKUP_PORT, checkRange, optionsOf } from '@htkv/store/internal';
+import { BACKEND, checkRange, optionsOf, PLAIN_BACKEND, type Backend } from '@htkv/store/internal';
 
 import type { DirectoryAccess } from './directory-access.ts';
 
@@ -33,6 +33,12 @@ export class VisitedStore extends BaseStore {
     synchronous: false,
     systemKeys: true,
   };
+  /** @internal */
+  readonly [BACKEND]: Backend = {
+    ...PLAIN_BACKEND,
+    // Lets the console ask the application about its backup.
+    backupPort: () => this.#access.latest && backupPortOf(this.#access.latest),
+  };
   readonly #access: DirectoryAccess;
   readonly #keysOf: (store: KvStore) => KvStore;
 
@@ -41,8 +47,6 @@ export class VisitedStore extends BaseStore {
     super();
     this.#access = access;
     this.#keysOf = keysOf;
-    // Lets the console ask the application about its backup.
-    Object.defineProperty(this, BACKUP_PORT, { get: () => access.latest && backupPortOf(access.latest) });
   }
 
   getEntry(key: BytesLike): Promise<Entry | undefined> {

@@ -1,7 +1,6 @@
 /** Reaches the application that has a directory open. */
 import { CodedError } from '@htkv/engine';
 import type { LinkedStore } from '@htkv/shared-store/internal';
-import { BACKUP_PORT } from '@htkv/store/internal';
 
 /** Joins as a member that never takes over. Undefined if no owner listens. */
 export async function joinOwner(dataDir: string, callTimeoutMs: number): Promise<LinkedStore | undefined> {
@@ -16,8 +15,8 @@ export async function joinOwner(dataDir: string, callTimeoutMs: number): Promise
   });
   try {
     await membership.link();
-    const store = new shared.LinkedStore(membership, { isOrdered: true, durability: 'disk' });
-    return Object.defineProperty(store, BACKUP_PORT, { value: new shared.SharedBackupPort(membership) });
+    const backupPort = new shared.SharedBackupPort(membership);
+    return new shared.LinkedStore(membership, { isOrdered: true, durability: 'disk', backupPort });
   } catch {
     await membership.close();
     return undefined;

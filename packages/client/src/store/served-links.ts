@@ -1,6 +1,6 @@
 /** Index entries with their documents, as the server reads them in one request. */
 import { CodedError, type RangeOptions } from '@htkv/store';
-import { checkRange, whenGathered, type Link } from '@htkv/store/internal';
+import { checkRange, whenGathered, type Link, type LinksAndValue } from '@htkv/store/internal';
 
 import type { AnswerCheck, Connection } from '../connection/connection.ts';
 import {
@@ -23,8 +23,6 @@ interface LinksReply {
   readonly links: readonly JsonLink[];
   readonly entry?: JsonEntry | null;
 }
-
-export type LinksAndValue = readonly [links: Link[], value: Uint8Array | undefined];
 
 export class ServedLinks {
   readonly #connection: Connection;

@@ -29,6 +29,7 @@ import type { BatchCommand } from '@htkv/state';
 import { ArgumentTypeError, withOwnBytes } from '@htkv/state/internal';
 import {
   allKeyBytes,
+  BACKEND,
   checkRange,
   commandFrom,
   commitCommand,
@@ -38,12 +39,13 @@ import {
   NOT_JSON,
   optionsOf,
   PartOfStore,
+  PLAIN_BACKEND,
   skipKeys,
   wholeOf,
+  type Backend,
   type Clocked,
   type Link,
   type ReplicatedKeys,
-  type SkippedRange,
 } from '@htkv/store/internal';
 
 import { clusterFailure } from '../base/failure.ts';
@@ -95,6 +97,12 @@ const SUPPORTS: StoreSupport = Object.freeze({
 
 export class ClusterView extends BaseStore implements ClusterKvStore {
   readonly supports: StoreSupport = SUPPORTS;
+  /** @internal */
+  [BACKEND]: Backend = {
+    ...PLAIN_BACKEND,
+    skip: (range) => this.#read(() => skipKeys(this.#keys, range), []),
+    links: (range, prefix) => this.#links(range, prefix),
+  };
   readonly #context: ClusterViewContext;
   readonly #keys: SyncStore;
 
@@ -154,11 +162,6 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     return this.#read(() => countInSlices(this.#keys, own), []);
   }
 
-  /** @internal */
-  skipKeys(range: RangeOptions): Promise<SkippedRange> {
-    return this.#read(() => skipKeys(this.#keys, range), []);
-  }
-
   fullEntries(range?: RangeOptions): StoreRange<[key: Uint8Array, entry: Entry]> {
     const { systemKeys, running } = this.#context;
     return this.#range(range, (own) => systemKeys?.fullEntries(own) ?? running.values.fullEntries(own));
@@ -172,8 +175,8 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     return this.#range(range, (own) => this.#keys.versions(own));
   }
 
-  /** @internal One barrier serves the links and their targets. */
-  async readLinks(range: RangeOptions, prefix: Uint8Array): Promise<Link[]> {
+  /** One barrier serves the links and their targets. */
+  async #links(range: RangeOptions, prefix: Uint8Array): Promise<Link[]> {
     await this.#beforeRead();
     return followLinks(new ClusterView({ ...this.#context, isLocal: true }), range, prefix);
   }

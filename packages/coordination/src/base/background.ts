@@ -3,10 +3,10 @@
  * make up for one that is lost, so closing may give it up.
  */
 import type { KvStore } from '@htkv/store';
-import { isPrefixedView, urgently, type StoreHooks } from '@htkv/store/internal';
+import { backendOf, isPrefixedView, urgently } from '@htkv/store/internal';
 
 /** `write` must call the store before it first awaits. */
 export function inBackground<Result>(store: KvStore, write: () => Promise<Result>): Promise<Result> {
   const whole = isPrefixedView(store) ? store.whole.store : store;
-  return urgently(() => (whole as StoreHooks).inBackground?.(write) ?? write());
+  return urgently(() => backendOf(whole).inBackground(write));
 }

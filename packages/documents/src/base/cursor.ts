@@ -9,8 +9,8 @@ import {
   plainRange,
   rangeAfter,
   shown,
+  type Backend,
   type CheckedRange,
-  type StoreHooks,
 } from '@htkv/store/internal';
 
 export interface CursorOptions {
@@ -83,12 +83,12 @@ export function withPrefix(prefix: Uint8Array, range: CheckedRange, limit: numbe
  * Otherwise undefined.
  */
 export async function restAfterOffset(
-  store: StoreHooks,
+  backend: Backend,
   prefix: Uint8Array,
   range: CheckedRange,
   offset: number,
 ): Promise<CheckedRange | undefined> {
-  const skipped = await store.skipKeys?.(optionsOf(withPrefix(prefix, range, offset), offset));
+  const skipped = await backend.skip(optionsOf(withPrefix(prefix, range, offset), offset));
   if (skipped === undefined) return undefined;
   return skipped.last === undefined
     ? { ...range, isEmpty: true }

@@ -2,9 +2,9 @@
 import type { Awaitable, KvStore, TransactionEntry } from '@htkv/store';
 import {
   all,
+  backendOf,
   finishBeforeClose,
   isUnreadableKey,
-  type StoreHooks,
   type TransactionHooks,
 } from '@htkv/store/internal';
 
@@ -30,8 +30,8 @@ export function readAll(reader: VersionedReader, keys: readonly Uint8Array[]): A
 }
 
 /** Lets a read of several steps end before a local store is closed. A server may never respond. */
-export function readBeforeClose<Result>(store: StoreHooks, read: Awaitable<Result>): Awaitable<Result> {
-  return read instanceof Promise && store.isLocal === true ? finishBeforeClose(store, read) : read;
+export function readBeforeClose<Result>(store: KvStore, read: Awaitable<Result>): Awaitable<Result> {
+  return read instanceof Promise && backendOf(store).isLocal ? finishBeforeClose(store, read) : read;
 }
 
 /** For a damaged key, it has what `onDamage` returns. */

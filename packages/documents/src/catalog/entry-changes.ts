@@ -223,7 +223,7 @@ function isKnownToExist(
   key: Uint8Array,
   expiresAt: number | undefined,
 ): boolean {
-  const reader = layout.isSynchronous ? layout.root : layout.root.freeLocalStore;
+  const reader = layout.isSynchronous ? layout.root : layout.backend.local();
   if (reader === undefined) return false;
   const entry = catchDamage(
     () => readEntry(reader, entryKey),

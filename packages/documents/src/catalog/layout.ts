@@ -22,14 +22,15 @@ import {
 } from '@htkv/state/internal';
 import type { KeyPart, KvStore } from '@htkv/store';
 import {
+  backendOf,
   isPrefixedView,
   pooledCopy,
   pooledJoin,
   pooledKey,
+  type Backend,
   type EntryCodec,
   type KeyPrefix,
   type PrefixedView,
-  type StoreHooks,
 } from '@htkv/store/internal';
 
 import { ErrorSubject } from '../base/error-subject.ts';
@@ -88,7 +89,8 @@ const NONE_KNOWN: KnownCatalog = { catalog: NO_CATALOG, indexes: [] };
 
 export class IndexLayout {
   /** The store below the view. */
-  readonly root: KvStore & StoreHooks;
+  readonly root: KvStore;
+  readonly backend: Backend;
   /** The prefix of the view. */
   readonly keys: KeyPrefix;
   readonly view: KvStore & PrefixedView;
@@ -145,6 +147,7 @@ export class IndexLayout {
     }
     const { store, keys } = view.whole;
     this.root = store;
+    this.backend = backendOf(store);
     this.keys = keys;
     this.view = view;
     this.codec = codec;

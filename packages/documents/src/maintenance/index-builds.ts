@@ -123,7 +123,7 @@ export class IndexBuilds {
   }
 
   get #isMemoryShort(): boolean {
-    this.#local = this.#layout.root.freeLocalStore ?? this.#local;
+    this.#local = this.#layout.backend.local() ?? this.#local;
     return this.#local?.isMemoryShort === true;
   }
 

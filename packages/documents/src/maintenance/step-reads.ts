@@ -31,8 +31,8 @@ export function bytesOf(entry: StepEntry): number {
 
 /** `keys` are those of the store below the view, as a range has listed them. No promise if the store is local. */
 export function readListed(layout: IndexLayout, keys: readonly Uint8Array[]): Awaitable<StepEntry[]> {
-  const { root, isSynchronous } = layout;
-  const local = root.freeLocalStore;
+  const { root, backend, isSynchronous } = layout;
+  const local = backend.local();
   return local !== undefined || isSynchronous || keys.length <= 1
     ? readSingly(local ?? root, keys)
     : readAsRange(layout, keys);
@@ -58,7 +58,7 @@ export class StepReader {
   async read(transaction: StoreTransaction, keys: readonly Uint8Array[]): Promise<StepEntry[]> {
     const layout = this.#layout;
     const whole = keys.map((key) => layout.documentKey(key));
-    if (layout.isSynchronous || layout.root.freeLocalStore !== undefined || keys.length <= 1)
+    if (layout.isSynchronous || layout.backend.local() !== undefined || keys.length <= 1)
       return readSingly(transaction, whole);
     const sorted = whole.toSorted(compareBytes);
     await this.#survey(sorted[0]!, sorted.at(-1)!);

@@ -63,7 +63,7 @@ export class DirectReads {
 
   /** The value of a key of the program. */
   value(key: unknown): Fetched | undefined | 'unknown' {
-    const local = this.#layout.root.freeLocalReader?.();
+    const local = this.#layout.backend.reader();
     if (local === undefined) return 'unknown';
     const whole = lendTuple(this.#prefix, this.#codec.partsOfKey(key));
     return whole.length > LENT_KEY_BYTES_MAX ? 'unknown' : local.takeValue(whole, this.#decode);
@@ -71,7 +71,7 @@ export class DirectReads {
 
   /** Like the following methods, it returns undefined if the store has to be asked. */
   uniqueEntry(index: Index, terms: Terms): UniqueEntry | undefined {
-    const local = this.#layout.root.freeLocalReader?.();
+    const local = this.#layout.backend.reader();
     if (local === undefined) return undefined;
     const entryKey = lendTuple(index.prefix, terms, true);
     if (entryKey.length > LENT_KEY_BYTES_MAX) return undefined;
@@ -105,9 +105,7 @@ export class DirectReads {
     range: CheckedRange,
     begin: (ranges: LentRanges) => () => Result | undefined,
   ): Awaitable<Result> | undefined {
-    return isLendable(range)
-      ? this.#layout.root.freeLocalStore?.readInSlices?.(begin, range.signal)
-      : undefined;
+    return isLendable(range) ? this.#layout.backend.local()?.readInSlices(begin, range.signal) : undefined;
   }
 
   /** The first `most` distinct documents of a range of terms, in one state, and the range that follows the last of them. */
@@ -170,8 +168,8 @@ export class DirectReads {
 
   /** If the ordered index is far behind, the store's own ranges wait for it without blocking. */
   #localFor(range: CheckedRange): LocalStore | undefined {
-    const local = isLendable(range) ? this.#layout.root.freeLocalStore : undefined;
-    return local?.advanceOrder?.(range) === false ? undefined : local;
+    const local = isLendable(range) ? this.#layout.backend.local() : undefined;
+    return local?.advanceOrder(range) === false ? undefined : local;
   }
 
   /** The stored catalog. It is not copied if it is the one that was read last. */

@@ -240,7 +240,7 @@ export class IndexScan {
     const passed = this.#returned && (await source.direct?.passDistinct(index, this.#rest, this.#toSkip));
     const rest =
       this.#returned === undefined
-        ? await restAfterOffset(source.layout.root, index.prefix, this.#rest, this.#toSkip)
+        ? await restAfterOffset(source.layout.backend, index.prefix, this.#rest, this.#toSkip)
         : passed?.rest;
     this.#mayJump = false;
     if (rest === undefined) return;
@@ -381,7 +381,7 @@ export class IndexScan {
       return;
     }
     if (this.#sieve !== undefined && !isOutdated) {
-      const isLocal = this.#source.layout.root.freeLocalStore !== undefined;
+      const isLocal = this.#source.layout.backend.local() !== undefined;
       this.#limit = Math.min(4 * limit, isLocal ? ENTRIES_MAX : FILTERED_MAX);
       return;
     }
@@ -521,7 +521,7 @@ function documentWith(layout: IndexLayout, index: Index, terms: Terms, { key, va
 
 /** Whether entries and their documents may take one round trip as links, and two otherwise. */
 function prefersLinks(source: QuerySource): boolean {
-  return !isTransaction(source) && source.layout.root.readLinksAnd !== undefined;
+  return !isTransaction(source) && source.layout.backend.joinsLinks;
 }
 
 /** A transaction reads one state, or runs again. */

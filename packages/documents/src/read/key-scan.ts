@@ -114,7 +114,7 @@ export class KeyScan<Item> {
   /** Passes the offset without listing its keys, if the store can. */
   async #jump(): Promise<void> {
     const { layout } = this.#source;
-    const rest = await restAfterOffset(layout.root, layout.keys.bytes, this.#range, this.#toSkip);
+    const rest = await restAfterOffset(layout.backend, layout.keys.bytes, this.#range, this.#toSkip);
     if (rest === undefined) return;
     this.#range = rest;
     this.#toSkip = 0;
@@ -122,7 +122,7 @@ export class KeyScan<Item> {
 
   get #mayJump(): boolean {
     const { layout, direct } = this.#source;
-    return this.#toSkip > 0 && direct !== undefined && layout.root.skipKeys !== undefined;
+    return this.#toSkip > 0 && direct !== undefined && !layout.isSynchronous;
   }
 
   #collect(): Awaitable<Results> {
@@ -251,8 +251,8 @@ export class KeyScan<Item> {
 
   /** A read of a loop over keys. */
   async #listKeys(most: number, slices: ReadSlices): Promise<Uint8Array[]> {
-    const { root, isSynchronous } = this.#source.layout;
-    const isLocal = isSynchronous || root.freeLocalStore !== undefined;
+    const { backend, isSynchronous } = this.#source.layout;
+    const isLocal = isSynchronous || backend.local() !== undefined;
     const localMax = this.#last === undefined ? REREAD_AT_ONCE : LOCAL_KEYS_MAX;
     // A store that responds at once would keep the event loop from running.
     if (isLocal && Math.min(most, localMax) === LOCAL_KEYS_MAX) await slices.afterStep();
@@ -265,7 +265,7 @@ export class KeyScan<Item> {
     const now = this.#loop!.now();
     const age = now - (this.#listedAt ??= now);
     if (age <= 0) return false;
-    const local = layout.isSynchronous ? layout.root : layout.root.freeLocalStore;
+    const local = layout.isSynchronous ? layout.root : layout.backend.local();
     if (local === undefined) {
       if (age > KEYS_TRUSTED_MS) this.#entriesLeft = BATCH_MAX;
       return age > KEYS_TRUSTED_MS;

@@ -12,9 +12,9 @@ export function fetchLinks(layout: IndexLayout, range: RangeOptions): Awaitable<
   );
 }
 
-/** {@link fetchLinks} in one round trip, for a store that has the hook. Undefined if the store declines. */
+/** {@link fetchLinks} in one round trip, for a store that `joinsLinks`. Undefined if the store declines. */
 export async function fetchAtOnce(layout: IndexLayout, range: RangeOptions): Promise<IndexBatch | undefined> {
-  const read = await layout.root.readLinksAnd!(range, layout.keys.bytes, layout.catalogKey);
+  const read = await layout.backend.linksAnd(range, layout.keys.bytes, layout.catalogKey);
   return read && batchOf(...read);
 }
 

@@ -37,7 +37,7 @@ export class ConditionalDeletes {
     this.#indexing = indexing;
     this.#condition = condition;
     this.#options = options;
-    this.#size = this.#sizeMax = registry.layout.root.freeLocalStore === undefined ? REMOTE_MAX : LOCAL_MAX;
+    this.#size = this.#sizeMax = registry.layout.backend.local() === undefined ? REMOTE_MAX : LOCAL_MAX;
   }
 
   /** Resolves with the number deleted. The keys must be distinct. */
@@ -46,7 +46,7 @@ export class ConditionalDeletes {
     let deleted = 0;
     for (let at = 0; at < keys.length;) {
       await slices.afterStep();
-      await this.#registry.layout.root.freeLocalStore?.waitForRoom?.();
+      await this.#registry.layout.backend.local()?.waitForRoom();
       signal?.throwIfAborted();
       try {
         deleted += await this.#deleteFirst(keys.slice(at, at + this.#size));

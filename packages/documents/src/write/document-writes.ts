@@ -3,7 +3,7 @@
  * reads, decides and commits in one step; with any other, and in every rare case, what was read is a condition of the commit.
  */
 import type { SingleCommand } from '@htkv/state';
-import { equalBytes } from '@htkv/state/internal';
+import { equalBytes, hasCondition } from '@htkv/state/internal';
 import type {
   ApplyOutcome,
   Awaitable,
@@ -118,14 +118,11 @@ class RecordedReads {
   }
 
   readEntry(key: Uint8Array): Awaitable<Stored> {
-    const { root } = this.#layout;
-    return whenReady(
-      this.#guess ? this.#guess(key) : readEntry(root.freeLocalStore ?? root, key),
-      (entry) => {
-        this.conditions.push({ key, version: entry?.version });
-        return entry;
-      },
-    );
+    const { root, backend } = this.#layout;
+    return whenReady(this.#guess ? this.#guess(key) : readEntry(backend.local() ?? root, key), (entry) => {
+      this.conditions.push({ key, version: entry?.version });
+      return entry;
+    });
   }
 
   /** {@link readListed}, with a damaged document as {@link readReplaced} has it. */
@@ -171,7 +168,7 @@ export class DocumentWrites {
 
   /** The local store, if a write of these documents would overtake none that waits. */
   localFor(documents: readonly { readonly key: Uint8Array }[]): LocalStore | undefined {
-    return this.#turns.hasAny(documents) ? undefined : this.#layout.root.freeLocalStore;
+    return this.#turns.hasAny(documents) ? undefined : this.#layout.backend.local();
   }
 
   /** Resolves when the writes of this document that are waiting or reading have ended. Undefined if there are none. */
@@ -259,11 +256,11 @@ export class DocumentWrites {
   ): Promise<Commit> {
     const layout = this.#layout;
     const isStep = kind === 'step';
-    const { root, isSynchronous } = layout;
+    const { root, backend, isSynchronous } = layout;
     const hasConditions = (options.conditions?.length ?? 0) + (options.ranges?.length ?? 0) > 0;
     // A caller with conditions of its own repeats the commit itself.
     const isRetriedHere = !hasConditions && asked.every(({ ifVersion }) => ifVersion === undefined);
-    const reserver = isRetriedHere || kind === 'slow update' ? root.reserver : undefined;
+    const reserver = isRetriedHere || kind === 'slow update' ? backend.reserver : undefined;
     const contender = reserver && new Contender(reserver);
     let endTurn: (() => void) | undefined;
     try {
@@ -287,7 +284,7 @@ export class DocumentWrites {
         const commands = isStep ? asked.slice(0, plan.count) : asked;
         const own = (result: Commit): Commit => (isStep ? sliceOf(result, 0, plan.count) : result);
         const whole = [...commands, ...plan.entries];
-        const local = root.freeLocalStore;
+        const local = backend.local();
         if (endTurn === undefined && local?.reservations?.holdsBack(whole) === true) continue;
         const conditions = options.conditions?.concat(reads.conditions) ?? reads.conditions;
         // An engine decides calls in the order in which they were made, so it is asked before a later call can write.
@@ -325,7 +322,7 @@ export class DocumentWrites {
         }
         // A failed condition of the commit makes every outcome a conflict.
         if (commit.applied || !commit.outcomes.every(isConflict)) return own(commit);
-        if (hasConditions || commands.every(isConditional)) {
+        if (hasConditions || commands.every(hasCondition)) {
           const refusal = await (early ?? this.#refusal(commands, options, contender));
           if (refusal !== undefined) return own(refusal);
         }
@@ -482,8 +479,8 @@ export async function readCatalogToGuess(layout: IndexLayout): Promise<Stored> {
 }
 
 /** Whether a read may cost as much as a commit. */
-function isFarAway({ root, isSynchronous }: IndexLayout): boolean {
-  return !isSynchronous && root.isLocal !== true;
+function isFarAway({ backend, isSynchronous }: IndexLayout): boolean {
+  return !isSynchronous && !backend.isLocal;
 }
 
 function asDamaged(): 'damaged' {
@@ -496,9 +493,4 @@ function commandOf({ command }: DocumentWrite): SingleCommand {
 
 function isConflict(outcome: ApplyOutcome): boolean {
   return outcome === 'conflict';
-}
-
-function isConditional(command: SingleCommand): boolean {
-  const ifAbsent = command.type === 'set' && command.ifAbsent === true;
-  return ifAbsent || command.ifPresent === true || command.ifVersion !== undefined;
 }

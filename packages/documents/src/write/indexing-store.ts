@@ -16,6 +16,7 @@ import {
   type StoreWatch,
 } from '@htkv/store';
 import {
+  backendOf,
   clearStore,
   commitCommand,
   finishBeforeClose,
@@ -86,9 +87,9 @@ export class IndexingStore extends BaseStore {
 
   /** Only a request makes a larger commit worthwhile. */
   override clear(range?: RangeOptions, options: DurabilityOption = {}): Promise<number> {
-    const { root, hasCatalog } = this.#layout;
+    const { backend, hasCatalog } = this.#layout;
     const store = hasCatalog ? new ClearedStore(this.#layout, this.#writes) : this;
-    return clearStore(store, range, options, root, hasCatalog && root.freeLocalStore !== undefined);
+    return clearStore(store, range, options, backend, hasCatalog && backend.local() !== undefined);
   }
 
   protected override now(): number {
@@ -124,7 +125,7 @@ class ClearedStore extends IndexingStore {
         return { ...commit, outcomes };
       }
       await slices.afterStep();
-      await this.#root.freeLocalStore?.waitForRoom?.();
+      await backendOf(this.#root).local()?.waitForRoom();
     }
   }
 }

@@ -169,7 +169,7 @@ export class TransactionScope implements QuerySource {
   /** Only a transaction with `readEntry` is known to keep what it has read. */
   #openQueue(): StepQueue {
     const { whole, layout } = this;
-    const queue = new StepQueue(whole.readEntry !== undefined && layout.root.freeLocalStore === undefined);
+    const queue = new StepQueue(whole.readEntry !== undefined && layout.backend.local() === undefined);
     queues.set(whole, queue);
     return queue;
   }

@@ -28,7 +28,7 @@ export async function queueUpdate(update: Update, earlier: Promise<void> | undef
   try {
     // The transactions of engines and their shards take turns, and wait for the disk together. Programs rely on their
     // first attempt being made in the call.
-    const isAlone = layout.isSynchronous || layout.root.readsKeysAtOnce === true;
+    const isAlone = layout.isSynchronous || layout.backend.readsKeysAtOnce();
     return await (isAlone ? updateAlone(update) : enqueue(update, earlier));
   } catch (error) {
     throw layout.errors.forCaller(error);
@@ -45,7 +45,7 @@ function enqueue(
   // The holder of a reservation has its own queue, because the updates in any other may be waiting for it.
   const name = `${holders.isInUse ? holders.enclosing().join() : ''}/${keyText(layout.documentKey(key))}`;
   const known = queues.get(name);
-  const queue = known ?? newQueue(layout.root.callTimeoutMs);
+  const queue = known ?? newQueue(layout.backend.timeoutMs());
   const waiting: WaitingUpdate = {
     registry,
     key,

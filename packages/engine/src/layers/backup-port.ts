@@ -1,6 +1,6 @@
 /** What a continuous backup uses of a store that several processes have open, of which one ships at a time. */
 import type { KvStore } from '@htkv/store';
-import { BACKUP_PORT, hasMembers } from '@htkv/store/internal';
+import { backendOf } from '@htkv/store/internal';
 
 import type { SingleNodeEngine } from '../engine/single-node-engine.ts';
 import type { PortableSnapshot } from '../portable-snapshot/portable-snapshots.ts';
@@ -30,7 +30,7 @@ export interface ClusterSeat {
   requireTurn(): void;
 }
 
-/** What a shared store or a node offers under {@link BACKUP_PORT}. */
+/** What a shared store or a node offers as the `backupPort` of its backend. */
 export interface BackupPort {
   readonly seat: ClusterSeat | undefined;
   /** Set while this process has a backup of the store. */
@@ -50,9 +50,7 @@ export interface BackupPort {
 }
 
 export function backupPortOf(store: KvStore): BackupPort | undefined {
-  return hasMembers<{ readonly [BACKUP_PORT]: BackupPort }>(store, BACKUP_PORT)
-    ? store[BACKUP_PORT]
-    : undefined;
+  return backendOf(store).backupPort() as BackupPort | undefined;
 }
 
 /**

@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 
 import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
 import { localStoreOf, openInMemory, ShippingPort } from '@htkv/engine/internal';
-import { clearStore } from '@htkv/store/internal';
+import { clearStore, PLAIN_BACKEND } from '@htkv/store/internal';
 import { expect, test, vi } from 'vitest';
 
 import { DIRECTORY, SimulatedMachine } from '../simulated-machine.ts';
@@ -62,7 +62,9 @@ test('a clear waits for compaction, which none of its commits has to do', async 
     relieve();
     stepsOfWrites += advance.mock.calls.length - before;
   });
-  expect(await clearStore(engine, undefined, {}, { freeLocalStore: localStoreOf(engine) })).toBe(count);
+  expect(
+    await clearStore(engine, undefined, {}, { ...PLAIN_BACKEND, local: () => localStoreOf(engine) }),
+  ).toBe(count);
   expect([stepsOfWrites, engine.size]).toEqual([0, 0]);
   expect(advance.mock.calls.length).toBeGreaterThan(10);
 });

@@ -158,7 +158,6 @@ test('every call of a closed engine says ENGINE_CLOSED', async () => {
     watch: () => engine.watch(),
     commitLog: () => engine.commitLog.read(),
     parts: () => engine.parts,
-    spareMemoryBytes: () => engine.spareMemoryBytes,
     stats: () => engine.stats(),
     share: () => engine.share(),
   };

@@ -2,6 +2,7 @@
 import { prefixed, type KvEngine, type KvStore, type SyncStore } from '@htkv/engine';
 import { isEngine, isKeySpace, localStoreOf } from '@htkv/engine/internal';
 import {
+  backendOf,
   clockOf,
   hasMembers,
   isOffloadedKeys,
@@ -9,7 +10,6 @@ import {
   isReplicatedKeys,
   wholeOf,
   type LocalStore,
-  type StoreHooks,
 } from '@htkv/store/internal';
 
 import { noSystemKeys } from '../base/failure.ts';
@@ -93,9 +93,10 @@ export class OpenStore implements Backing {
 
 /** How to get the local store of `parent`, whose system keys are `base`; undefined if it never has one that takes writes. */
 function freeStoreOf(parent: KvStore, base: KvStore): (() => LocalStore | undefined) | undefined {
-  const root: KvStore & StoreHooks = isPrefixedView(parent) ? parent.whole.store : parent;
-  if (root.isReadOnlyHandle === true) return undefined;
-  if ('freeLocalStore' in root) return () => root.freeLocalStore;
+  const root = isPrefixedView(parent) ? parent.whole.store : parent;
+  const backend = backendOf(root);
+  if (backend.isReadOnly) return undefined;
+  if (backend.isLocal) return () => backend.local();
   const local = isEngine(root) && isKeySpace(base) ? localStoreOf(root) : undefined;
   return local && (() => local);
 }

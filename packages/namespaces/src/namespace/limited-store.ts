@@ -26,18 +26,19 @@ import {
   withOwnBytes,
 } from '@htkv/state/internal';
 import {
+  BACKEND,
   commitCommand,
   countInSlices,
   hasMembers,
   mayBeRefused,
   NAMESPACE_KEYS,
+  PLAIN_BACKEND,
   skipKeys,
   sliceOf,
   whenReady,
-  type NamespacedStore,
+  type Backend,
   type OffloadedHeader,
   type SizedEntry,
-  type SkippedRange,
 } from '@htkv/store/internal';
 
 import type { CommitVia, Space, TierCalls } from '../backing/backing.ts';
@@ -71,11 +72,17 @@ export function plannedCommitOf(store: KvStore): PlannedCommit | undefined {
 /** Always refused, so it makes an all-or-nothing commit a dry run. The owner of a shared store knows one by this key. */
 const NEVER: SingleInput = { type: 'delete', key: NAMESPACE_KEYS.dryRun, ifPresent: true, system: TOTALS };
 
-export class LimitedStore extends BaseStore implements Pick<TierCalls, 'coldHead'>, NamespacedStore {
+export class LimitedStore extends BaseStore implements Pick<TierCalls, 'coldHead'> {
   /** Over a cold tier: what is known of an offloaded value without a request. */
   readonly coldHead: ((key: string | Uint8Array) => OffloadedHeader | undefined) | undefined;
   /** Only over a cluster, which takes no receipts. */
   readonly commitPlanned: PlannedCommit | undefined;
+  /** @internal */
+  readonly [BACKEND]: Backend = {
+    ...PLAIN_BACKEND,
+    namespace: () => ({ name: this.#name, parent: this.#context.space.parent }),
+    skip: async (range) => skipKeys(this.#store, range),
+  };
   readonly #name: string;
   readonly #context: LimitedContext;
 
@@ -86,10 +93,6 @@ export class LimitedStore extends BaseStore implements Pick<TierCalls, 'coldHead
     const { coldHead, isInCluster = false } = context.space;
     this.commitPlanned = isInCluster ? (...all) => this.#commit(...all) : undefined;
     this.coldHead = coldHead && ((key) => coldHead(keyBytes(key)));
-  }
-
-  get namespaceScope(): NamespacedStore['namespaceScope'] {
-    return { name: this.#name, parent: this.#context.space.parent };
   }
 
   get supports(): StoreSupport {
@@ -119,11 +122,6 @@ export class LimitedStore extends BaseStore implements Pick<TierCalls, 'coldHead
 
   override async count(range?: RangeOptions): Promise<number> {
     return countInSlices(this.#store, range);
-  }
-
-  /** @internal */
-  async skipKeys(range: RangeOptions): Promise<SkippedRange> {
-    return skipKeys(this.#store, range);
   }
 
   commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {

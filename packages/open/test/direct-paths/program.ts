@@ -5,7 +5,7 @@ import { randomOf, type Random } from '@htkv/development/damage';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { SingleNodeEngine } from '@htkv/engine';
 import { open, type Change, type Database } from '@htkv/open';
-import type { LocalStore, StoreHooks } from '@htkv/store/internal';
+import { backendOf, type LocalStore } from '@htkv/store/internal';
 import { vi, type MockInstance } from 'vitest';
 
 import { Callers } from './callers.ts';
@@ -51,7 +51,7 @@ export async function runProgram(
   await using other = path === ':memory:' ? undefined : await open(path, OPTIONS);
   await using guest = other && (await open(path, { ...OPTIONS, guestCacheBytes: 2 ** 20 }));
   const engine = engineOf(db);
-  const local = (db.store as StoreHooks).freeLocalStore!;
+  const local = backendOf(db.store).local()!;
   const spies = [vi.spyOn(local, 'commit'), vi.spyOn(local, 'takeRange')] as const;
   if (!run.isDirect) turnOff(run.general, spies[0], [db, guest]);
   else if (run.general === 'without a local store') hideWhileWaiting(db, local, callers);
@@ -117,11 +117,9 @@ function engineOf({ store }: Database): SingleNodeEngine {
  */
 function hideWhileWaiting({ store }: Database, local: LocalStore, callers: Callers): void {
   const mayQueue = (): boolean => callers.areWaiting && callers.starting?.startsWith('update') === true;
-  const get = (): unknown =>
-    local.reservations!.isIdle && !mayQueue()
-      ? Reflect.get(Object.getPrototypeOf(store) as object, 'freeLocalStore', store)
-      : undefined;
-  Object.defineProperty(store, 'freeLocalStore', { get });
+  const backend = backendOf(store);
+  const free = backend.local.bind(backend);
+  backend.local = () => (local.reservations!.isIdle && !mayQueue() ? free() : undefined);
 }
 
 function turnOff(
@@ -132,8 +130,8 @@ function turnOff(
   if (general === 'without local commits') commit.mockReturnValue(undefined);
   else
     for (const db of handles)
-      for (const hook of ['freeLocalStore', 'freeLocalReader'])
-        Object.defineProperty(db?.store ?? {}, hook, { value: undefined });
+      if (db !== undefined)
+        Object.assign(backendOf(db.store), { local: () => undefined, reader: () => undefined });
 }
 
 async function takeStep(random: Random, stage: Stage): Promise<void> {
@@ -143,9 +141,7 @@ async function takeStep(random: Random, stage: Stage): Promise<void> {
   if (choice < 7 * callers.paused) return callers.resumeOne(random);
   // Calls that start together keep their order only while none of them has to wait.
   const mayOverlap =
-    hasRaces &&
-    !callers.areWaiting &&
-    (scene.db.store as StoreHooks).freeLocalStore?.reservations!.isIdle === true;
+    hasRaces && !callers.areWaiting && backendOf(scene.db.store).local()?.reservations!.isIdle === true;
   const kind = random.below(mayOverlap ? 30 : 22);
   if (kind < 8) void start(WRITES, random, stage);
   else if (kind < 12) void start(READS, random, stage);

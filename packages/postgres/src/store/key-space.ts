@@ -22,6 +22,7 @@ import {
 } from '@htkv/store';
 import {
   allKeyBytes,
+  BACKEND,
   checkFollow,
   checkRange,
   commitCommand,
@@ -31,15 +32,13 @@ import {
   inMilliseconds,
   MappedRange,
   PartOfStore,
+  PLAIN_BACKEND,
   prefixOfSystem,
   setCommand,
-  STORE_IDENTITY,
   trackCommit,
   whenGathered,
+  type Backend,
   type KeyHead,
-  type Link,
-  type PendingCalls,
-  type SkippedRange,
 } from '@htkv/store/internal';
 
 import { spanOf, SYSTEM_KEYS, USER_KEYS, type Space } from '../base/wire.ts';
@@ -47,7 +46,7 @@ import { planCommit } from '../commit/commit-plan.ts';
 import { PostgresWatch } from '../watch/postgres-watch.ts';
 import type { Handle } from './handle.ts';
 import type { PostgresStats, PostgresStore } from './postgres-store.ts';
-import { StoredEntries, type LinksAndValue } from './stored-entries.ts';
+import { StoredEntries } from './stored-entries.ts';
 
 const COUNTED_KEYS_MAX = 50_000;
 
@@ -56,6 +55,8 @@ export class KeySpace extends BaseStore implements PostgresStore {
   /** It takes no receipts: their text is made under the lock, so all writers would wait for this process. */
   readonly supports: StoreSupport;
   readonly handle: Handle;
+  /** @internal */
+  readonly [BACKEND]: Backend;
   readonly #space: Space;
   readonly #entries: StoredEntries;
   readonly #reads: GatheredReads;
@@ -72,23 +73,24 @@ export class KeySpace extends BaseStore implements PostgresStore {
       systemKeys: true,
       replicated: true,
     };
-    Object.defineProperty(this, STORE_IDENTITY, { value: handle.identity + space });
     this.handle = handle;
     this.#space = space;
     const entries = (this.#entries = new StoredEntries(handle.read, space));
+    this[BACKEND] = {
+      ...PLAIN_BACKEND,
+      identity: handle.identity + space,
+      joinsLinks: true,
+      timeoutMs: () => handle.session.routines.database.timeoutMs,
+      skip: async (range) => entries.skip(checkRange(range)),
+      links: async (range, prefix) => (await entries.links(range, prefix, prefix))?.[0],
+      linksAnd: (range, prefix, key) => entries.links(range, prefix, key),
+      pendingWrites: () => handle.writes,
+    };
     this.#reads = new GatheredReads({
       one: async (key) => (await entries.get([key]))[0],
       many: (keys) => entries.get(keys),
       gather: (send) => whenGathered(false, send),
     });
-  }
-
-  get pendingWrites(): PendingCalls {
-    return this.handle.writes;
-  }
-
-  get callTimeoutMs(): number {
-    return this.handle.session.routines.database.timeoutMs;
   }
 
   protected override now(): number {
@@ -114,18 +116,6 @@ export class KeySpace extends BaseStore implements PostgresStore {
 
   override async count(range?: RangeOptions): Promise<number> {
     return this.#entries.count(checkRange(range));
-  }
-
-  async skipKeys(range: RangeOptions): Promise<SkippedRange> {
-    return this.#entries.skip(checkRange(range));
-  }
-
-  async readLinks(range: RangeOptions, prefix: Uint8Array): Promise<Link[] | undefined> {
-    return (await this.#entries.links(range, prefix, prefix))?.[0];
-  }
-
-  readLinksAnd(range: RangeOptions, prefix: Uint8Array, key: Uint8Array): Promise<LinksAndValue | undefined> {
-    return this.#entries.links(range, prefix, key);
   }
 
   /** After a lost connection it is sent again and applied once. Only at the timeout does it reject with `CLIENT_COMMIT_UNKNOWN`. */

@@ -7,7 +7,7 @@ import {
   untilAborted,
   type CheckedRange,
   type KeyHead,
-  type Link,
+  type LinksAndValue,
   type SkippedRange,
 } from '@htkv/store/internal';
 
@@ -29,8 +29,6 @@ export type Read = (
   values: readonly Parameter[],
   isLong?: boolean,
 ) => Promise<readonly Row[]>;
-export type LinksAndValue = readonly [links: Link[], value: Uint8Array | undefined];
-
 const REPLY_ENTRIES = 1000;
 const REPLY_BYTES = 4_194_304;
 

@@ -3,6 +3,7 @@
  * name says nothing about the result: an engine returns its statistics, a shared store a promise of them, and an HTTP client or
  * an application's own store something else.
  */
+import type { ServedStore } from './served-store.ts';
 import type { EngineStats, KvStore } from '@htkv/engine';
 import { enginesBelow, isEngine } from '@htkv/engine/internal';
 import { hasMembers, isPrefixedView, storesBelow } from '@htkv/store/internal';
@@ -46,6 +47,6 @@ function asEngines(stats: unknown): EngineStats[] {
   return hasMembers<EngineStats>(stats, 'logBytes', 'segments', 'scrub') ? [stats] : [];
 }
 
-async function anyStats(store: KvStore): Promise<unknown> {
-  return (store as { stats?: () => unknown }).stats?.();
+async function anyStats(store: ServedStore): Promise<unknown> {
+  return store.stats?.();
 }

@@ -3,9 +3,9 @@
  * none. Statistics and maintenance are those of the replica.
  */
 import type { ClusterStore } from '@htkv/cluster';
-import type { KvStore, RangeOptions, SingleNodeEngine, StoreSupport } from '@htkv/engine';
+import type { KvStore, SingleNodeEngine, StoreSupport } from '@htkv/engine';
 import { BaseStore } from '@htkv/store';
-import { hasMembers, skipKeys, type SkippedRange } from '@htkv/store/internal';
+import { BACKEND, hasMembers, PLAIN_BACKEND, skipKeys, type Backend } from '@htkv/store/internal';
 import type { TieredStore } from '@htkv/tiering';
 
 import type { ServedStore } from '../base/served-store.ts';
@@ -32,6 +32,11 @@ export function tierCallsOf(
 
 export class NodeStore extends BaseStore implements ServedStore {
   readonly supports: StoreSupport;
+  /** @internal */
+  readonly [BACKEND]: Backend = {
+    ...PLAIN_BACKEND,
+    skip: (range) => skipKeys(this.#local, range),
+  };
   readonly #cluster: ClusterStore;
   readonly #local: KvStore;
 
@@ -72,10 +77,6 @@ export class NodeStore extends BaseStore implements ServedStore {
 
   override async count(...all: Arguments<'count'>): Promise<number> {
     return this.#local.count(...all);
-  }
-
-  skipKeys(range: RangeOptions): Promise<SkippedRange> {
-    return skipKeys(this.#local, range);
   }
 
   commit(...all: Arguments<'commit'>): ReturnType<KvStore['commit']> {

@@ -6,7 +6,7 @@ import { randomOf, type Random } from '@htkv/development/damage';
 import { Resources } from '@htkv/development/resources';
 import { forSeeds } from '@htkv/development/trials';
 import type { Database, DatabaseTransaction } from '@htkv/open';
-import { realTime, Span, type StoreHooks } from '@htkv/store/internal';
+import { backendOf, realTime, Span } from '@htkv/store/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { CALL_TIMEOUT_MS, Clock, processesAt, silence, TICK_MS, type Place } from './simulated-processes.ts';
@@ -225,7 +225,7 @@ test.for(LOCAL_PLACES)(
         'update of a document': () => items.update('hot', (item) => ({ ...item, count: item.count + 1 })),
         'put of a document': (count) => items.put({ id: 'hot', count }),
       };
-      const local = (db.store as StoreHooks).freeLocalStore!;
+      const local = backendOf(db.store).local()!;
       const reads: Record<string, (tx: DatabaseTransaction) => Promise<unknown>> = {
         key: (tx) => Promise.all([tx.get('hot'), items.in(tx).get('hot')]),
         index: (tx) => Promise.all([tx.get('hot'), items.in(tx).by.count.values().toArray()]),

@@ -1,7 +1,7 @@
 /** Calls of plain values, collections and `indexed` mean the same whether the engine is in this thread or not. */
 import { indexed } from '@htkv/documents';
 import { encoded, prefixed } from '@htkv/store';
-import type { StoreHooks } from '@htkv/store/internal';
+import { backendOf } from '@htkv/store/internal';
 import { describe, expect, test, vi } from 'vitest';
 
 import { handlesAt, isRemote, LOCATIONS } from '../locations.ts';
@@ -158,7 +158,7 @@ describe.each(LOCATIONS)('in %s', (location) => {
 
   test('only the lease of a job has a durability of its own', async () => {
     const [db] = await handlesAt(location);
-    const local = (db.store as StoreHooks).freeLocalStore;
+    const local = backendOf(db.store).local();
     const [commit, localCommit] = [vi.spyOn(db.store, 'commit'), local && vi.spyOn(local, 'commit')];
     const [jobs, handled] = [db.queue('jobs'), Promise.withResolvers<void>()];
     await jobs.add(1);

@@ -6,7 +6,7 @@ import { localStoreOf } from '@htkv/engine/internal';
 import { StorageManager, type Namespace } from '@htkv/namespaces';
 import { open } from '@htkv/open';
 import { openShared } from '@htkv/shared-store';
-import type { LocalStore, StoreHooks } from '@htkv/store/internal';
+import { backendOf, type LocalStore } from '@htkv/store/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { freshDirectory } from '../fresh-directory.ts';
@@ -154,7 +154,7 @@ test('a handle that is read-only or closed makes no local commit, nor does a wri
   await expect(ofReader!.namespace('app').set('k', 'v')).rejects.toMatchObject({ code: 'STORAGE_READ_ONLY' });
   await closed.close();
   await Promise.allSettled([ofClosed!.namespace('app').delete('k')]);
-  const table = (db.store as StoreHooks).freeLocalStore!.reservations!;
+  const table = backendOf(db.store).local()!.reservations!;
   const terms = { durationMs: 60_000, within: [] };
   const everything = { commands: [], ranges: [{}, { system: true }] } as const;
   await table.reserve({ id: 'all', used: everything, ...terms });

@@ -1,11 +1,11 @@
 /** In every location, a loop yields what a cursor over the current state would, whatever its thread writes meanwhile. */
-import { HttpStore } from '@htkv/client';
 import { until } from '@htkv/development/real-time';
 import { forSeeds, numberOf } from '@htkv/development/trials';
 import { collection } from '@htkv/documents';
 import { StorageManager, type Namespace } from '@htkv/namespaces';
 import type { Database, DatabaseTransaction } from '@htkv/open';
 import { encodings } from '@htkv/engine';
+import { backendOf } from '@htkv/store/internal';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 
 import { handlesAt, LOCATIONS } from '../locations.ts';
@@ -321,7 +321,7 @@ describe.for(['a guest', 'a server'] as const)('in %s', (location) => {
     const reads = (['fullEntries', 'keys', 'getMany'] as const).map((name) => vi.spyOn(db.store, name));
     // A server reads index entries and their documents in one request.
     const isLinked = location === 'a server';
-    if (isLinked) reads.push(vi.spyOn(HttpStore.prototype as never, 'readLinksAnd'));
+    if (isLinked) reads.push(vi.spyOn(backendOf(db.store) as never, 'linksAnd'));
     onTestFinished(() => reads.forEach((spy) => spy.mockRestore()));
     const counts: number[] = [];
     for (const query of [items.keys(), items.values(), items.by.rank.values()]) {

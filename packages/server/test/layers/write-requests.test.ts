@@ -1,6 +1,6 @@
 /** What writes of documents cost outside the owner, in requests and bytes, and that saving those changes no result. */
 import type { Database } from '@htkv/open';
-import type { StoreHooks } from '@htkv/store/internal';
+import { backendOf } from '@htkv/store/internal';
 import { describe, expect, test } from 'vitest';
 
 import { handlesAt } from '../locations.ts';
@@ -53,9 +53,9 @@ async function counted(): Promise<[db: Database, traffic: Traffic, other: Databa
 /** Counts the requests in which the attempts of a guest read. */
 async function countedGuest(): Promise<[db: Database, traffic: Traffic]> {
   const [[db], traffic] = [await handlesAt('a guest'), new Traffic()];
-  const store = db.store as Required<StoreHooks> & Database['store'];
-  const hold = store.holdSnapshot.bind(store);
-  store.holdSnapshot = () => {
+  const backend = backendOf(db.store);
+  const hold = backend.snapshot.bind(backend);
+  backend.snapshot = () => {
     const source = hold()!;
     const read = source.read.bind(source);
     source.read = (request) => ((traffic.requests += 1), read(request));

@@ -1,9 +1,10 @@
 /** Tells whether two objects lead to the same store. */
+import { sharedSymbol } from './version.ts';
 
-/** The property under which a handle names the store that it leads to. */
-export const STORE_IDENTITY: unique symbol = Symbol.for('htkv.store-identity');
+/** The property under which a store has its `Backend`. */
+export const BACKEND: unique symbol = sharedSymbol('backend') as never;
 
 /** Handles with the same identity count as one store. */
-export function identityOf(store: object): unknown {
-  return (store as { readonly [STORE_IDENTITY]?: unknown })[STORE_IDENTITY] ?? store;
+export function identityOf(store: { readonly [BACKEND]?: { readonly identity: unknown } } | object): unknown {
+  return (BACKEND in store ? store[BACKEND]?.identity : undefined) ?? store;
 }

@@ -4,15 +4,16 @@
  */
 import { AsyncScope } from './async-scope.ts';
 import { ITEMS_PER_CHECK, Slices } from './slices.ts';
+import { sharedSymbol } from './version.ts';
 
-/** A handle may read the store of another bundle, so all bundles share this. If its shape changes, rename the symbol. */
+/** A handle may read the store of another bundle, so all bundles of a version share this. */
 interface Reads {
   readonly unpaused: AsyncScope<object>;
   pauses: number;
   resumes: number;
 }
 
-const READS = Symbol.for('htkv.reads.1');
+const READS: unique symbol = sharedSymbol('reads') as never;
 
 const reads: Reads = ((globalThis as { [READS]?: Reads })[READS] ??= {
   unpaused: new AsyncScope(),

@@ -1,5 +1,6 @@
 /** Who is making the current write, which decides the reservations that it waits for. It passes unseen through the layers of a store. */
 import { AsyncScope } from '../base/async-scope.ts';
+import { sharedSymbol } from '../base/version.ts';
 
 /** Guests send it to the owner. */
 export interface Precedence {
@@ -13,13 +14,13 @@ export interface Precedence {
   readonly isUrgent?: true;
 }
 
-/** A handle may write to the store of another bundle, so all bundles share this. If its shape changes, rename the symbol. */
+/** A handle may write to the store of another bundle, so all bundles of a version share this. */
 interface Callers {
   readonly holders: AsyncScope<string>;
   given: Precedence | undefined;
 }
 
-const CALLERS = Symbol.for('htkv.precedence.1');
+const CALLERS: unique symbol = sharedSymbol('precedence') as never;
 const ORDINARY: Precedence = {};
 const URGENT: Precedence = { isUrgent: true };
 

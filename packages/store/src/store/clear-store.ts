@@ -10,14 +10,14 @@ import { checkSubmitOptions, durabilityOf, type DurabilityOption } from '../inpu
 import { clearInBatches, KEYS_PER_BATCH, type SubmitDeletes } from '../transaction/clear.ts';
 import { trackCommit } from '../transaction/outside-writes.ts';
 import type { KvStore } from './kv-store.ts';
-import { finishBeforeClose, type StoreHooks } from './store-hooks.ts';
+import { backendOf, finishBeforeClose, type Backend } from './backend.ts';
 
-/** `root` is the store below that gets the commits. For `areCostly`, see {@link clearInBatches}. `through` gets each batch. */
+/** `root` is the backend of the store below that gets the commits. For `areCostly`, see {@link clearInBatches}. `through` gets each batch. */
 export async function clearStore(
   store: KvStore,
   range: RangeOptions | undefined,
   options: DurabilityOption,
-  root: StoreHooks = store as StoreHooks,
+  root: Backend = backendOf(store),
   areCostly = false,
   through = (submit: SubmitDeletes): SubmitDeletes => submit,
 ): Promise<number> {
@@ -27,7 +27,7 @@ export async function clearStore(
   const slices = new Slices();
   const submit: SubmitDeletes = async (deletes) => {
     if (slices.isOver) await slices.pause();
-    const waiting = root.freeLocalStore?.waitForRoom?.();
+    const waiting = root.local()?.waitForRoom();
     if (waiting !== undefined) await waiting;
     return (await trackCommit(store, deletes, store.commit(deletes, perItem))).outcomes;
   };

@@ -10,7 +10,7 @@ import { nextAttempt } from '../base/failure.ts';
 import { checkRange, type RangeOptions } from '../input/range.ts';
 import { AttemptReads, type ReadableStore } from './attempt-reads.ts';
 import type { KvStore } from './kv-store.ts';
-import type { Link } from './store-hooks.ts';
+import { backendOf, type Link } from './backend.ts';
 
 type LinkedStore = ReadableStore & Pick<KvStore, 'versions'>;
 type Listed = readonly [key: Uint8Array, entry: Entry];
@@ -23,8 +23,10 @@ const ADMITTED_AT_ONCE = 16;
 
 /** The links of a short range. The key of a target is `prefix` and the value of its link. */
 export function readLinks(store: LinkedStore, range: RangeOptions, prefix: Uint8Array): Awaitable<Link[]> {
-  if (store.readLinks === undefined) return followLinks(store, range, prefix);
-  return store.readLinks(range, prefix).then((links) => links ?? followLinks(store, range, prefix));
+  return whenReady(
+    backendOf(store).links(range, prefix),
+    (links) => links ?? followLinks(store, range, prefix),
+  );
 }
 
 /** {@link readLinks} by the ordinary reads of a store: in a snapshot if it holds one, and otherwise checked afterwards. */
@@ -35,7 +37,7 @@ export function followLinks(
   admit?: Admit,
 ): Awaitable<Link[]> {
   const inSteps = (): Awaitable<Link[]> => readAndCheck(store, range, prefix, admit);
-  if (store.holdSnapshot === undefined) return inSteps();
+  if (!backendOf(store).isLocal) return inSteps();
   return readSnapshot(store, range, prefix, admit).then((links) => links ?? inSteps());
 }
 

@@ -37,7 +37,6 @@ export interface LentRanges {
   ): TakenRange<Key, Item>;
 }
 
-/** That of an earlier release, in another bundle, lacks the optional methods. */
 export interface LocalStore extends LocalReader<never>, LentRanges {
   /** Grows with every write and every rollback. */
   readonly stamp: number;
@@ -57,17 +56,17 @@ export interface LocalStore extends LocalReader<never>, LentRanges {
     take: Take<Item>,
   ): (Item | Uint8Array | undefined)[];
   /** Lets the ordered index follow the log by a step, unless `range` can do without. Until it returns true, a range may block for long. */
-  advanceOrder?(range?: CheckedRange): boolean;
+  advanceOrder(range?: CheckedRange): boolean;
   /**
    * Takes steps until one has a result, and lets the event loop run between slices of them. They all see the state of this call.
    * `begin` is called again if they have to start over. No promise if the first slice suffices.
    */
-  readInSlices?<Result>(
+  readInSlices<Result>(
     begin: (ranges: LentRanges) => () => Result | undefined,
     signal?: AbortSignal,
   ): Awaitable<Result>;
   /** For long work, before each of its writes: lets compaction free space in slices, so that the write need not. Never rejects. */
-  waitForRoom?(): Promise<void> | undefined;
+  waitForRoom(): Promise<void> | undefined;
   /** Of the present state. */
   snapshot(): HeldSnapshot;
   /**

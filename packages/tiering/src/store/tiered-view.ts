@@ -28,7 +28,15 @@ import {
 } from '@htkv/engine';
 import { keyBytes } from '@htkv/store';
 import { withOwnBytes } from '@htkv/state/internal';
-import { allKeyBytes, countInSlices, skipKeys, type SkippedRange } from '@htkv/store/internal';
+import {
+  allKeyBytes,
+  BACKEND,
+  countInSlices,
+  PLAIN_BACKEND,
+  skipKeys,
+  type Backend,
+  type SkippedRange,
+} from '@htkv/store/internal';
 
 import { decodePlace, isPointer } from '../format/pointer.ts';
 import { buildOrderedIndex } from '../jobs/scans.ts';
@@ -60,6 +68,11 @@ export interface TieredViewContext extends TierContext {
 }
 
 export class TieredView extends BaseStore {
+  /** @internal */
+  readonly [BACKEND]: Backend = {
+    ...PLAIN_BACKEND,
+    skip: (range) => this.#skip(range),
+  };
   readonly #context: TieredViewContext;
   readonly #store: KvStore;
   /** The store whose engines have the entries: `#store`, or the replica of a cluster, which reads offloaded values itself. */
@@ -161,8 +174,7 @@ export class TieredView extends BaseStore {
     return countInSlices(this.#store, range);
   }
 
-  /** @internal */
-  async skipKeys(range: RangeOptions): Promise<SkippedRange> {
+  async #skip(range: RangeOptions): Promise<SkippedRange> {
     this.#requireOpen();
     return skipKeys(this.#store, range);
   }

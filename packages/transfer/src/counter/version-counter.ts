@@ -3,7 +3,7 @@
  * entry, so the versions of the entries do not tell how far a store has counted.
  */
 import type { KvStore } from '@htkv/store';
-import { storesBelow } from '@htkv/store/internal';
+import { backendOf, storesBelow } from '@htkv/store/internal';
 
 import { COUNTER_KEY, type TransferEntry } from '../base/transfer-entry.ts';
 
@@ -82,6 +82,6 @@ async function ownCounterOf(store: object): Promise<number> {
   const counting: Counting = store;
   if (counting.latestVersion !== undefined) return counting.latestVersion();
   // The statistics of a client lack it, and its token may not be allowed to read them.
-  const stats = 'isServedPart' in store ? undefined : await counting.stats?.();
+  const stats = backendOf(store).isServed ? undefined : await counting.stats?.();
   return (stats as { readonly latestVersion?: number } | undefined)?.latestVersion ?? 0;
 }

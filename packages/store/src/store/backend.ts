@@ -1,0 +1,147 @@
+/**
+ * What the layers use of a store beyond `KvStore`. Every store has a {@link Backend}: its own, under the property `BACKEND`, or
+ * else {@link PLAIN_BACKEND}, whose answers are true of any store. A store of another version of this package counts as a plain one.
+ */
+import type { Durability } from '@htkv/replication';
+import type { Entry, SingleCommand } from '@htkv/state';
+
+import { BACKEND } from '../base/identity.ts';
+import type { PendingCalls } from '../base/pending-calls.ts';
+import type { Reserver } from '../contention/reservations.ts';
+import type { RangeOptions } from '../input/range.ts';
+import type { SkippedRange } from '../read/long-reads.ts';
+import type { SnapshotSource } from '../transaction/held-snapshot.ts';
+import { isTrackingWrites, trackApplied } from '../transaction/outside-writes.ts';
+import { WriteLog } from '../transaction/write-log.ts';
+import type { KvStore } from './kv-store.ts';
+import type { CommitBasis, LocalReader, LocalStore } from './local-store.ts';
+
+export interface Backend {
+  /** Equal for all handles of the same data. Undefined if the store is its own identity. */
+  readonly identity: unknown;
+  /** Whether it is a handle or a shared store whose engine is on this machine. Only those have `local`, `reader` and `snapshot`. */
+  readonly isLocal: boolean;
+  /** Whether it is a client of a server. */
+  readonly isServed: boolean;
+  /** Set for a handle that refuses writes, although its local store would take them. */
+  readonly isReadOnly: boolean;
+  /** Whether it can answer {@link linksAnd}. */
+  readonly joinsLinks: boolean;
+  /** Unless undefined, the store's writes wait for the reservations of transactions. */
+  readonly reserver: Reserver | undefined;
+
+  /** Whether reading a key returns no promise, although other calls of the store may. */
+  readsKeysAtOnce(): boolean;
+  /** How long a request may go without a response; undefined for no limit. */
+  timeoutMs(): number | undefined;
+  /** The memory that a call may take for a moment. */
+  spareMemoryBytes(): number;
+  /** The namespace that the store is, in this process or on a server. */
+  namespace(): NamespaceScope | undefined;
+  /** Whether the server's store is a view or a namespace. A client knows that after its first response. */
+  isServedPart(): boolean;
+
+  /** The engine, while it is in this thread and a call would overtake no other. That holds until the next `await`, but a snapshot lasts. */
+  local(): LocalStore | undefined;
+  /** The same, or in a guest the store's files as they are now. It serves one call, until the next `await`. */
+  reader(): LocalReader | undefined;
+  /** For an attempt that finds no local store; its first read takes it. Without one, the attempt reads the present state. */
+  snapshot(): SnapshotSource | undefined;
+
+  /** `skipKeys` without listing the keys. Like the next two, it resolves with undefined if ordinary reads have to do the work. */
+  skip(range: RangeOptions): Promise<SkippedRange | undefined>;
+  /** `readLinks` in one round trip. No promise if the store never does that. */
+  links(range: RangeOptions, prefix: Uint8Array): Promise<Link[] | undefined> | undefined;
+  /** The same, with the value of `key` at the same time or later. */
+  linksAnd(range: RangeOptions, prefix: Uint8Array, key: Uint8Array): Promise<LinksAndValue | undefined>;
+
+  /** Called for each read of a transaction. Throws once the handle is closed, although its local store is not. */
+  requireOpen(): void;
+  /** The writes of several steps that `close()` waits for. */
+  pendingWrites(): PendingCalls | undefined;
+  /** Runs `write`, whose synchronous calls of the store `close()` waits for only briefly. */
+  inBackground<Result>(write: () => Promise<Result>): Promise<Result>;
+  /** Starts a queue's worker, so that closing the store closes it. */
+  startWorker(start: () => ClosableWorker): ClosableWorker;
+  /** The `BackupPort` of a shared store or a node. Its type belongs to the engine. */
+  backupPort(): unknown;
+  /** How a store whose engine changes hands takes part in `endInlineSyncs`. */
+  endInlineSyncs(): void;
+}
+
+/** `parent` is the store that contains the namespaces, if the application has passed one. */
+export interface NamespaceScope {
+  readonly name: string;
+  readonly parent?: KvStore | undefined;
+}
+
+/** The part of a queue's worker that its store needs to close it. */
+export interface ClosableWorker extends AsyncDisposable {
+  close(options?: { readonly timeoutMs?: number | undefined }): Promise<void>;
+}
+
+/** An entry whose value completes the key of another, its target. */
+export interface Link {
+  readonly key: Uint8Array;
+  readonly entry: Entry;
+  readonly target: Entry | undefined;
+  /** Whether both are known to be of one state of the store. */
+  readonly isConfirmed: boolean;
+}
+
+export type LinksAndValue = readonly [links: Link[], value: Uint8Array | undefined];
+
+/** A store spreads it, and replaces what it does better. */
+export const PLAIN_BACKEND: Backend = {
+  identity: undefined,
+  isLocal: false,
+  isServed: false,
+  isReadOnly: false,
+  joinsLinks: false,
+  reserver: undefined,
+  readsKeysAtOnce: () => false,
+  timeoutMs: () => undefined,
+  spareMemoryBytes: () => Infinity,
+  namespace: () => undefined,
+  isServedPart: () => false,
+  local: () => undefined,
+  reader: () => undefined,
+  snapshot: () => undefined,
+  skip: async () => undefined,
+  links: () => undefined,
+  linksAnd: async () => undefined,
+  requireOpen: () => undefined,
+  pendingWrites: () => undefined,
+  inBackground: (write) => write(),
+  startWorker: (start) => start(),
+  backupPort: () => undefined,
+  endInlineSyncs: () => undefined,
+};
+
+export function backendOf(store: object): Backend {
+  return (store as { readonly [BACKEND]?: Backend })[BACKEND] ?? PLAIN_BACKEND;
+}
+
+/** Makes `close()` wait for `write`. */
+export function finishBeforeClose<Result>(store: object, write: Promise<Result>): Promise<Result> {
+  return backendOf(store).pendingWrites()?.add(write) ?? write;
+}
+
+/** {@link LocalStore.commit} as a write of `store`. It writes nothing without a local store. */
+export function commitLocally<Result = void>(
+  store: object,
+  commands: readonly SingleCommand[],
+  durability: Durability | undefined,
+  basis?: CommitBasis,
+  result?: Result,
+): Promise<Result> | undefined {
+  const backend = backendOf(store);
+  const local = backend.isReadOnly ? undefined : backend.local();
+  if (local === undefined) return undefined;
+  const isTracked = isTrackingWrites();
+  if (isTracked) WriteLog.beforeWrites(store, commands, local);
+  const done = local.commit(commands, durability, basis, result);
+  if (done === undefined) return undefined;
+  if (isTracked) trackApplied(store, commands);
+  return backend.pendingWrites()?.add(done) ?? done;
+}

@@ -10,7 +10,7 @@ export interface HashedUser {
   readonly hash: string;
 }
 
-/** The users of a file; empty lines and comments are left out. Throws `CLI_INPUT` for bytes that are no text. */
+/** The users of a file; empty lines and comments are left out. Throws `CLI_INPUT` if the file is not valid UTF-8 or UTF-16. */
 export function hashedUsers(content: Uint8Array): HashedUser[] {
   const all = decodeTextFile(content);
   if (all === undefined) throw malformedInput('the user file', 'invalid UTF-8; save the file as UTF-8');

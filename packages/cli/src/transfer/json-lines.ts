@@ -18,7 +18,7 @@ import type { WrittenEntry } from './begun-file.ts';
 import { OPTION_NAMES } from './option-names.ts';
 
 const LINE_FEED = 0x0a;
-/** What comes before each text of a line. */
+/** What comes before each string of a line. */
 const TEXT_STARTS = ['{"key":"', ',"value":"', ',"encoding":"'];
 /** What comes after them, with 0 for each number. */
 const ENDS = ['', ',"expiresAt":0'].flatMap((expiry) =>
@@ -92,7 +92,7 @@ function beginsLine(text: string): boolean {
   return ENDS.some((end) => end.startsWith(rest));
 }
 
-/** The offset after the quote that ends the text in which `offset` is; 0 if the text is cut. */
+/** The offset after the quote that ends the string containing `offset`; 0 if the string is truncated. */
 function textEnd(text: string, offset: number): number {
   for (let quote = text.indexOf('"', offset); quote !== -1; quote = text.indexOf('"', quote + 1)) {
     let backslashes = 0;

@@ -3,9 +3,9 @@ import { getHeapStatistics } from 'node:v8';
 
 import { EntryFault } from './entry-fault.ts';
 
-/** The reported limit includes up to this much for the young generation, in which nothing large stays. */
+/** The reported limit includes up to this much for the young generation, which does not retain large objects. */
 const YOUNG_BYTES_MAX = 192 * 1024 * 1024;
-/** A text is also there parsed, parsed again with exact numbers, and serialised. */
+/** Peak memory as a multiple of the input string, which is parsed, parsed again with exact numbers, and serialised. */
 const TEXT_COPIES = 6;
 /** A JSON value, a cell or a word may become an entry, with its objects and buffers. */
 const VALUE_BYTES = 512;
@@ -25,7 +25,7 @@ export class HeapLimits {
     return Math.min(this.#valuesMax, Math.floor(this.#heapBytes / VALUE_BYTES));
   }
 
-  /** Whether `values` fit beside a text that takes `textBytes` as a string. */
+  /** Whether `values` fit in the heap together with a string of `textBytes`. */
   fits(textBytes: number, values: number = 0): boolean {
     return values <= this.#valuesMax && textBytes * TEXT_COPIES + values * VALUE_BYTES <= this.#heapBytes;
   }

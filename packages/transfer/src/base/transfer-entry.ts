@@ -109,7 +109,7 @@ export function valueBytesOf(member: unknown, encoding: ByteEncoding, names: Opt
   return bytesOf(member, encoding, 'value', `use ${names.jsonValues} to store it as JSON under a raw key`);
 }
 
-/** Decodes a text, or takes bytes as they are. Throws {@link EntryFault}. */
+/** Decodes a string; bytes are returned unchanged. Throws {@link EntryFault}. */
 export function bytesOf(member: unknown, encoding: ByteEncoding, name: string, remedy?: string): Uint8Array {
   if (member instanceof Uint8Array) return member;
   if (member === undefined) throw new EntryFault(`the ${name} is missing`);

@@ -20,7 +20,7 @@ export interface Rows {
 }
 
 /**
- * The start of a formula, after any number of apostrophes, so that a text's own apostrophes survive a round
+ * The start of a formula, after any number of apostrophes, so that a string's own apostrophes survive a round
  * trip.
  */
 const FORMULA = /^'*[=+\-@\t\r]/;
@@ -63,7 +63,7 @@ export function rowsOf(
   return { rows, end, isMalformed: false };
 }
 
-/** The cell for a text, with an apostrophe before what a spreadsheet would take for a formula. */
+/** The cell for a string, with an apostrophe before what a spreadsheet would take for a formula. */
 export function cellOf(text: string): string {
   return NUMBER.test(text) ? text : firstCellOf(text);
 }

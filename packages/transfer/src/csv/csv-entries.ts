@@ -171,7 +171,7 @@ export class CsvEntries implements EntryParser {
   }
 }
 
-/** Measures a text as it arrives, for what parsing it takes of the heap. */
+/** Estimates, as input arrives, how much heap parsing it will need. */
 class TextWeight {
   #characters = 0;
   #isWide = false;

@@ -31,7 +31,7 @@ const SAMPLE_BYTES = 16 * 1024;
 const UTF8_MARK = [0xef, 0xbb, 0xbf];
 
 /**
- * `decoder` is for a text that is neither UTF-8 nor UTF-16. Throws {@link MalformedFile}, and what `raw`
+ * `decoder` is for a file that is neither UTF-8 nor UTF-16. Throws {@link MalformedFile}, and what `raw`
  * throws.
  */
 export async function fileBytesOf(

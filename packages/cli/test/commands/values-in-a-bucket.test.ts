@@ -17,11 +17,12 @@ import { runCommand } from '../captured-io.ts';
 import { storeOf } from '../store-of.ts';
 
 /** Serves objects on loopback, to be read; resolves with the environment that names the bucket. */
-async function serve({ objects }: MemoryObjects): Promise<Record<string, string>> {
+async function serve({ objects }: MemoryObjects, prefix = ''): Promise<Record<string, string>> {
   const server = createServer((request, response) => {
     const [, start, end] = /bytes=(\d+)-(\d+)/.exec(request.headers.range ?? '') ?? [];
-    const object = objects.get(request.url!.split(/[/?]/)[2]!)!;
-    response.writeHead(206).end(object.subarray(Number(start), Number(end) + 1));
+    const object = objects.get(request.url!.split('?')[0]!.replace(`/cold/${prefix}`, ''));
+    if (object === undefined) response.writeHead(404).end('<Error><Code>NoSuchKey</Code></Error>');
+    else response.writeHead(206).end(object.subarray(Number(start), Number(end) + 1));
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   onTestFinished(() => server.close().closeAllConnections());
@@ -82,6 +83,16 @@ test('with --pointers, a backup has the tier pointers, says so, and is restored 
   expect(new TextDecoder().decode(await store.get('b'))).toBe('v'.repeat(1000));
   // Objects that the first store needs are not the copy's to remove.
   await expect(store.tier.collectGarbage()).rejects.toMatchObject({ code: 'TIERING_PREFIX_TAKEN' });
+});
+
+test('a restore looks for offloaded values below --s3-prefix', async () => {
+  const { dataDir, bucket } = await tieredStore();
+  const file = join(freshDirectory(), 'kv.backup');
+  await runCommand(['backup', '--pointers', '-d', dataDir, file]);
+  const env = { ...(await serve(bucket, 'shop/')), S3_PREFIX: 'other/' };
+  const restore = async (...words: string[]): Promise<number> =>
+    (await runCommand(['restore', ...words, file, freshDirectory()], { env })).code;
+  expect([await restore(), await restore('--s3-prefix', 'shop/')]).toEqual([5, 0]);
 });
 
 test('an export reads the values from the bucket, or names their locations', async () => {

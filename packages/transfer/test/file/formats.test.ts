@@ -122,6 +122,7 @@ test.for<[kind: RegExp, content: Uint8Array | string]>([
   [/expiresAt must be .* omit it instead of using 0/, '{"key":"a","value":"1","expiresAt":0}'],
   [/line 1: unrecognised file format/, 'a = 1\n'],
   [/--charset/, Buffer.from('{"key":"a","value":"Zoë"}', 'latin1')],
+  [/the gzip file is truncated/, gzipSync(LINES).subarray(0, -3)],
   [/the JSON array is not closed/, '[{"key":"a","value":"1"}'],
   [/line 2: invalid JSON/, '\n{"key":"a","val'],
   [/byte 34: incomplete CBOR array/, Buffer.from(`83${PAIRS}`, 'hex')],

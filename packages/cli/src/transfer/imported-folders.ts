@@ -1,18 +1,16 @@
 /** Lets an import bring only whole collections and queues that the store lacks, and raw keys only where they are expected. */
 import { prefixed, type KvStore } from '@htkv/engine';
 import { managedFolderOf, PLAIN_VALUES_FOLDER } from '@htkv/store/internal';
-import type { TransferEntry } from '@htkv/transfer/internal';
+import type { ImportNotes, TransferEntry } from '@htkv/transfer/internal';
 
 import { hasDataOfOpen, keysHidden, partChanged, rawWrite, unlessForbidden } from '../store/raw-writes.ts';
 import { hasExpired } from './import-entries.ts';
-import { OrdinalTally } from './ordinals.ts';
 
 type Batches = AsyncIterable<readonly TransferEntry[]>;
 
 interface Folder {
   /** Whether the store lacked it. One that an earlier run began is not new. */
   readonly isNew: boolean;
-  readonly ordinals: OrdinalTally;
   /** Whether the store lacks one of its skipped entries. */
   lacksSkipped: boolean;
 }
@@ -22,18 +20,20 @@ const EXPORT_AGAIN = 'export each with its whole prefix and import all its entri
 export class ImportedFolders {
   readonly #isRaw: boolean;
   readonly #skip: number;
+  readonly #ordinals: ImportNotes['ordinals'];
   /** The collections and queues of the file, by their prefixes. */
   readonly #folders = new Map<string, Folder>();
   #hasRawKeys = false;
   #hasFolders = false;
 
   /** With `isRaw`, everything is allowed. An earlier run has imported the first `skip` entries. */
-  constructor(isRaw: boolean, skip: number) {
+  constructor(isRaw: boolean, skip: number, { ordinals }: ImportNotes) {
+    this.#ordinals = ordinals;
     this.#isRaw = isRaw;
     this.#skip = skip;
   }
 
-  /** Whether the import has nothing but raw keys, which somebody may look for with `db.get()`. */
+  /** Whether the import has nothing but raw keys, which `db.get()` does not find. */
   get needsNote(): boolean {
     return this.#hasRawKeys && !this.#hasFolders;
   }
@@ -71,10 +71,9 @@ export class ImportedFolders {
           let known = this.#folders.get(folder);
           if (known === undefined) {
             if (!isSkipped && store !== undefined) await requireAbsent(store, folder);
-            known = { isNew: !isSkipped, ordinals: new OrdinalTally(), lacksSkipped: false };
+            known = { isNew: !isSkipped, lacksSkipped: false };
             this.#folders.set(folder, known);
           }
-          known.ordinals.add(entry);
           known.lacksSkipped ||= lacked.has(entry);
           if (known.lacksSkipped && !isSkipped)
             throw rawWrite(
@@ -89,9 +88,7 @@ export class ImportedFolders {
 
   /** For a pass that writes nothing; call this after the last entry. Throws `CLI_RAW_WRITE` if ordinals are missing. */
   requireAllOrdinals(): void {
-    const parts = [...this.#folders]
-      .filter(([, { ordinals }]) => ordinals.isBroken)
-      .map(([prefix]) => prefix);
+    const parts = this.#isRaw ? [] : this.#ordinals.broken;
     if (parts.length > 0)
       throw rawWrite(`the input has only a part of a collection or queue: ${parts.join(', ')}`, EXPORT_AGAIN);
   }
@@ -99,9 +96,10 @@ export class ImportedFolders {
   /** Call this after the last entry. Removes the new folders that the file had only a part of, and throws `CLI_RAW_WRITE`. */
   async requireWhole(store: KvStore): Promise<void> {
     const parts: string[] = [];
-    for (const [prefix, { isNew, ordinals }] of this.#folders) {
-      if (!ordinals.isBroken && (await isUsable(store, prefix))) {
-        if (!ordinals.isNumbered) await rebuildIndexes(store, prefix);
+    const broken = new Set(this.#ordinals.broken);
+    for (const [prefix, { isNew }] of this.#folders) {
+      if (!broken.has(prefix) && (await isUsable(store, prefix))) {
+        if (!this.#ordinals.isNumbered(prefix)) await rebuildIndexes(store, prefix);
         continue;
       }
       if (isNew) await store.clear({ prefix });

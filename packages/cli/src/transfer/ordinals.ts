@@ -38,28 +38,3 @@ export async function* withOrdinals(
   }
   if (held !== undefined) yield asLast(held);
 }
-
-/** Adds up the ordinals of one folder's entries, in any order. */
-export class OrdinalTally {
-  #entries = 0;
-  #sum = 0;
-  #total = 0;
-
-  /** False for CSV, and for exports by a server or an earlier release. */
-  get isNumbered(): boolean {
-    return this.#sum > 0;
-  }
-
-  /** Whether the ordinals show that entries are missing or were added. */
-  get isBroken(): boolean {
-    const total = this.#total;
-    return this.isNumbered && (this.#entries !== total || this.#sum !== (total * (total + 1)) / 2);
-  }
-
-  add({ ordinal, total = 0 }: TransferEntry): void {
-    this.#entries += 1;
-    if (ordinal === undefined) return;
-    this.#sum += ordinal;
-    this.#total = Math.max(this.#total, total);
-  }
-}

@@ -69,7 +69,7 @@ export const runImport: Run = async (context, request, notes, signal) => {
   const skip = state.entries;
   let done = skip;
   let isDone = false;
-  const folders = new ImportedFolders(request.isRaw, skip);
+  const folders = new ImportedFolders(request.isRaw, skip, notes);
   try {
     const count = await changeStoreAt(location, state.storeId === undefined, async (store) => {
       const storeId = resume === undefined || isServer(location) ? '' : await storeIdOf(location, store);
@@ -162,7 +162,7 @@ async function countEntries(
   signal: AbortSignal,
   store?: KvStore,
 ): Promise<ImportResult> {
-  const folders = new ImportedFolders(request.isRaw, request.skip);
+  const folders = new ImportedFolders(request.isRaw, request.skip, notes);
   const source = await openImportSource(request.path, context.io.stdin, { ...request, notes, signal });
   const progress = progressOf(context);
   try {

@@ -3,6 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { SingleNodeEngine } from '@htkv/engine';
+import { serveStore } from '@htkv/server';
 import { expect, test } from 'vitest';
 
 import { email, filledApplication, key, openApplication, type User } from '../application.ts';
@@ -49,6 +51,27 @@ test.for(['collections/users/', 'collections/notes/', 'collections/sparse/', 'qu
     expect(await run(target, ['import'], lines.toReversed())).toMatchObject(DONE);
   },
 );
+
+test('POST /import refuses an export, whichever line it lacks', async () => {
+  const lines = await exported(await newSource(), '--prefix', 'collections/users/');
+  await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory() });
+  await using server = await serveStore({ store: engine, host: '127.0.0.1', port: 0, logLevel: 'silent' });
+  const post = async (sent: readonly string[], query = ''): Promise<unknown> => {
+    const response = await fetch(`${server.url}/import${query}`, { method: 'POST', body: sent.join('\n') });
+    return [response.status, await response.text()];
+  };
+  for (const index of lines.keys())
+    expect(await post(lines.toSpliced(index, 1))).toEqual([
+      400,
+      expect.stringContaining('a part of collections/users/'),
+    ]);
+  expect(engine.size).toBe(0);
+  expect(await post(lines.slice(1), '?allowLoss=true')).toEqual([
+    200,
+    expect.stringContaining('incomplete collections or queues: 1'),
+  ]);
+  expect(await post(lines.toReversed())).toEqual([200, `{"imported":${lines.length}}`]);
+});
 
 test('a range that cuts a collection is refused', async () => {
   const source = await newSource();

@@ -32,7 +32,7 @@ export interface ImportLimits {
   readonly keepsTypes: boolean;
 }
 
-/** An entry is also there joined, as text and as the bytes that this stands for. */
+/** Parsing copies an entry three times: its concatenated chunks, a string, and the decoded bytes. */
 const COPIES = 3;
 
 /** What the parsers decode at a time can be a whole chunk of short entries, however little memory there is. */
@@ -48,7 +48,7 @@ export const PARAMETER_NAMES: OptionNames = {
   lineBreakAdvice: 'curl -d removes line breaks, so use --data-binary @FILE or -X POST -T FILE',
 };
 
-/** Throws `SERVER_REQUEST_INVALID` at the first entry that is wrong, and says where it is. */
+/** Throws `SERVER_REQUEST_INVALID` at the first entry that is wrong, and says where it is; or at the end, if one is missing. */
 export async function* readEntries(
   body: AsyncIterable<Uint8Array>,
   { format, key, value, charset, jsonValues = false, keepVersions = false }: ImportParameters,
@@ -87,6 +87,11 @@ export async function* readEntries(
       bytesSinceEntry = 0;
       held.hold(0);
     }
+    for (const folder of notes.ordinals.broken)
+      notes.addLoss(
+        'incomplete collections or queues',
+        `the input has only a part of ${folder}; delete that prefix, and import all entries of its export`,
+      );
   } catch (error) {
     throw error instanceof MalformedFile ? invalidRequest(error.message) : error;
   }

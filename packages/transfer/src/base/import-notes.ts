@@ -1,5 +1,6 @@
 /** Refuses an import that would lose data, and counts what it has understood only in part, to report it at the end. */
 import { MalformedFile } from './entry-fault.ts';
+import { Ordinals } from './ordinals.ts';
 
 /** The maximum number of distinct notes, bounded because member names may come from the data. */
 const KINDS_MAX = 20;
@@ -48,6 +49,8 @@ interface Unused {
 
 export class ImportNotes {
   readonly optionNames: OptionNames;
+  /** Of the entries that have been read. */
+  readonly ordinals: Ordinals = new Ordinals();
   readonly #lossOption: string | undefined;
   #reading: string | undefined;
   readonly #counts = new Map<string, number>();

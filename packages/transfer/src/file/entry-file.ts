@@ -17,7 +17,7 @@ import type { TransferEntry } from '../base/transfer-entry.ts';
 export interface EntryFileOptions extends RecordOptions {
   /** The file format. Default: detected from the content. */
   readonly form: SourceForm | undefined;
-  /** The decoder for a text that is neither UTF-8 nor UTF-16; see {@link decoderOf}. */
+  /** The decoder for a file that is neither UTF-8 nor UTF-16; see {@link decoderOf}. */
   readonly decoder: Decoder | undefined;
   readonly notes: ImportNotes;
   /** Whether to refuse a single append-only file of Redis, which may be a part of a directory. */
@@ -36,7 +36,7 @@ export async function* readEntryFile(
   bytes: AsyncIterable<Uint8Array>,
   options: EntryFileOptions,
 ): AsyncGenerator<readonly TransferEntry[], void, undefined> {
-  const { notes } = options;
+  const { notes, limits = new HeapLimits() } = options;
   const { sample, chunks } = await fileBytesOf(bytes, options.decoder, notes.optionNames);
   const parser = await parserOf(options.form ?? recogniseForm(sample, options, notes.optionNames), options);
   if (parser instanceof RedisEntries && APPEND_ONLY.test(new TextDecoder().decode(sample.subarray(0, 64)))) {
@@ -51,8 +51,10 @@ export async function* readEntryFile(
   const keys = new RecentKeys();
   const now = Date.now();
   for await (const entries of entriesOf(chunks, parser, options.onBytes)) {
-    for (const { key, expiresAt, isLeftOut, isDeletion } of entries) {
+    for (const entry of entries) {
+      const { key, expiresAt, isLeftOut, isDeletion } = entry;
       if (isLeftOut === true || isDeletion === true) continue;
+      notes.ordinals.add(entry, limits);
       if (keys.repeats(key)) addDuplicate(options);
       if (expiresAt !== undefined && expiresAt <= now) notes.add('entries had already expired');
     }

@@ -27,13 +27,14 @@ test.for<[string, string | Uint8Array, Options?]>([
   ['many JSON values', `{"key":"a","value":[${'{},'.repeat(10_000)}{}]}`, { keepsJson: true }],
   ['a long CBOR text', encode({ key: 'a', value: LONG })],
   ['many CBOR values', encode({ key: 'a', value: MANY })],
+  ['many collections', `key,value\n${MANY.map((name) => `collections/${name}/d/1,1\n`).join('')}`],
   ['many Redis keys', MANY.map((key) => `SET ${key} 1\n`).join('')],
   ['many Redis words', `SET a 1\nDEL ${'a '.repeat(50_000)}\n`],
   ['a long Redis command', '*999999999\r\n$3\r\nDEL\r\n'],
   ['a long line of a dump', `VERSION=3\nHEADER=END\n 61\n ${LONG}\nDATA=END\n`],
 ])('%s is refused', async ([, content, options]) => {
   const { report } = await parseMalformed(chunksOf(content), { ...options, limits });
-  expect(report).toMatch(/^(?:line|row|byte) \d+: .* too large .* --max-old-space-size/m);
+  expect(report).toMatch(/^(?:line|row|byte|folder) \d+: .* too large .* --max-old-space-size/m);
 });
 
 test('deep JSON is refused', async () => {

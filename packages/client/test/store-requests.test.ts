@@ -43,7 +43,7 @@ test('a commit has freesRoom in its first request, unless the server would refus
   const url = await answering((request, response) => {
     void bodyOf(request).then((body) => {
       bodies.push((body as { freesRoom?: true }).freesRoom);
-      json(ANSWER)(request, response);
+      return json(ANSWER)(request, response);
     });
   });
   await using store = new HttpStore(url);

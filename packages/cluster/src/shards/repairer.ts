@@ -188,7 +188,7 @@ export class Repairer {
     const running = (await tasks.unlessStopped(rollCall(log, 0, members))).filter(
       (report) => report.node !== name && !hasMissed(report, replica.mark.lastLoss),
     );
-    const canRefill = running.some(({ isDamaged, index }) => isDamaged !== true && index >= (blockedAt ?? 0));
+    const canRefill = running.some(({ isDamaged, index }) => !isDamaged && index >= (blockedAt ?? 0));
     const names = running.map(({ node }) => node);
     const isComplete = (): boolean =>
       members?.includes(name) === true &&

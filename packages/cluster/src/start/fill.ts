@@ -98,7 +98,7 @@ export async function isDispensable(
 /** Whether the nodes of `reports` together hold every value. */
 function haveAllValues(reports: readonly NodeReport[], copies: number): boolean {
   return reports.some(({ whole, members, valuesElsewhere, isDamaged }) => {
-    if (whole === undefined || isDamaged === true) return false;
+    if (whole === undefined || isDamaged) return false;
     if (members === undefined) return valuesElsewhere === 0;
     const lacking = members.filter(
       (member) => !reports.some((report) => report.node === member && report.whole === whole),
@@ -111,7 +111,7 @@ function haveAllValues(reports: readonly NodeReport[], copies: number): boolean 
 export async function findSources({ tasks }: Startup, log: Log): Promise<NodeReport[]> {
   const first = (await tasks.unlessStopped(log.state().catch(() => undefined)))?.first ?? Infinity;
   const sources = (await tasks.unlessStopped(rollCall(log, 0))).filter(({ index }) => index + 1 >= first);
-  const undamaged = sources.filter(({ isDamaged }) => isDamaged !== true);
+  const undamaged = sources.filter(({ isDamaged }) => !isDamaged);
   return undamaged.length > 0 ? undamaged : sources;
 }
 

@@ -38,8 +38,8 @@ export function describeInspectCheckpoint(inspect: Command, context: CommandCont
     .addOption(jsonOption('the checkpoint as one line of JSON'))
     .action(async (directory: string | undefined, options: CheckpointCommandOptions, command: Command) => {
       const dataDir = dataDirOf(command, context, directory);
-      const { readCheckpointFile, surveyFiles } = await import('@htkv/engine/internal');
-      const { files, manifest } = surveyFiles(dataDir);
+      const { readCheckpointFile, inspectFiles } = await import('@htkv/engine/internal');
+      const { files, manifest } = inspectFiles(dataDir);
       if (manifest === undefined && options.id === undefined) throw noManifest(dataDir);
       const id = options.id ?? manifest?.checkpointId ?? 0;
       const isThere = files.some((file) => file.kind === 'checkpoint' && file.id === id);
@@ -57,7 +57,7 @@ async function print(
   isNamed: boolean,
 ): Promise<void> {
   const { path, bytes, blocks, header, damages } = reading;
-  const { checkpointId, cellCount, begin, end, keys, deletedKeys, keysWithDeadline } = header;
+  const { checkpointId, cellCount, begin, end, keys, deletedKeys, keysWithExpiry } = header;
   const { highestVersion, lastSequence, nextValueId } = header;
   const segments = reading.segments.map(({ segmentId, ...segment }) => ({ segment: segmentId, ...segment }));
   if (options.json === true) {
@@ -71,7 +71,7 @@ async function print(
       cells: cellCount,
       keys,
       deletedKeys,
-      keysWithDeadline,
+      keysWithExpiry,
       highestVersion,
       lastSequence,
       nextValueId,
@@ -90,7 +90,7 @@ async function print(
     ['cells', `${grouped(cellCount)} in ${grouped(blocks)} ${blocks === 1 ? 'block' : 'blocks'}`],
     ['keys', grouped(keys)],
     ['of these deleted', grouped(deletedKeys)],
-    ['with an expiry time', grouped(keysWithDeadline)],
+    ['with an expiry time', grouped(keysWithExpiry)],
     ['highest version', grouped(highestVersion)],
     ['last sequence', grouped(lastSequence)],
     ['next value file', grouped(nextValueId)],

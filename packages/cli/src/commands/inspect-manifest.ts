@@ -25,11 +25,11 @@ export function describeInspectManifest(inspect: Command, context: CommandContex
     .addOption(jsonOption('the manifest as one line of JSON'))
     .action(async (directory: string | undefined, options: JsonOption, command: Command) => {
       const { stdout, style } = context;
-      const { STATE_NAMES, surveyFiles } = await import('@htkv/engine/internal');
-      const survey = surveyFiles(dataDirOf(command, context, directory));
-      const { manifest, damagedManifest } = survey;
+      const { STATE_NAMES, inspectFiles } = await import('@htkv/engine/internal');
+      const inspection = inspectFiles(dataDirOf(command, context, directory));
+      const { manifest, damagedManifest } = inspection;
       // Without a valid manifest, only a damaged or missing one can be reported.
-      if (manifest === undefined) throw damagedManifest ?? noManifest(survey.directory);
+      if (manifest === undefined) throw damagedManifest ?? noManifest(inspection.directory);
       const { identity, generation, clean, pageLog2, keyHashSeed, segments, ...numbers } = manifest;
       const storeId = Buffer.from(identity.storeId).toString('hex');
       const { nextSegmentId, nextValueId, highestVersion, lastSequence, clockHighWater } = numbers;
@@ -40,7 +40,7 @@ export function describeInspectManifest(inspect: Command, context: CommandContex
       }));
       if (options.json === true) {
         const shown = {
-          path: survey.manifestPath,
+          path: inspection.manifestPath,
           generation,
           clean,
           storeId,
@@ -59,7 +59,7 @@ export function describeInspectManifest(inspect: Command, context: CommandContex
         return;
       }
       const facts: [string, string][] = [
-        ['file', withoutControls(survey.manifestPath ?? '')],
+        ['file', withoutControls(inspection.manifestPath ?? '')],
         ['generation', grouped(generation)],
         ['closed in good order', clean ? 'yes' : 'no, or open now'],
         ['store id', storeId],

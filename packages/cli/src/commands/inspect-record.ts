@@ -72,8 +72,8 @@ async function* recordsWithKey(
   dataDir: string,
   key: Uint8Array,
 ): AsyncGenerator<readonly [segmentId: number, record: PlacedRecord], void, undefined> {
-  const { readSegmentFile, recordsOf, surveyFiles } = await import('@htkv/engine/internal');
-  const { manifest } = surveyFiles(dataDir);
+  const { readSegmentFile, recordsOf, inspectFiles } = await import('@htkv/engine/internal');
+  const { manifest } = inspectFiles(dataDir);
   if (manifest === undefined) throw noManifest(dataDir);
   const wanted = Buffer.from(key);
   for (const { segmentId } of manifest.segments) {
@@ -87,8 +87,8 @@ async function* recordAtOffset(
   dataDir: string,
   { segmentId, offset }: Place,
 ): AsyncGenerator<readonly [segmentId: number, record: PlacedRecord], void, undefined> {
-  const { readSegmentFile, recordAt, surveyFiles } = await import('@htkv/engine/internal');
-  const isThere = surveyFiles(dataDir).files.some(({ kind, id }) => kind === 'segment' && id === segmentId);
+  const { readSegmentFile, recordAt, inspectFiles } = await import('@htkv/engine/internal');
+  const isThere = inspectFiles(dataDir).files.some(({ kind, id }) => kind === 'segment' && id === segmentId);
   const record = isThere ? recordAt(readSegmentFile(dataDir, segmentId), offset) : undefined;
   if (record === undefined) throw notInStore(`record at byte ${offset} of segment ${segmentId}`);
   yield [segmentId, record];

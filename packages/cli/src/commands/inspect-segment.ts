@@ -35,8 +35,8 @@ export function describeInspectSegment(inspect: Command, context: CommandContext
     .action(
       async (id: number, directory: string | undefined, options: SegmentCommandOptions, command: Command) => {
         const dataDir = dataDirOf(command, context, directory);
-        const { readSegmentFile, surveyFiles } = await import('@htkv/engine/internal');
-        const isThere = surveyFiles(dataDir).files.some((file) => file.kind === 'segment' && file.id === id);
+        const { readSegmentFile, inspectFiles } = await import('@htkv/engine/internal');
+        const isThere = inspectFiles(dataDir).files.some((file) => file.kind === 'segment' && file.id === id);
         if (!isThere) throw notInStore(`segment ${id}`);
         const reading = readSegmentFile(dataDir, id);
         if (options.records === true) await printRecords(context, options, id, reading);

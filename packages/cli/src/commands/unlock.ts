@@ -5,7 +5,7 @@
  */
 import type { Command } from 'commander';
 import { CodedError } from '@htkv/engine';
-import type { LockSurvey } from '@htkv/engine/internal';
+import type { LockInspection } from '@htkv/engine/internal';
 
 import {
   addCommand,
@@ -68,12 +68,12 @@ export const addUnlock: CommandDefinition = (program, context) => {
     );
 };
 
-function describe({ pid, host, since }: LockSurvey): string {
+function describe({ pid, host, since }: LockInspection): string {
   if (pid === undefined) return 'an unidentified process';
   return withoutControls(`process ${pid} on host ${host ?? 'unknown'} since ${since ?? 'unknown'}`);
 }
 
-function stillHeld(dataDir: string, holder: string, { pid, host, since }: LockSurvey): CodedError {
+function stillHeld(dataDir: string, holder: string, { pid, host, since }: LockInspection): CodedError {
   return new CodedError(
     'STORAGE_LOCKED',
     `directory ${dataDir} is in use by ${holder}; stop that process first`,

@@ -1,7 +1,7 @@
 /** Tells a store from all others, so that interrupted work continues only with the store on which it began. */
 import { Buffer } from 'node:buffer';
 
-import { surveyFiles } from '@htkv/engine/internal';
+import { inspectFiles } from '@htkv/engine/internal';
 import type { KvStore } from '@htkv/engine';
 import type { PostgresStore } from '@htkv/postgres';
 
@@ -11,7 +11,7 @@ import { inputFailure } from '../terminal/failure.ts';
 /** 32 hex digits. `store` is the open store of `location`. */
 export async function storeIdOf(location: string | PostgresLocation, store: KvStore): Promise<string> {
   if (isPostgres(location)) return postgresIdOf(location, store as PostgresStore);
-  const { manifest } = surveyFiles(location);
+  const { manifest } = inspectFiles(location);
   if (manifest === undefined) throw inputFailure(`cannot read the store ${location}`, undefined);
   return Buffer.from(manifest.identity.storeId).toString('hex');
 }

@@ -59,7 +59,7 @@ test('a checkpoint: which position of the log it shows, and what was there', asy
     cells: 2,
     keys: 2,
     deletedKeys: 1,
-    keysWithDeadline: 0,
+    keysWithExpiry: 0,
     lastSequence: 3,
     damages: [],
   });

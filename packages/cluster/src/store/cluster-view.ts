@@ -38,7 +38,7 @@ import {
   inMilliseconds,
   NOT_JSON,
   optionsOf,
-  PartOfStore,
+  PrefixedStore,
   PLAIN_BACKEND,
   skipKeys,
   wholeOf,
@@ -233,7 +233,7 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     const { keys } = wholeOf(this.#keys.system(name));
     const systemKeys = systemKeysOf(this.#context.running.node.replica.engine);
     const all = new ClusterView({ ...this.#context, systemKeys }) satisfies ReplicatedKeys & Clocked;
-    return new PartOfStore(all, keys);
+    return new PrefixedStore(all, keys);
   }
 
   async takeSnapshot(): Promise<PortableSnapshot> {

@@ -27,7 +27,7 @@ export class Lifetime {
   /** Throws `ENGINE_CLOSED`, and `STORAGE_INCOMPLETE` while a snapshot is being installed. */
   requireOpen(): void {
     if (this.isClosed || this.#store.hasEnded) throw engineClosed();
-    this.#store.filling.requireNone();
+    this.#store.install.requireNone();
   }
 
   get hasPendingCalls(): boolean {

@@ -10,18 +10,18 @@ import {
   readSegment,
   removeLock,
   spaceMap,
-  surveyFormat,
-  surveyLock,
-  surveyStore,
+  inspectFormat,
+  inspectLock,
+  inspectStore,
   type CheckFinding,
   type CheckpointReading,
   type CheckStep,
   type CheckTotals,
-  type FormatSurvey,
-  type LockSurvey,
+  type FormatInspection,
+  type LockInspection,
   type SegmentReading,
   type SegmentSpace,
-  type StoreSurvey,
+  type StoreInspection,
 } from '@htkv/storage/internal';
 
 import { nodeEnvironment, type Environment } from '../base/environment.ts';
@@ -89,8 +89,8 @@ function orderFinding(engine: SingleNodeEngine, path: string): CheckFinding | un
  * Lists a store's files and the contents of its manifest. Throws `STORAGE_NOT_FOUND`, `STORAGE_FOREIGN_FILE`,
  * `STORAGE_FORMAT_UNSUPPORTED` or `STORAGE_IO`.
  */
-export function surveyFiles(dataDir: string): StoreSurvey {
-  return surveyStore(new NodeFileSystem(), dataDir);
+export function inspectFiles(dataDir: string): StoreInspection {
+  return inspectStore(new NodeFileSystem(), dataDir);
 }
 
 /** Reads one segment completely. Throws `STORAGE_CORRUPT` or `STORAGE_IO`. */
@@ -104,8 +104,8 @@ export function readCheckpointFile(dataDir: string, checkpointId: number): Check
 }
 
 /** Returns the format version of each file. Throws `STORAGE_CORRUPT` or the errors of {@link checkFiles}. */
-export function formatOfFiles(dataDir: string): FormatSurvey {
-  return surveyFormat(new NodeFileSystem(), dataDir);
+export function formatOfFiles(dataDir: string): FormatInspection {
+  return inspectFormat(new NodeFileSystem(), dataDir);
 }
 
 /** Bytes of live records, garbage and tombstones in each segment. O(log). */
@@ -117,14 +117,14 @@ export function spaceOfSegments(dataDir: string, now: number = Date.now()): Segm
  * The process that holds the writer's lock, according to the file `LOCK`; `undefined` if there is none. Throws
  * `STORAGE_IO`.
  */
-export function lockHolderOf(dataDir: string): LockSurvey | undefined {
-  return surveyLock(new NodeFileSystem(), dataDir);
+export function lockHolderOf(dataDir: string): LockInspection | undefined {
+  return inspectLock(new NodeFileSystem(), dataDir);
 }
 
 /**
  * Removes the file `LOCK` if it is still the one described by `seen`, and returns whether it was. The caller
  * must know that its holder is gone: two writers would destroy the store.
  */
-export function removeLockFile(dataDir: string, seen: LockSurvey): boolean {
+export function removeLockFile(dataDir: string, seen: LockInspection): boolean {
   return removeLock(new NodeFileSystem(), dataDir, seen);
 }

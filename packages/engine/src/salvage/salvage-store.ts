@@ -46,23 +46,23 @@ export async function salvageStore(
   { onProgress }: SalvageOptions,
 ): Promise<SalvageReport> {
   const salvage = new LogSalvage({ fileSystem: environment.fileSystem, directory });
-  const { filling } = target;
+  const { install } = target;
   const slices = Slices.ofLongWork(environment);
   let [writes, sliceBytes] = [0, 0];
-  filling.begin();
+  install.begin();
   for (const step of salvage.steps()) {
     for (const write of step.writes) {
-      for (const record of recordsOf(write)) filling.apply([record]);
+      for (const record of recordsOf(write)) install.apply([record]);
       writes += 1;
       sliceBytes += write.key.length + (write.value?.length ?? 0);
       if (writes % SLICE_WRITES !== 0 && sliceBytes < SLICE_BYTES) continue;
       sliceBytes = 0;
-      filling.write();
+      install.write();
       await slices.afterStep();
       await onProgress?.(step.doneBytes, step.totalBytes, writes);
     }
   }
-  filling.finish(salvage.position);
+  install.finish(salvage.position);
   counter.observe(target.progress.highestVersion);
   const { notes, tornBytes, ledger } = salvage;
   return { writes, notes, tornBytes, ...nameLosses(ledger.losses, target, open) };

@@ -57,7 +57,7 @@ test('beside a long-lived snapshot, the background copies nothing for garbage th
   expect(engine.stats().compaction.bytesRelocated).toBe(0);
   // Beyond the bound one pass is made, in case that snapshots overlap, and no more.
   for (let round = 0; round < 3; round += 1) overwrite();
-  const emptied = (): number => engine.stats().segments.filter(({ isCondemned }) => isCondemned).length;
+  const emptied = (): number => engine.stats().segments.filter(({ isObsolete }) => isObsolete).length;
   const before = emptied();
   expect(before).toBeGreaterThan(0);
   KEYS.forEach((key, index) => index % 5 === 0 || engine.putSync(key, 'last', AT_MEMORY));

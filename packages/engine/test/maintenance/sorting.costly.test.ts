@@ -80,6 +80,6 @@ test('an open snapshot keeps one sorted segment on disk twice, not all', async (
   using snapshot = engine.snapshot();
   engine.putSync('later', 'write');
   await compact(engine, 1);
-  expect(engine.stats().segments.filter(({ isCondemned }) => isCondemned)).toHaveLength(1);
+  expect(engine.stats().segments.filter(({ isObsolete }) => isObsolete)).toHaveLength(1);
   expect(snapshot.count()).toBe(KEYS);
 });

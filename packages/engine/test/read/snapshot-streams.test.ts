@@ -59,7 +59,7 @@ describe.for([{ ordered: true }, { ordered: false }])('with %o', (order) => {
     snapshot[Symbol.dispose]();
     expect(engine.stats().openSnapshots).toBe(0);
     await engine.runCompactionNow();
-    expect(engine.stats().segments.filter(({ isCondemned }) => isCondemned)).toEqual([]);
+    expect(engine.stats().segments.filter(({ isObsolete }) => isObsolete)).toEqual([]);
   });
 });
 

@@ -2,7 +2,7 @@
 import { harmOneFile, kindOf, type DirectoryImage, type Harm } from '@htkv/development/damage';
 import { text } from '@htkv/development/text';
 import { splitSystemKey } from '@htkv/state/internal';
-import { salvageRecords, surveyStore } from '@htkv/storage/internal';
+import { salvageRecords, inspectStore } from '@htkv/storage/internal';
 import type { File } from '@htkv/storage';
 import { MemoryFileSystem } from '@htkv/storage/testing';
 
@@ -33,7 +33,7 @@ export async function damageCopies(life: Life, earlier: DirectoryImage): Promise
   });
   if (!hasEnded || life.hasCrashed) return life.skip('stores that failed to end');
   const image = imageOf(machine.disk);
-  const { segments, clean } = surveyStore(machine.disk, DIRECTORY).manifest!;
+  const { segments, clean } = inspectStore(machine.disk, DIRECTORY).manifest!;
   // Closing has given up on a stalled commit thread: as after a kill, but without the write that proves the last group.
   if (!isKilled && !clean && life.mayBePoisoned) return life.skip('stores whose close timed out');
   const entryOf = (name: string): (typeof segments)[number] | undefined =>

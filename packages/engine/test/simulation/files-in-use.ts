@@ -1,5 +1,5 @@
 /** Checks the worst power failure after files were removed: the removals have reached the disk, and nothing else has. */
-import { surveyStore } from '@htkv/storage/internal';
+import { inspectStore } from '@htkv/storage/internal';
 import type { SeededRandom } from '@htkv/storage/testing';
 
 import { DIRECTORY, type SimulatedMachine } from '../simulated-machine.ts';
@@ -9,7 +9,7 @@ export function missingAfterRemovals({ disk }: SimulatedMachine, random: SeededR
   const image = disk.crashed({ random, keep: ({ kind }) => kind === 'remove', holes: 'zeros' });
   // A store that is being created has nothing to lose.
   if (!image.list(DIRECTORY).some((name) => name.startsWith('segment'))) return undefined;
-  const { manifest, files } = surveyStore(image, DIRECTORY);
+  const { manifest, files } = inspectStore(image, DIRECTORY);
   if (manifest === undefined) return 'a power failure now would leave no manifest';
   const present = new Set(files.flatMap(({ kind, id }) => (kind === 'segment' ? [id] : [])));
   const missing = manifest.segments.find(({ segmentId }) => !present.has(segmentId));

@@ -31,7 +31,7 @@ import {
   GatheredReads,
   inMilliseconds,
   MappedRange,
-  PartOfStore,
+  PrefixedStore,
   PLAIN_BACKEND,
   prefixOfSystem,
   setCommand,
@@ -147,7 +147,7 @@ export class KeySpace extends BaseStore implements PostgresStore {
 
   override system(name: string): KvStore {
     this.#systemKeys ??= new KeySpace(this.handle, SYSTEM_KEYS);
-    return new PartOfStore(this.#systemKeys, prefixOfSystem(name));
+    return new PrefixedStore(this.#systemKeys, prefixOfSystem(name));
   }
 
   stats(): Promise<PostgresStats> {

@@ -32,7 +32,7 @@ import {
 } from './check-segment.ts';
 import { MissingValues } from '../damage/missing-values.ts';
 import { readSegment } from './segment-reading.ts';
-import { scanOf, surveyStore, type SurveyedFile } from './store-survey.ts';
+import { scanOf, inspectStore, type InspectedFile } from './store-inspection.ts';
 
 /**
  * `damage`: the store has lost data, or refuses to open. `note`: no acknowledged write is affected, for
@@ -69,12 +69,12 @@ export interface CheckTotals {
   readonly values: number;
 }
 
-/** Checks a store, one file per step. Throws the same errors as {@link surveyStore}. O(bytes). */
+/** Checks a store, one file per step. Throws the same errors as {@link inspectStore}. O(bytes). */
 export function* checkStore(
   fileSystem: FileSystem,
   directory: string,
 ): Generator<CheckStep, CheckTotals, undefined> {
-  const { manifest, files, damagedManifest, manifestPath } = surveyStore(fileSystem, directory);
+  const { manifest, files, damagedManifest, manifestPath } = inspectStore(fileSystem, directory);
   const totalBytes = files.reduce((sum, file) => sum + file.bytes, 0);
   const totals = { files: 0, bytes: 0, groups: 0, records: 0, values: 0 };
   let findings: CheckFinding[] = [];
@@ -137,7 +137,7 @@ export function* checkStore(
 }
 
 /** Whether the invalid newest manifest is one that a crash interrupted: nothing in the directory depends on it. */
-function isInterruptedManifest(store: StoreDirectory, files: readonly SurveyedFile[]): boolean {
+function isInterruptedManifest(store: StoreDirectory, files: readonly InspectedFile[]): boolean {
   const scan = scanOf(files);
   if (!needsManifest(scan)) return true;
   return unlessDamaged(() => recoverManifest(store, scan).damage === undefined) === true;

@@ -10,7 +10,7 @@ import { decodeRecordHeader, recordKey, recordPointer, RecordType, recordValue }
 import { pathOf, type StoreDirectory } from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { ValueFiles } from '../segment/value-files.ts';
-import { scanOf, surveyStore, type SurveyedFile } from './store-survey.ts';
+import { scanOf, inspectStore, type InspectedFile } from './store-inspection.ts';
 
 /** A recovered write. The caller owns the key and value. */
 export interface SalvagedWrite {
@@ -39,7 +39,7 @@ export interface SalvageStep {
 
 /**
  * Yields one step per segment; consume its writes before the next step. The last write to a key wins,
- * regardless of version. Throws the same errors as `surveyStore`. O(bytes).
+ * regardless of version. Throws the same errors as `inspectStore`. O(bytes).
  */
 export function* salvageRecords(
   fileSystem: FileSystem,
@@ -58,14 +58,14 @@ export class LogSalvage {
   /** How far the store had come, lost writes included as far as they are known. */
   readonly position: { lastSequence: number; highestVersion: number; time: number };
   readonly #store: StoreDirectory;
-  readonly #files: readonly SurveyedFile[];
+  readonly #files: readonly InspectedFile[];
   readonly #manifest: Manifest;
   readonly #values: ValueFiles;
   #lossesReturned = 0;
 
   constructor(store: StoreDirectory) {
     const { fileSystem, directory } = store;
-    const { files } = surveyStore(fileSystem, directory);
+    const { files } = inspectStore(fileSystem, directory);
     const { manifest, damage } = recoverManifest(store, scanOf(files));
     const { identity, lastSequence, highestVersion, clockHighWater } = manifest;
     this.#store = store;

@@ -7,7 +7,7 @@ import type { Manifest } from '../format/manifest.ts';
 import { RecordType } from '../format/record.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { readSegment, recordsOf } from './segment-reading.ts';
-import { STATE_NAMES, surveyStore } from './store-survey.ts';
+import { STATE_NAMES, inspectStore } from './store-inspection.ts';
 
 /** The space usage of a segment in bytes. The categories add up to the file size. */
 export interface SegmentSpace {
@@ -36,7 +36,7 @@ interface Newest {
  * Throws `STORAGE_CORRUPT` or `STORAGE_IO`. O(log).
  */
 export function spaceMap(fileSystem: FileSystem, directory: string, now: number): SegmentSpace[] {
-  const { manifest } = surveyStore(fileSystem, directory);
+  const { manifest } = inspectStore(fileSystem, directory);
   if (manifest === undefined) throw storeMissing(directory);
   const sizes = manifest.segments.map(() => ({ file: 0, records: 0, live: 0, tombstone: 0 }));
   const newest = new Map<string, Newest>();

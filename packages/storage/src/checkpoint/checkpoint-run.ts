@@ -298,7 +298,7 @@ export class CheckpointRun {
       end: positionOf(lastWithRecords(table)!),
       keys: control.get(Field.keys),
       deletedKeys: control.get(Field.deletedKeys),
-      keysWithDeadline: control.get(Field.keysWithDeadline),
+      keysWithExpiry: control.get(Field.keysWithExpiry),
       systemKeys: control.get(Field.systemKeys),
       highestVersion: control.get(Field.highestVersion),
       lastSequence: control.get(Field.lastSequence),

@@ -63,7 +63,7 @@ export class CompactionPlanner {
     const seal: Move = { kind: 'seal', segment: active };
     if (pass.extent.isWhole || pass.extent.paths?.includes(active.path)) return seal;
     const terms = this.#termsOf(pass);
-    const accounts = this.#ledger.accounts(pass.hasSurveyedActive ? 'once' : 'exact');
+    const accounts = this.#ledger.accounts(pass.hasInspectedActive ? 'once' : 'exact');
     const own = accounts.at(-1)!;
     if (isWorthEmptying(countedGarbage(own.counts), terms)) return seal;
     const oldest = chooseOldest(leading(accounts, this.#openTo(pass)), terms);
@@ -137,7 +137,7 @@ export class CompactionPlanner {
 
   /** Estimates can be too low, so every segment that may hide garbage is inspected in time. */
   #idleInspection(pass: PassState, closed: readonly SegmentAccount[], terms: Terms): Move | undefined {
-    if (!pass.isForced && pass.surveyedBytes >= IDLE_INSPECTION_BYTES) return undefined;
+    if (!pass.isForced && pass.inspectedBytes >= IDLE_INSPECTION_BYTES) return undefined;
     const found = closed.find(({ segment, counts, isInspected, isEstimate }) => {
       if (isInspected || segment.segmentId > pass.lastSegmentId) return false;
       if (isEstimate) return true;

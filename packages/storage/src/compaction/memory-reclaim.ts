@@ -45,7 +45,7 @@ export class MemoryReclaim {
       if (this.#admission.isRefusing || this.#endSegmentId === undefined)
         this.#endSegmentId = control.get(Field.nextSegmentId);
       const end = this.#endSegmentId;
-      if (segments.inOrder.some(({ segmentId, isCondemned }) => segmentId < end && !isCondemned)) return true;
+      if (segments.inOrder.some(({ segmentId, isObsolete }) => segmentId < end && !isObsolete)) return true;
     }
     this.#endSegmentId = undefined;
     return (this.#isRunning = false);

@@ -28,7 +28,7 @@ const HEADER = {
   endChain: 4,
   keys: 8,
   deletedKeys: 8,
-  keysWithDeadline: 8,
+  keysWithExpiry: 8,
   highestVersion: 8,
   lastSequence: 8,
   nextValueId: 8,
@@ -94,7 +94,7 @@ export interface CheckpointHeader {
   /** Number of keys, deleted ones included. */
   readonly keys: number;
   readonly deletedKeys: number;
-  readonly keysWithDeadline: number;
+  readonly keysWithExpiry: number;
   /** System keys that are not deleted. */
   readonly systemKeys: number;
   readonly highestVersion: number;

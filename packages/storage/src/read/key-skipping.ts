@@ -121,7 +121,7 @@ function* countExpired(
   listed: number,
 ): Generator<undefined, number | undefined, undefined> {
   const { index, reader, control, segments } = context;
-  if (listed === 0 || control.get(Field.keysWithDeadline) === 0) return 0;
+  if (listed === 0 || control.get(Field.keysWithExpiry) === 0) return 0;
   if (index.ordered.hasOmitted || !index.counts.hasFewExpired(now, listed * TIMES_PER_RECORD, listed))
     return undefined;
   const expired = new ExpiredRecords(context, now, listed + 1);

@@ -93,7 +93,7 @@ export class IndexBuilder {
     return {
       keys: this.#loader.used + (this.#keysWithoutCell ?? 0),
       deletedKeys: this.#deletedKeys,
-      keysWithDeadline: this.#keysWithExpiry,
+      keysWithExpiry: this.#keysWithExpiry,
       systemKeys: this.#systemKeys,
     };
   }
@@ -129,17 +129,17 @@ export class IndexBuilder {
 
   /** Sets the counts of a checkpoint for all keys up to its end; called before its cells are added. */
   expectCheckpoint(expected: ExpectedCheckpoint): void {
-    const { keys, deletedKeys, keysWithDeadline, cellCount, isPartial } = expected;
+    const { keys, deletedKeys, keysWithExpiry, cellCount, isPartial } = expected;
     this.#loader.expect(Math.min(keys, cellCount));
     this.#checkpointKeys = keys;
     this.#heldSegmentId = expected.heldSegmentId;
     this.#keysWithoutCell = isPartial === 1 ? 0 : undefined;
     this.#deletedKeys = deletedKeys;
-    this.#keysWithExpiry = keysWithDeadline;
+    this.#keysWithExpiry = keysWithExpiry;
     this.#systemKeys = expected.systemKeys;
     this.#areColdPlain = deletedKeys + this.#systemKeys === 0;
-    this.#loadedMark = this.#areColdPlain && keysWithDeadline === 0 ? 0 : Mark.isUnknown;
-    if (keysWithDeadline > 0) this.#expiryTimes = undefined;
+    this.#loadedMark = this.#areColdPlain && keysWithExpiry === 0 ? 0 : Mark.isUnknown;
+    if (keysWithExpiry > 0) this.#expiryTimes = undefined;
   }
 
   /** Sets the garbage that a checkpoint states for the segment in `slot`. */

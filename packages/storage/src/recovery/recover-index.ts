@@ -277,7 +277,7 @@ function keepHotCells(
     recovered.used < most
       ? NONE
       : cold.leavingSlots(recovered.used, most / 2, keysBySlot(recovered, addresses));
-  const hasExpiryTimes = control.get(Field.keysWithDeadline) > 0;
+  const hasExpiryTimes = control.get(Field.keysWithExpiry) > 0;
   kept.expect(Math.min(recovered.used, Math.floor(most / 2)));
   for (const { hash, address, mark } of cellsOf(recovered)) {
     const isStaying =

@@ -165,7 +165,7 @@ export class Catalog {
       pageLog2: identity.pageLog2,
       clean,
       segments: segments.inLog.map(entryOf),
-      incomplete: control.get(Field.filling) === InstallState.underWay,
+      incomplete: control.get(Field.install) === InstallState.underWay,
       nextSegmentId: control.get(Field.nextSegmentId),
       nextValueId: control.get(Field.nextValueId),
       highestVersion: control.get(hasOpenGroup ? Field.writtenVersion : Field.highestVersion),

@@ -2,7 +2,7 @@
  * Figures about a store. They are read without a lock: those of the store are of one moment, and those of a segment too. While
  * another thread writes a batch, some count a part of it. Sizes are in bytes.
  */
-import { STATE_NAMES } from '../check/store-survey.ts';
+import { STATE_NAMES } from '../check/store-inspection.ts';
 import type { CommitThreadStats } from '../commit/background-commit.ts';
 import { IncompatibleFeature } from '../format/file-header.ts';
 import { UNIT_BYTES } from '../format/geometry.ts';
@@ -28,7 +28,7 @@ export interface SegmentStats {
   /**
    * Whether the segment is obsolete: no longer part of the log, and kept only for readers of an older state.
    */
-  readonly isCondemned: boolean;
+  readonly isObsolete: boolean;
   /** Sets and deletes, live or not. */
   readonly records: number;
   readonly deletes: number;
@@ -133,7 +133,7 @@ export function statsOf(
     const figures = segment.figures();
     // Another thread has removed it.
     if (figures === undefined) continue;
-    const { state, bytes, isCondemned, recordCount, deleteCount } = figures;
+    const { state, bytes, isObsolete, recordCount, deleteCount } = figures;
     logBytes += bytes;
     if (segment.slot === active) openGroupBytes = Math.max(0, fields[Field.tail]! - bytes);
     segments.push({
@@ -142,7 +142,7 @@ export function statsOf(
       path: segment.path,
       bytes,
       garbageBytes: shared.garbage[segment.slot]! * UNIT_BYTES,
-      isCondemned,
+      isObsolete,
       records: recordCount,
       deletes: deleteCount,
     });

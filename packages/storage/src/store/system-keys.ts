@@ -7,14 +7,14 @@ import { ManyReader } from '../read/group-lookup.ts';
 import { RecordView } from '../read/record-view.ts';
 import type { OpenSnapshots, StoreSnapshot } from '../read/store-snapshot.ts';
 import type { StoreSession } from '../threads/store-session.ts';
-import type { StoreFilling } from '../write/store-filling.ts';
+import type { SnapshotInstall } from '../write/snapshot-install.ts';
 import type { StoreContext } from './store-context.ts';
 
 /** The read interface shared by user keys and system keys. */
 export interface KeyReads {
   readonly view: RecordView;
   readonly many: ManyReader;
-  readonly filling: StoreFilling;
+  readonly install: SnapshotInstall;
   readonly hasEnded: boolean;
   noteTime(now: number): void;
   head(key: Uint8Array): StoredValueHead | undefined;
@@ -46,8 +46,8 @@ export class SystemKeys implements KeyReads {
     return this.#store.hasEnded;
   }
 
-  get filling(): StoreFilling {
-    return this.#store.filling;
+  get install(): SnapshotInstall {
+    return this.#store.install;
   }
 
   noteTime(now: number): void {

@@ -84,7 +84,7 @@ function* restampSegment(segment: Segment, context: LogContext): Steps<void> {
   const group = new RecordGroup(index.table, ring.addresses);
   const page = new PageReader(ring);
   const { bytes } = segment;
-  const isInLog = (): boolean => segment.isPresent && !segment.isCondemned;
+  const isInLog = (): boolean => segment.isPresent && !segment.isObsolete;
   for (
     let [offset, groups] = [SEGMENT_HEADER_BYTES, 1];
     isInLog() && offset >= 0 && offset < bytes;

@@ -12,7 +12,7 @@ import {
   recordsOf,
   salvageRecords,
   spaceMap,
-  surveyStore,
+  inspectStore,
   type CheckFinding,
   type SalvagedWrite,
 } from '@htkv/storage/internal';
@@ -93,7 +93,7 @@ test.for([true, false])(
   (isClosed) => {
     const random = new SeededRandom('inspection');
     const sound = smallStore(isClosed);
-    const files = surveyStore(sound, DIRECTORY).files.filter(
+    const files = inspectStore(sound, DIRECTORY).files.filter(
       ({ kind }) => kind === 'segment' || kind === 'value',
     );
     expect(files.length).toBeGreaterThan(3);
@@ -124,7 +124,7 @@ test.for([true, false])(
 
 test('damage in one record costs that record and nothing else', () => {
   const fileSystem = smallStore(true);
-  const { files } = surveyStore(fileSystem, DIRECTORY);
+  const { files } = inspectStore(fileSystem, DIRECTORY);
   const segments = files.filter(({ kind }) => kind === 'segment');
   const victim = [...recordsOf(readSegment(fileSystem, DIRECTORY, segments[1]!.id!))][0]!;
   damage(fileSystem, segments[1]!.path, victim.offset + victim.bytes - 20);
@@ -154,7 +154,7 @@ test('the file of a value is missed by the newest record of its key only', () =>
   store.apply([{ type: 'set', key: key(2), value: large, version: 1, timestamp: 1 }]);
   store.apply([{ type: 'set', key: key(1), value: value(1), version: 2, timestamp: 1 }]);
   store.close();
-  const paths = surveyStore(fileSystem, DIRECTORY)
+  const paths = inspectStore(fileSystem, DIRECTORY)
     .files.filter(({ kind }) => kind === 'value')
     .map(({ path }) => path);
   expect(paths).toHaveLength(2);

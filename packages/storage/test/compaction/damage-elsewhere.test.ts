@@ -51,7 +51,7 @@ test('expiry times that cannot be read hold up neither writing nor compaction', 
   const store = openTrialStore({ ...options, fileSystem: memory, maxSegmentSize: 2 ** 20 });
   expect(store.report.checkpointId).not.toBe(0);
   store.noteTime(1_000_000);
-  // A survey is all that may be due.
+  // An inspection is all that may be due.
   const pass = store.compactor.begin(false);
   while (store.withLock(() => store.compactor.isDue) && pass.step());
   expect(pass.report).toMatchObject({ segmentsRemoved: 0, damages: [] });

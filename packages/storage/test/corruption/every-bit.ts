@@ -2,7 +2,7 @@
  * Damages each file of a store by flipping bits, truncating it and zeroing sectors, and checks each outcome.
  */
 import { chooseSome } from '@htkv/development/trials';
-import { surveyStore } from '@htkv/storage/internal';
+import { inspectStore } from '@htkv/storage/internal';
 import { SeededRandom, type MemoryFileSystem } from '@htkv/storage/testing';
 
 import { storeFileName } from '../../src/format/file-names.ts';
@@ -40,7 +40,7 @@ export class DamageTrial {
   }
 
   flipBits(file: string, effort: DamageEffort): void {
-    const { segments } = surveyStore(this.#fixture.memory, DIRECTORY).manifest!;
+    const { segments } = inspectStore(this.#fixture.memory, DIRECTORY).manifest!;
     const entry = segments.find(({ segmentId }) => file === storeFileName('segment', segmentId));
     const footerAt = entry?.state === SegmentState.sealed ? entry.bytes : Infinity;
     for (const offset of this.#offsets(file, effort)) {

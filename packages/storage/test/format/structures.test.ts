@@ -142,7 +142,7 @@ const checkpoint: CheckpointHeader = {
   keys: most,
   deletedKeys: 1,
   systemKeys: most,
-  keysWithDeadline: most,
+  keysWithExpiry: most,
   highestVersion: most,
   lastSequence: 2,
   nextValueId: most,

@@ -4,7 +4,7 @@
  */
 import { utf8 } from '@htkv/base';
 import { IS_FULL_SCALE } from '@htkv/development/trials';
-import { checkStore, surveyStore, type LogStore } from '@htkv/storage/internal';
+import { checkStore, inspectStore, type LogStore } from '@htkv/storage/internal';
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
@@ -58,7 +58,7 @@ test('a store keeps its alignment, and one that is too small is refused unchange
   const disk = new MemoryFileSystem();
   openOn(disk, 4096).close();
   for (const slots of [undefined, 1, 4096]) openOn(disk, slots).close();
-  expect(surveyStore(disk, DIRECTORY).manifest?.alignmentLog2).toBe(6);
+  expect(inspectStore(disk, DIRECTORY).manifest?.alignmentLog2).toBe(6);
   const names = disk.list(DIRECTORY);
   expect(() => openOn(disk, 4097)).toThrow(
     expect.objectContaining({

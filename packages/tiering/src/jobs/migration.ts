@@ -200,8 +200,8 @@ function spaceOf(engines: readonly SingleNodeEngine[]): {
   for (const { logBytes, valueBytes, segments, space } of engines.map((each) => each.stats())) {
     sum.bytes += logBytes + valueBytes;
     sum.liveBytes += valueBytes;
-    for (const { bytes, garbageBytes, isCondemned } of segments) {
-      if (!isCondemned) sum.liveBytes += bytes - garbageBytes;
+    for (const { bytes, garbageBytes, isObsolete } of segments) {
+      if (!isObsolete) sum.liveBytes += bytes - garbageBytes;
     }
     sum.timesFull += space.timesFull;
     sum.isFull ||= space.noSpaceSince !== undefined;

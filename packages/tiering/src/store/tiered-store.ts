@@ -14,7 +14,7 @@ import { checkKnownOptions } from '@htkv/store';
 import { runBackup, tierPortOf, type TierPort } from '@htkv/engine/internal';
 import { openS3, Requests, tierClosed } from '@htkv/object-store/internal';
 import { ArgumentTypeError, isExpired } from '@htkv/state/internal';
-import { emitWarning, NAMESPACE_KEYS, PartOfStore, type OffloadingStore } from '@htkv/store/internal';
+import { emitWarning, NAMESPACE_KEYS, PrefixedStore, type OffloadingStore } from '@htkv/store/internal';
 
 import { useBundledS3 } from '../base/bundled-s3.ts';
 import { isLostValue, withKeys } from '../base/lost-keys.ts';
@@ -191,7 +191,7 @@ export class TieredStore extends TieredView {
     if (systemKeys === undefined || keys === undefined) return undefined;
     // A program that opens its namespaces over the engine itself could not read offloaded values.
     if (this.supports.writes) records.enableNamespaces().catch(onFailure);
-    return new PartOfStore(new NamespaceView(this.#context, systemKeys), keys);
+    return new PrefixedStore(new NamespaceView(this.#context, systemKeys), keys);
   }
 
   #attachTo(port: TierPort): void {

@@ -245,7 +245,7 @@ export class ColdKeys implements CellKeeper {
 
   isLeaving(address: number): boolean {
     if (!this.isMissingIn(this.#context.ring.addresses.slotOf(address))) return false;
-    if (this.#context.control.get(Field.keysWithDeadline) === 0) return true;
+    if (this.#context.control.get(Field.keysWithExpiry) === 0) return true;
     const reader = this.#reader;
     try {
       reader.open(address);

@@ -132,7 +132,7 @@ export class SegmentSealing {
 
   /** Runs a step under the writer lock, if the segment is still part of the log. */
   #whileThere<Result>(segment: Segment, step: () => Result): Result | undefined {
-    return this.#context.session.run(() => (segment.isPresent && !segment.isCondemned ? step() : undefined));
+    return this.#context.session.run(() => (segment.isPresent && !segment.isObsolete ? step() : undefined));
   }
 }
 

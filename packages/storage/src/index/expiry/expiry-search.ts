@@ -43,7 +43,7 @@ export class ExpirySearch {
     if (part === undefined) return false;
     const { segment, start } = part;
     // The live records of a removed segment were copied since, and those changes were recorded.
-    if (!segment.isPresent || segment.isCondemned) return true;
+    if (!segment.isPresent || segment.isObsolete) return true;
     try {
       this.#page.load(segment, start);
       if (!this.#visit(part)) this.#visitDamaged(part);

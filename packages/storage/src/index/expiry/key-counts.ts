@@ -25,7 +25,7 @@ export interface RecoveredCounts {
   /** Number of keys, deleted ones included. */
   readonly keys: number;
   readonly deletedKeys: number;
-  readonly keysWithDeadline: number;
+  readonly keysWithExpiry: number;
   /** System keys that are not deleted. */
   readonly systemKeys: number;
 }
@@ -34,7 +34,7 @@ export interface RecoveredCounts {
 export const NO_KEYS: RecoveredCounts = Object.freeze({
   keys: 0,
   deletedKeys: 0,
-  keysWithDeadline: 0,
+  keysWithExpiry: 0,
   systemKeys: 0,
 });
 
@@ -115,7 +115,7 @@ export class KeyCounts {
 
   /** Addresses of up to `most` newest records that have expired by `time`. Costs as much as {@link live}. */
   expiredAddresses(time: number, most?: number): Uint32Array {
-    if (this.#control.get(Field.keysWithDeadline) === 0) return new Uint32Array();
+    if (this.#control.get(Field.keysWithExpiry) === 0) return new Uint32Array();
     while (this.learnExpiryTimes());
     return this.#expiryTimes.addressesUntil(time, most);
   }
@@ -127,7 +127,7 @@ export class KeyCounts {
   live(now: number, system: true | undefined): number {
     const control = this.#control;
     const count = keysSet(control, system);
-    if (control.get(Field.keysWithDeadline) === 0) return count;
+    if (control.get(Field.keysWithExpiry) === 0) return count;
     while (this.learnExpiryTimes());
     return count - this.#expiryTimes.countUntil(now, system);
   }
@@ -138,7 +138,7 @@ export class KeyCounts {
    */
   liveIn(fields: Float64Array, now: number): number {
     const count = fields[Field.keys]! - fields[Field.deletedKeys]! - fields[Field.systemKeys]!;
-    const isKnown = fields[Field.keysWithDeadline] !== 0 && this.#catchUp(fields[Field.expiryChanges]!);
+    const isKnown = fields[Field.keysWithExpiry] !== 0 && this.#catchUp(fields[Field.expiryChanges]!);
     return isKnown ? count - this.#expiryTimes.countUntil(now, undefined) : count;
   }
 
@@ -151,7 +151,7 @@ export class KeyCounts {
     control.stage(Field.keys, counts.keys);
     control.stage(Field.keyChanges, counts.keys);
     control.stage(Field.deletedKeys, counts.deletedKeys);
-    control.stage(Field.keysWithDeadline, counts.keysWithDeadline);
+    control.stage(Field.keysWithExpiry, counts.keysWithExpiry);
     control.stage(Field.systemKeys, counts.systemKeys);
     control.stage(Field.expiryChanges, 1);
     this.#changes.noteAnything(1);
@@ -167,7 +167,7 @@ export class KeyCounts {
    */
   learnExpiryTimes(): boolean {
     const changes = this.#control.get(Field.expiryChanges);
-    if (this.#control.get(Field.keysWithDeadline) === 0) return false;
+    if (this.#control.get(Field.keysWithExpiry) === 0) return false;
     if (!this.#applyChanges(changes)) {
       this.#search = this.#newSearch();
       this.#expiryTimes = this.#search.found;
@@ -181,7 +181,7 @@ export class KeyCounts {
   /** `ExpiryTimes.hasFewUntil`; also false unless it knows the time of every key that has one. It scans at most one page. */
   hasFewExpired(time: number, testsMax: number, most: number): boolean {
     const isKnown =
-      !this.learnExpiryTimes() && this.#expiryTimes.size === this.#control.get(Field.keysWithDeadline);
+      !this.learnExpiryTimes() && this.#expiryTimes.size === this.#control.get(Field.keysWithExpiry);
     return isKnown && this.#expiryTimes.hasFewUntil(time, testsMax, most);
   }
 
@@ -206,7 +206,7 @@ export class KeyCounts {
     const control = this.#control;
     control.stage(Field.keys, keys);
     control.stage(Field.deletedKeys, deleted);
-    control.stage(Field.keysWithDeadline, expiryTimes);
+    control.stage(Field.keysWithExpiry, expiryTimes);
     control.stage(Field.systemKeys, systemKeys);
     const changes = control.get(Field.expiryChanges) + 1;
     control.stage(Field.expiryChanges, changes);
@@ -248,7 +248,7 @@ export class KeyCounts {
     const changes = control.get(Field.expiryChanges) + 1;
     const added = (expiresAt === undefined ? 0 : 1) - (replaced === undefined ? 0 : 1);
     control.stage(Field.expiryChanges, changes);
-    control.stage(Field.keysWithDeadline, control.get(Field.keysWithDeadline) + added);
+    control.stage(Field.keysWithExpiry, control.get(Field.keysWithExpiry) + added);
     const kept = expiresAt === undefined ? undefined : keptExpiry(expiresAt, system);
     this.#changes.note(changes, address, kept, previous);
   }

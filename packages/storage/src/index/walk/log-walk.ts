@@ -130,7 +130,7 @@ export class LogWalk {
       const segment = inOrder[index]!;
       const { segmentId } = segment;
       // The live records of an obsolete segment were copied.
-      if (segment.isCondemned) continue;
+      if (segment.isObsolete) continue;
       let offset = segmentId === location.segmentId ? location.offset : SEGMENT_HEADER_BYTES;
       const end = endOf(segment, this.#context.control);
       while (offset < end) {
@@ -224,7 +224,7 @@ export class LogWalk {
   #markFrom(segment: Segment): LiveMarks {
     const { segments, table } = this.#context;
     const marked = segments.inOrder
-      .filter(({ segmentId, isCondemned }) => segmentId >= segment.segmentId && !isCondemned)
+      .filter(({ segmentId, isObsolete }) => segmentId >= segment.segmentId && !isObsolete)
       .slice(0, SEGMENTS_MARKED);
     const marks = LiveMarks.of(table, this.#context.ring.addresses, marked);
     this.#marks = new Map(marked.map(({ segmentId }, index) => [segmentId, marks[index]!]));

@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { utf8 } from '@htkv/base';
-import { removeLock, surveyLock } from '@htkv/storage/internal';
+import { removeLock, inspectLock } from '@htkv/storage/internal';
 
 import { lockDirectory } from '../../../src/fs/lock/directory-lock.ts';
 import { loadSqlite } from '../../../src/fs/lock/node-file-lock.ts';
@@ -79,7 +79,7 @@ describe.skipIf(reason !== undefined)(`containers ${reason ?? ''}`, () => {
     expect(refused).toMatchObject({ isHeld: false, code: 'STORAGE_LOCKED' });
     expect(refused.message).toMatch(/is in use by process \d+ on host app since/);
     expect(() => lockDirectory(directory)).toThrow(/is in use by process \d+ on host app since/);
-    expect(surveyLock(nodeFileSystem, directory)).toMatchObject({
+    expect(inspectLock(nodeFileSystem, directory)).toMatchObject({
       verdict: hasFileLocks ? 'held' : 'unknown',
       host: 'app',
     });
@@ -88,7 +88,7 @@ describe.skipIf(reason !== undefined)(`containers ${reason ?? ''}`, () => {
   test.runIf(hasFileLocks)('a container that was killed has left the store to the next one', async () => {
     expect(await open('app-7f9c')).toEqual({ isHeld: true });
     await killContainer(running[0]!);
-    expect(surveyLock(nodeFileSystem, directory)).toMatchObject({ verdict: 'gone', host: 'app-7f9c' });
+    expect(inspectLock(nodeFileSystem, directory)).toMatchObject({ verdict: 'gone', host: 'app-7f9c' });
     lockDirectory(directory).release();
   });
 
@@ -100,7 +100,7 @@ describe.skipIf(reason !== undefined)(`containers ${reason ?? ''}`, () => {
       cpSync(directory, join(parent, 'copy'), { recursive: true });
       for (const name of readdirSync(directory))
         renameSync(join(parent, 'copy', name), join(directory, name));
-      expect(surveyLock(nodeFileSystem, directory)).toMatchObject({ verdict: 'gone' });
+      expect(inspectLock(nodeFileSystem, directory)).toMatchObject({ verdict: 'gone' });
       lockDirectory(directory).release();
     },
   );
@@ -121,7 +121,7 @@ describe.skipIf(reason !== undefined)(`containers ${reason ?? ''}`, () => {
     expect(() => lockDirectory(directory)).toThrow('cannot be checked from here');
     await killContainer(running[0]!);
     expect(() => lockDirectory(directory)).toThrow('LOCK may be removed');
-    const seen = surveyLock(nodeFileSystem, directory)!;
+    const seen = inspectLock(nodeFileSystem, directory)!;
     expect(seen.verdict).toBe('unknown');
     expect(removeLock(nodeFileSystem, directory, seen)).toBe(true);
     lockDirectory(directory).release();

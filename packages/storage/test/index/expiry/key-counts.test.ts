@@ -71,7 +71,7 @@ test('it counts what is not simply live', () => {
   counted.change(counts, 0, undefined, 4);
   expect([counts.keys, counted.control.get(Field.deletedKeys)]).toEqual([3, 0]);
   expect([99, 1000].map((now) => counts.live(now, undefined))).toEqual([3, 2]);
-  expect(counted.control.get(Field.keysWithDeadline)).toBe(1);
+  expect(counted.control.get(Field.keysWithExpiry)).toBe(1);
   // Four keys came, one was set again after its delete, and one was removed.
   expect([counted.control.get(Field.keyChanges), counted.searches]).toEqual([6, 0]);
 });
@@ -98,7 +98,7 @@ test('a delete has no expiry time, whatever its record says', () => {
   const counts = counted.counts();
   counted.change(counts, 1, countedRecord(true, 100, undefined));
   expect(counted.control.get(Field.deletedKeys)).toBe(1);
-  expect([counts.live(1000, undefined), counted.control.get(Field.keysWithDeadline)]).toEqual([0, 0]);
+  expect([counts.live(1000, undefined), counted.control.get(Field.keysWithExpiry)]).toEqual([0, 0]);
 });
 
 test('what was staged and not published does not count', () => {
@@ -161,7 +161,7 @@ test('where no count is known any more, it counts again', () => {
   counted.change(counts, 3, live);
   counted.control.set(Field.keys, 17);
   counted.control.set(Field.deletedKeys, 9);
-  counted.control.set(Field.keysWithDeadline, 0);
+  counted.control.set(Field.keysWithExpiry, 0);
   counts.recount(counted.newest());
   expect([counts.keys, counted.control.get(Field.deletedKeys)]).toEqual([3, 1]);
   expect([99, 100].map((now) => counts.live(now, undefined))).toEqual([2, 1]);

@@ -10,7 +10,7 @@ import { lockVerdictOf, type LockVerdict } from '../fs/lock/lock-verdict.ts';
 import { isCopiedFile, readLockFile } from '../fs/lock/node-lock-file.ts';
 import { isProcessAlive } from '../fs/lock/node-process-identity.ts';
 
-export interface LockSurvey {
+export interface LockInspection {
   readonly path: string;
   /**
    * The lock holder's status; `unknown` if it is on another machine or in a container that is not visible.
@@ -28,7 +28,7 @@ export interface LockSurvey {
  * Inspects a directory's lock. Returns `undefined` if it is not held and there is no stale lock file. Throws
  * `STORAGE_IO`.
  */
-export function surveyLock(fileSystem: FileSystem, directory: string): LockSurvey | undefined {
+export function inspectLock(fileSystem: FileSystem, directory: string): LockInspection | undefined {
   const found = readLockFile(fileSystem, directory);
   const path = fileSystem.join(directory, LOCK_FILE_NAME);
   const { isBusy, observer } = probeLock(directory);
@@ -50,7 +50,7 @@ export function surveyLock(fileSystem: FileSystem, directory: string): LockSurve
 }
 
 /** Removes the lock file if it still matches `seen`, and returns whether it did. Throws `STORAGE_IO`. */
-export function removeLock(fileSystem: FileSystem, directory: string, seen: LockSurvey): boolean {
+export function removeLock(fileSystem: FileSystem, directory: string, seen: LockInspection): boolean {
   const current = readLockFile(fileSystem, directory);
   if (current === undefined || current.holder?.token !== seen.token) return false;
   try {

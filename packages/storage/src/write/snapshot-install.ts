@@ -15,18 +15,18 @@ import { Field, InstallState } from '../threads/store-fields.ts';
 import type { LockedWrites } from './locked-writes.ts';
 
 /** Local constants, since the compiler does not treat imported ones as constant, and each read checks them. */
-const INSTALLING = Field.filling;
+const INSTALLING = Field.install;
 const NONE = InstallState.none;
 
 /** The position of the store from which the snapshot was taken. */
-export interface FilledPosition {
+export interface InstalledPosition {
   readonly lastSequence: number;
   readonly highestVersion: number;
   /** The latest time used by the source store, in milliseconds since the epoch. */
   readonly time: number;
 }
 
-export class StoreFilling {
+export class SnapshotInstall {
   readonly #context: LogContext;
   readonly #control: LogContext['control'];
   readonly #writing: LockedWrites;
@@ -54,11 +54,11 @@ export class StoreFilling {
       this.requireNone();
       const lastSequence = control.get(Field.lastSequence);
       if (lastSequence > 0 || index.keys > 0) throw storeNotEmpty(identity.directory, lastSequence);
-      control.set(Field.filling, InstallState.underWay);
+      control.set(Field.install, InstallState.underWay);
       try {
         this.#context.guard.publish();
       } catch (error) {
-        control.set(Field.filling, InstallState.none);
+        control.set(Field.install, InstallState.none);
         throw error;
       }
     });
@@ -81,23 +81,23 @@ export class StoreFilling {
   }
 
   /** Makes all records durable and returns the store to normal operation. Propagates write errors. */
-  finish(position: FilledPosition): void {
+  finish(position: InstalledPosition): void {
     this.#step(() => {
       const { clock, control } = this.#context;
-      assert(control.get(Field.filling) === InstallState.underWay, 'a snapshot install that ends has begun');
+      assert(control.get(Field.install) === InstallState.underWay, 'a snapshot install that ends has begun');
       this.#context.guard.commit(true);
       clock.note(position.time);
       // The records came in key order, so they are not the history of the store.
       this.#stagePosition(position);
-      control.stage(Field.filling, InstallState.ending);
+      control.stage(Field.install, InstallState.ending);
       control.publish();
       try {
         this.#context.guard.publish();
       } catch (error) {
-        control.set(Field.filling, InstallState.underWay);
+        control.set(Field.install, InstallState.underWay);
         throw error;
       }
-      control.set(Field.filling, InstallState.none);
+      control.set(Field.install, InstallState.none);
     });
   }
 
@@ -105,7 +105,7 @@ export class StoreFilling {
    * Continues the commit order and the versions from a higher position, durably. The changes up to there count as compacted.
    * Throws what writing throws.
    */
-  skipTo(position: Omit<FilledPosition, 'time'>): void {
+  skipTo(position: Omit<InstalledPosition, 'time'>): void {
     this.#step(() => {
       this.requireNone();
       this.#context.guard.commit(true);
@@ -115,7 +115,7 @@ export class StoreFilling {
     });
   }
 
-  #stagePosition(position: Omit<FilledPosition, 'time'>): void {
+  #stagePosition(position: Omit<InstalledPosition, 'time'>): void {
     const control = this.#control;
     const lastSequence = Math.max(position.lastSequence, control.get(Field.lastSequence));
     control.stage(Field.lastSequence, lastSequence);

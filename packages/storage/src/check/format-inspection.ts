@@ -20,30 +20,30 @@ import { decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../format/segment-hea
 import { decodeValueHeader, VALUE_HEADER_BYTES } from '../format/value-header.ts';
 import { readWhole } from '../fs/checked-io.ts';
 import type { FileSystem } from '../fs/file-system.ts';
-import { surveyStore, type SurveyedFile } from './store-survey.ts';
+import { inspectStore, type InspectedFile } from './store-inspection.ts';
 
 export interface FormatVersion {
   readonly major: number;
   readonly minor: number;
 }
 
-export interface SurveyedFormat {
+export interface InspectedFormat {
   readonly path: string;
   readonly version: FormatVersion;
 }
 
-export interface FormatSurvey {
+export interface FormatInspection {
   /** The format version that this build writes, which is the newest it supports. */
   readonly known: FormatVersion;
   /** The files that make up the store, the manifest first. */
-  readonly files: readonly SurveyedFormat[];
+  readonly files: readonly InspectedFormat[];
 }
 
 /**
  * Reads the format version of each file. Throws `STORAGE_FORMAT_UNSUPPORTED` for a newer format,
- * `STORAGE_CORRUPT` for an invalid header, or any error from {@link surveyStore}. O(files).
+ * `STORAGE_CORRUPT` for an invalid header, or any error from {@link inspectStore}. O(files).
  */
-export function surveyFormat(fileSystem: FileSystem, directory: string): FormatSurvey {
+export function inspectFormat(fileSystem: FileSystem, directory: string): FormatInspection {
   try {
     return lookOnce(fileSystem, directory);
   } catch (error) {
@@ -53,8 +53,8 @@ export function surveyFormat(fileSystem: FileSystem, directory: string): FormatS
   }
 }
 
-function lookOnce(fileSystem: FileSystem, directory: string): FormatSurvey {
-  const { files, manifest, damagedManifest } = surveyStore(fileSystem, directory);
+function lookOnce(fileSystem: FileSystem, directory: string): FormatInspection {
+  const { files, manifest, damagedManifest } = inspectStore(fileSystem, directory);
   if (manifest === undefined) {
     throw damagedManifest ?? corrupt(directory, 0, 'a valid manifest', 'none');
   }
@@ -68,7 +68,7 @@ function lookOnce(fileSystem: FileSystem, directory: string): FormatSurvey {
 }
 
 /** Whether the store uses a file. Leftovers of an interrupted step are ignored. */
-function isInUse({ kind, id }: SurveyedFile, { generation, segments, checkpointId }: Manifest): boolean {
+function isInUse({ kind, id }: InspectedFile, { generation, segments, checkpointId }: Manifest): boolean {
   if (kind === 'manifest') return id === generation;
   if (kind === 'checkpoint') return id === checkpointId;
   if (kind === 'segment') return segments.some(({ segmentId }) => segmentId === id);
@@ -82,7 +82,7 @@ const HEADER_BYTES: Readonly<Record<StoreFileKind, number>> = {
   checkpoint: CHECKPOINT_HEADER_BYTES,
 };
 
-function versionOf(fileSystem: FileSystem, { path, kind, bytes: fileBytes }: SurveyedFile): FormatVersion {
+function versionOf(fileSystem: FileSystem, { path, kind, bytes: fileBytes }: InspectedFile): FormatVersion {
   const known = kind as StoreFileKind;
   try {
     const bytes = readWhole(fileSystem, path, HEADER_BYTES[known]);

@@ -21,12 +21,12 @@ function record(index: number): RecordWrite {
 }
 
 function fill(store: LogStore): void {
-  store.filling.begin();
+  store.install.begin();
   for (let index = 0; index < RECORDS; index += 1) {
-    store.filling.apply([record(index)]);
-    if (index % 9 === 0) store.filling.write();
+    store.install.apply([record(index)]);
+    if (index % 9 === 0) store.install.write();
   }
-  store.filling.finish(POSITION);
+  store.install.finish(POSITION);
 }
 
 /** What opening the directory finds. */
@@ -72,9 +72,9 @@ test('after a snapshot install a store continues from the position of the other 
 
 test('a position below what was written does not count', () => {
   const store = openTrialStore({ fileSystem: new MemoryFileSystem() });
-  store.filling.begin();
-  store.filling.apply([record(1), record(2)]);
-  store.filling.finish({ lastSequence: 0, highestVersion: 0, time: 0 });
+  store.install.begin();
+  store.install.apply([record(1), record(2)]);
+  store.install.finish({ lastSequence: 0, highestVersion: 0, time: 0 });
   expect([store.progress.lastSequence, store.progress.highestVersion]).toEqual([2, 3]);
 });
 
@@ -85,24 +85,24 @@ test('a snapshot is only installed in a store that was never written to, and one
   store.commit(true);
   const { counts } = memory;
   const writes = counts.write;
-  expect(codeOf(() => store.filling.begin())).toBe('STORAGE_NOT_EMPTY');
+  expect(codeOf(() => store.install.begin())).toBe('STORAGE_NOT_EMPTY');
   expect(counts.write).toBe(writes);
   expect(codeOf(() => store.apply([record(1)]))).toBeUndefined();
 
   const other = openTrialStore({ fileSystem: new MemoryFileSystem() });
-  other.filling.begin();
-  expect(codeOf(() => other.filling.begin())).toBe('STORAGE_INCOMPLETE');
+  other.install.begin();
+  expect(codeOf(() => other.install.begin())).toBe('STORAGE_INCOMPLETE');
   expect(codeOf(() => other.apply([record(1)]))).toBe('STORAGE_INCOMPLETE');
-  expect(codeOf(() => other.filling.requireNone())).toBe('STORAGE_INCOMPLETE');
+  expect(codeOf(() => other.install.requireNone())).toBe('STORAGE_INCOMPLETE');
   other.close();
-  expect(codeOf(() => other.filling.apply([record(1)]))).toBe('STORAGE_ENDED');
+  expect(codeOf(() => other.install.apply([record(1)]))).toBe('STORAGE_ENDED');
 });
 
 test('no snapshot is installed in a read-only store', () => {
   const memory = new MemoryFileSystem();
   openTrialStore({ fileSystem: memory }).close();
   const store = openTrialStore({ fileSystem: memory, readOnly: true });
-  expect(codeOf(() => store.filling.begin())).toBe('STORAGE_READ_ONLY');
+  expect(codeOf(() => store.install.begin())).toBe('STORAGE_READ_ONLY');
 });
 
 test('a snapshot can be installed in a store that was opened and closed empty', () => {
@@ -117,9 +117,9 @@ test('a snapshot can be installed in a store that was opened and closed empty', 
 test('a store closed during the install is incomplete, also for reading', () => {
   const memory = new MemoryFileSystem();
   const store = openTrialStore({ fileSystem: memory });
-  store.filling.begin();
+  store.install.begin();
   expect(verdictOn(memory.killed(), true)).toBe('incomplete');
-  store.filling.apply([record(1)]);
+  store.install.apply([record(1)]);
   store.close();
   expect(verdictOn(memory, true)).toBe('incomplete');
   expect(verdictOn(memory)).toBe('incomplete');
@@ -168,7 +168,7 @@ test.runIf(IS_FULL_SCALE)(
         faults.plan({ at, kinds: ['write', 'sync', 'create', 'syncDirectory'], code, effect: 'prefix' });
         const failure = codeOf(() => fill(store));
         isMet = faults.strikes > 0;
-        const isRefused = codeOf(() => store.filling.requireNone()) === 'STORAGE_INCOMPLETE';
+        const isRefused = codeOf(() => store.install.requireNone()) === 'STORAGE_INCOMPLETE';
         codeOf(() => store.close());
         const verdict = verdictOn(
           memory.crashed({ random: new SeededRandom(`failing ${at}`), keep: 'none' }),

@@ -12,7 +12,7 @@ import { readWholeAround } from '../fs/read-around.ts';
 import type { DirectoryScan } from '../segment/directory-scan.ts';
 import { scanManifests } from '../segment/manifest-files.ts';
 
-export interface SurveyedFile {
+export interface InspectedFile {
   readonly name: string;
   readonly path: string;
   readonly kind: StoreFileName['kind'];
@@ -21,9 +21,9 @@ export interface SurveyedFile {
   readonly bytes: number;
 }
 
-export interface StoreSurvey {
+export interface StoreInspection {
   readonly directory: string;
-  readonly files: readonly SurveyedFile[];
+  readonly files: readonly InspectedFile[];
   /** The newest valid manifest, if there is one. */
   readonly manifest: Manifest | undefined;
   readonly manifestPath: string | undefined;
@@ -42,7 +42,7 @@ export const STATE_NAMES: Readonly<Record<SegmentState, 'active' | 'sealed' | 'c
  * Inspects the directory of a store. Throws `STORAGE_NOT_FOUND`, `STORAGE_FOREIGN_FILE`,
  * `STORAGE_FORMAT_UNSUPPORTED` or `STORAGE_IO`.
  */
-export function surveyStore(fileSystem: FileSystem, directory: string): StoreSurvey {
+export function inspectStore(fileSystem: FileSystem, directory: string): StoreInspection {
   const files = listFiles(fileSystem, directory);
   const isStore = files.some(({ kind }) => !['lock', 'ballast', 'ignored', 'foreign'].includes(kind));
   if (!isStore) throw storeMissing(directory);
@@ -57,7 +57,7 @@ export function surveyStore(fileSystem: FileSystem, directory: string): StoreSur
   return { directory, files, manifest, manifestPath, damagedManifest: damaged };
 }
 
-function listFiles(fileSystem: FileSystem, directory: string): SurveyedFile[] {
+function listFiles(fileSystem: FileSystem, directory: string): InspectedFile[] {
   let names: string[];
   try {
     names = fileSystem.list(directory);
@@ -77,8 +77,8 @@ function listFiles(fileSystem: FileSystem, directory: string): SurveyedFile[] {
 }
 
 /** The surveyed files by kind. */
-export function scanOf(files: readonly SurveyedFile[]): DirectoryScan {
-  const idsOf = (wanted: SurveyedFile['kind']): number[] =>
+export function scanOf(files: readonly InspectedFile[]): DirectoryScan {
+  const idsOf = (wanted: InspectedFile['kind']): number[] =>
     files.flatMap(({ kind, id }) => (kind === wanted ? [id!] : []));
   return {
     manifests: idsOf('manifest'),

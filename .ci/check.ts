@@ -9,6 +9,7 @@
 
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
+import { changedFiles, isAffected } from '../packages/repo-tests/runner/affected.ts';
 import { type EndedProgram, type Program, runSideBySide } from './side-by-side.ts';
 
 interface Gate extends Program {
@@ -16,6 +17,8 @@ interface Gate extends Program {
   readonly of: 'sources' | 'build' | 'tarballs';
   /** Whether it checks a platform or the packaging, or takes too long for every change. */
   readonly isForRelease?: boolean;
+  /** If set, it runs unasked only when the change since `HTKV_BASE` can affect one of these packages. */
+  readonly subjects?: readonly string[];
 }
 
 const build: Program = { name: 'build', command: ['pnpm', 'build'] };
@@ -28,7 +31,12 @@ const tools: Program = {
 
 const gates: readonly Gate[] = [
   { name: 'released', of: 'build', command: ['node', '.ci/check-released.ts'] },
-  { name: 'browser', of: 'build', command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'browser'] },
+  {
+    name: 'browser',
+    of: 'build',
+    subjects: ['packages/cli', 'packages/server'],
+    command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'browser'],
+  },
   { name: 'tidy', of: 'build', command: ['pnpm', 'exec', 'vitest', 'run', '--mode', 'tidy'] },
   {
     name: 'path-length',
@@ -106,8 +114,11 @@ const names = [build, ...gates].map(({ name }) => name);
 const unknown = wanted.filter((name) => !names.includes(name));
 if (unknown.length > 0) throw new RangeError(`expected ${names.join(', ')}, got ${unknown.join(', ')}`);
 
-const chosen = gates.filter(({ name, isForRelease = false }) =>
-  wanted.length === 0 ? isForRelease === values.release : wanted.includes(name),
+const changed = changedFiles();
+const chosen = gates.filter(({ name, isForRelease = false, subjects }) =>
+  wanted.length === 0
+    ? isForRelease === values.release && subjects?.some((folder) => isAffected(folder, changed)) !== false
+    : wanted.includes(name),
 );
 const needsBuild = wanted.includes(build.name) || chosen.some((gate) => gate.of !== 'sources');
 const preparations = [

@@ -22,6 +22,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          fetch-depth: 0
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 24
@@ -29,6 +30,8 @@ jobs:
       # Ubuntu keeps user namespaces from programs without a profile; the tests of locks and clusters need them.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
+        env:
+          HTKV_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
 
   systems:
     name: Install, tour and tests on ${{ matrix.system }}

@@ -47,6 +47,8 @@ jobs:
       # Ubuntu keeps user namespaces from programs without a profile; the tests of locks and clusters need them.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
+        env:
+          HTKV_BASE: ''
 
   select-mode:
     name: Decide what there is to do

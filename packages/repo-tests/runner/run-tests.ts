@@ -3,9 +3,12 @@
  * `dist` every test that can: a thread or a program that loads a few bundles starts in a fifth of the time, and the tests start hundreds.
  */
 import { spawnSync } from 'node:child_process';
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 
 import { NATS_SERVER } from '../development/nats-servers.ts';
 import { PGBOUNCER, POSTGRES_BIN } from '../development/postgres-programs.ts';
+import { changedFiles, folderOf, isAffected } from './affected.ts';
 import { root, runCommand, runScript } from './run-command.ts';
 import { SLOW_FILES } from './slow-files.ts';
 
@@ -23,8 +26,22 @@ function prepareAll(): string[] {
     console.log('PostgreSQL was not found, so its tests are skipped. See DEVELOPERS.md to install it.');
   else if (isFullScale && PGBOUNCER === undefined)
     console.log('pgbouncer was not found, so its tests are skipped. See DEVELOPERS.md to install it.');
-  const skipped = isFullScale ? [] : ['**/*.costly.*', ...SLOW_FILES];
+  const skipped = isFullScale ? unaffectedSlowFiles() : ['**/*.costly.*', ...SLOW_FILES];
   return ['--mode=all', ...skipped.map((pattern) => `--exclude=${pattern}`)];
+}
+
+/** Those that the change since `HTKV_BASE` cannot affect. A file that names a page always runs. */
+function unaffectedSlowFiles(): string[] {
+  const changed = changedFiles();
+  const costly = globSync('{packages,apps}/*/test/**/*.costly.*', { cwd: root }).map((path) =>
+    path.replaceAll('\\', '/'),
+  );
+  const skipped = [...Map.groupBy([...costly, ...SLOW_FILES], folderOf)]
+    .flatMap(([folder, paths]) => (isAffected(folder, changed) ? [] : paths))
+    .filter((path) => !readFileSync(join(root, path), 'utf8').includes('.md'));
+  if (skipped.length > 0)
+    console.log(`Skipping ${skipped.length} slow files that the change since HTKV_BASE cannot affect.`);
+  return skipped;
 }
 
 await runScript(() => {

@@ -87,7 +87,12 @@ test("a write changes nothing inside the application's schema", async () => {
   const [refinement, action] = [z.refine(isOk), v.check(Boolean)];
   const schema = z.object({ code: z.string().check(refinement) });
   const [{ _zod: outer }, { _zod: inner }] = [schema, refinement];
-  const members = (): unknown[] => [outer.run, inner.check, { ...inner.def }, action.requirement];
+  const members = (): unknown[] => [
+    Reflect.get(outer, 'run'),
+    Reflect.get(inner, 'check'),
+    { ...inner.def },
+    action.requirement,
+  ];
   // zod itself replaces a function at its first run.
   await schema.parseAsync(DOCUMENT);
   const before = members();

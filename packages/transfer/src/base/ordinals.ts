@@ -2,7 +2,13 @@
 import { managedFolderOf } from '@htkv/store/internal';
 
 import { tooLarge, type HeapLimits } from './heap-limits.ts';
-import type { TransferEntry } from './transfer-entry.ts';
+
+/** The part of an entry that gives its position. */
+interface Numbered {
+  readonly key: Uint8Array;
+  readonly ordinal?: number | undefined;
+  readonly total?: number | undefined;
+}
 
 /** Sums, because the entries of a folder may come in any order. */
 interface Tally {
@@ -30,7 +36,7 @@ export class Ordinals {
   }
 
   /** Throws `MalformedFile` if the folders exceed `limits`. */
-  add({ key, ordinal, total = 0 }: TransferEntry, limits: HeapLimits): void {
+  add({ key, ordinal, total = 0 }: Numbered, limits: HeapLimits): void {
     const folder = managedFolderOf(key);
     if (folder === undefined) return;
     let tally = this.#folders.get(folder);

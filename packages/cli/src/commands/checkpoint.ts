@@ -1,8 +1,7 @@
 /** `checkpoint`: saves the index of a store beside its log, so that the next opening reads only what comes after. */
 import type { Command } from 'commander';
-import { CodedError, type SingleNodeEngine } from '@htkv/engine';
+import type { SingleNodeEngine } from '@htkv/engine';
 import { repairOrder } from '@htkv/engine/internal';
-import type { LinkedStore } from '@htkv/shared-store/internal';
 
 import {
   addAnyStoreCommand,
@@ -33,7 +32,7 @@ export const addCheckpoint: CommandDefinition = (program, context) => {
       const location = storeLocationOf(command, context, directory);
       const { checkpointId, keys, bytes } =
         typeof location === 'string'
-          ? await maintainOrAsk(context, location, save, askOwner)
+          ? await maintainOrAsk(context, location, save, (store, signal) => store.checkpoint(signal))
           : await askJson<Checkpoint>(location, 'POST', 'checkpoint');
       if (options.json === true) {
         await stdout.writeJson({ checkpointId, keys, bytes });
@@ -48,13 +47,4 @@ export const addCheckpoint: CommandDefinition = (program, context) => {
 async function save(engine: SingleNodeEngine): Promise<Checkpoint> {
   await repairOrder(engine);
   return engine.checkpoint();
-}
-
-async function askOwner(store: LinkedStore, signal: AbortSignal): Promise<Checkpoint> {
-  const checkpoint = await store.checkpoint(signal);
-  if (checkpoint !== undefined) return checkpoint;
-  throw new CodedError(
-    'STORAGE_LOCKED',
-    'the process that has the store open runs version 0.7.0 or earlier, which takes checkpoints only by itself; upgrade or stop that process',
-  );
 }

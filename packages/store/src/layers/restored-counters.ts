@@ -16,6 +16,7 @@ export interface RestoredReplica extends Counters {
 
 export const RESTORED_REPLICA_FILE = '.restored';
 
+/** The margin if the clock cannot tell how far the original has got. */
 const SKIP_MIN = 2 ** 32;
 /** Faster than any store is written, so that a later restore of the same state starts higher. */
 const SKIP_PER_MS = 2000;
@@ -27,7 +28,10 @@ export function countersAfter(used: readonly Counters[], time: number, now: numb
     SKIP_PER_MS * Math.max(0, Math.floor(now - Math.max(start, SKIP_SINCE)));
   const after = (name: keyof Counters): number => {
     const last = Math.max(...used.map((each) => each[name]));
-    return Math.min(Number.MAX_SAFE_INTEGER, Math.max(last + SKIP_MIN + growthSince(time), growthSince(0)));
+    const [reachable, byClock] = [last + growthSince(time), growthSince(0)];
+    // A margin would put it ahead of the clock, and so above a later restore of an older state.
+    if (now > time && reachable <= byClock) return byClock;
+    return Math.min(Number.MAX_SAFE_INTEGER, Math.max(reachable + SKIP_MIN, byClock));
   };
   return { sequence: after('sequence'), version: after('version') };
 }

@@ -97,9 +97,8 @@ export async function isDispensable(
 
 /** Whether the nodes of `reports` together hold every value. */
 function haveAllValues(reports: readonly NodeReport[], copies: number): boolean {
-  return reports.some(({ whole, members, valuesElsewhere, isDamaged }) => {
-    if (whole === undefined || isDamaged) return false;
-    if (members === undefined) return valuesElsewhere === 0;
+  return reports.some(({ whole, members, isDamaged }) => {
+    if (members === undefined || isDamaged) return false;
     const lacking = members.filter(
       (member) => !reports.some((report) => report.node === member && report.whole === whole),
     );

@@ -18,5 +18,5 @@ test('its entry points need nothing of Node, and no package but the state machin
     }
   }
   expect(files.size).toBeGreaterThan(20);
-  expect([...packages]).toEqual(['@htkv/state']);
+  expect([...packages].toSorted()).toEqual(['@htkv/state', '@htkv/state/internal']);
 });

@@ -2,8 +2,7 @@
 import { openQueue, type Queue } from '@htkv/coordination';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { until } from '@htkv/development/real-time';
-import { SingleNodeEngine, type KvStore } from '@htkv/engine';
-import { BaseStore } from '@htkv/store';
+import { BaseStore, SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 const JOBS = Array.from({ length: 24 }, (_, job) => job);

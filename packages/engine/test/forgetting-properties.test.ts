@@ -6,8 +6,8 @@
  */
 import { scaled } from '@htkv/development/trials';
 import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
-import { decodeCommand, digestState, KvState, type StateView } from '@htkv/state';
-import { isStamped, MemoryEntries } from '@htkv/state/internal';
+import { decodeCommand, digestState, KvState, MemoryEntries, type StateView } from '@htkv/state';
+import { isStamped } from '@htkv/state/internal';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 

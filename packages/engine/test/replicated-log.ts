@@ -15,15 +15,16 @@ import {
   decodeCommand,
   encodeCommand,
   KvState,
+  MemoryEntries,
   stampCommand,
   VersionCounter,
   type ApplyOutcome,
   type BatchCommand,
   type Command,
   type SingleCommand,
+  type StateMachineOptions,
   type StateView,
 } from '@htkv/state';
-import { MemoryEntries, type StateMachineOptions } from '@htkv/state/internal';
 
 type Store = CommandSubmitter & SnapshotProvider;
 type Outcomes = ApplyOutcome | readonly ApplyOutcome[];

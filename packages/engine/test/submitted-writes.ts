@@ -46,11 +46,7 @@ export class SubmittedWrites {
   readonly #transactions: SubmittedTransactions;
 
   /** A write must be visible in `reader` once `submitter` has resolved it. A `ttl` is relative to `now`. */
-  constructor(
-    reader: KvReader & Pick<KvEngine, 'snapshot'>,
-    submitter: CommandSubmitter,
-    now: () => number = () => Date.now(),
-  ) {
+  constructor(reader: KvReader & Pick<KvEngine, 'snapshot'>, submitter: CommandSubmitter, now: () => number) {
     this.#reader = reader;
     this.#submitter = submitter;
     this.#now = now;

@@ -1,5 +1,6 @@
 /** A store as one process sees it, which can be killed, be cut off, or lose the response to a write. */
 import {
+  BaseStore,
   CodedError,
   type Commit,
   type CommitOptions,
@@ -11,7 +12,6 @@ import {
   type StoreSupport,
   type StoreWatch,
 } from '@htkv/engine';
-import { BaseStore } from '@htkv/store';
 
 export class MortalStore extends BaseStore {
   state: 'alive' | 'cut off' | 'killed' = 'alive';

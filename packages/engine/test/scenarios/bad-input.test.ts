@@ -435,7 +435,7 @@ describe('arguments', () => {
   );
 
   test.for([null, 5, []])('as the options of a transaction over a log: %s', async (given) => {
-    const writes = new SubmittedWrites(engine, engine);
+    const writes = new SubmittedWrites(engine, engine, () => 1_000);
     const refused = writes.transaction((tx) => tx.put('a', '1'), untyped(given));
     expectRefusal(await rejectionOf(refused), /options must be an object/);
     expectUnchanged();

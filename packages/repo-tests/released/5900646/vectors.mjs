@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 
 import { encodings, prefixed } from 'hightower-kv';
 import { ShardedStore } from 'hightower-kv/sharding';
-import { decodeCommand, systemKey } from 'hightower-kv/state';
+import { systemKey } from '@htkv/state/internal';
+import { decodeCommand } from 'hightower-kv/state';
 
 import { openEngine } from '../lib/contents.mjs';
 

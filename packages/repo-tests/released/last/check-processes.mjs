@@ -6,7 +6,8 @@ import assert from 'node:assert/strict';
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 
-import { lockHolderOf } from 'hightower-kv';
+import { lockHolderOf } from '@htkv/engine/internal';
+import { open } from 'hightower-kv';
 
 import { ENTRIES } from '../5ecbe38f/values.ts';
 import { finish, freshFolder, holds, includes } from '../lib/checks.mjs';
@@ -114,5 +115,12 @@ await withServer(['--open'], { DATA_DIR: freshFolder(), HTTP_HOST: '127.0.0.1' }
     assert.deepEqual(await db.getMany(['a', 'b']), [undefined, 2]);
     assert.equal(await clearing.clear(), 1);
   });
+});
+await holds('two versions in one thread share no store', async () => {
+  const dataDir = freshFolder();
+  await using owner = await (await import(BUNDLE)).open(dataDir, OPTIONS);
+  await owner.putMany(ENTRIES);
+  await assert.rejects(open(dataDir, OPTIONS), REFUSAL);
+  assert.deepEqual(await owner.entries().toArray(), ENTRIES);
 });
 finish();

@@ -10,8 +10,7 @@ export { atomicityOf, cancelsBatch, hasCondition, isCancelled } from '../command
 export { decide } from '../machine/decide.ts';
 export { BEFORE_EVERY_EXPIRY, isExpired, isForgotten, isPresent } from '../command/entry.ts';
 export { keyText } from '../bytes/key-text.ts';
-export { MemoryEntries } from '../machine/memory-entries.ts';
-export type { BatchEvaluation, Evaluation, StateMachineOptions } from '../machine/state-machine.ts';
+export type { BatchEvaluation, Evaluation } from '../machine/state-machine.ts';
 export { StateMachine } from '../machine/state-machine.ts';
 export { recordsInOrder } from '../snapshot/serialize-snapshot.ts';
 export { nextVersion } from '../machine/version-counter.ts';

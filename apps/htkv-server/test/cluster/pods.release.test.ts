@@ -1,6 +1,6 @@
 /**
  * Proves that the manifests of `k8s/` and the manual's procedures for them work, by running the pods as processes in
- * namespaces. Builds the log server, and the program from the sources and from the commit of 0.4.0. Requires user
+ * namespaces. Builds the log server, and the program from the sources and from the commit of 0.9.0. Requires user
  * namespaces, iproute2, Go, npm and the git history.
  */
 import { execFileSync, spawn } from 'node:child_process';
@@ -18,7 +18,7 @@ const root = join(import.meta.dirname, '../../../..');
 /** Commands that print a tar archive of the sources. */
 const SOURCES = {
   current: 'git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T -',
-  released: 'git archive 21aa9dc',
+  released: 'git archive d4cbd00a',
 };
 /** The steps of the Dockerfile, without the S3 client. */
 const BUILD =
@@ -45,7 +45,7 @@ describe.runIf(has('linux'))('the shipped manifests', () => {
     ['start, restart and scale under writes', 'operate'],
     ['take new passwords with any characters', 'passwords'],
     ['restore a backup although the empty pods start first', 'restore'],
-    ['upgrade 0.4.0 under writes', 'upgrade'],
+    ['upgrade 0.9.0 under writes', 'upgrade'],
   ] as const)('%s', async ([, scenario]) => {
     // All pods end with the PID namespace.
     const namespaces = ['--map-root-user', '--net', '--pid', '--mount-proc', '--kill-child'];

@@ -10,7 +10,7 @@ import { decodeText } from '../input/key-bytes.ts';
 /** Part of the stored format. */
 const BUCKETS = 4096;
 /** No id begins with it. */
-export const BUCKET_PREFIX = '~';
+const BUCKET_PREFIX = '~';
 
 type Bucket = Pick<Entry, 'value' | 'expiresAt'>;
 

@@ -59,7 +59,7 @@ async function readSnapshot(
     } catch (error) {
       if (!reads.isLost) throw error;
     } finally {
-      reads.release(false);
+      reads.release();
     }
   }
 }

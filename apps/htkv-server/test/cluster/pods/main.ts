@@ -70,7 +70,7 @@ const SCENARIOS: Record<string, () => Promise<void>> = {
     await deploy(released);
     assert.match(
       await kubernetes.run('kubectl exec htkv-0 -- node dist/htkv-server.js --version'),
-      /0\.4\.0/,
+      /0\.9\.0/,
     );
     await underWrites(() => apply(current));
     for (const { options } of pods.values()) assert.equal(options.app, join(current, 'app'));

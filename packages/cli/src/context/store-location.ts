@@ -108,12 +108,12 @@ export async function changeOrJoin<Result>(
     return await alone(() => void (isOpen = true));
   } catch (error) {
     if (isOpen || errorCode(error) !== 'STORAGE_LOCKED') throw error;
-    const { isShared } = await import('@htkv/shared-store/internal');
+    const { isShared, OtherProtocol } = await import('@htkv/shared-store/internal');
     if (!isShared(dataDir)) throw notShared(error);
     const { openShared } = await import('@htkv/shared-store');
     const store = await openShared({ dataDir, createIfMissing: false, timeoutMs: TAKEOVER_MS }).catch(
       (cause: unknown) => {
-        throw notShared(cause);
+        throw cause instanceof OtherProtocol ? cause : notShared(cause);
       },
     );
     try {

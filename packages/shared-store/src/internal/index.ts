@@ -3,3 +3,4 @@ export { isShared } from '../member/socket-link.ts';
 export { Membership } from '../member/membership.ts';
 export { LinkedStore } from '../member/shared-store.ts';
 export { SharedBackupPort } from '../member/backup-port.ts';
+export { OtherProtocol } from '../protocol/requests.ts';

@@ -1,6 +1,6 @@
 /**
  * Handles one write of a group as if it had come in a request of its own: with the same limit, permissions, `Idempotency-Key`,
- * metrics and audit log. So a client may send it again alone or in another group, also to an older server.
+ * metrics and audit log. So a client may send it again alone or in another group.
  */
 import type { FastifyRequest } from 'fastify';
 

@@ -12,7 +12,7 @@ import { NO_BUCKET } from '@htkv/tiering/internal';
 
 import { checkMasterKey, masterKeyNeeded } from '../access/master-key-check.ts';
 import type { ServedStore } from '../base/served-store.ts';
-import { openTier, probeBucket, type TierSettings } from '../serve/open-tier.ts';
+import { openTier, probeBucket } from '../serve/open-tier.ts';
 import { serveStore } from '../serve/serve-store.ts';
 import { httpThreadData, runHttpThread } from '../threads/http-thread.ts';
 import { serveInThreads } from '../threads/serve-in-threads.ts';
@@ -162,7 +162,7 @@ async function serve(
     await checkMasterKey(auth);
     const needsKey = settings !== undefined && auth === undefined && server.isOpen !== true;
     if (needsKey && engine.count({ prefix: AUTH_KEYS.apiKeys, limit: 1 }) > 0) throw masterKeyNeeded();
-    const served = await withTier(engine, wanted, warn);
+    const served: ServedStore = wanted === undefined ? engine : await openTier(engine, wanted);
     const tier = served === engine ? undefined : wanted;
     if (tier === undefined && engine.stats().hasValuesOutside) {
       warn(`some values are offloaded to a bucket and cannot be read; set ${NO_BUCKET}`);
@@ -196,22 +196,5 @@ async function serve(
     // After a failed start, which has its own error.
     await backup?.close({ timeoutMs: 0 }).catch(() => undefined);
     await engine?.close();
-  }
-}
-
-async function withTier(
-  engine: SingleNodeEngine,
-  tier: TierSettings | undefined,
-  warn: (message: string) => void,
-): Promise<ServedStore> {
-  if (tier === undefined) return engine;
-  try {
-    return await openTier(engine, tier);
-  } catch (error) {
-    // Released versions ignored a bucket with keys and no endpoint, so a server that has these and no S3 client still starts.
-    const wasIgnored = tier.endpoint === undefined && tier.credentials !== 'default-chain';
-    if (!wasIgnored || errorCode(error) !== 'TIERING_CLIENT_MISSING') throw error;
-    warn(`S3_BUCKET has no effect: ${(error as Error).message}`);
-    return engine;
   }
 }

@@ -283,7 +283,7 @@ export function addBackupRoute(server: HttpServer, context: ServerContext): void
     },
     exposeHeadRoute: false,
     handler: async ({ exchange, query: { withValues = true, skipDamaged = false, ...others } }, reply) => {
-      // Other parameters are ignored, as released, but this mistake would give another backup than the one wanted.
+      // Other parameters are ignored, but this mistake would give another backup than the one wanted.
       if (Object.keys(others).some((name) => /value/i.test(name)))
         throw invalidRequest('unknown query parameter; did you mean withValues?');
       if (skipDamaged && cluster !== undefined)

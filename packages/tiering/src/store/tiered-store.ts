@@ -143,8 +143,7 @@ export class TieredStore extends TieredView {
         'takeFullSnapshot is not supported on a tier over a prefixed view or a sharded store; copy its entries with entries() instead',
       );
     const snapshot: PortableSnapshot = await engine.takeSnapshot({
-      // An engine of 0.3.0 refuses this option.
-      ...(skipDamaged === true && { skipDamaged }),
+      skipDamaged,
       valueOf: async (key, entry) => {
         if (entry.outside !== true) return entry;
         // Only the version of an expired entry still counts, and its object may be gone.

@@ -4,11 +4,6 @@ const [BYTES, TEXT, ARRAY] = [2, 3, 4];
 /** In the low bits of a header: its number follows in 1, 2, 4 or 8 bytes. */
 const [ONE_BYTE, EIGHT_BYTES] = [24, 27];
 
-/** At least as many values as decoding `bytes` allocates. Stops counting above `most`. */
-export function countCborValues(bytes: Uint8Array, most: number): number {
-  return measureCbor(bytes, most).values;
-}
-
 export interface CborSize {
   readonly values: number;
   readonly textBytes: number;
@@ -16,7 +11,7 @@ export interface CborSize {
   readonly end: number;
 }
 
-/** As {@link countCborValues}, with the lengths. */
+/** Counts at least as many values as decoding `bytes` allocates, and stops above `most`. */
 export function measureCbor(bytes: Uint8Array, most: number): CborSize {
   let offset = 0;
   let [headers, elements, textBytes] = [0, 0, 0];

@@ -13,7 +13,6 @@ export {
 export type { TransferEntry } from '../base/transfer-entry.ts';
 export { CborEntries } from '../cbor/cbor-entries.ts';
 export type { CborCodec } from '../cbor/cbor-entries.ts';
-export { countCborValues } from '../cbor/cbor-size.ts';
 export { CBOR_FORM, cborPieces } from '../cbor/cbor-writer.ts';
 export { counterEntry, counterIn, counterOf, raiseCounter, withCounter } from '../counter/version-counter.ts';
 export { cellOf, firstCellOf, hasInnerFormula } from '../csv/csv-cells.ts';

@@ -17,16 +17,19 @@ const bytesOf = (key: string): Uint8Array => Buffer.from(key, 'latin1');
 export class AccessRecords {
   /** The prefixes of the views that have users; empty for the store itself. */
   readonly #views: readonly string[];
+  /** Whether the restored store has users. */
+  readonly hadUsers: boolean;
   readonly #restored: ReadonlyMap<string, number>;
   readonly #later = new Map<string, Entry>();
 
-  private constructor(views: readonly string[], restored: ReadonlyMap<string, number>) {
+  private constructor(views: readonly string[], restored: ReadonlyMap<string, number>, hadUsers: boolean) {
+    this.hadUsers = hadUsers;
     this.#views = views;
     this.#restored = restored;
   }
 
-  /** Undefined if the restored store has no users. O(keys). */
-  static async of(engine: SingleNodeEngine): Promise<AccessRecords | undefined> {
+  /** O(keys). */
+  static async of(engine: SingleNodeEngine): Promise<AccessRecords> {
     const [views, slices] = [new Set<string>(), Slices.ofLongWork()];
     for (const key of engine.keys()) {
       const text = textOf(key);
@@ -34,18 +37,25 @@ export class AccessRecords {
       if (text.includes(AUTH_KEYS.users) && engine.has(bytesOf(view + AUTH_KEYS.secret))) views.add(view);
       if (slices.isOver) await slices.pause();
     }
-    if (views.size === 0) return undefined;
+    const hadUsers = views.size > 0;
+    // Its first user may come later, and a server that finds none needs no token.
+    if (!hadUsers) views.add('');
     const restored = new Map<string, number>();
     for (const view of views)
       for (const { gte, lt } of AUTH_KEY_RANGES)
         for (const [key, version] of engine.versions({ gte: bytesOf(view + gte), lt: bytesOf(view + lt) }))
           restored.set(textOf(key), version);
-    return new AccessRecords([...views], restored);
+    return new AccessRecords([...views], restored, hadUsers);
+  }
+
+  /** Whether the restored or the later state has had users. Otherwise their keys belong to the application. */
+  get hasUsers(): boolean {
+    return this.hadUsers || this.#later.has(AUTH_KEYS.secret);
   }
 
   /** For the records of another later state. */
   blank(): AccessRecords {
-    return new AccessRecords(this.#views, this.#restored);
+    return new AccessRecords(this.#views, this.#restored, this.hadUsers);
   }
 
   /** Takes the restored store for the later state. */
@@ -95,7 +105,7 @@ export class AccessRecords {
 
   /** Throws `STORAGE_VALUE_OUTSIDE` if a change cannot be made. */
   get hasChanged(): boolean {
-    return this.#changes.length > 0;
+    return this.hasUsers && this.#changes.length > 0;
   }
 
   get #changes(): (

@@ -267,18 +267,20 @@ class Restore {
     restored: Branch,
   ): Promise<AccessRecords | undefined> {
     const { at, line, restoreUsers, now } = this.#goal;
-    const latest = successorOf(catalog, restored);
+    const successor = successorOf(catalog, restored);
     const isAtEnd = at >= restored.tip.time;
-    if (restoreUsers || (latest === restored && isAtEnd)) return undefined;
+    if (restoreUsers || (successor === restored && isAtEnd)) return undefined;
     const access = await AccessRecords.of(engine);
-    if (access === undefined) return undefined;
-    if (latest === undefined) throw usersUnknown(`the timelines ${catalog.conflicts.join(', ')} conflict`);
+    if (successor === undefined && access.hadUsers)
+      throw usersUnknown(`the timelines ${catalog.conflicts.join(', ')} conflict`);
+    const latest = successor ?? restored;
     try {
       if (latest === restored || (line === undefined && descendsFrom(catalog, latest, restored)))
         await this.#readAccess(access, catalog, latest);
       else {
         if (isAtEnd) access.seeRestored(engine);
         else await this.#readAccess(access, catalog, restored);
+        if (!access.hasUsers) return undefined;
         const other = access.blank();
         await this.#readAccess(other, catalog, latest);
         if (await access.isEndedIn(other, now))
@@ -290,6 +292,8 @@ class Restore {
     } catch (error) {
       const code = errorCode(error) ?? '';
       if (code === 'BACKUP_USERS_UNKNOWN' || !UNREADABLE.test(code)) throw error;
+      // A store without users must stay restorable up to any damage.
+      if (!access.hasUsers) return undefined;
       throw usersUnknown((error as Error).message, error);
     }
   }

@@ -88,6 +88,27 @@ test.for(['a store', 'a view', 'a cluster'])(
   },
 );
 
+test.for([true, false])(
+  'a restore to a time before the first user gets the latest ones, if there are any: %s',
+  async (hasUser) => {
+    const from = new MemoryObjects();
+    await using first = await open();
+    const backup = await continuousBackup(first, { to: from });
+    await first.put('order', 'early');
+    await backup.flush();
+    const at = systemTime();
+    await until(() => systemTime() > at + 1);
+    await first.delete('order');
+    // Without users, this key is the application's.
+    if (hasUser) await createArgon2AesGcmAuth(first, KEY).createUser('ada', NEW);
+    else await first.put('auth/user/1', 'later');
+    await backup.close();
+    await using engine = await restored({ from, at });
+    expect([engine.has('order'), engine.count({ prefix: 'auth/user/' })]).toEqual([true, Number(hasUser)]);
+    expect(await createArgon2AesGcmAuth(engine, KEY).verifyPassword('ada', NEW)).toBe(hasUser);
+  },
+);
+
 test('an earlier timeline gets the users of its successor, and is refused if those are unknown', async () => {
   await using first = await open();
   const { from, at, accessIn } = await history(first, first);

@@ -1,5 +1,5 @@
 /** Proves that an autosave neither replaces nor prunes the files of another storage, and continues those that it has loaded. */
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { until } from '@htkv/development/real-time';
@@ -105,6 +105,22 @@ test('a storage in memory continues the files of the one whose only copy it has 
   await run(options, create);
   await (await StorageManager.open({ ...options, namespaceAutosave: [] })).close();
   await expect(run(options)).resolves.toBeUndefined();
+});
+
+test('a copy of a closed directory is refused, and the original continues, also under a new name', async () => {
+  const [folder, snapshotDir] = [freshDirectory(), freshDirectory()];
+  const at = (name: string): StorageOptions => ({
+    dataDir: join(folder, name),
+    engine: SMALL,
+    snapshotDir,
+    managerAutosave,
+  });
+  await run(at('original'), create);
+  cpSync(join(folder, 'original'), join(folder, 'copy'), { recursive: true });
+  for (let start = 0; start < 2; start += 1) await expect(run(at('copy'))).rejects.toMatchObject(FOREIGN);
+  await run(at('original'));
+  renameSync(join(folder, 'original'), join(folder, 'renamed'));
+  await expect(run(at('renamed'))).resolves.toBeUndefined();
 });
 
 test('keep prunes only the files of its storage', async () => {

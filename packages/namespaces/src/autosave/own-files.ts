@@ -1,8 +1,11 @@
 /**
  * Tells the snapshot files of a storage from those of another, which an autosave must neither replace nor prune. A file is its own
  * if the storage has saved it, or has loaded that file or a later one of the same origin. A copy of the storage has the same ids, so
- * each save first records a serial number, which a copy lacks if it was made before.
+ * a
+ * directory records its place, and each save first records a serial number, which a copy lacks if it was made before.
  */
+import { realpath, stat } from 'node:fs/promises';
+import { hostname } from 'node:os';
 import { CodedError, errorCode } from '@htkv/state';
 
 import type { CatalogEntry, Listed, Loaded, NamespaceCatalog } from '../backing/catalog.ts';
@@ -14,6 +17,14 @@ interface Identity {
   readonly id: string;
   /** Whether the storage already had namespaces, and so may have files of 0.9.0 or earlier, which name no origin. */
   readonly isUpgraded: boolean;
+  readonly place?: Place | undefined;
+}
+
+/** A directory keeps its inode when it is renamed or mounted elsewhere, and its path when it is restored. A copy keeps neither. */
+interface Place {
+  readonly inode: string;
+  /** With the name of the host. */
+  readonly path: string;
 }
 
 const IDENTITY = 'autosave/identity';
@@ -29,6 +40,9 @@ export class OwnFiles {
   readonly #loaded = new Map<string, Loaded>();
   #identity: Identity | undefined;
   #hadNamespaces = false;
+  #place: Place | undefined;
+  /** Set while the stored identity names another place. */
+  #hasMoved = false;
 
   constructor(catalog: NamespaceCatalog, files: SnapshotFiles) {
     this.#catalog = catalog;
@@ -36,9 +50,9 @@ export class OwnFiles {
   }
 
   /** A storage in memory continues the one that has saved its `onlyCopy`. */
-  async open(isInMemory: boolean, onlyCopy: string | undefined): Promise<void> {
+  async open(isInMemory: boolean, onlyCopy: string | undefined, dataDir: string | undefined): Promise<void> {
     this.#hadNamespaces = this.#catalog.names.length > 0;
-    if (!isInMemory) return void (this.#identity = await this.#readIdentity());
+    if (!isInMemory) return this.#openStored(dataDir);
     const saved = onlyCopy === undefined ? undefined : (await this.#headersOf(onlyCopy))[0]?.storage;
     const id = saved?.startsWith(IN_MEMORY) === true ? saved : IN_MEMORY + crypto.randomUUID();
     this.#identity = { id, isUpgraded: false };
@@ -47,10 +61,17 @@ export class OwnFiles {
   /** Stores an identity unless there is one, so that opening without an autosave writes nothing. */
   async identify(): Promise<void> {
     const { records } = this.#catalog;
-    if (this.#identity !== undefined || !records.supports.writes) return;
+    if (!records.supports.writes) return;
+    if (this.#hasMoved) {
+      const value = JSON.stringify(this.#identity);
+      await records.commit([{ type: 'set', key: IDENTITY, value }], { durability: 'disk', freesRoom: true });
+      this.#hasMoved = false;
+    }
+    if (this.#identity !== undefined) return;
     const value = JSON.stringify({
       id: crypto.randomUUID(),
       isUpgraded: this.#hadNamespaces,
+      place: this.#place,
     } satisfies Identity);
     // Another process may be first. A damaged record leaves the ids of the namespaces to go by.
     await orDamage(() =>
@@ -113,6 +134,16 @@ export class OwnFiles {
     return true;
   }
 
+  async #openStored(dataDir: string | undefined): Promise<void> {
+    const stored = (this.#identity = await this.#readIdentity());
+    const place = (this.#place = dataDir === undefined ? undefined : await placeOf(dataDir));
+    if (stored === undefined || place === undefined) return;
+    const [hasInode, hasPath] = [stored.place?.inode === place.inode, stored.place?.path === place.path];
+    const isCopy = stored.place !== undefined && !hasInode && !hasPath;
+    this.#identity = isCopy ? { id: crypto.randomUUID(), isUpgraded: false, place } : { ...stored, place };
+    this.#hasMoved = !hasInode || !hasPath;
+  }
+
   async #hasSaved(filename: string, { name, id, storage, serial }: SavedHeader): Promise<boolean> {
     if (id !== undefined && this.unnamed.has(id)) return true;
     const isOwnId = storage !== undefined && storage === this.#identity?.id;
@@ -153,4 +184,9 @@ export class OwnFiles {
     if (bytes === undefined || isUnreadableKey(bytes)) return undefined;
     return JSON.parse(new TextDecoder().decode(bytes)) as Identity;
   }
+}
+
+async function placeOf(directory: string): Promise<Place> {
+  const { ino } = await stat(directory, { bigint: true });
+  return { inode: String(ino), path: `${hostname()}:${await realpath(directory)}` };
 }

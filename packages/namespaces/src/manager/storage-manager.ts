@@ -109,7 +109,7 @@ export class StorageManager {
       if (isInMemory(options) && options.managerAutosave !== undefined)
         storage.#onlyCopy = new OnlyCopy(storage.#files, options.managerAutosave.filename);
       if (options.snapshotDir !== undefined)
-        await storage.#own.open(isInMemory(options), storage.#onlyCopy?.filename);
+        await storage.#own.open(isInMemory(options), storage.#onlyCopy?.filename, options.dataDir);
       await storage.#onlyCopy?.loadInto(storage);
       await storage.startMissingAutosaveTasks();
     } catch (error) {

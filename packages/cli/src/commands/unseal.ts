@@ -36,7 +36,7 @@ export const addUnseal: CommandDefinition = (program, context) => {
             wasSealed ? 'the store now opens, and may lack data' : 'the store is not an unfinished copy',
           );
         }
-        const target = await unseal(location);
+        const target = await unseal(location, true);
         if (options.json === true) return context.stdout.writeJson({ wasSealed: target !== undefined });
         return say(
           context,

@@ -1,7 +1,15 @@
 /** The seal that `copy --finish` puts on its source, so that no write is acknowledged there that the target would lack. */
-import { errorCode, SingleNodeEngine } from '@htkv/engine';
+import { errorCode, SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { encodeSeal, sealedFor } from '@htkv/engine/internal';
-import { COPY_KEYS, copyUnfinished, FOR_COPY, storeSealed } from '@htkv/store/internal';
+import {
+  COPY_KEYS,
+  copyUnfinished,
+  countersAfter,
+  FOR_COPY,
+  isPostgresUrl,
+  storeSealed,
+} from '@htkv/store/internal';
+import { counterOf, raiseCounter } from '@htkv/transfer/internal';
 
 import { withPostgres, type PostgresLocation } from '../context/postgres-location.ts';
 import { storeIdOf } from '../store/store-id.ts';
@@ -14,6 +22,7 @@ type Location = string | PostgresLocation;
 interface Seal {
   /** Where the store has moved. */
   readonly target: string | undefined;
+  readonly store: KvStore;
   readonly set: (target: string | undefined) => Promise<unknown>;
 }
 
@@ -26,10 +35,17 @@ export function seal(location: Location, target: string): Promise<boolean> {
   });
 }
 
-/** Resolves with the location for which the store was sealed. */
-export function unseal(location: Location): Promise<string | undefined> {
-  return withSeal(location, false, async ({ target, set }) => {
-    if (target !== undefined) await set(undefined);
+/** Resolves with the location for which the store was sealed. If that `wasUsed`, the store skips the fencing tokens issued there. */
+export function unseal(location: Location, wasUsed = false): Promise<string | undefined> {
+  return withSeal(location, false, async ({ store, target, set }) => {
+    if (target === undefined) return undefined;
+    await set(undefined);
+    // The versions of PostgreSQL follow its clock, in microseconds, so it is ahead of any target by itself.
+    if (wasUsed && typeof location === 'string') {
+      const now = Date.now();
+      const version = Math.max(await counterOf(store), isPostgresUrl(target) ? 1000 * now : 0);
+      await raiseCounter(store, countersAfter([{ sequence: 0, version }], 0, now).version);
+    }
     return target;
   });
 }
@@ -52,7 +68,7 @@ async function withSeal<Result>(
   if (typeof location !== 'string') {
     const { sealOf, setSeal } = await import('@htkv/postgres/internal');
     return withPostgres(location, isSealing ? 'seal' : 'write', async (store) =>
-      use({ target: await sealOf(store), set: (target) => setSeal(store, target) }),
+      use({ store, target: await sealOf(store), set: (target) => setSeal(store, target) }),
     );
   }
   const config = {
@@ -69,6 +85,7 @@ async function withSeal<Result>(
     const [storeId, marks] = [await storeIdOf(location, engine), engine.system(COPY_KEYS.system)];
     if (marks.has(COPY_KEYS.unfinished)) throw copyUnfinished(location);
     return await use({
+      store: engine,
       target: sealedFor(marks.get(COPY_KEYS.seal), storeId),
       set: (target) =>
         target === undefined

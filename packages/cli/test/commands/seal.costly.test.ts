@@ -91,6 +91,17 @@ describe.for(KINDS)('with a %s', (kind) => {
     await write(from);
   });
 
+  test.for(KINDS)('after unseal, fencing tokens are above those of a target that is a %s', async (other) => {
+    const [[from], to] = [await places(), await newPlace(other)];
+    const tokenOf = (place: string): Promise<number> =>
+      withDb(place, async (db) => (await db.lock('report')).token);
+    await succeed('copy', '--finish', from, to);
+    await tokenOf(to);
+    const last = await tokenOf(to);
+    await succeed('unseal', from);
+    expect(await tokenOf(from)).toBeGreaterThan(last);
+  });
+
   test('the source is sealed while it is compared, and unsealed after a failure', async () => {
     // Keys for a directory are not checked first, so the first progress is that of the copy.
     const [[from], to] = [await places(), await newPlace('directory')];

@@ -1,13 +1,14 @@
 /** The storage layer without an engine. The caller assigns versions and times, and nothing runs in the background. */
 import { types } from 'node:util';
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/base/internal';
+import { CodedError } from '@htkv/base';
 
 import type { RecordWrite, StoredEntry } from '../format/stored-record.ts';
 import type { FileSystem } from '../fs/file-system.ts';
 import { NodeFileSystem } from '../fs/lock/node-file-system.ts';
 import { NODE_MACHINE } from '../fs/node-machine.ts';
 import { KEY_BYTES_MAX } from '../index/ordered/key-tree/key-entries.ts';
-import type { KeyRange } from '../index/ordered/key-tree/key-range.ts';
+import type { LogStore } from './log-store.ts';
 import { openStore as openLogStore } from './open-store.ts';
 import { SEGMENT_SIZE_MAX, SEGMENT_SIZE_MIN } from './store-options.ts';
 
@@ -24,6 +25,11 @@ export interface RecordStoreOptions {
   readonly fileSystem?: FileSystem | undefined;
 }
 
+export interface RecordRange {
+  readonly gte?: Uint8Array | undefined;
+  readonly lt?: Uint8Array | undefined;
+}
+
 export interface RecordStore {
   /** Applies writes as one atomic unit, and returns the sequence of the last. */
   apply(writes: readonly RecordWrite[]): number;
@@ -31,29 +37,26 @@ export interface RecordStore {
   commit(durable: boolean): void;
   /** The newest entry or tombstone of `key`. */
   read(key: Uint8Array): StoredEntry | undefined;
-  /** Up to `limit` keys of the range, in order. */
-  collectKeys(range: KeyRange, reverse: boolean, limit: number): readonly Uint8Array[];
+  /** The first `limit` keys of the range, in order. */
+  keys(limit: number, range?: RecordRange): readonly Uint8Array[];
   close(): void;
 }
 
+const OPTIONS = ['directory', 'readOnly', 'maxSegmentSize', 'memoryBudget', 'fileSystem'];
+const WRITE_PROPERTIES = ['type', 'key', 'value', 'version', 'timestamp', 'expiresAt'];
 const MIB = 1024 * 1024;
 const VALUE_BYTES_MAX = 256 * MIB;
 
 /** Opens or creates a store. */
 export function openStore(options: RecordStoreOptions): RecordStore {
+  checkNames(options, OPTIONS, 'options');
   const {
     directory,
     readOnly = false,
     maxSegmentSize = SEGMENT_SIZE_MAX,
     memoryBudget = 64 * MIB,
     fileSystem = new NodeFileSystem(),
-    ...others
   } = options;
-  const [unknown] = Object.keys(others);
-  if (unknown !== undefined)
-    throw new ArgumentTypeError(
-      `unknown property ${JSON.stringify(unknown)} in options; valid properties: directory, readOnly, maxSegmentSize, memoryBudget, fileSystem`,
-    );
   if (typeof directory !== 'string' || directory === '')
     throw new ArgumentTypeError('directory must be a non-empty string');
   if (typeof readOnly !== 'boolean') throw new ArgumentTypeError('readOnly must be a boolean');
@@ -82,19 +85,35 @@ export function openStore(options: RecordStoreOptions): RecordStore {
     errorIfExists: false,
     ...NODE_MACHINE,
   });
+  let isClosed = false;
+  const open = (): LogStore => {
+    if (isClosed) throw new CodedError('ENGINE_CLOSED', 'the store is closed');
+    return store;
+  };
   return {
     apply(writes) {
       for (const write of writes) checkWrite(write);
-      return store.apply(writes);
+      return open().apply(writes);
     },
-    commit: (durable) => store.commit(durable),
-    read: (key) => store.read(checkedBytes('key', key, KEY_BYTES_MAX)),
-    collectKeys: (range, reverse, limit) => store.collectKeys(range, reverse, limit),
-    close: () => store.close(),
+    commit: (durable) => open().commit(durable),
+    read: (key) => open().read(checkedBytes('key', key, KEY_BYTES_MAX)),
+    keys(limit, range = {}) {
+      checkInteger('limit', limit, 1);
+      checkNames(range, ['gte', 'lt'], 'the range');
+      const [lower, upper] = [range.gte, range.lt].map((key) =>
+        key === undefined ? key : checkedBytes('a bound', key, KEY_BYTES_MAX),
+      );
+      return open().collectKeys({ lower, lowerInclusive: true, upper, upperInclusive: false }, false, limit);
+    },
+    close() {
+      if (!isClosed) store.close();
+      isClosed = true;
+    },
   };
 }
 
 function checkWrite(write: RecordWrite): void {
+  checkNames(write, WRITE_PROPERTIES, 'a write');
   if (!['set', 'delete'].includes(write.type)) throw new ArgumentTypeError("type must be 'set' or 'delete'");
   checkedBytes('key', write.key, KEY_BYTES_MAX);
   checkInteger('version', write.version, 1);
@@ -102,6 +121,14 @@ function checkWrite(write: RecordWrite): void {
   if (write.type === 'delete') return;
   checkedBytes('value', write.value, VALUE_BYTES_MAX);
   checkInteger('expiresAt', write.expiresAt ?? 0, 0);
+}
+
+function checkNames(given: object, known: readonly string[], name: string): void {
+  const unknown = Object.keys(given).find((property) => !known.includes(property));
+  if (unknown === undefined) return;
+  throw new ArgumentTypeError(
+    `unknown property ${JSON.stringify(unknown)} in ${name}; valid properties: ${known.join(', ')}`,
+  );
 }
 
 function checkedBytes(name: string, bytes: Uint8Array, bytesMax: number): Uint8Array {

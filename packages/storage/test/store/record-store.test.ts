@@ -4,7 +4,6 @@ import { openStore, type RecordStoreOptions, type RecordWrite } from '@htkv/stor
 import { MemoryFileSystem, SeededRandom } from '@htkv/storage/testing';
 import { expect, test } from 'vitest';
 
-const EVERY_KEY = { lower: undefined, lowerInclusive: true, upper: undefined, upperInclusive: true };
 const set = (key: string, version: number): RecordWrite => ({
   type: 'set',
   key: utf8(key),
@@ -25,9 +24,18 @@ test('keeps committed records through a crash, and stays small under overwrites'
   const crashed = fileSystem.crashed({ random: new SeededRandom('record store'), keep: 'none' });
   store.close();
   const again = openStore({ directory: '/store', fileSystem: crashed });
-  expect(again.collectKeys(EVERY_KEY, false, 10)).toEqual(['k0', 'k1', 'k2'].map((key) => utf8(key)));
+  expect(again.keys(10)).toEqual(['k0', 'k1', 'k2'].map((key) => utf8(key)));
   expect(again.read(utf8('k2'))?.version).toBe(2000);
+  expect(again.keys(10, { gte: utf8('k1'), lt: utf8('k2') })).toEqual([utf8('k1')]);
+  expect(codeOf(() => again.keys(10, { prefix: utf8('k1') } as never))).toBe('VALIDATION_TYPE');
   again.close();
+  for (const call of [
+    () => again.read(utf8('k2')),
+    () => again.keys(1),
+    () => again.apply([]),
+    () => again.commit(true),
+  ])
+    expect(codeOf(call)).toBe('ENGINE_CLOSED');
 });
 
 test.for([{ directory: undefined }, { dataDir: '/store' }, { maxSegmentSize: 100 }, { readOnly: 'no' }])(
@@ -46,12 +54,13 @@ test.for([
   { version: 0 },
   { timestamp: 0.5 },
   { expiresAt: -1 },
+  { ttl: 5 },
 ])('refuses a batch whose second write has %j', (wrong) => {
   const store = openStore({ directory: '/store', fileSystem: new MemoryFileSystem() });
   expect(codeOf(() => store.apply([set('a', 1), { ...set('b', 2), ...wrong } as RecordWrite]))).toMatch(
     /^VALIDATION_/,
   );
-  expect(store.collectKeys(EVERY_KEY, false, 10)).toEqual([]);
+  expect(store.keys(10)).toEqual([]);
   store.close();
 });
 

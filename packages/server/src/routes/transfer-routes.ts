@@ -200,6 +200,7 @@ export function addTransferRoutes(
       try {
         const imported = await importEntries(data, readEntries(body, request.query, limits, notes), {
           keepsVersions,
+          allowsLoss: allowLoss,
           expiresAt,
           condition,
           notes,

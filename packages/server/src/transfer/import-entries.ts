@@ -4,8 +4,9 @@
  */
 import { counterIn, type ImportNotes, type TransferEntry } from '@htkv/transfer/internal';
 import { errorCode } from '@htkv/engine';
+import { managedFolderOf, PLAIN_VALUES_FOLDER } from '@htkv/store/internal';
 
-import { HttpFailure } from '../base/http-failure.ts';
+import { HttpFailure, invalidRequest } from '../base/http-failure.ts';
 import { responseTo } from '../base/server-failure.ts';
 import type { KeyCommand } from '../data/media-types.ts';
 import type { UserData } from '../data/user-data.ts';
@@ -13,6 +14,8 @@ import type { WriteCondition } from '../wire/entity-tag.ts';
 
 export interface ImportOptions {
   readonly keepsVersions: boolean;
+  /** Also lets it write into a collection or queue that exists. */
+  readonly allowsLoss: boolean;
   /** For entries without an expiry time of their own. */
   readonly expiresAt: number | undefined;
   /** Entries whose keys do not fulfil it are left out. */
@@ -37,6 +40,7 @@ export async function importEntries(
   let bytes = 0;
   let imported = 0;
   let counter = 0;
+  const folders = new Set([undefined, PLAIN_VALUES_FOLDER]);
   const commit = async (): Promise<void> => {
     if (batch.length === 0) return;
     await options.recheck();
@@ -60,6 +64,11 @@ export async function importEntries(
         isLeftOut,
       } of some) {
         if (isLeftOut === true) continue;
+        const folder = managedFolderOf(key);
+        if (!folders.has(folder)) {
+          folders.add(folder);
+          if (!options.allowsLoss) await requireAbsent(data, folder!);
+        }
         // A long value gets a commit of its own: together with others it might be too large for a cluster's log.
         if (value.length >= BATCH_BYTES) await commit();
         batch.push({
@@ -92,4 +101,12 @@ export async function importEntries(
     );
     throw Object.assign(failure, { cause: error });
   }
+}
+
+/** The entries of two states do not make one whose indexes and counts are right. */
+async function requireAbsent(data: UserData, prefix: string): Promise<void> {
+  if ((await data.count({ prefix, limit: 1 })) === 0) return;
+  throw invalidRequest(
+    `${prefix} holds a collection or queue, whose indexes or counts the import would break; delete that prefix first, or pass ?allowLoss=true`,
+  );
 }

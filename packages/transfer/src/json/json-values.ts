@@ -130,6 +130,11 @@ export class JsonValues {
 
   /** Whether a value begins with `byte`, which comes between values. */
   #begins(byte: number): boolean {
+    if (byte === 0)
+      throw malformedInput(
+        `line ${this.#line}`,
+        'the file has zero bytes, as after a power failure while it was written; export it again',
+      );
     if (byte <= 0x20 || byte === COMMA || (byte >= 0x80 && BYTE_ORDER_MARK.has(byte))) return false;
     if (byte === HASH || byte === SLASH || byte === FENCE) {
       this.#state = COMMENT;

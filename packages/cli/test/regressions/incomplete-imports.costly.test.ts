@@ -70,6 +70,7 @@ test('POST /import refuses an export, whichever line it lacks', async () => {
     200,
     expect.stringContaining('incomplete collections or queues: 1'),
   ]);
+  await engine.clear();
   expect(await post(lines.toReversed())).toEqual([200, `{"imported":${lines.length}}`]);
 });
 

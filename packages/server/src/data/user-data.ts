@@ -44,6 +44,7 @@ import type { ServedStore } from '../base/served-store.ts';
 import type { DurableReads } from './durable-reads.ts';
 import { checkStamps, hasStamp, withSafeTimestamps, type Reach } from './given-stamps.ts';
 import type { HiddenKeys } from './hidden-keys.ts';
+import { settleImported } from './imported-folder.ts';
 import { REPLACED, type KeyCommand, type MediaTypes } from './media-types.ts';
 import { readKeys, readLinkedKeys, type FoundLinks } from './read-keys.ts';
 import { versionsPastDamage } from './versions-past-damage.ts';
@@ -130,6 +131,12 @@ export class UserData {
   /** The highest version so far, in any shard. */
   versionCounter(): Promise<number> {
     return counterOf(this.#counting);
+  }
+
+  /** See {@link settleImported}. */
+  settleImported(prefix: string): Promise<boolean> {
+    this.requireRange('write', { prefix });
+    return settleImported(this.#store, prefix);
   }
 
   /** Makes all later versions higher than `version`, within the bounds of a version that the caller gives to a key. */

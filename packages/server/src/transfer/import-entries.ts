@@ -14,7 +14,7 @@ import type { WriteCondition } from '../wire/entity-tag.ts';
 
 export interface ImportOptions {
   readonly keepsVersions: boolean;
-  /** Also lets it write into a collection or queue that exists. */
+  /** Also turns off the checks of collections and queues. */
   readonly allowsLoss: boolean;
   /** For entries without an expiry time of their own. */
   readonly expiresAt: number | undefined;
@@ -40,7 +40,7 @@ export async function importEntries(
   let bytes = 0;
   let imported = 0;
   let counter = 0;
-  const folders = new Set([undefined, PLAIN_VALUES_FOLDER]);
+  const folders = new Set<string>();
   const commit = async (): Promise<void> => {
     if (batch.length === 0) return;
     await options.recheck();
@@ -65,9 +65,14 @@ export async function importEntries(
       } of some) {
         if (isLeftOut === true) continue;
         const folder = managedFolderOf(key);
-        if (!folders.has(folder)) {
+        if (
+          !options.allowsLoss &&
+          folder !== undefined &&
+          folder !== PLAIN_VALUES_FOLDER &&
+          !folders.has(folder)
+        ) {
           folders.add(folder);
-          if (!options.allowsLoss) await requireAbsent(data, folder!);
+          await requireAbsent(data, folder);
         }
         // A long value gets a commit of its own: together with others it might be too large for a cluster's log.
         if (value.length >= BATCH_BYTES) await commit();
@@ -88,6 +93,12 @@ export async function importEntries(
     if (keepsVersions && counter > 0) {
       await options.recheck();
       await data.raiseVersionCounter(counter);
+    }
+    for (const folder of folders) {
+      if (notes.ordinals.isNumbered(folder) || (await data.settleImported(folder))) continue;
+      throw invalidRequest(
+        `the input has only a part of ${folder}; delete that prefix, and import all entries of its export`,
+      );
     }
     return imported;
   } catch (error) {

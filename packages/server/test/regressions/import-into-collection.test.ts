@@ -8,7 +8,7 @@ interface User {
   readonly email: string;
 }
 
-test('an export is imported only where its collection is absent, and only without a zeroed end', async () => {
+test('an export is imported only whole, and where its collection is absent', async () => {
   await using db = await open(':memory:');
   await using server = await serveStore({ store: db.store, port: 0, logLevel: 'silent' });
   const users = await db.collection('users', {
@@ -26,6 +26,12 @@ test('an export is imported only where its collection is absent, and only withou
 
   expect(await post(exported)).toEqual([400, expect.stringContaining('collections/users/')]);
   expect(await users.verify()).toEqual([]);
+  await db.store.clear({ prefix: 'collections/users/' });
+  const withoutDocument = exported.trimEnd().split('\n').slice(0, -1).join('\n');
+  expect(await post(withoutDocument)).toEqual([
+    400,
+    expect.stringContaining('only a part of collections/users/'),
+  ]);
   await db.store.clear({ prefix: 'collections/users/' });
   expect((await post(exported))[0]).toBe(200);
   expect(await users.values().toArray()).toEqual([{ id: 1, email: 'a' }]);

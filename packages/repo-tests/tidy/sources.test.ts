@@ -39,6 +39,12 @@ test('sources use LinkedAbort instead of AbortSignal.any, which leaks on Node 22
   expect(found.filter((path) => !MAY_COMBINE_SIGNALS.test(path))).toEqual([]);
 });
 
+test('no source declares a variable with `using`, which Node 22 cannot parse', () => {
+  const declaration = /^ *(?:for (?:await )?\()?(?:await )?using \w+ (?:=|of) /m;
+  expect(sources.filter((path) => declaration.test(read(path)))).toEqual([]);
+  expect(declaration.test('{\n  await using db = await open();')).toBe(true);
+});
+
 test('no source file names a package above its own', () => {
   const drawing = parseDrawing(read('docs/internals/architecture.md'));
   for (const { directory, label, manifest } of workspacePackages()) {

@@ -50,7 +50,11 @@ export async function takeOverLocation(
       encryptedAt,
     } satisfies ShippingProgress);
   // The store's own retention period is unknown, and a new timeline has nothing to prune.
-  await using backup = await startBackup(engine, { to: from, s3, masterKey, keepMs: 0, onFailure: () => {} });
-  await backup.flush();
-  return { stopped, line: backup.stats().line };
+  const backup = await startBackup(engine, { to: from, s3, masterKey, keepMs: 0, onFailure: () => {} });
+  try {
+    await backup.flush();
+    return { stopped, line: backup.stats().line };
+  } finally {
+    await backup.close();
+  }
 }

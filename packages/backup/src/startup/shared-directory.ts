@@ -64,8 +64,12 @@ export async function openSharedDirectory<Store extends KvStore>(
 /** Whether a backup has run in this directory. */
 async function wasBackedUp(dataDir: string): Promise<boolean> {
   if (!hasStore(dataDir)) return false;
-  await using engine = await SingleNodeEngine.open({ dataDir, readOnly: true });
-  return hasOwnTimeline(new ShippingPort(engine));
+  const engine = await SingleNodeEngine.open({ dataDir, readOnly: true });
+  try {
+    return hasOwnTimeline(new ShippingPort(engine));
+  } finally {
+    await engine.close();
+  }
 }
 
 /** An existing store, which has its own lock, also opens without this one, as on a full disk. */

@@ -36,8 +36,12 @@ export async function clearShards(
   const submit: SubmitDeletes = async (deletes) =>
     (await trackCommit(store, deletes, store.commit(deletes, perItem))).outcomes;
   function* keys(): Generator<Uint8Array> {
-    using snapshot = store.snapshot();
-    yield* snapshot.keys(range);
+    const snapshot = store.snapshot();
+    try {
+      yield* snapshot.keys(range);
+    } finally {
+      snapshot[Symbol.dispose]();
+    }
   }
   // The result is wrapped, because the steps of engines must not wait.
   const withLocks = <Result>(step: () => Result): Result => runAtOnce(group.still(() => wait([step()])))[0]!;

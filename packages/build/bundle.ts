@@ -44,7 +44,8 @@ requireDeclared(
     dir: dist,
     entryFileNames: '[name].js',
     chunkFileNames: '[name]-[hash].js',
-    banner: ({ isEntry }) => (isEntry ? check : ''),
+    // A chunk runs before the entry point that imports it.
+    banner: check,
     // The types have the documentation. Names and layout stay, so that a stack trace can be followed without a source map.
     comments: { legal: true, annotation: true, jsdoc: false },
     // Binaries lose their whitespace, which Node would read at every command. Names stay, so that stack

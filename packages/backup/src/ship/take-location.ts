@@ -2,7 +2,6 @@
 import { nodeEnvironment, type SingleNodeEngine } from '@htkv/engine';
 import { ShippingPort } from '@htkv/engine/internal';
 
-import { useBundledS3 } from '../base/bundled-s3.ts';
 import { openBucket } from '../bucket/open-bucket.ts';
 import type { ShippingProgress } from '../format/progress.ts';
 import type { BackupSource } from '../restore/list-backups.ts';
@@ -26,7 +25,6 @@ export async function takeOverLocation(
   { from, s3, masterKey }: BackupSource,
   engine: SingleNodeEngine | undefined,
 ): Promise<TakeOverReport> {
-  useBundledS3();
   const port = engine && requireShippable(engine, undefined);
   const { family = '', encryptedAt } = (port?.record()?.note ?? {}) as Partial<ShippingProgress>;
   const bucket = await openBucket(from, { s3, masterKey });

@@ -123,6 +123,18 @@ test('a copy of a closed directory is refused, and the original continues, also 
   await expect(run(at('renamed'))).resolves.toBeUndefined();
 });
 
+test('a copy of the directory of a store is refused too', async () => {
+  const [folder, snapshotDir] = [freshDirectory(), freshDirectory()];
+  const runIn = async (name: string, work?: typeof create): Promise<void> => {
+    await using store = await SingleNodeEngine.open({ dataDir: join(folder, name), ...SMALL });
+    await run({ store, snapshotDir, managerAutosave }, work);
+  };
+  await runIn('original', create);
+  cpSync(join(folder, 'original'), join(folder, 'copy'), { recursive: true });
+  await expect(runIn('copy')).rejects.toMatchObject(FOREIGN);
+  await expect(runIn('original')).resolves.toBeUndefined();
+});
+
 test('keep prunes only the files of its storage', async () => {
   const snapshotDir = freshDirectory();
   const options = { snapshotDir, namespaceAutosave: [{ ...task, filenamePattern: '{ns}-{ts}', keep: 1 }] };

@@ -7,6 +7,8 @@
 import { realpath, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { CodedError, errorCode } from '@htkv/state';
+import type { KvStore } from '@htkv/store';
+import { backendOf, hasMembers, isPrefixedView, type OffloadingStore } from '@htkv/store/internal';
 
 import type { CatalogEntry, Listed, Loaded, NamespaceCatalog } from '../backing/catalog.ts';
 import { isUnreadableKey, orDamage } from '../base/damage.ts';
@@ -186,7 +188,19 @@ export class OwnFiles {
   }
 }
 
-async function placeOf(directory: string): Promise<Place> {
-  const { ino } = await stat(directory, { bigint: true });
-  return { inode: String(ino), path: `${hostname()}:${await realpath(directory)}` };
+/** Undefined for a store that has none, or that several directories share, as in a cluster. */
+export function directoryOf(store: KvStore): string | undefined {
+  if (isPrefixedView(store)) return directoryOf(store.whole.store);
+  return hasMembers<OffloadingStore>(store, 'below') ? directoryOf(store.below) : backendOf(store).directory;
+}
+
+/** Undefined if the directory is not in the machine's file system, as with a simulated one. */
+async function placeOf(directory: string): Promise<Place | undefined> {
+  try {
+    const { ino } = await stat(directory, { bigint: true });
+    return { inode: String(ino), path: `${hostname()}:${await realpath(directory)}` };
+  } catch (error) {
+    if (errorCode(error) !== 'ENOENT') throw error;
+    return undefined;
+  }
 }

@@ -10,7 +10,7 @@ import { nextAttempt, WriteLog, type EngineOwner } from '@htkv/store/internal';
 import type { AutosaveState } from '../autosave/autosave-tasks.ts';
 import { Autosaves } from '../autosave/autosaves.ts';
 import { OnlyCopy } from '../autosave/only-copy.ts';
-import { OwnFiles } from '../autosave/own-files.ts';
+import { directoryOf, OwnFiles } from '../autosave/own-files.ts';
 import type { Backing, Space } from '../backing/backing.ts';
 import type { NamespaceCatalog, CatalogEntry, Listed } from '../backing/catalog.ts';
 import {
@@ -109,7 +109,11 @@ export class StorageManager {
       if (isInMemory(options) && options.managerAutosave !== undefined)
         storage.#onlyCopy = new OnlyCopy(storage.#files, options.managerAutosave.filename);
       if (options.snapshotDir !== undefined)
-        await storage.#own.open(isInMemory(options), storage.#onlyCopy?.filename, options.dataDir);
+        await storage.#own.open(
+          isInMemory(options),
+          storage.#onlyCopy?.filename,
+          options.dataDir ?? (options.store && directoryOf(options.store)),
+        );
       await storage.#onlyCopy?.loadInto(storage);
       await storage.startMissingAutosaveTasks();
     } catch (error) {

@@ -19,6 +19,8 @@ import type { CommitBasis, LocalReader, LocalStore } from './local-store.ts';
 export interface Backend {
   /** Equal for all handles of the same data. Undefined if the store is its own identity. */
   readonly identity: unknown;
+  /** The data directory of an engine or a shared store. */
+  readonly directory: string | undefined;
   /** Whether it is a handle or a shared store whose engine is on this machine. Only those have `local`, `reader` and `snapshot`. */
   readonly isLocal: boolean;
   /** Whether it is a client of a server. */
@@ -94,6 +96,7 @@ export type LinksAndValue = readonly [links: Link[], value: Uint8Array | undefin
 /** A store spreads it, and replaces what it does better. */
 export const PLAIN_BACKEND: Backend = {
   identity: undefined,
+  directory: undefined,
   isLocal: false,
   isServed: false,
   isReadOnly: false,

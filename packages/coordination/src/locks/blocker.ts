@@ -1,9 +1,8 @@
 /** Waits for an entry to go: a lock, or the ticket of an earlier waiter. */
 import { errorCode } from '@htkv/state';
 import type { Entry, KvStore, Position } from '@htkv/store';
-import { backOff } from '@htkv/store/internal';
+import { backOff, inBackground } from '@htkv/store/internal';
 
-import { inBackground } from '../base/background.ts';
 import { hasFakeTimers, startAlarm, untilClockStops } from '../base/timers.ts';
 
 type Head = Pick<Entry, 'version' | 'timestamp' | 'expiresAt'>;
@@ -31,8 +30,9 @@ export class Blocker {
   async isGone(signal: AbortSignal): Promise<boolean> {
     const [store, key] = [this.#store, this.key];
     // Writes nothing. A watch from its sequence on misses no deletion, however long it takes to begin.
-    const { sequence } = await inBackground(store, () =>
-      store.commit([], {
+    const { sequence } = await store.commit(
+      [],
+      inBackground({
         conditions: [{ key, version: undefined }],
         durability: 'memory',
       }),
@@ -41,7 +41,7 @@ export class Blocker {
     if (entry === undefined) return true;
     // After its clock was set back, the store's time stands still, and nothing expires.
     if (entry.version === this.#version && performance.now() >= this.#staleAt)
-      await inBackground(store, () => store.delete(key, { ifVersion: entry.version }));
+      await store.delete(key, inBackground({ ifVersion: entry.version }));
     else await this.#watch(entry, sequence, signal);
     if (hasFakeTimers() && !signal.aborted) await untilClockStops();
     return false;

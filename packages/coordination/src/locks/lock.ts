@@ -8,6 +8,7 @@ import { type Commit, type CommitOptions, type KvStore, type SingleInput } from 
 import {
   addLastStep,
   commitWithReceipt,
+  inBackground,
   isPrefixedView,
   joinTransaction,
   nextAttempt,
@@ -15,7 +16,6 @@ import {
   type PrefixedTransaction,
 } from '@htkv/store/internal';
 
-import { inBackground } from '../base/background.ts';
 import { Lease, LeasePeriod } from '../base/lease.ts';
 import { startTimer } from '../base/timers.ts';
 
@@ -61,7 +61,7 @@ export async function tryClaim(claim: Claim, attempt = 1): Promise<Lock | undefi
   try {
     // A token that a crash could give out again would fence nothing.
     const options = { ttl, ifAbsent: true, durability: 'disk' } as const;
-    if ((await inBackground(store, () => store.put(key, value, options))) !== 'applied') return undefined;
+    if ((await store.put(key, value, inBackground(options))) !== 'applied') return undefined;
     const version = await versionOf(claim);
     if (version === undefined) return undefined;
     if (performance.now() < sentAt + ttl || attempt === CLAIMS_MAX)
@@ -147,8 +147,10 @@ class HeldLock implements Lock {
 
   async #renew(): Promise<boolean> {
     const { store, key, value, ttl } = this.#claim;
-    const outcome = await inBackground(store, () =>
-      store.put(key, value, { ttl, ifVersion: this.#version, durability: 'disk' }),
+    const outcome = await store.put(
+      key,
+      value,
+      inBackground({ ttl, ifVersion: this.#version, durability: 'disk' }),
     );
     await this.#confirm();
     return outcome === 'applied';
@@ -176,7 +178,7 @@ async function withdraw(claim: Claim): Promise<void> {
     const ifVersion = await versionOf(claim);
     // A waiter's watch reports the deletion only once it is on disk.
     if (ifVersion !== undefined)
-      await inBackground(claim.store, () => claim.store.delete(claim.key, { ifVersion, durability: 'disk' }));
+      await claim.store.delete(claim.key, inBackground({ ifVersion, durability: 'disk' }));
   } catch {}
 }
 

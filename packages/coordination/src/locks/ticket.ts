@@ -4,8 +4,8 @@
  * them, for a quota or a scope, or for lack of ranges, waiters go without.
  */
 import type { KvStore } from '@htkv/store';
+import { inBackground } from '@htkv/store/internal';
 
-import { inBackground } from '../base/background.ts';
 import { isOutage } from '../base/store-failure.ts';
 import { startTimer } from '../base/timers.ts';
 
@@ -39,10 +39,7 @@ export class Ticket {
         { type: 'set', key, value: '' },
         { type: 'delete', key },
       ] as const;
-      return (
-        (await inBackground(this.#store, () => this.#store.commit(commands, { durability: 'memory' })))
-          .versions[0] ?? LAST
-      );
+      return (await this.#store.commit(commands, inBackground({ durability: 'memory' }))).versions[0] ?? LAST;
     } catch {
       return LAST;
     }
@@ -68,9 +65,7 @@ export class Ticket {
     this.#cancelRenewal?.();
     if (number !== undefined) this.#renew(number, Math.min(TTL_MS_MAX, Math.max(TTL_MS_MIN, lockTtl)));
     if (old !== undefined)
-      this.#write(() =>
-        inBackground(this.#store, () => this.#store.delete(this.#keyOf(old), { durability: 'memory' })),
-      );
+      this.#write(() => this.#store.delete(this.#keyOf(old), inBackground({ durability: 'memory' })));
     await this.#writing;
   }
 
@@ -78,9 +73,7 @@ export class Ticket {
     this.#write(async () => {
       if (this.#number !== number) return;
       try {
-        await inBackground(this.#store, () =>
-          this.#store.put(this.#keyOf(number), '', { ttl, durability: 'memory' }),
-        );
+        await this.#store.put(this.#keyOf(number), '', inBackground({ ttl, durability: 'memory' }));
       } finally {
         if (this.#number === number)
           this.#cancelRenewal = startTimer(ttl / RENEWALS_PER_TTL, () => this.#renew(number, ttl));

@@ -2,9 +2,9 @@
  * Takes jobs from workers that have stopped renewing their leases. The clocks of workers need not agree: a lease has run out when
  * the store's own time says so, or when its key has not changed for that long by the monotonic clock here.
  */
-import { inBackground } from '../base/background.ts';
 import { runOf, RUNNING, textOf, type JobState } from './job-key.ts';
 import { leaseLost, type StoredJobs } from './stored-jobs.ts';
+import { inBackground } from '@htkv/store/internal';
 
 /** A key that is written only to read its timestamp. */
 const CLOCK = 'clock';
@@ -64,9 +64,9 @@ export class Recovery {
   /** A time that the store has reached; 0 if it takes no write. */
   async #storeTime(): Promise<number> {
     const { store } = this.#jobs;
-    await inBackground(store, () => store.put(CLOCK, '', { ttl: CLOCK_TTL_MS, durability: 'memory' })).catch(
-      () => undefined,
-    );
+    await store
+      .put(CLOCK, '', inBackground({ ttl: CLOCK_TTL_MS, durability: 'memory' }))
+      .catch(() => undefined);
     return (await store.getEntry(CLOCK))?.timestamp ?? 0;
   }
 }

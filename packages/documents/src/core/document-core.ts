@@ -13,8 +13,9 @@ import {
   mayBeTooLarge,
   nextAttempt,
   plainSet,
-  urgently,
+  withContext,
   type AnyTransaction,
+  type WriteContext,
 } from '@htkv/store/internal';
 
 import { culprits } from '../base/culprits.ts';
@@ -79,6 +80,8 @@ type Inspected = Awaited<ReturnType<IndexCare<unknown>['repair']>>;
 type Durability = DurabilityOption['durability'];
 
 const IF_ABSENT = { ifAbsent: true };
+/** An update that has had its turn does not wait for the reservations that were granted meanwhile. */
+const HAS_WAITED: WriteContext = { isUrgent: true };
 
 export class DocumentCore implements QuerySource, IndexCare<unknown> {
   readonly layout: IndexLayout;
@@ -229,10 +232,11 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
     const turn = hasWaited ? undefined : local.reservations?.turnOf(documentKey);
     if (turn !== undefined)
       return this.beforeClose(
-        layout.errors.after(turn, () => urgently(() => this.update(key, revise, expiry, durability, true))),
+        layout.errors.after(turn, () => this.update(key, revise, expiry, durability, true)),
       );
     const before = local.readEntry(documentKey);
     const revised = revise(before?.value);
+    const context = hasWaited && !('then' in revised) ? HAS_WAITED : undefined;
     const commit = ({
       value,
       result,
@@ -246,10 +250,14 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
       const write = new DocumentWrite(key, command, condition, newCopy, oldCopy);
       write.before = before;
       return (
-        writes.commitLocally([write], durability, result, stamp) ??
+        writes.commitLocally([write], durability, result, stamp, context) ??
         this.beforeClose(
           writes
-            .commit([write], { durability }, 'then' in revised ? 'slow update' : undefined)
+            .commit(
+              [write],
+              withContext({ durability }, context),
+              'then' in revised ? 'slow update' : undefined,
+            )
             .then(({ outcomes }) => (outcomes[0] === 'applied' ? result : inQueue()), layout.errors.rethrow),
         )
       );

@@ -18,7 +18,9 @@ import {
   ByKey,
   clockOf,
   commitLocally,
+  commitTo,
   Contender,
+  givenContextOf,
   isUnreadableKey,
   KeyQueues,
   mayBeTooLarge,
@@ -27,10 +29,11 @@ import {
   realTime,
   setCommand,
   sliceOf,
-  trackCommit,
   unsupported,
   whenReady,
+  withContext,
   type LocalStore,
+  type WriteContext,
 } from '@htkv/store/internal';
 
 import { readEntry, readOnePastDamage } from '../base/reads.ts';
@@ -185,6 +188,7 @@ export class DocumentWrites {
     durability: Durability,
     result: Result,
     readAt?: number,
+    context?: WriteContext,
   ): Promise<Result> | undefined {
     const layout = this.#layout;
     const local = this.localFor(writes);
@@ -212,7 +216,7 @@ export class DocumentWrites {
     // Expiry does not change the stamp.
     for (const { before } of writes)
       if (before?.expiresAt !== undefined && before.expiresAt <= this.now()) return undefined;
-    const basis = { stamp: layout.hasCatalog ? stamp : (readAt ?? stamp), reads: undefined };
+    const basis = { stamp: layout.hasCatalog ? stamp : (readAt ?? stamp), reads: undefined, context };
     const done = commitLocally(layout.root, commands, durability, basis, result);
     const value = writes[writes.length - 1]?.after?.value;
     if (done !== undefined && value !== undefined) recycle(value);
@@ -285,7 +289,8 @@ export class DocumentWrites {
         const own = (result: Commit): Commit => (isStep ? sliceOf(result, 0, plan.count) : result);
         const whole = [...commands, ...plan.entries];
         const local = backend.local();
-        if (endTurn === undefined && local?.reservations?.holdsBack(whole) === true) continue;
+        if (endTurn === undefined && local?.reservations?.holdsBack(whole, givenContextOf(options)) === true)
+          continue;
         const conditions = options.conditions?.concat(reads.conditions) ?? reads.conditions;
         // An engine decides calls in the order in which they were made, so it is asked before a later call can write.
         const early =
@@ -294,8 +299,8 @@ export class DocumentWrites {
             : undefined;
         early?.catch(() => undefined);
         const submit = (given: readonly SingleInput[], expected: typeof conditions): Promise<Commit> => {
-          const send = (): Promise<Commit> =>
-            trackCommit(root, given, root.commit(given, { ...options, conditions: expected }));
+          const send = (context?: WriteContext): Promise<Commit> =>
+            commitTo(root, given, withContext({ ...options, conditions: expected }, context));
           return contender === undefined ? send() : contender.commit(whole, send);
         };
         const stamp = local?.stamp;
@@ -364,11 +369,7 @@ export class DocumentWrites {
     if (plan === undefined || plan instanceof Promise) return undefined;
     const whole = [...commands, ...plan.entries];
     try {
-      const commit = await trackCommit(
-        root,
-        whole,
-        root.commit(whole, { ...options, conditions: reads.conditions }),
-      );
+      const commit = await commitTo(root, whole, { ...options, conditions: reads.conditions });
       // The `add` of a collection needs to know only that its key was taken. `indexed` reports the whole result of the commit.
       const isTaken = isStrict && writes.length === 1 && commit.existed[0] === true;
       return commit.applied || isTaken ? commit : undefined;
@@ -436,8 +437,8 @@ export class DocumentWrites {
       { type: 'delete', key },
       { type: 'delete', key, ifPresent: true },
     ] as const;
-    const send = (): Promise<Commit> =>
-      root.commit([...commands, ...probes], { ...options, atomic: 'allOrNothing' });
+    const send = (context?: WriteContext): Promise<Commit> =>
+      root.commit([...commands, ...probes], withContext({ ...options, atomic: 'allOrNothing' }, context));
     const trial = await (contender === undefined ? send() : contender.commit(commands, send));
     const isRefused = trial.outcomes.slice(0, Math.max(1, commands.length)).every(isConflict);
     return isRefused ? trial : undefined;

@@ -10,6 +10,7 @@ import {
   type AppliedBatch,
   type KeyPrefix,
   type LocalStore,
+  type WriteContext,
 } from '@htkv/store/internal';
 
 export type Condition = NonNullable<CommitOptions['conditions']>[number];
@@ -71,10 +72,13 @@ export class LocalKeys {
   }
 
   /** Whether a commit of these commands has to go through the store: it is not local, or they have to wait for a reservation. */
-  needsStore(commands: readonly SingleInput[]): boolean {
+  needsStore(commands: readonly SingleInput[], context: WriteContext | undefined): boolean {
     const store = this.#free();
     if (store?.reservations?.isIdle !== false) return store === undefined;
-    return store.reservations.holdsBack(commands.map((command) => this.condition(command)));
+    return store.reservations.holdsBack(
+      commands.map((command) => this.condition(command)),
+      context,
+    );
   }
 
   /** Applies checked commands, all or none. Returns `undefined` if they were refused. Ask {@link needsStore} first. */

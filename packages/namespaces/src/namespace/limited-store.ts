@@ -29,6 +29,8 @@ import {
   BACKEND,
   commitCommand,
   countInSlices,
+  durabilityOf,
+  givenContextOf,
   hasMembers,
   mayBeRefused,
   NAMESPACE_KEYS,
@@ -149,6 +151,7 @@ export class LimitedStore extends BaseStore implements Pick<TierCalls, 'coldHead
         isStamped || conditions.length + ranges.length > 0 || (receipt ?? freesRoom ?? via) !== undefined,
       isDeleting: commands.every(({ type }) => type === 'delete'),
       durability,
+      context: givenContextOf(options),
       hasPosition: true,
       read: space.sizeOf ?? ((key, source) => source.getEntry(key)),
       isBlindTo: (key) =>
@@ -212,6 +215,7 @@ async function tryOut(store: KvStore, commands: readonly Command[], options: Com
   const { conditions = [], ranges, receipt } = options;
   const noReceipt = receipt === undefined ? [] : [{ key: receipt.key, system: receipt.system }];
   const trial = await store.commit([...commands, NEVER], {
+    ...durabilityOf(options),
     atomic: 'allOrNothing',
     durability: 'memory',
     freesRoom: true,

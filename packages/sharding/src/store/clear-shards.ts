@@ -9,10 +9,10 @@ import {
   clearAtOnce,
   clearInBatches,
   clearStore,
+  commitTo,
   durabilityOf,
   run,
   runAtOnce,
-  trackCommit,
   wait,
   type SubmitDeletes,
 } from '@htkv/store/internal';
@@ -33,8 +33,7 @@ export async function clearShards(
   checkSubmitOptions(options);
   const range = withOwnBytes(lent);
   const perItem = { ...durabilityOf(options), atomic: 'perItem' } as const;
-  const submit: SubmitDeletes = async (deletes) =>
-    (await trackCommit(store, deletes, store.commit(deletes, perItem))).outcomes;
+  const submit: SubmitDeletes = async (deletes) => (await commitTo(store, deletes, perItem)).outcomes;
   function* keys(): Generator<Uint8Array> {
     const snapshot = store.snapshot();
     try {

@@ -8,7 +8,16 @@
 import type { Awaitable, Commit, CommitOptions, Durability, KvStore, SingleInput } from '@htkv/engine';
 import type { PendingWrites } from '@htkv/engine/internal';
 import { withOwnBytes } from '@htkv/state/internal';
-import { isUnreadableKey, mayBeRefused, run, runAtOnce, wait, type Steps } from '@htkv/store/internal';
+import {
+  isUnreadableKey,
+  mayBeRefused,
+  run,
+  runAtOnce,
+  wait,
+  withContext,
+  type Steps,
+  type WriteContext,
+} from '@htkv/store/internal';
 
 import { notSupported } from '../base/failure.ts';
 import type { PartWriting } from '../commit/apply-parts.ts';
@@ -219,7 +228,11 @@ export class ShardGroup implements WatchedShards {
   }
 
   /** Commits a batch. One that concerns a single shard costs what it costs there. */
-  async commit(lent: ShardedBatch, durability: Durability | undefined): Promise<Commit> {
+  async commit(
+    lent: ShardedBatch,
+    durability: Durability | undefined,
+    context?: WriteContext,
+  ): Promise<Commit> {
     if (lent.commands.length > 0) this.shards.requireCertain();
     const noted = this.#names.note(this.shards.at(0), lent);
     const batch = noted === undefined ? this.kept(lent) : withOwnBytes(lent);
@@ -236,7 +249,7 @@ export class ShardGroup implements WatchedShards {
     if (concerned.length === 1 && ranges.length === 0 && !layout.isMoving) {
       const shard = concerned[0]!;
       const call = (): Promise<Commit> =>
-        shard.store.commit(commands, { atomic, conditions, durability, freesRoom });
+        shard.store.commit(commands, withContext({ atomic, conditions, durability, freesRoom }, context));
       const commit = await this.#writeCounted(shard, keys, call, leave);
       return { ...commit, sequence: textAfter(before, [[shard.index, commit.sequence]]) };
     }

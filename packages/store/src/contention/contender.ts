@@ -1,8 +1,8 @@
 /** One call that repeats its commit after conflicts. Once it keeps losing, it reserves what it has read. */
 import { realTime } from '../base/real-time.ts';
+import { holders, type WriteContext } from '../base/write-context.ts';
 import { BusyKeys } from './busy-keys.ts';
 import type { UsedKey, UsedKeys } from './footprint.ts';
-import { holders, withPrecedence, type Precedence } from './precedence.ts';
 import type { Reservations, Reserver } from './reservations.ts';
 
 /** Most calls succeed before this many conflicts, and so delay no other write. */
@@ -12,7 +12,7 @@ const RESERVATION_MS = 1_000;
 const RESERVATION_MS_MAX = 10_000;
 /** A callback that waits for another caller's write lets each reservation expire, and delays that write every time. */
 const RESERVATIONS_MAX = 3;
-const RETRIED: Precedence = { isRetried: true };
+const RETRIED: WriteContext = { isRetried: true };
 
 /** Ids meet in the owner of a directory. */
 let idPrefix: string | undefined;
@@ -31,7 +31,7 @@ export class Contender {
   /** The duration of the last retry without a reservation. */
   #attemptMs = 0;
 
-  /** `ofStore` is the store's hook. Without it, only the calls that share `own` wait for each other. */
+  /** `ofStore` is that of the store's backend. Without it, only the calls that share `own` wait for each other. */
   constructor(ofStore: Reserver);
   constructor(ofStore: Reserver | undefined, own: Reservations);
   constructor(ofStore: Reserver | undefined, own?: Reservations) {
@@ -60,16 +60,17 @@ export class Contender {
     if (this.#id !== undefined) this.#reserver.extend?.(this.#id, read);
   }
 
-  /** `submit` must start the commit before it first awaits. */
-  commit<Result>(keys: readonly UsedKey[], submit: () => Result): Result | Promise<Awaited<Result>> {
+  /** `submit` gets the context for the store's commit, unless the waiting is done here. */
+  commit<Result>(
+    keys: readonly UsedKey[],
+    submit: (context?: WriteContext) => Result,
+  ): Result | Promise<Awaited<Result>> {
     const id = this.#id;
-    let precedence = RETRIED;
-    if (id !== undefined) precedence = { isRetried: true, within: [...holders.enclosing(), id], ends: id };
-    else if (holders.isInUse) precedence = { isRetried: true, within: holders.enclosing() };
+    let context = RETRIED;
+    if (id !== undefined) context = { isRetried: true, within: [...holders.enclosing(), id], ends: id };
+    else if (holders.isInUse) context = { isRetried: true, within: holders.enclosing() };
     if (id === undefined && this.#retriedAt !== undefined) this.#attemptMs = realTime.now() - this.#retriedAt;
-    return this.#gate === undefined
-      ? withPrecedence(precedence, submit)
-      : this.#gate.admit(keys, precedence, submit);
+    return this.#gate === undefined ? submit(context) : this.#gate.admit(keys, context, submit);
   }
 
   /** Notes a refused commit. The next attempt awaits the result. */

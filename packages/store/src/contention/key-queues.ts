@@ -2,8 +2,8 @@
 import { keyText } from '@htkv/state/internal';
 
 import { realTime } from '../base/real-time.ts';
+import { holders } from '../base/write-context.ts';
 import type { UsedKey } from './footprint.ts';
-import { holders } from './precedence.ts';
 
 /** The longest that one call delays the next, so that one that hangs does not block the others for good. */
 const TURN_MS = 1_000;

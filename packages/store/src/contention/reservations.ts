@@ -6,8 +6,8 @@
  * Whatever waits is listed with the latest thing in its way, and is looked at again only when that ends.
  */
 import { realTime, type RealTime } from '../base/real-time.ts';
+import { contextOf, type WriteContext } from '../base/write-context.ts';
 import { spanOf, spansRead, type UsedKey, type UsedKeys } from './footprint.ts';
-import { currentPrecedence, type Precedence } from './precedence.ts';
 import { SpanTree, type Span, type SpanNode } from './span-tree.ts';
 
 /** A process that has sent nothing for so long when one of its reservations expires is taken to be paused. */
@@ -21,7 +21,7 @@ export interface ReservationTerms {
   readonly likelyKeys?: readonly Uint8Array[] | undefined;
   /** The time from its grant until it ends by itself. */
   readonly durationMs: number;
-  /** See {@link Precedence}. */
+  /** See {@link WriteContext}. */
   readonly within: readonly string[];
 }
 
@@ -164,27 +164,27 @@ export class Reservations implements Reserver {
   }
 
   /** Whether a write of this process that starts now would have to wait. */
-  holdsBack(keys: readonly UsedKey[]): boolean {
-    return !this.isIdle && this.#toHold(keys, currentPrecedence(), this.#own) !== undefined;
+  holdsBack(keys: readonly UsedKey[], context?: WriteContext): boolean {
+    return !this.isIdle && this.#toHold(keys, context ?? contextOf(), this.#own) !== undefined;
   }
 
   /** Calls `write` once it has nothing to wait for, which may be at once. The waiting writes of one party and key keep their order. */
   admit<Result>(
     keys: readonly UsedKey[],
-    precedence: Precedence,
+    context: WriteContext,
     write: () => Result,
     party: Party = this.#own,
   ): Result | Promise<Awaited<Result>> {
-    const held = this.isIdle ? undefined : this.#toHold(keys, precedence, party);
-    return held === undefined ? write() : this.#hold(held, precedence, write);
+    const held = this.isIdle ? undefined : this.#toHold(keys, context, party);
+    return held === undefined ? write() : this.#hold(held, context, write);
   }
 
   /** Resolves when a write of `key` that starts now would be applied; undefined if that is at once. */
   turnOf(key: Uint8Array): Promise<undefined> | undefined {
     if (this.isIdle) return undefined;
-    const precedence = currentPrecedence();
-    const held = this.#toHold([{ key }], precedence, this.#own);
-    return held && this.#hold(held, precedence, () => undefined);
+    const context = contextOf();
+    const held = this.#toHold([{ key }], context, this.#own);
+    return held && this.#hold(held, context, () => undefined);
   }
 
   /** For a store that applies a write in the call: delays only the result of `write`, which pauses a loop of such writes. */
@@ -278,7 +278,7 @@ export class Reservations implements Reserver {
   }
 
   /** Undefined if the write has nothing to wait for. */
-  #toHold(keys: readonly UsedKey[], { within, isUrgent }: Precedence, party: Party): HeldWrite | undefined {
+  #toHold(keys: readonly UsedKey[], { within, isUrgent }: WriteContext, party: Party): HeldWrite | undefined {
     if (isUrgent === true) return undefined;
     const spans = keys.map(spanOf);
     const inherited = this.#rankOf(within);
@@ -298,7 +298,7 @@ export class Reservations implements Reserver {
     return this.#obstacleOf(write) && write;
   }
 
-  #hold<Result>(held: HeldWrite, precedence: Precedence, write: () => Result): Promise<Awaited<Result>> {
+  #hold<Result>(held: HeldWrite, context: WriteContext, write: () => Result): Promise<Awaited<Result>> {
     const { promise, resolve, reject } = Promise.withResolvers<Awaited<Result>>();
     const age = (this.#lastRank += 1);
     const nodes = held.spans.map((span) => this.#held.add(span, age, held));
@@ -311,7 +311,7 @@ export class Reservations implements Reserver {
       }
     };
     this.#heldCount += 1;
-    if (precedence.isRetried !== true && this.#rankOf(precedence.within) === undefined)
+    if (context.isRetried !== true && this.#rankOf(context.within) === undefined)
       for (const { from } of held.spans) held.party.lastWrites.set(from, held);
     this.#obstacleOf(held)!.heldWrites.push(held);
     return promise;

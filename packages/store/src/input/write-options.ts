@@ -11,6 +11,7 @@ import {
 } from '@htkv/state/internal';
 
 import { checkKnownOptions, shown } from '../base/known-options.ts';
+import { givenContextOf, withContext } from '../base/write-context.ts';
 import { valueBytes, type BytesLike } from './key-bytes.ts';
 import { checkMilliseconds } from './likely-mistakes.ts';
 
@@ -117,9 +118,10 @@ export function expiryAfter(now: number, ttl: number): number {
   throw new ArgumentRangeError(`ttl is too large for the expiry time to be a safe integer, received ${ttl}`);
 }
 
-/** Only the durability of `options`. */
-export function durabilityOf({ durability }: DurabilityOption): DurabilityOption {
-  return durability === undefined ? {} : { durability };
+/** Only the durability of `options`, with their context. */
+export function durabilityOf(options: DurabilityOption): DurabilityOption {
+  const { durability } = options;
+  return withContext(durability === undefined ? {} : { durability }, givenContextOf(options));
 }
 
 /** The expiry time that `options` give; undefined for none. Throws a `TypeError` or `RangeError`. */

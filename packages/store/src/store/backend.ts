@@ -5,13 +5,17 @@
 import type { Durability } from '@htkv/replication';
 import type { Entry, SingleCommand } from '@htkv/state';
 
+import type { Commit } from '../base/commit.ts';
 import { BACKEND } from '../base/identity.ts';
 import type { PendingCalls } from '../base/pending-calls.ts';
+import type { WriteContext } from '../base/write-context.ts';
 import type { Reserver } from '../contention/reservations.ts';
+import type { SingleInput } from '../input/command-input.ts';
+import type { CommitOptions } from '../input/commit-input.ts';
 import type { RangeOptions } from '../input/range.ts';
 import type { SkippedRange } from '../read/long-reads.ts';
 import type { SnapshotSource } from '../transaction/held-snapshot.ts';
-import { isTrackingWrites, trackApplied } from '../transaction/outside-writes.ts';
+import { isTrackingWrites, trackApplied, trackCommit } from '../transaction/outside-writes.ts';
 import { WriteLog } from '../transaction/write-log.ts';
 import type { KvStore } from './kv-store.ts';
 import type { CommitBasis, LocalReader, LocalStore } from './local-store.ts';
@@ -59,10 +63,8 @@ export interface Backend {
 
   /** Called for each read of a transaction. Throws once the handle is closed, although its local store is not. */
   requireOpen(): void;
-  /** The writes of several steps that `close()` waits for. */
-  pendingWrites(): PendingCalls | undefined;
-  /** Runs `write`, whose synchronous calls of the store `close()` waits for only briefly. */
-  inBackground<Result>(write: () => Promise<Result>): Promise<Result>;
+  /** What `close()` waits for, among which a write with this context belongs. */
+  pendingWrites(context?: WriteContext): PendingCalls | undefined;
   /** Starts a queue's worker, so that closing the store closes it. */
   startWorker(start: () => ClosableWorker): ClosableWorker;
   /** The `BackupPort` of a shared store or a node. Its type belongs to the engine. */
@@ -115,7 +117,6 @@ export const PLAIN_BACKEND: Backend = {
   linksAnd: async () => undefined,
   requireOpen: () => undefined,
   pendingWrites: () => undefined,
-  inBackground: (write) => write(),
   startWorker: (start) => start(),
   backupPort: () => undefined,
   endInlineSyncs: () => undefined,
@@ -128,6 +129,15 @@ export function backendOf(store: object): Backend {
 /** Makes `close()` wait for `write`. */
 export function finishBeforeClose<Result>(store: object, write: Promise<Result>): Promise<Result> {
   return backendOf(store).pendingWrites()?.add(write) ?? write;
+}
+
+/** The `commit` of any store, for a layer above it. A program's own store does not report its writes to loops and transactions. */
+export function commitTo(
+  store: Pick<KvStore, 'commit'>,
+  commands: readonly SingleInput[],
+  options: CommitOptions,
+): Promise<Commit> {
+  return trackCommit(store, commands, store.commit(commands, options));
 }
 
 /** {@link LocalStore.commit} as a write of `store`. It writes nothing without a local store. */
@@ -146,5 +156,5 @@ export function commitLocally<Result = void>(
   const done = local.commit(commands, durability, basis, result);
   if (done === undefined) return undefined;
   if (isTracked) trackApplied(store, commands);
-  return backend.pendingWrites()?.add(done) ?? done;
+  return backend.pendingWrites(basis?.context)?.add(done) ?? done;
 }

@@ -8,9 +8,8 @@ import { checkDefinedBounds } from '../input/likely-mistakes.ts';
 import type { RangeOptions } from '../input/range.ts';
 import { checkSubmitOptions, durabilityOf, type DurabilityOption } from '../input/write-options.ts';
 import { clearInBatches, KEYS_PER_BATCH, type SubmitDeletes } from '../transaction/clear.ts';
-import { trackCommit } from '../transaction/outside-writes.ts';
 import type { KvStore } from './kv-store.ts';
-import { backendOf, finishBeforeClose, type Backend } from './backend.ts';
+import { backendOf, commitTo, finishBeforeClose, type Backend } from './backend.ts';
 
 /** `root` is the backend of the store below that gets the commits. For `areCostly`, see {@link clearInBatches}. `through` gets each batch. */
 export async function clearStore(
@@ -29,7 +28,7 @@ export async function clearStore(
     if (slices.isOver) await slices.pause();
     const waiting = root.local()?.waitForRoom();
     if (waiting !== undefined) await waiting;
-    return (await trackCommit(store, deletes, store.commit(deletes, perItem))).outcomes;
+    return (await commitTo(store, deletes, perItem)).outcomes;
   };
   const keys = keysToClear(store, range);
   const steps = clearInBatches(keys, through(submit), areCostly);

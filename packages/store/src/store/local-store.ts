@@ -7,6 +7,7 @@ import type { Entry, KeyCondition, SingleCommand } from '@htkv/state';
 
 import type { Awaitable } from '../base/awaitable.ts';
 import type { Commit } from '../base/commit.ts';
+import type { WriteContext } from '../base/write-context.ts';
 import type { Reservations } from '../contention/reservations.ts';
 import type { CommitBatch } from '../input/commit-input.ts';
 import type { CheckedRange } from '../input/range.ts';
@@ -112,6 +113,8 @@ export interface CommitBasis {
   readonly stamp: number;
   /** The versions that were read. They are asked for only if the stamp has changed. Without them, that refuses the commit. */
   readonly reads: { readonly conditions?: readonly VersionCondition[] } | undefined;
+  /** Default: that of the calling code. */
+  readonly context?: WriteContext | undefined;
   /** See `CommitOptions`. */
   readonly freesRoom?: boolean | undefined;
 }

@@ -58,12 +58,13 @@ export class SharedCommit implements TransactionOptions {
         this.#replaced = [];
         return target.attempt(body, attempts, contender, turn);
       },
-      submit: (command, options) => {
+      submit: (command, options, context) => {
         const { commands, conditions, ranges, stamp } = command;
-        if (commands.length === 0) return target.submit(command, options);
+        if (commands.length === 0) return target.submit(command, options, context);
         return target.submit(
           { commands: [...this.#replaced, ...commands], conditions, ranges, stamp },
           options,
+          context,
         );
       },
     };

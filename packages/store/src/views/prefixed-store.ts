@@ -22,6 +22,7 @@ import type {
   ValueChange,
 } from '../input/write-options.ts';
 import { MappedRange, type StoreRange } from '../read/ranges.ts';
+import { commitTo } from '../store/backend.ts';
 import type { KvStore, StoreSupport, StoreWatch } from '../store/kv-store.ts';
 import type {
   KvTransaction,
@@ -30,7 +31,7 @@ import type {
   TransactionPutOptions,
 } from '../transaction/kv-transaction.ts';
 import type { TransactionHooks } from '../transaction/transaction-hooks.ts';
-import { trackCommit, trackSet } from '../transaction/outside-writes.ts';
+import { trackSet } from '../transaction/outside-writes.ts';
 import type { TransactionEntry } from '../transaction/own-writes.ts';
 import type { ExpiryWatch, ExpiryWatchOptions, WatchOptions } from '../watch/change.ts';
 import { MappedWatch } from '../watch/mapped-watch.ts';
@@ -117,8 +118,7 @@ export class PrefixedStore implements KvStore {
   }
 
   async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
-    const writes = this.#keys.commands(commands);
-    return trackCommit(this.#store, writes, this.#store.commit(writes, this.#keys.commitOptions(options)));
+    return commitTo(this.#store, this.#keys.commands(commands), this.#keys.commitOptions(options));
   }
 
   async put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<ApplyOutcome> {

@@ -101,7 +101,8 @@ export class SubmittedWrites {
     const durability = durabilityOf(options);
     const target: StepTarget = {
       getEntry: (bytes) => this.#reader.getEntry(bytes),
-      submit: (command) => this.#reservations.delay(command.key, this.#submitter.submit(command, durability)),
+      submit: (command) =>
+        this.#reservations.delay(command.key, {}, this.#submitter.submit(command, durability)),
     };
     return runStep(target, copyBytes(keyBytes(key)), step);
   }

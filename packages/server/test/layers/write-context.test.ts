@@ -1,11 +1,13 @@
 /** Proves that the context of a write reaches the reservations through every layer, and applies to no other write. */
 import { acquireLock } from '@htkv/coordination';
+import { freshDirectory } from '@htkv/development/fresh-directory';
 import { until } from '@htkv/development/real-time';
+import { SingleNodeEngine } from '@htkv/engine';
 import { StorageManager } from '@htkv/namespaces';
 import { ShardedStore } from '@htkv/sharding';
 import { BaseStore, prefixed, type KvStore } from '@htkv/store';
-import { backendOf, realTime, type Reservations, type UsedKeys } from '@htkv/store/internal';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { backendOf, realTime, Reservations, type UsedKeys } from '@htkv/store/internal';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 
 import { handlesAt } from '../locations.ts';
 
@@ -50,6 +52,16 @@ async function reserve(owner: KvStore, id: string, used: UsedKeys): Promise<Rese
   return table;
 }
 
+async function lockWithoutWaiting(store: KvStore, table: Reservations): Promise<void> {
+  let isReleased = false;
+  const locking = acquireLock(store, 'job')
+    .then((lock) => lock.release())
+    .finally(() => (isReleased = true));
+  await until(() => isReleased || table.hasHeldWrites);
+  expect(table.hasHeldWrites).toBe(false);
+  await locking;
+}
+
 describe.for(['the owner', 'a guest'] as const)('in %s', (location) => {
   test.for(Object.keys(LAYERS))(
     'a lock in %s waits for no reservation, and another write does',
@@ -58,14 +70,7 @@ describe.for(['the owner', 'a guest'] as const)('in %s', (location) => {
       const store = await LAYERS[name]!(db.store);
       await store.put('first', '');
       const table = await reserve((location === 'the owner' ? db : other).store, 'all', EVERYTHING);
-      let isReleased = false;
-      const locking = acquireLock(store, 'job')
-        .then((lock) => lock.release())
-        .finally(() => (isReleased = true));
-      await until(() => isReleased || table.hasHeldWrites);
-      expect(table.hasHeldWrites).toBe(false);
-      await locking;
-
+      await lockWithoutWaiting(store, table);
       const ordinary = store.put('other', '');
       await until(() => table.hasHeldWrites);
       expect(await store.has('other')).toBe(false);
@@ -73,6 +78,20 @@ describe.for(['the owner', 'a guest'] as const)('in %s', (location) => {
       expect(await ordinary).toBe('applied');
     },
   );
+});
+
+test('an engine delays the result of a put, and not that of a lock', async () => {
+  await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory(), memoryBudget: 2 ** 22 });
+  const delay = vi.spyOn(Reservations.prototype, 'delay');
+  await engine.put('first', '');
+  const table = delay.mock.contexts[0] as Reservations;
+  delay.mockRestore();
+  await table.reserve({ id: 'all', used: EVERYTHING, durationMs: 2 ** 30, within: [] });
+  await lockWithoutWaiting(engine, table);
+  const ordinary = engine.put('other', '');
+  expect(table.hasHeldWrites).toBe(true);
+  table.release('all');
+  expect(await ordinary).toBe('applied');
 });
 
 test('the writes of the callback of an update that has waited still wait', async () => {

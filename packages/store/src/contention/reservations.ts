@@ -180,16 +180,16 @@ export class Reservations implements Reserver {
   }
 
   /** Resolves when a write of `key` that starts now would be applied; undefined if that is at once. */
-  turnOf(key: Uint8Array): Promise<undefined> | undefined {
+  turnOf(key: Uint8Array, options?: object): Promise<undefined> | undefined {
     if (this.isIdle) return undefined;
-    const context = contextOf();
+    const context = contextOf(options);
     const held = this.#toHold([{ key }], context, this.#own);
     return held && this.#hold(held, context, () => undefined);
   }
 
   /** For a store that applies a write in the call: delays only the result of `write`, which pauses a loop of such writes. */
-  delay<Outcome>(key: Uint8Array, write: Promise<Outcome>): Promise<Outcome> {
-    const turn = this.turnOf(key);
+  delay<Outcome>(key: Uint8Array, options: object, write: Promise<Outcome>): Promise<Outcome> {
+    const turn = this.turnOf(key, options);
     return turn === undefined ? write : write.then((outcome) => turn.then(() => outcome));
   }
 

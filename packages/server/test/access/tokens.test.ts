@@ -183,6 +183,13 @@ test('an open server lets everyone read and write, and do nothing else', async (
   }
 });
 
+test.for([{ TLS: {} }, { trustedProxy: '10.0.0.0/8' }, { limits: { bodyByts: 1 } }, { tls: { ca: '' } }])(
+  'the misspelt option %j does not start a server',
+  async (options) => {
+    await expect(served(options as never)).rejects.toThrow(/^unknown property/);
+  },
+);
+
 test('what would not be safe does not start', async () => {
   await expect(served({ host: '192.0.2.1' })).rejects.toMatchObject({ code: 'SERVER_CONFIG' });
   await expect(

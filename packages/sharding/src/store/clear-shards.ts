@@ -1,7 +1,6 @@
 /** The `clear` of shards that are engines: in one batch if the range fits, and otherwise in batches that are atomic each. */
 import type { DurabilityOption, KvStore, RangeOptions } from '@htkv/engine';
 import { spareMemoryIn } from '@htkv/engine/internal';
-import type { ApplyOutcome, DeleteCommand } from '@htkv/state';
 import { withOwnBytes } from '@htkv/state/internal';
 import {
   checkDefinedBounds,
@@ -54,33 +53,14 @@ export async function clearShards(
   }
   // The keys of an unfinished batch come last: deleting the others makes space to finish it.
   const missing = runAtOnce(group.still((_, found) => wait(found)));
-  const last: Uint8Array[] = [];
+  const last = new Set<Uint8Array>();
   const through =
     (submitOthers: SubmitDeletes): SubmitDeletes =>
     (deletes) => {
-      for (const command of deletes) if (missing.hasAny([command])) last.push(command.key);
-      return inHalves(
-        submitOthers,
-        deletes.filter((command) => !missing.hasAny([command])),
-      );
+      for (const command of deletes) if (missing.hasAny([command])) last.add(command.key);
+      const others = deletes.filter((command) => !missing.hasAny([command]));
+      return others.length === 0 ? [] : submitOthers(others);
     };
   const count = await clearStore(store, range, options, undefined, false, through);
-  return count + (await run(clearInBatches(last.values(), async (deletes) => inHalves(submit, deletes))));
-}
-
-/** The reserve of a full device may take only some of the deletes at a time. */
-async function inHalves(
-  submit: SubmitDeletes,
-  deletes: readonly DeleteCommand[],
-): Promise<readonly ApplyOutcome[]> {
-  try {
-    return deletes.length === 0 ? [] : await submit(deletes);
-  } catch (error) {
-    if (deletes.length === 1 || !isOutOfSpace(error)) throw error;
-    const half = Math.ceil(deletes.length / 2);
-    return [
-      ...(await inHalves(submit, deletes.slice(0, half))),
-      ...(await inHalves(submit, deletes.slice(half))),
-    ];
-  }
+  return count + (await run(clearInBatches(last.values(), submit)));
 }

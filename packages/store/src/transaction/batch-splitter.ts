@@ -36,6 +36,7 @@ export class BatchSplitter {
   *submit<Command>(
     commands: readonly Command[],
     commit: (part: readonly Command[]) => Awaitable<readonly ApplyOutcome[]>,
+    mayFitIfSmaller: (error: unknown) => boolean = mayBeTooLarge,
   ): Steps<ApplyOutcome[]> {
     const outcomes: ApplyOutcome[] = [];
     for (let start = 0; start < commands.length;) {
@@ -46,7 +47,7 @@ export class BatchSplitter {
         if ((this.#commitsInRow += 1) % COMMITS_BEFORE_GROWTH === 0)
           this.#commandsMax = Math.min(2 * this.#commandsMax, this.#most);
       } catch (error) {
-        if (part.length === 1 || !mayBeTooLarge(error)) throw error;
+        if (part.length === 1 || !mayFitIfSmaller(error)) throw error;
         this.#commandsMax = Math.ceil(part.length / 2);
         this.#commitsInRow = 0;
       }

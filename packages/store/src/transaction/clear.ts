@@ -7,7 +7,7 @@ import { errorCode, type ApplyOutcome, type DeleteCommand } from '@htkv/state';
 
 import { isPromise, wait, type Awaitable, type Steps } from '../base/awaitable.ts';
 import { catchDamage } from '../base/damage.ts';
-import { BatchSplitter } from './batch-splitter.ts';
+import { BatchSplitter, mayBeTooLarge } from './batch-splitter.ts';
 
 /** Maximum number of keys in one unit: about half a second under the writer lock. */
 const KEYS_AT_ONCE = 262_144;
@@ -84,12 +84,18 @@ export function* clearInBatches(
       }
       splitter ??=
         areCostly && !isDone ? new BatchSplitter(COSTLY_KEYS_FIRST, COSTLY_KEYS_MAX) : new BatchSplitter();
-      count += countRemoved(yield* splitter.submit(deletes, (part) => submitPastDamage(part, submit)));
+      const commit: SubmitDeletes = (part) => submitPastDamage(part, submit);
+      count += countRemoved(yield* splitter.submit(deletes, commit, mayFitIfFewer));
     }
   } finally {
     if (!isDone) yield keys.return?.();
   }
   return count;
+}
+
+/** The reserve of a full store may be too small for a batch, and the first deletes free space for the others. */
+function mayFitIfFewer(error: unknown): boolean {
+  return mayBeTooLarge(error) || /^STORAGE_(?:NO_SPACE|FULL)$/.test(errorCode(error) ?? '');
 }
 
 /** A damaged key takes no condition. Without it, a key that another writer has just deleted counts as removed too. */

@@ -2,9 +2,11 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 
-import { structured } from '@htkv/documents';
+import { collection, structured } from '@htkv/documents';
 import { errorCode } from '@htkv/engine';
 import { expect, onTestFinished, test, vi } from 'vitest';
+
+import { trialEngine } from '../trial-engine.ts';
 
 const { encode, decode } = structured() as {
   encode: (value: unknown) => Uint8Array;
@@ -56,3 +58,14 @@ function codeOfReading(bytes: Uint8Array): unknown {
     return errorCode(error);
   }
 }
+
+test('the position of a watch stays before a batch that cannot be decoded', async () => {
+  const engine = trialEngine();
+  const notes = await collection(engine, 'notes');
+  const since = engine.latestSequence();
+  await notes.put('a note');
+  await engine.put('collections/notes/d/raw', 'no document', { durability: 'disk' });
+  await using changes = notes.watch({ since });
+  await expect(changes.batches().next()).rejects.toThrow('tuple');
+  expect(changes.position).toBe(since);
+});

@@ -5,6 +5,8 @@ export class MappedWatch<Source, Item, Place> implements ChangeStream<Item, Plac
   readonly #watch: ChangeStream<Source, Place>;
   readonly #convert: (change: Source) => Item | undefined;
   #checked: Promise<void> | undefined;
+  /** The position before a batch that could not be converted, so that resuming skips none of its changes. */
+  #heldAt: Place | undefined;
 
   /** Reads wait for `checked`. If that rejects, the watch ends, and one read rejects. */
   constructor(
@@ -19,7 +21,7 @@ export class MappedWatch<Source, Item, Place> implements ChangeStream<Item, Plac
   }
 
   get position(): Place {
-    return this.#watch.position;
+    return this.#heldAt ?? this.#watch.position;
   }
 
   async next(): Promise<IteratorResult<Item, undefined>> {
@@ -42,9 +44,12 @@ export class MappedWatch<Source, Item, Place> implements ChangeStream<Item, Plac
       next: async () => {
         if (this.#checked !== undefined) await this.#afterCheck();
         for (;;) {
+          const before = this.#watch.position;
           const next = await batches.next();
           if (next.done === true) return next;
+          this.#heldAt = before;
           const value = this.#orEnd(() => next.value.map(this.#convert)).filter((item) => item !== undefined);
+          this.#heldAt = undefined;
           if (value.length > 0 || next.value.length === 0) return { done: false, value };
         }
       },

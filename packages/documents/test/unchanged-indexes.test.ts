@@ -1,8 +1,8 @@
 /** Proves that a new version keeps the indexes that it lists as unchanged, and that a false statement is found and put right. */
 import { until } from '@htkv/development/real-time';
 import { collection, type CollectionOptions } from '@htkv/documents';
-import { CodedError, type SingleNodeEngine } from '@htkv/engine';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { CodedError, errorCode, type SingleNodeEngine } from '@htkv/engine';
+import { expect, test, vi } from 'vitest';
 
 import { markIndexes, StoredCollection } from '../src/internal/index.ts';
 import { codeOf, trialEngine, warningsOfTest } from './trial-engine.ts';
@@ -17,6 +17,7 @@ type Options = CollectionOptions<User, number, object, User>;
 
 const USERS = 300;
 const INDEXES = { email: { of: (user: User) => user.email, unique: true }, team: (user: User) => user.team };
+const CHANGED = 'DOCUMENTS_INDEX_CHANGED';
 const BOTH = { version: 1, names: ['email', 'team'] };
 
 function openUsers(engine: SingleNodeEngine, options: Options = {}) {
@@ -38,14 +39,14 @@ async function filledEngine(): Promise<SingleNodeEngine> {
   return engine;
 }
 
-function warningsWithKeys(): unknown[] {
-  const seen: unknown[] = [];
-  const spy = vi.spyOn(process, 'emitWarning').mockImplementation((warning) => {
-    const { code, index, key } = warning as { code?: string; index?: string; key?: number };
-    seen.push([code, index, key]);
-  });
-  onTestFinished(() => spy.mockRestore());
-  return seen;
+/** Stores the catalog of the next version as it is before any check. */
+async function leaveUnchecked(engine: SingleNodeEngine, migrate?: (user: User) => User): Promise<void> {
+  const transaction = vi.spyOn(engine, 'transaction');
+  const users = await openNext(engine, migrate);
+  transaction.mockRejectedValue(new CodedError('ENGINE_CLOSED', 'the process has ended'));
+  await users.verify().catch(() => undefined);
+  transaction.mockRestore();
+  expect(await tasksOf(engine)).toEqual(['check email', 'check team']);
 }
 
 async function tasksOf(engine: SingleNodeEngine): Promise<string[]> {
@@ -54,11 +55,13 @@ async function tasksOf(engine: SingleNodeEngine): Promise<string[]> {
     .sort();
 }
 
-test('the indexes answer and stay unique before any document is migrated, and get no further entries', async () => {
+test('the indexes answer and stay unique before the documents are migrated, and get no further entries', async () => {
   const engine = await filledEngine();
-  const [keys, warnings] = [engine.count(), warningsWithKeys()];
+  const [keys, warnings] = [engine.count(), warningsOfTest()];
   let migrations = 0;
   const users = await openNext(engine, (user) => ((migrations += 1), user));
+  // The opening has tested the keys of a sample.
+  migrations -= 32;
   expect((await users.by.email.get('299@'))?.id).toBe(299);
   expect(await users.by.team.count({ eq: 3 })).toBe(USERS / 10);
   expect(await codeOf(users.add({ id: 1000, email: '299@', team: 0 }))).toBe('DOCUMENTS_NOT_UNIQUE');
@@ -70,7 +73,7 @@ test('the indexes answer and stay unique before any document is migrated, and ge
 
 test('ready() does not report a document that was repaired while the check ran', async () => {
   const engine = await filledEngine();
-  warningsWithKeys();
+  warningsOfTest();
   const [entry] = engine.entries({ prefix: new StoredCollection('users').prefix, limit: 1 });
   const [key, value] = entry!;
   await engine.put(key, 'not a document');
@@ -82,14 +85,15 @@ test('ready() does not report a document that was repaired while the check ran',
   expect([await tasksOf(engine), await users.verify()]).toEqual([[], []]);
 });
 
-test('on a read-only store, ready() warns that the check is unfinished', async () => {
+test('on a read-only store, an index is checked too, and refuses queries if it differs', async () => {
   const engine = await filledEngine();
   const warnings = warningsOfTest();
+  const migrate = (user: User): User => (user.id === 140 ? { ...user, team: 77 } : user);
+  await leaveUnchecked(engine, migrate);
   vi.spyOn(engine, 'supports', 'get').mockReturnValue({ ...engine.supports, writes: false });
-  const shares = new Set<number>();
-  await (await openNext(engine)).ready({ onProgress: ({ done, total }) => shares.add(done / total) });
-  expect([...shares]).toEqual([0]);
-  expect(warnings).toEqual(['HTKV_INDEX_UNCHECKED', 'HTKV_INDEX_UNCHECKED']);
+  const users = await openNext(engine, migrate);
+  expect([await codeOf(users.ready()), await codeOf(users.by.team.count())]).toEqual([CHANGED, CHANGED]);
+  expect([await users.by.email.count(), warnings]).toEqual([USERS, [CHANGED]]);
 });
 
 test('the previous release is told the version and the migration of a rollback', async () => {
@@ -99,9 +103,9 @@ test('the previous release is told the version and the migration of a rollback',
   await expect(previous.by.team.count()).rejects.toThrow(/as version 2, .* converts version 1 back/);
 });
 
-test('changed terms are corrected, with one warning for each index and document', async () => {
+test('an index whose terms have changed is built again, with a warning', async () => {
   const engine = await filledEngine();
-  const warnings = warningsWithKeys();
+  const warnings = warningsOfTest();
   const changes: Record<number, Partial<User>> = {
     5: { email: '250@' },
     250: { email: '5@' },
@@ -110,9 +114,7 @@ test('changed terms are corrected, with one warning for each index and document'
   };
   const users = await openNext(engine, (user) => ({ ...user, ...changes[user.id] }));
   await users.ready();
-  expect(warnings.map(String).sort()).toEqual(
-    ['email,250', 'email,5', 'team,140', 'team,299'].map((rest) => `HTKV_INDEX_CHANGED,${rest}`),
-  );
+  expect(warnings).toEqual(['HTKV_INDEX_CHANGED', 'HTKV_INDEX_CHANGED']);
   expect([
     (await users.by.email.get('5@'))?.id,
     await users.by.team.keys({ eq: 77 }).toArray(),
@@ -126,24 +128,26 @@ test.for<[string, (user: User) => User]>([
   ['fails to migrate', () => expect.unreachable()],
   ['has terms that cannot be indexed', (user) => ({ ...user, email: {} as never, team: {} as never })],
 ])('a document that %s is treated as in a build', async ([, change]) => {
-  warningsWithKeys();
+  warningsOfTest();
   const migrate = (user: User): User => (user.id === 200 ? change(user) : user);
+  const isIndexed = change.length > 0 && typeof change({ id: 0, email: '', team: 0 }).team === 'number';
   const outcome = async (options: Options): Promise<unknown[]> => {
     const engine = await filledEngine();
     const users = await openNext(engine, migrate, options);
     await users.ready();
     const seen: unknown[] = [
-      await users.by.team.count(),
-      await users.by.email.count(),
-      await users.by.team.keys({ eq: 0 }).toArray(),
+      await users.by.team.count().catch(errorCode),
+      await users.by.email.count().catch(errorCode),
+      await users.by.team.keys({ eq: 0 }).toArray().catch(errorCode),
     ];
     seen.push(await codeOf(users.add({ id: 1000, email: '200@', team: 1 })), await users.delete(8));
     seen.push(await codeOf(users.add({ id: 1001, email: '8@', team: 1 })));
     const corrected = await openNext(
       engine,
-      (user) => (user.id === 200 ? { ...user, email: 'new@', team: 55 } : user),
+      (user) => (user.id === 200 ? { ...user, email: 'new@', team: isIndexed ? 0 : 55 } : user),
       options,
     );
+    await corrected.ready();
     return [...seen, await corrected.by.team.count(), await corrected.by.team.keys({ eq: 55 }).toArray()];
   };
   expect(await outcome({})).toEqual(await outcome({ unchangedIndexes: undefined }));
@@ -184,15 +188,12 @@ test.for<[string, Options, string[]]>([
   expect(isKept).toEqual([tasks.includes('check email'), tasks.includes('check team')]);
 });
 
-/** Its checks stop before the last document. */
+/** Its checks have stopped after all documents. */
 async function engineInCheck(): Promise<SingleNodeEngine> {
   const engine = await filledEngine();
-  warningsWithKeys();
-  const [last] = engine.keys({ prefix: 'collections/users/d/', reverse: true, limit: 1 }).toArray();
-  await engine.put(last!, 'no document');
-  await (await openNext(engine)).verify();
-  expect(await tasksOf(engine)).toEqual(['check email', 'check team']);
-  await engine.delete(last!);
+  warningsOfTest();
+  await leaveUnchecked(engine);
+  for (const id of [1, 2]) await engine.put(`collections/users/d#/progress/${id}`, Uint8Array.of(0xff));
   return engine;
 }
 
@@ -204,7 +205,7 @@ test('after a loss of keys, an unchecked index has to be built', async () => {
 
 test('a process that is already running takes over a check that another has left', async () => {
   const engine = await filledEngine();
-  warningsWithKeys();
+  warningsOfTest();
   const users = await openNext(engine, (user) => (user.id === 5 ? { ...user, team: 77 } : user));
   const { catalogKey } = new StoredCollection('users');
   const unchecked = engine.get(catalogKey)!;
@@ -227,7 +228,7 @@ test('a check continues by itself after the store has failed', async () => {
 
 test('the previous release is told why it is refused, and indexes that it builds again are not kept', async () => {
   const engine = await filledEngine();
-  warningsWithKeys();
+  warningsOfTest();
   const [previous, users] = [await openUsers(engine), await openNext(engine)];
   await users.reencode();
   await expect(previous.delete(1)).rejects.toThrow(
@@ -248,23 +249,19 @@ test('the next version checks all documents again', async () => {
   expect([await users.by.team.keys({ eq: 77 }).toArray(), await users.verify()]).toEqual([[5], []]);
 });
 
-test('a document that cannot be read keeps the check open, but not from correcting later ones', async () => {
+test('a document that cannot be read does not hide a later difference', async () => {
   const engine = await filledEngine();
-  warningsWithKeys();
+  warningsOfTest();
   const [first] = engine.keys({ prefix: 'collections/users/d/', limit: 1 }).toArray();
   await engine.put(first!, 'no document');
   const users = await openNext(engine, (user) => (user.id === 290 ? { ...user, team: 77 } : user));
-  expect((await users.verify()).map(({ kind, key }) => [kind, key])).toEqual([
-    ['unreadable', 0],
-    ['unreadable', 0],
-  ]);
-  expect([await codeOf(users.ready()), await users.by.team.keys({ eq: 77 }).toArray()]).toEqual([
+  expect([await codeOf(users.ready()), await codeOf(users.by.team.count())]).toEqual([
     'DOCUMENTS_BUILD_FAILED',
-    [290],
+    'DOCUMENTS_BUILD_FAILED',
   ]);
   await users.delete(0);
-  await users.ready().catch(() => users.ready());
-  expect([await tasksOf(engine), await users.verify()]).toEqual([[], []]);
+  await users.ready();
+  expect([await users.by.team.keys({ eq: 77 }).toArray(), await users.verify()]).toEqual([[290], []]);
 });
 
 test.for<[Options['unchangedIndexes'], string]>([

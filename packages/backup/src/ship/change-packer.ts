@@ -11,8 +11,9 @@ import type { CommitTimes } from './commit-times.ts';
 
 const OWN_KEY = systemKey(BACKUP_KEYS.system, utf8(BACKUP_KEYS.record));
 const RECEIPTS = systemKey(RECEIPT_KEYS.system, new Uint8Array());
-/** The index catalog that declaring a collection without documents writes; see `docs/internals/format.md`. */
-const NEW_CATALOG = /^\{"lastId":\d+,"indexes":\[(?:\{[^{}]*"isComplete":true\},?)+\],"obsolete":\[\]\}$/;
+/** The index catalog that declaring a collection writes if it has no documents, or only new source texts; see `docs/internals/format.md`. */
+const NEW_CATALOG =
+  /^\{"lastId":\d+,"indexes":\[(?:\{[^{}]*"isComplete":true(?:,"sources":[^{}]*)?\},?)+\],"obsolete":\[\]\}$/;
 /** An object is made in memory. A larger commit is covered by a snapshot instead. */
 const COMMIT_BYTES_MAX = 2 ** 30;
 /** A restore holds the changes of one object in memory. */

@@ -13,6 +13,8 @@ export interface StoredIndex {
   readonly isRepair?: true | undefined;
   /** While a unique index of a collection is built: the id of its previous version. See also {@link isKept}. */
   readonly replaces?: number | undefined;
+  /** For a collection: see `sources.ts`. */
+  readonly sources?: readonly string[] | undefined;
 }
 
 export interface DroppedIndex {
@@ -72,7 +74,7 @@ export function catalogText({
   const nameOf = (name: unknown): string => (typeof name === 'string' ? name : '');
   return JSON.stringify({
     lastId: Math.trunc(lastId),
-    indexes: indexes.map(({ name, id, unique, version, isComplete, isRepair, replaces }) => ({
+    indexes: indexes.map(({ name, id, unique, version, isComplete, isRepair, replaces, sources }) => ({
       name: nameOf(name),
       id: Math.trunc(id),
       unique: Object.is(unique, true),
@@ -80,6 +82,7 @@ export function catalogText({
       isComplete: Object.is(isComplete, true),
       isRepair,
       replaces,
+      sources,
     })),
     obsolete: obsolete.map(Math.trunc),
     lastLossAt,

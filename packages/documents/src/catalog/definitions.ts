@@ -36,6 +36,8 @@ export interface CheckedDefinition {
   readonly standby: boolean;
   /** The earlier versions whose entries it keeps. */
   readonly keeps?: ((version: number) => boolean) | undefined;
+  /** For a collection: the hash of the source texts of its function and of `migrate`. */
+  readonly source?: string | undefined;
   /** Whether a document can have several entries. */
   readonly hasSeveral: boolean;
   /** The arrays may belong to the document, or to the program's function. Throws a `TypeError`, and what that function throws. */
@@ -52,7 +54,7 @@ export function checkDefinitions(definitions: unknown): Map<string, CheckedDefin
   return new Map(all.map(([name, definition]) => [name, checkDefinition(name, definition)]));
 }
 
-function checkDefinition(name: string, definition: IndexDefinition<unknown>): CheckedDefinition {
+export function checkDefinition(name: string, definition: IndexDefinition<unknown>): CheckedDefinition {
   const what = `the index ${JSON.stringify(name)}`;
   checkKnownOptions(definition, ['of', 'each', 'unique', 'version', 'standby'], what);
   const { of, each, unique = false, version = 0, standby = false } = definition;

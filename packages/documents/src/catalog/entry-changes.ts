@@ -150,11 +150,8 @@ function differences(
         const index = (current = indexes[indexAt]!);
         const oldTerms = old instanceof OldTerms ? old.ofIndexes[indexAt]! : storedTerms(index, old);
         const terms = document === NO_DOCUMENT ? NO_TERMS : index.partsOf(document);
-        if (
-          index.isPaused &&
-          !entryKeysOf(index, terms, key).every(memberOf(storedKeys(index, oldTerms, key)))
-        )
-          throw layout.buildPaused(index.name);
+        if (index.isPaused || (index.unique && index.difference !== undefined))
+          requireNoClaim(layout, index, key, oldTerms, terms);
         const isTrusted = oldCopy !== undefined && index.isComplete;
         if (isTrusted && keepsExpiry && !hasLoops && areSameTerms(oldTerms, terms)) continue;
         if (oldTerms.length === 0 && found === undefined) {
@@ -195,6 +192,23 @@ function differences(
     throw current === undefined ? blamed : layout.errors.ofIndex(current.name).named(blamed);
   }
   return unique.length === 0 ? changes : withUnique(layout, reader, changes, unique, documents);
+}
+
+/** For a unique index that cannot tell whether a term is free. The document in which it differs may be corrected. */
+function requireNoClaim(
+  layout: IndexLayout,
+  index: Index,
+  key: Uint8Array,
+  oldTerms: readonly Terms[],
+  terms: readonly Terms[],
+): void {
+  const { difference } = index;
+  if (entryKeysOf(index, terms, key).every(memberOf(storedKeys(index, oldTerms, key)))) return;
+  if (difference === undefined) throw layout.buildPaused(index.name);
+  if (equalBytes(key, difference.key)) return;
+  // The difference may be gone.
+  layout.onChange?.();
+  throw layout.changed(index, difference);
 }
 
 /** Terms that are equal in another way, such as bytes, are left to the comparison of their keys. */

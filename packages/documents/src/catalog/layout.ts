@@ -5,6 +5,7 @@
  * user/<key>                          the document
  * user#/catalog                       JSON: the indexes, and whether each is complete
  * user#/progress/<id>                 the key of the last document that the build or check of an index has read
+ * user#/progress/<id>/<source>        the same for the check of a new source text
  * user#/progress/0                    JSON: the position of a collection's `reencode()`
  * user#/skipped/<id>/<key>            empty: the build has skipped this document, which failed to migrate
  * user#/<id>/<terms> 00 <key>         an entry of an index, with the document's key as its value; a unique one has no <key>
@@ -34,7 +35,6 @@ import {
 } from '@htkv/store/internal';
 
 import { ErrorSubject } from '../base/error-subject.ts';
-import { SkipWarnings } from '../base/failed-migrations.ts';
 import type { UsualReader } from '../encodings/usual-cbor-reader.ts';
 import {
   catalogOf,
@@ -56,6 +56,17 @@ export interface Index extends StoredIndex, CheckedDefinition {
   readonly isPaused?: true;
   /** Whether its entries are from an earlier version, and not checked yet. It counts as complete meanwhile. */
   readonly isKept: boolean;
+  /** Set if this program's function yields other entries than the stored ones. A unique index then takes no new terms. */
+  readonly difference: Difference | undefined;
+  /** Whether it is complete, and has no known difference. */
+  readonly isUsable: boolean;
+}
+
+/** An entry that a document lacks, or should not have. */
+export interface Difference {
+  readonly id: number;
+  readonly entryKey: Uint8Array;
+  readonly key: Uint8Array;
 }
 
 /** A catalog as this program sees it. */
@@ -115,7 +126,8 @@ export class IndexLayout {
   readonly pauses: Map<string, Error | undefined> = new Map();
   /** The documents whose migration gives them another's unique terms, as found at the start. */
   readonly migratedDuplicates: IndexGaps = new IndexGaps();
-  readonly skipWarnings: SkipWarnings;
+  /** Those that are known to omit no document. Only a build can change that, and the catalog then yields new objects. */
+  readonly wholeIndexes: WeakSet<Index> = new WeakSet();
   readonly errors: ErrorSubject;
   writerKeys: WriterKeys = new WriterKeys();
   /** How many documents a step of a build or repair takes; lowered if the store refuses its commit. */
@@ -128,8 +140,12 @@ export class IndexLayout {
   highestId = 0;
   /** The bytes of {@link latest}. */
   latestValue: Uint8Array | undefined;
-  /** Called for each unchecked index of a catalog that differs from the one before. */
-  onKept: ((name: string) => void) | undefined;
+  /** Starts the checks that are due. It is called whenever {@link latest} has changed. */
+  onChange: (() => void) | undefined;
+  /** Set while a document is known to be stored under another key than the key function yields. Returns the error for that. */
+  misplacement: (() => Error) | undefined;
+  /** By the ids of their indexes. */
+  readonly #differences = new Map<number, Difference>();
 
   /** Throws a `TypeError` unless `view` has a prefix. */
   constructor(
@@ -159,7 +175,6 @@ export class IndexLayout {
     this.indexPrefix = indexPrefixOf(keys.bytes);
     this.catalogKey = this.#own(CATALOG);
     this.documents = this.ownKeysOf(view);
-    this.skipWarnings = new SkipWarnings(keys.bytes, (key) => this.decodedKey(key));
   }
 
   /** The prefix of the documents, for messages. */
@@ -176,8 +191,8 @@ export class IndexLayout {
     return pooledKey(this.keys.bytes, key);
   }
 
-  progressKey(id: number): Uint8Array {
-    return progressKeyOf(this.indexPrefix, id);
+  progressKey(id: number, source?: string): Uint8Array {
+    return source === undefined ? progressKeyOf(this.indexPrefix, id) : this.#own(`progress/${id}/${source}`);
   }
 
   skippedPrefix(id: number): Uint8Array {
@@ -201,16 +216,30 @@ export class IndexLayout {
     if (value === latestValue || (latestValue !== undefined && equalBytes(value, latestValue)))
       return this.latest;
     const catalog = catalogOf(value);
-    const indexes = catalog.indexes.flatMap((stored) => {
-      const definition = this.definitions.get(stored.name);
-      if (definition?.unique !== stored.unique || definition.version !== stored.version) return [];
-      const state = { isKept: isKept(stored), isComplete: stored.isComplete || isKept(stored) };
-      return { ...stored, ...definition, ...state, prefix: this.entryPrefix(stored.id) };
-    });
     this.latestValue = copyBytes(value);
     this.highestId = Math.max(this.highestId, catalog.lastId);
+    return this.#know(catalog);
+  }
+
+  setDifference(id: number, difference: Difference | undefined): void {
+    if (difference === undefined) this.#differences.delete(id);
+    else this.#differences.set(id, difference);
+    this.#know(this.latest.catalog);
+  }
+
+  #know(catalog: IndexCatalog): KnownCatalog {
+    const indexes = catalog.indexes.flatMap((stored): Index | [] => {
+      const definition = this.definitions.get(stored.name);
+      if (definition?.unique !== stored.unique || definition.version !== stored.version) return [];
+      const isComplete = stored.isComplete || isKept(stored);
+      const difference = isComplete ? this.#differences.get(stored.id) : undefined;
+      const state = { isKept: isKept(stored), isComplete, isUsable: isComplete && !difference, difference };
+      return { ...stored, ...definition, ...state, prefix: this.entryPrefix(stored.id) };
+    });
+    // Only a collection skips documents.
+    if (!this.isStrict) for (const index of indexes) this.wholeIndexes.add(index);
     this.latest = { catalog, indexes };
-    for (const index of indexes) if (index.isKept) this.onKept?.(index.name);
+    this.onChange?.();
     return this.latest;
   }
 
@@ -225,6 +254,11 @@ export class IndexLayout {
         ? 'is on standby and cannot be queried; remove standby: true from its definition'
         : 'was dropped';
     throw this.indexError('DOCUMENTS_INDEX_UNKNOWN', name, `the index ${JSON.stringify(name)} ${state}`);
+  }
+
+  /** For a call that could duplicate or miss a document. Throws `DOCUMENTS_KEY_CHANGED`. */
+  requireKeysInPlace(): void {
+    if (this.misplacement !== undefined) throw this.misplacement();
   }
 
   /** Decodes bytes that others use too. A program's own encoding may keep or change what it gets, and rely on its buffer. */
@@ -277,6 +311,21 @@ export class IndexLayout {
   buildFailed(index: Index, key: Uint8Array, cause: unknown): Error {
     const message = `the index ${JSON.stringify(index.name)} cannot be built, because a document cannot be decoded, migrated or indexed; see the error's cause, and keyOf(error) for its key`;
     return this.withKey(this.indexError('DOCUMENTS_BUILD_FAILED', index.name, message, cause), key);
+  }
+
+  /** `cause` is why the document has no entry, if that is known. */
+  omits(index: Index, key: Uint8Array, cause: unknown): Error {
+    const message =
+      `the index ${JSON.stringify(index.name)} omits a document that fails to migrate, or that its migration has made a duplicate, so queries that might miss it are refused; ` +
+      'correct migrate and reopen the collection, or correct or delete the documents that verify() lists';
+    return this.withKey(this.indexError('DOCUMENTS_BUILD_FAILED', index.name, message, cause), key);
+  }
+
+  changed({ name }: Index, { key }: Difference): Error {
+    const message =
+      `the function of the index ${JSON.stringify(name)} does not yield the entries that are stored for a document; ` +
+      'if you have changed it, or anything that it depends on, raise the version of the index. After raw writes, call repair(), and correct the documents that it lists';
+    return this.withKey(this.indexError('DOCUMENTS_INDEX_CHANGED', name, message), key);
   }
 
   buildPaused(name: string): CodedError {

@@ -11,7 +11,7 @@ import type { DocumentCore } from '../core/document-core.ts';
 import { copyOf } from '../encodings/structured.ts';
 import type { IndexQueries, RangeSyntax } from '../read/document-index.ts';
 import { checkFilter, matches, type Filter } from '../read/filter.ts';
-import { completeIndex, type QuerySource } from '../read/index-scan.ts';
+import { usableIndex, type QuerySource } from '../read/query-source.ts';
 import type { Condition } from '../write/conditional-deletes.ts';
 import { TransactionScope } from '../write/transaction-scope.ts';
 import { boundsToClear, type KeyLister } from './bounds-to-clear.ts';
@@ -136,7 +136,7 @@ function clearByIndex(
 
 /** Lists the terms of the entries of an index as if they were keys. It reads the store, so it makes no transaction conflict. */
 async function termsOf(source: QuerySource, name: string): Promise<KeyLister> {
-  const index = await completeIndex(source, name);
+  const index = await usableIndex(source, name);
   const entries = prefixed(source.layout.root, index.prefix);
   return {
     async *keys(range) {

@@ -17,12 +17,13 @@ import { EncodedStore, type AnyTransaction, type EncodedExpiryChange } from '@ht
 import type { DocumentPage, CursorOptions } from '../base/cursor.ts';
 import { ErrorSubject } from '../base/error-subject.ts';
 import type { ProgressOptions } from '../base/long-call.ts';
+import { asCatalog } from '../catalog/catalog.ts';
 import { IndexLayout } from '../catalog/layout.ts';
 import { WriterKeys } from '../catalog/writer-keys.ts';
 import { DocumentCore, type IndexCare } from '../core/document-core.ts';
 import type { PagedIndex, QueryResults } from '../read/document-index.ts';
 import type { FilterOption } from '../read/filter.ts';
-import { readCatalogToGuess } from '../write/document-writes.ts';
+import { readCatalogEarly } from '../write/document-writes.ts';
 import type { Expiry } from '../write/transaction-scope.ts';
 import { COLLECTION_RANGES } from './clear-matches.ts';
 import {
@@ -32,7 +33,6 @@ import {
   type TermsOf,
 } from './declaration.ts';
 import type { ValueEntry } from './keyed-documents.ts';
-import type { DocumentFormat } from './document-format.ts';
 import {
   CollectionCodec,
   type PartBounds,
@@ -42,6 +42,7 @@ import {
   type TermsRange,
 } from './keys.ts';
 import { OpenCollection } from './open-collection.ts';
+import { sampleDocuments } from './sample.ts';
 
 export interface KeyOption<Key> {
   /** The key to use instead of a generated id. Not allowed if the collection has a `key` function. */
@@ -221,31 +222,18 @@ export async function collection(store: KvStore, name: string, options: object =
       errors,
     );
     // It shares the first request of the opening.
-    const catalog = readCatalogToGuess(layout);
+    const catalog = readCatalogEarly(layout);
     layout.writerKeys = new WriterKeys(format.keyIds);
-    const sampled = sampleDocuments(layout, format);
-    // The opening records the program's key, unless the sample shows it to be wrong.
-    if (format.keyIds.length > 0) await sampled;
-    const [core] = await Promise.all([DocumentCore.open(layout, COLLECTION_RANGES), sampled]);
+    const documents = await sampleDocuments(layout);
+    // For an encrypted collection whose catalog does not name its keys, because it was stored without them, or lost.
+    const hasKeys = new Set(documents.map(({ value }) => format.hasKeyOf(value)));
+    layout.writerKeys.hasForeignDocuments = hasKeys.has(false) && !hasKeys.has(true);
+    const stored = (await catalog)?.value;
+    const sample = { catalog: asCatalog(stored) && stored, documents };
+    const core = await DocumentCore.open(layout, COLLECTION_RANGES, sample);
     await core.writes.noteCatalog(catalog);
-    return new OpenCollection(core, declaration);
+    return new OpenCollection(core, declaration, documents);
   } catch (error) {
     throw errors.forCaller(error);
-  }
-}
-
-const SAMPLED_DOCUMENTS = 4;
-
-/** For an encrypted collection whose catalog does not name its keys, because it was stored without them, or lost. Never rejects. */
-async function sampleDocuments(
-  { documents, writerKeys }: IndexLayout,
-  format: DocumentFormat,
-): Promise<void> {
-  try {
-    const last = await documents.entries({ reverse: true, limit: SAMPLED_DOCUMENTS }).toArray();
-    const found = new Set(last.map(([, value]) => format.hasKeyOf(value)));
-    writerKeys.hasForeignDocuments = found.has(false) && !found.has(true);
-  } catch {
-    // A document may be damaged, or the store may have no ranges.
   }
 }

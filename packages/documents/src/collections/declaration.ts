@@ -1,11 +1,12 @@
 /** What a program says about a collection, and what `indexed` is given for that. */
+import { createHash } from 'node:crypto';
 import { ArgumentRangeError, ArgumentTypeError } from '@htkv/state/internal';
 import { checkKnownOptions, type KeyPart } from '@htkv/store';
 import { checkFunction, checkInteger, isPromise, kindOf, shown } from '@htkv/store/internal';
 
 import { INDEX_VERSIONS } from '../catalog/catalog.ts';
 import {
-  checkDefinitions,
+  checkDefinition,
   type CheckedDefinition,
   type IndexDefinition,
   type Terms,
@@ -152,10 +153,11 @@ export function checkDeclaration(
     throw new ArgumentTypeError(`the indexes must be an object, received ${kindOf(indexes)}`);
   const prefix = `collections/${escaped(name)}/d/`;
   const validate = validatorOf(options.schema);
-  const definitions = Object.entries(indexes).map(([each, index]) => [
-    each,
-    definitionOf(each, index, version, encryption !== undefined),
-  ]);
+  const definitions = Object.entries(indexes).map(([each, index]) => {
+    const checked = checkDefinition(each, definitionOf(each, index, version, encryption !== undefined));
+    const source = hashOf(typeof index === 'function' ? index : (index.of ?? index.each), migrate);
+    return [each, { ...checked, source }] as const;
+  });
   return {
     prefix,
     format: documentFormat({
@@ -166,11 +168,7 @@ export function checkDeclaration(
       encryption: encryption && { masterKey: encryption.masterKey, context: prefix },
       requiresEncryption: required,
     }),
-    definitions: withUnchanged(
-      checkDefinitions(Object.fromEntries(definitions)),
-      options.unchangedIndexes,
-      version,
-    ),
+    definitions: withUnchanged(new Map(definitions), options.unchangedIndexes, version),
     validate,
     keyOf: key,
     ttl,
@@ -208,6 +206,10 @@ function withUnchanged(
   return definitions;
 }
 
+function hashOf(...functions: readonly unknown[]): string {
+  return createHash('sha256').update(functions.join('\n')).digest('hex').slice(0, 12);
+}
+
 /** Without `/`, so that no name continues another, and without half of a surrogate pair, which UTF-8 lacks. */
 function escaped(name: string): string {
   return name.replaceAll(
@@ -221,7 +223,7 @@ function definitionOf(
   index: IndexOption<unknown>,
   documentVersion: number,
   isEncrypted: boolean,
-): object {
+): IndexDefinition<unknown> {
   const what = `the index ${JSON.stringify(name)}`;
   const given = typeof index === 'function' ? { of: index } : index;
   checkKnownOptions(given, ['of', 'each', 'unique', 'version', 'standby', 'plaintext'], what);
@@ -251,7 +253,7 @@ function definitionOf(
     version: documentVersion * INDEX_VERSIONS + version,
     of: of && ((document: unknown) => termsOf(of(document))),
     each: each && allOf,
-  };
+  } as IndexDefinition<unknown>;
 }
 
 function termsOf(term: Term | null | undefined): Terms | undefined {

@@ -20,11 +20,12 @@ export type DocumentError = Error & {
         readonly code:
           | 'DOCUMENTS_NOT_UNIQUE'
           | 'DOCUMENTS_BUILD_FAILED'
+          | 'DOCUMENTS_INDEX_CHANGED'
           | 'DOCUMENTS_INDEX_INCOMPLETE'
           | 'DOCUMENTS_INDEX_UNKNOWN';
         readonly index: string;
       }
-    | { readonly code: 'DOCUMENTS_EXISTS' | 'DOCUMENTS_VERSION_UNKNOWN' }
+    | { readonly code: 'DOCUMENTS_EXISTS' | 'DOCUMENTS_KEY_CHANGED' | 'DOCUMENTS_VERSION_UNKNOWN' }
   );
 
 /** Whether `error` has one of the `DOCUMENTS_` codes. Comparing its `code` narrows the type further. */

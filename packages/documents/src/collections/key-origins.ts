@@ -52,6 +52,23 @@ export function followsFromContents(stored: Keyed, current: Keyed, keyOf: KeyOf)
   });
 }
 
+/**
+ * Weaker evidence of another key function, for keys that are computed: the new one has only words that change with the document, or
+ * the old one had only the document's words, and fewer. A variable would have given each of them a word.
+ */
+export function seemsRecomputed(stored: Keyed, current: Keyed, keyOf: KeyOf): boolean {
+  const wordsIn = (key: Uint8Array): string[] => encodings.tuple.decode(key).flatMap(wordsOf);
+  const [oldWords, words, own] = [wordsIn(stored.key), wordsIn(current.key), new Set<string>()];
+  withLeaves(stored.document, (leaf) => wordsOf(leaf).map((word) => own.add(word)));
+  if (oldWords.length < words.length && oldWords.every((word) => own.has(word))) return true;
+  return words.every((word, at) =>
+    changesWith(word, current.document, (altered) => {
+      const key = keyOf(altered);
+      return key && wordsIn(key)[at];
+    }),
+  );
+}
+
 /** Whether `wordFor` returns the replacement when `word` is replaced throughout the document. */
 function changesWith(
   word: string,

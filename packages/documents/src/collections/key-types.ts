@@ -28,11 +28,13 @@ export class KeyTypes {
   /** For a valid key, or its bytes, that `call` has not found. Plain values have keys of all types. */
   checkMiss(call: string, key: unknown): Promise<undefined> | undefined {
     if (!this.#layout.hasCatalog) return undefined;
+    this.#layout.requireKeysInPlace();
     return this.#check(call, key instanceof Uint8Array ? encodings.tuple.decode(key) : partsOf(key));
   }
 
   checkMisses(call: string, keys: readonly Uint8Array[]): Promise<undefined> | undefined {
     if (!this.#layout.hasCatalog) return undefined;
+    this.#layout.requireKeysInPlace();
     const shapes = new Map<string, Terms>();
     for (const key of keys) {
       const parts = encodings.tuple.decode(key);

@@ -25,12 +25,13 @@ import { LongCall, type ProgressOptions } from '../base/long-call.ts';
 import { rejectedWith } from '../base/rejected-with.ts';
 import type { IndexLayout, KnownCatalog } from '../catalog/layout.ts';
 import { defineProperty } from '../encodings/own-properties.ts';
+import type { Sample } from '../maintenance/differences.ts';
 import { indexTasks } from '../maintenance/index-tasks.ts';
 import { inspect, type IndexFault } from '../maintenance/inspection.ts';
 import { IndexRegistry } from '../maintenance/registry.ts';
 import { DirectReads } from '../read/direct-reads.ts';
 import { IndexQueries, type PagedIndex, type RangeSyntax } from '../read/document-index.ts';
-import type { QuerySource } from '../read/index-scan.ts';
+import type { QuerySource } from '../read/query-source.ts';
 import { ConditionalDeletes, type Condition } from '../write/conditional-deletes.ts';
 import { DocumentWrite, DocumentWrites } from '../write/document-writes.ts';
 import { IndexingStore } from '../write/indexing-store.ts';
@@ -48,8 +49,8 @@ import { queueUpdate } from '../write/update-queues.ts';
 /** Index maintenance methods. */
 export interface IndexCare<Key> {
   /**
-   * Resolves when all indexes are built, and the unchanged ones are checked. Rejects with the error that stopped a build, such as
-   * `DOCUMENTS_NOT_UNIQUE`. Aborting ends only the wait.
+   * Resolves when all indexes are built and checked. Rejects with the error that stopped a build, such as `DOCUMENTS_NOT_UNIQUE`,
+   * or with `DOCUMENTS_INDEX_CHANGED`. Aborting ends only the wait.
    */
   ready(options?: ProgressOptions): Promise<void>;
   /**
@@ -96,9 +97,9 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
   readonly #queries: readonly IndexQueries[];
 
   /** Adds the indexes that the store lacks. */
-  static async open(layout: IndexLayout, syntax: RangeSyntax): Promise<DocumentCore> {
+  static async open(layout: IndexLayout, syntax: RangeSyntax, sample?: Sample): Promise<DocumentCore> {
     const core = new DocumentCore(layout, syntax);
-    await core.#registry.register('start');
+    await core.#registry.open(sample);
     return core;
   }
 
@@ -318,9 +319,7 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
     const call = new LongCall(options, 'ready');
     const names = await this.#registry.activeNames();
     await this.#waitFor(Promise.all(names.map((name) => this.#registry.whenReady(name))), names, call);
-    // A read-only store leaves a check as far as it was.
-    const { root, latest } = this.layout;
-    if (root.supports.writes || !latest.indexes.some(({ isKept }) => isKept)) call.end();
+    call.end();
   }
 
   async dropIndex(name: string): Promise<boolean> {
@@ -357,11 +356,16 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
     });
     // What stops a build is among the faults.
     await this.#waitFor(Promise.allSettled(names.map((name) => this.#registry.whenReady(name))), names, call);
+    if (mode === 'repair') await this.#registry.removeOtherSources();
     const all: IndexFault<unknown>[] = [];
     for (const name of names) {
       for (const { kind, index, key, error } of await inspect(layout, name, mode, call))
         all.push({ kind, index, key: key && layout.decodedKey(key), ...(error && { error }) });
     }
+    // An index that has refused queries is checked again.
+    for (const { name, difference } of layout.latest.indexes)
+      if (mode === 'repair' && difference !== undefined)
+        await this.#registry.whenReady(name).catch(() => undefined);
     const left = mode === 'verify' ? all : all.filter(({ error }) => error !== undefined);
     const faults = (await last?.(left, call)) ?? left;
     for (const { error } of faults) layout.errors.named(error);

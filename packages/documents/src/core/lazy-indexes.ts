@@ -1,5 +1,5 @@
 /** The `by` of a transaction. It has eight functions for each index, and most transactions use none, so the first use makes them. */
-import type { QuerySource } from '../read/index-scan.ts';
+import type { QuerySource } from '../read/query-source.ts';
 import type { DocumentCore, Indexes } from './document-core.ts';
 
 /** A proxy, because a getter that `{ ...users.in(tx) }` copies takes longer to define than the functions. */

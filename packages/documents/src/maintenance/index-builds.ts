@@ -9,6 +9,7 @@ import { emitWarning, realTime, Slices, type LocalStore } from '@htkv/store/inte
 import { catalogText, withComplete } from '../catalog/catalog.ts';
 import { IndexGaps } from '../catalog/gaps.ts';
 import type { Index, IndexLayout } from '../catalog/layout.ts';
+import { withoutOtherSources } from '../catalog/sources.ts';
 import {
   deleteStaleEntries,
   inheritTerms,
@@ -17,6 +18,7 @@ import {
   runStep,
   type RawIndexFault,
 } from './inspection.ts';
+import { omissionIn } from './omissions.ts';
 import { RunningBuild } from './running-build.ts';
 import { StepReader } from './step-reads.ts';
 
@@ -48,7 +50,7 @@ export class IndexBuilds {
   /** The last one that was free. A busy store often has none. */
   #local: (LocalStore & { readonly isMemoryShort?: boolean }) | undefined;
   readonly #running = new Map<string, RunningBuild>();
-  /** Ids of the indexes whose build has failed. */
+  /** Ids of the indexes whose build has failed, or has skipped a document. */
   readonly #reported = new Set<number>();
   /** The indexes for which a long wait has been reported. */
   readonly #awaited = new Set<string>();
@@ -112,14 +114,21 @@ export class IndexBuilds {
     return !isComplete && !this.#layout.gaps.has(id) && this.#layout.root.supports.writes;
   }
 
-  /** A failure is a process warning. */
+  /** Warns if the index still omits a document. A failure is a process warning too. */
   async retrySkipped(index: Index): Promise<void> {
-    await retrySkipped(this.#layout, index).catch((error: unknown) =>
-      warn(
-        `the index ${JSON.stringify(index.name)} may be missing documents that previously failed to migrate`,
-        error,
-      ),
-    );
+    try {
+      await retrySkipped(this.#layout, index);
+      const omission = index.isComplete ? await omissionIn(this.#layout, index) : undefined;
+      if (omission === undefined || this.#reported.has(index.id)) return;
+      this.#reported.add(index.id);
+      emitWarning(errorCode(omission), omission.message);
+    } catch (error) {
+      if (!isEnded(error))
+        warn(
+          `the index ${JSON.stringify(index.name)} may still omit documents that failed to migrate`,
+          error,
+        );
+    }
   }
 
   get #isMemoryShort(): boolean {
@@ -128,9 +137,7 @@ export class IndexBuilds {
   }
 
   #report({ id, name }: Index, error: unknown): void {
-    // The caller that dropped the index or closed the store needs no warning.
-    const code = errorCode(error) ?? '';
-    if (!this.#reported.has(id) && code !== 'DOCUMENTS_INDEX_UNKNOWN' && !code.endsWith('_CLOSED'))
+    if (!this.#reported.has(id) && !isEnded(error))
       warn(`queries of the index ${JSON.stringify(name)} fail until ready() succeeds`, error);
     this.#reported.add(id);
   }
@@ -141,8 +148,9 @@ export class IndexBuilds {
     const index = layout.latest.indexes.find((each) => each.name === name);
     try {
       await this.#build(name, build);
-      // After a pause, opening has not waited for the end of the build to do this.
-      if (build.hasPaused && layout.isStrict) await this.retrySkipped(layout.index(layout.latest, name));
+      // This also finds the duplicates that another process has skipped.
+      if (layout.isStrict && index?.isComplete === false)
+        await this.retrySkipped(layout.index(layout.read(await layout.root.get(layout.catalogKey)), name));
       build.resolve();
     } catch (error) {
       if (build.hasPaused && index !== undefined) this.#report(index, error);
@@ -244,6 +252,8 @@ export class IndexBuilds {
     const index = layout.index(known, name);
     if (index.isComplete) return 'complete';
     if (isShort) return 'short';
+    const catalog = withoutOtherSources(known.catalog, [index]) ?? known.catalog;
+    if (catalog !== known.catalog) transaction.put(layout.catalogKey, catalogText(catalog));
     const { id } = index;
     const failure = earlier?.id === id ? earlier : undefined;
     const progressKey = layout.progressKey(id);
@@ -256,10 +266,16 @@ export class IndexBuilds {
       return undefined;
     }
     if (index.replaces !== undefined && !hasInherited) return 'scanned';
-    transaction.put(layout.catalogKey, catalogText(withComplete(known.catalog, id)));
+    transaction.put(layout.catalogKey, catalogText(withComplete(catalog, id)));
     transaction.delete(progressKey);
     return 'complete';
   }
+}
+
+/** The caller that has dropped the index or closed the store needs no warning. */
+function isEnded(error: unknown): boolean {
+  const code = errorCode(error) ?? '';
+  return code === 'DOCUMENTS_INDEX_UNKNOWN' || code.endsWith('_CLOSED');
 }
 
 export function warn(consequence: string, cause: unknown): undefined {

@@ -19,6 +19,7 @@ import type { LongCall } from '../base/long-call.ts';
 import { readOnePastDamage, readPastDamage } from '../base/reads.ts';
 import { claimOf, SAFE_KEY_BYTES } from '../catalog/entry-changes.ts';
 import type { Index, IndexLayout } from '../catalog/layout.ts';
+import { hasSkipped } from './omissions.ts';
 import { asDamaged, bytesOf, DamagedDocument, STEP_BYTES, StepReader, type StepEntry } from './step-reads.ts';
 
 /** A difference between an index and the documents. */
@@ -37,7 +38,7 @@ export interface IndexFault<Key> {
 }
 
 export interface RawIndexFault extends IndexFault<Uint8Array> {
-  /** The entry that a duplicate lacks. */
+  /** The entry that is missing or stale. */
   readonly entryKey?: Uint8Array;
 }
 
@@ -50,10 +51,10 @@ export interface InspectionStep {
 }
 
 /**
- * A build does not ask whether an entry is there, unless it has to know its owner. A retry takes the documents that a build has skipped.
- * A check gives a kept index the entries that a build would.
+ * A build does not ask whether an entry is there, unless it has to know its owner. A retry takes the documents that a build has
+ * skipped. One that can be read now keeps its mark until the `last retry`, because its earlier entries have to be deleted first.
  */
-type Mode = 'verify' | 'repair' | 'build' | 'retry' | 'check';
+type Mode = 'verify' | 'repair' | 'build' | 'retry' | 'last retry';
 
 /** With a number of attempts, a transaction waits for no lock, so a write can wait for it inside another. */
 const ATTEMPTS = 100;
@@ -99,11 +100,13 @@ export async function deleteStaleEntries(layout: IndexLayout, name: string): Pro
 }
 
 /** Indexes the documents that the build has skipped and that a corrected `migrate` or schema can read now. O(skipped documents). */
-export async function retrySkipped(layout: IndexLayout, { id, name, unique }: Index): Promise<void> {
-  if (!(await hasSkipped(layout, id))) return;
-  const faults = await pass(layout, name, 'retry', inspectDocuments);
-  // The terms that were reserved for such a document may not be its real ones.
-  if (unique && faults.length > 0) await deleteStaleEntries(layout, name);
+export async function retrySkipped(layout: IndexLayout, index: Index): Promise<void> {
+  const { name } = index;
+  if (!(await hasSkipped(layout, index))) return;
+  if ((await pass(layout, name, 'retry', inspectDocuments)).length === 0) return;
+  // The terms that were reserved or kept for such a document may not be its real ones.
+  await deleteStaleEntries(layout, name);
+  await pass(layout, name, 'last retry', inspectDocuments);
 }
 
 /** Gives the documents that fail to migrate the terms that they had in the previous version of a unique index. O(entries) if there are any. */
@@ -117,7 +120,7 @@ async function inheritNext(
   index: Index,
   after: Uint8Array | undefined,
 ): Promise<InspectionStep> {
-  if (index.replaces === undefined || !(await hasSkipped(layout, index.id)))
+  if (index.replaces === undefined || !(await hasSkipped(layout, index)))
     return { last: undefined, count: 0, faults: [] };
   const limit = limitOf(layout, transaction);
   const previous = prefixed(layout.root, layout.entryPrefix(index.replaces));
@@ -139,10 +142,6 @@ async function inheritNext(
       transaction.put(entryKey, owner.value, { expiresAt: stored.expiresAt });
   }
   return { last: terms.length === limit ? terms.at(-1) : undefined, count: terms.length, faults: [] };
-}
-
-async function hasSkipped(layout: IndexLayout, id: number): Promise<boolean> {
-  return (await layout.root.count({ prefix: layout.skippedPrefix(id), limit: 1 })) > 0;
 }
 
 async function pass(
@@ -180,9 +179,10 @@ export async function inspectDocuments(
   mode: Mode,
   reader: StepReader,
 ): Promise<InspectionStep> {
+  const isRetry = mode === 'retry' || mode === 'last retry';
   const limit = limitOf(layout, transaction);
   const skippedPrefix = layout.skippedPrefix(index.id);
-  const source = mode === 'retry' ? prefixed(layout.root, skippedPrefix) : layout.documents;
+  const source = isRetry ? prefixed(layout.root, skippedPrefix) : layout.documents;
   // Not a range of the transaction: a document that is added meanwhile is indexed by its writer.
   const listed = await source.keys({ gt: after, limit }).toArray();
   const hasMore = listed.length === limit;
@@ -197,16 +197,12 @@ export async function inspectDocuments(
   };
   const skipped = new Set<Uint8Array>();
   /** Returns the document's drafts if it has failed to migrate, and so must not stop the build. */
-  const skip = (
-    key: Uint8Array,
-    { value, expiresAt }: TransactionEntry,
-    cause: unknown,
-  ): unknown[] | undefined => {
+  const skip = (key: Uint8Array, { value, expiresAt }: TransactionEntry): unknown[] | undefined => {
     const drafts = mode === 'verify' ? undefined : layout.codec.draftsOf?.(value);
     if (drafts === undefined || skipped.has(key)) return drafts;
     skipped.add(key);
-    if (mode !== 'retry') transaction.put(joinBytes(skippedPrefix, key), '', { expiresAt });
-    if (mode !== 'repair') layout.skipWarnings.report(key, cause);
+    if (!isRetry) transaction.put(joinBytes(skippedPrefix, key), '', { expiresAt });
+    layout.wholeIndexes.delete(index);
     return drafts;
   };
   const wanted: ReturnType<typeof plainSet>[] = [];
@@ -219,14 +215,14 @@ export async function inspectDocuments(
       const document = layout.decodeShared(stored.value, key);
       isDecoded = true;
       // No write has released the terms that were reserved for it.
-      if (mode === 'retry' && layout.codec.draftsOf?.(stored.value) !== undefined) report('stale', key);
+      if (isRetry && layout.codec.draftsOf?.(stored.value) !== undefined) report('stale', key);
       const own = layout.entryKeysToWrite(index, document, key);
       // Only the store knows how long its keys can be.
       for (const entryKey of own) if (entryKey.length > SAFE_KEY_BYTES) await layout.root.has(entryKey);
       for (const entryKey of own) wanted.push(plainSet(entryKey, key, stored.expiresAt));
     } catch (cause) {
       report('unreadable', key, layout.buildFailed(index, key, cause));
-      const drafts = skip(key, stored, cause) ?? [];
+      const drafts = skip(key, stored) ?? [];
       if (isDecoded) continue;
       for (const entryKey of reservedKeys(layout, index, drafts, key))
         wanted.push(plainSet(entryKey, key, stored.expiresAt));
@@ -258,19 +254,19 @@ export async function inspectDocuments(
         const error = layout.notUnique(index, owner, claim.cause);
         faults.push({ kind: 'duplicate', index: index.name, key, error, entryKey });
         // The terms were unique before the migration.
-        if (index.isRepair === true || mode === 'retry')
-          skip(key, documents[keys.indexOf(key)] as TransactionEntry, error);
-        if (mode === 'retry') layout.migratedDuplicates.add(key, entryKey);
+        if (index.isRepair === true || isRetry) skip(key, documents[keys.indexOf(key)] as TransactionEntry);
+        if (isRetry) layout.migratedDuplicates.add(key, entryKey);
         continue;
       }
     }
     taken.set(entry);
-    if (mode !== 'build') report('missing', key);
+    if (mode !== 'build') faults.push({ kind: 'missing', index: index.name, key, entryKey });
     if (mode !== 'verify')
       transaction.put(entryKey, key, expiresAt === undefined ? undefined : { expiresAt });
   }
-  if (mode === 'retry')
-    for (const key of keys) if (!skipped.has(key)) transaction.delete(joinBytes(skippedPrefix, key));
+  for (const key of isRetry ? keys : [])
+    if (!skipped.has(key) && (mode === 'last retry' || !faults.some((fault) => fault.key === key)))
+      transaction.delete(joinBytes(skippedPrefix, key));
   return {
     last: hasMore || keys.length < listed.length ? keys.at(-1) : undefined,
     count: keys.length,
@@ -324,18 +320,9 @@ export async function inspectEntries(
       if (confirmed.take(entryKey, key) || !isOpen || stored instanceof DamagedDocument) continue;
       const claim = claimOf(layout, index, entryKey, key, stored);
       confirmed.add(claim?.keys?.filter((each) => compareBytes(each, entryKey) > 0) ?? [], key);
-      if (
-        mode === 'check' &&
-        claim !== undefined &&
-        claim.keys === undefined &&
-        isOmitted(layout, index, key, stored!)
-      ) {
-        transaction.put(joinBytes(layout.skippedPrefix(index.id), key), '', { expiresAt: stored!.expiresAt });
-        transaction.delete(entryKey);
-      }
       if (claim !== undefined) continue;
     }
-    faults.push({ kind: 'stale', index: index.name, key });
+    faults.push({ kind: 'stale', index: index.name, key, entryKey });
     if (mode !== 'verify') transaction.delete(entryKey);
   }
   return {
@@ -343,13 +330,6 @@ export async function inspectEntries(
     count,
     faults,
   };
-}
-
-/** For a document whose terms are unknown: whether a build would skip it, and would not let it inherit its unique terms. */
-function isOmitted(layout: IndexLayout, index: Index, key: Uint8Array, stored: TransactionEntry): boolean {
-  return (
-    layout.codec.draftsOf?.(stored.value) !== undefined && (!index.unique || isDecodable(layout, key, stored))
-  );
 }
 
 function isDecodable(layout: IndexLayout, key: Uint8Array, { value }: TransactionEntry): boolean {

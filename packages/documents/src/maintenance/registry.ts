@@ -1,7 +1,7 @@
 /** Keeps the catalog in line with the indexes that a program defines: at its start, and whenever a call finds that it is not. */
 import { CodedError } from '@htkv/state';
 import type { Awaitable, StoreTransaction, TransactionEntry } from '@htkv/store';
-import { catchDamage } from '@htkv/store/internal';
+import { catchDamage, commitTo, emitWarning, nextAttempt } from '@htkv/store/internal';
 
 import {
   catalogOf,
@@ -16,7 +16,9 @@ import {
 } from '../catalog/catalog.ts';
 import type { CheckedDefinition } from '../catalog/definitions.ts';
 import type { Index, IndexLayout, KnownCatalog } from '../catalog/layout.ts';
+import { withoutOtherSources } from '../catalog/sources.ts';
 import { forgottenIds } from './after-loss.ts';
+import { testSample, type Sample } from './differences.ts';
 import { IndexBuilds, warn } from './index-builds.ts';
 import { IndexChecks } from './index-checks.ts';
 import { runStep } from './inspection.ts';
@@ -39,7 +41,15 @@ export class IndexRegistry {
   constructor(layout: IndexLayout) {
     this.layout = layout;
     this.builds = new IndexBuilds(layout, () => this.#clearObsolete());
-    this.#checks = new IndexChecks(layout, this.builds);
+    this.#checks = new IndexChecks(layout, (index) => this.#rebuild(index));
+  }
+
+  /** `sample` has some documents of a collection. Rejects with `DOCUMENTS_INDEX_CHANGED`, having written nothing, if a function has changed. */
+  async open(sample: Sample | undefined): Promise<void> {
+    const missing = sample === undefined ? [] : await testSample(this.layout, sample);
+    await this.register('start');
+    for (const [index, difference] of missing) this.#checks.refuse(index, difference);
+    this.#checks.start();
   }
 
   /**
@@ -62,15 +72,13 @@ export class IndexRegistry {
         if (occasion === 'write') catalog = layout.writerKeys.addedTo(catalog) ?? catalog;
         const retired = occasion === 'write' ? this.#retired(catalog) : [];
         if (retired.length > 0) catalog = without(catalog, retired);
-        catalog = await this.#withDefined(
-          this.#withKept(catalog, occasion, transaction),
-          occasion,
-          transaction,
-        );
+        catalog = this.#withKept(catalog, occasion, transaction);
+        catalog = await this.#withAdded(catalog, this.#missing(catalog, occasion), occasion, transaction);
         return catalog === stored ? undefined : catalog;
       },
       (damage) => warn('replacing the index catalog and rebuilding all indexes', damage),
     );
+    if (occasion === 'write') await this.removeOtherSources();
     const known = layout.read(await root.get(catalogKey));
     if (occasion === 'start') await this.#checkAtStart(known);
     const attempts = known.indexes.map((index) => builds.attempt(index));
@@ -87,7 +95,7 @@ export class IndexRegistry {
     for (const error of errors) if (error !== undefined && occasion === 'write') throw error;
     // After the builds, so that it also finds the duplicates that another process has skipped.
     if (occasion === 'start' && layout.isStrict && root.supports.writes)
-      for (const index of known.indexes) await builds.retrySkipped(index);
+      await Promise.all(layout.latest.indexes.map((index) => builds.retrySkipped(index)));
     return known;
   }
 
@@ -99,7 +107,8 @@ export class IndexRegistry {
     const { catalog, indexes } = known;
     if (known === this.#accepted) return indexes;
     this.layout.writerKeys.requireFit(catalog);
-    if (this.layout.writerKeys.addedTo(catalog) !== undefined) return undefined;
+    if ((this.layout.writerKeys.addedTo(catalog) ?? withoutOtherSources(catalog, indexes)) !== undefined)
+      return undefined;
     const retired = this.#retired(catalog);
     const missing = this.#missing(catalog, 'write').map(({ name }) => name);
     const unknown = unknownIndex(known, [...retired, ...missing]);
@@ -134,8 +143,10 @@ export class IndexRegistry {
   /** {@link indexesToKeep} for the entry of the catalog. One with a known version and time is not even compared. */
   indexesIn(entry: TransactionEntry | undefined): readonly Index[] | undefined {
     const known = this.#acceptedEntry;
-    if (known !== undefined && entry?.version === known.version && entry?.timestamp === known.timestamp)
-      return this.#accepted!.indexes;
+    const isKnown =
+      known !== undefined && entry?.version === known.version && entry?.timestamp === known.timestamp;
+    // A difference changes what is known of the same catalog.
+    if (isKnown && this.#accepted === this.layout.latest) return this.#accepted.indexes;
     const indexes = this.indexesToKeep(this.layout.read(entry?.value));
     if (indexes !== undefined && indexes === this.#accepted?.indexes && entry?.version !== undefined)
       this.#acceptedEntry = entry;
@@ -147,16 +158,35 @@ export class IndexRegistry {
     return this.#missing(catalog, 'query').length > 0;
   }
 
-  /** Resolves when an index is complete, or it is worth looking again. */
+  /** Resolves when an index is usable, or it is worth looking again. */
   async whenComplete(known: KnownCatalog, name: string): Promise<void> {
+    if (known.indexes.some((each) => each.name === name && each.difference !== undefined))
+      return this.#checks.complete(name);
     if (this.hasLost(known)) await this.register('query');
     await this.builds.holdUp('queries', name, this.builds.complete(name));
   }
 
   /** Resolves when an index is complete and checked. */
   async whenReady(name: string): Promise<void> {
+    const isBuilt = this.layout.latest.indexes.some((each) => each.name === name && each.isComplete);
+    // A program with another source text may take part in the build, and a check may start another.
+    if (!isBuilt) await this.builds.complete(name);
     await this.#checks.complete(name);
     await this.builds.complete(name);
+  }
+
+  /** Precedes a write of entries. It shortens the catalog, so a full store accepts it, and the deletes that follow. */
+  async removeOtherSources(): Promise<void> {
+    const { layout } = this;
+    const { root, catalogKey: key } = layout;
+    for (let attempt = 1; ; attempt = nextAttempt(attempt)) {
+      const entry = await root.getEntry(key);
+      const { catalog, indexes } = layout.read(entry?.value);
+      const changed = withoutOtherSources(catalog, indexes);
+      if (changed === undefined) return;
+      const command = { type: 'set', key, value: catalogText(changed), ifVersion: entry!.version } as const;
+      await commitTo(root, [command], { freesRoom: true });
+    }
   }
 
   /** The names of the indexes that this program needs, and of those on standby that the store has. */
@@ -184,6 +214,20 @@ export class IndexRegistry {
     });
     await this.#clearObsolete();
     return isDropped;
+  }
+
+  async #rebuild(kept: Index): Promise<void> {
+    const isReplaced = await this.#change((catalog, transaction) =>
+      catalog.indexes.some((each) => each.id === kept.id && each.version === kept.version && isKept(each))
+        ? this.#withAdded(catalog, [kept], 'start', transaction)
+        : undefined,
+    );
+    if (isReplaced)
+      emitWarning(
+        'HTKV_INDEX_CHANGED',
+        `the index ${JSON.stringify(kept.name)} of ${this.layout.name} is listed in unchangedIndexes, but a document's terms have changed, so it is built again`,
+      );
+    await this.register('query');
   }
 
   async #checkAtStart(known: KnownCatalog): Promise<void> {
@@ -233,7 +277,8 @@ export class IndexRegistry {
     for (const id of stored.obsolete) {
       if (stored.indexes.some((each) => each.replaces === id && !layout.gaps.has(each.id))) continue;
       await root.clear({ prefix: layout.entryPrefix(id) });
-      if (layout.isStrict) await root.clear({ prefix: layout.skippedPrefix(id) });
+      for (const prefix of layout.isStrict ? [layout.skippedPrefix(id), layout.progressKey(id, '')] : [])
+        await root.clear({ prefix });
       await this.#change((catalog, transaction) => {
         transaction.delete(layout.progressKey(id));
         if (catalog.obsolete.includes(id))
@@ -280,18 +325,19 @@ export class IndexRegistry {
       if (!isWhole || definition?.unique !== old.unique || definition.keeps?.(old.version) !== true)
         return old;
       transaction.delete(this.layout.progressKey(old.id));
-      return { ...old, version: definition.version, isComplete: false, isRepair: true, replaces: old.id };
+      const { version } = definition;
+      return { ...old, version, isComplete: false, isRepair: true, replaces: old.id, sources: undefined };
     });
     return indexes.some((each, at) => each !== catalog.indexes[at]) ? { ...catalog, indexes } : catalog;
   }
 
-  async #withDefined(
+  async #withAdded(
     catalog: IndexCatalog,
+    added: readonly CheckedDefinition[],
     occasion: Occasion,
     transaction: StoreTransaction,
   ): Promise<IndexCatalog> {
     const { layout } = this;
-    const added = this.#missing(catalog, occasion);
     if (added.length === 0) return catalog;
     const first = transaction.entries(layout.keys.range({ limit: 1 }));
     const isComplete = await catchDamage(
@@ -301,7 +347,7 @@ export class IndexRegistry {
     const forgotten = await forgottenIds(layout, catalog.lastId);
     // The ids that this program has seen before a loss are not used again either.
     const lastId = Math.max(catalog.lastId, layout.highestId, ...forgotten);
-    const fresh = added.map(({ name, unique, version }, at): StoredIndex => {
+    const fresh = added.map(({ name, unique, version, source }, at): StoredIndex => {
       const old = catalog.indexes.find((each) => each.name === name);
       const wasEnforced = old?.unique === true && (old.isComplete || old.isRepair === true);
       const isRepair = !isComplete && (wasEnforced || forgotten.length > 0 || occasion !== 'start');
@@ -315,6 +361,7 @@ export class IndexRegistry {
         isComplete,
         isRepair: isRepair || undefined,
         replaces,
+        sources: source === undefined ? undefined : [source],
       };
     });
     // A forgotten index may have progress and no entries.

@@ -32,15 +32,8 @@ import { BoundTypes, type TermRange } from './bound-types.ts';
 import { Results, type ResultForm } from './fetched.ts';
 import { checkFilter } from './filter.ts';
 import { countEntries } from './index-count.ts';
-import {
-  AFTER_TERMS,
-  END_OF_TERMS,
-  completeIndex,
-  findUnique,
-  IndexScan,
-  type Query,
-  type QuerySource,
-} from './index-scan.ts';
+import { AFTER_TERMS, END_OF_TERMS, findUnique, IndexScan } from './index-scan.ts';
+import { usableIndex, type Query, type QuerySource } from './query-source.ts';
 
 /** A range of index terms. Documents with equal terms are sorted by key. */
 export type IndexRange = EncodedRange<Terms>;
@@ -170,7 +163,7 @@ export class IndexQueries {
     range: object,
   ): Promise<(document: unknown, key: Uint8Array) => boolean> {
     const { keys } = await this.#queryOf(source, range)();
-    const index = await completeIndex(source, this.name);
+    const index = await usableIndex(source, this.name);
     return (document, key) =>
       this.#layout
         .entryKeys(index, document, key)
@@ -188,23 +181,26 @@ export class IndexQueries {
         terms = ownTerms(terms);
         if (!this.#types.areConfirmed(range))
           terms = (await this.#adapted(source, { get: terms }))['get'] as Terms;
-        index = this.#latest() ?? (await completeIndex(source, this.name));
+        index = this.#latest() ?? (await usableIndex(source, this.name));
       }
-      if (index.unique) {
-        const found = findUnique(source, index, terms);
-        return found instanceof Promise ? await found : found;
-      }
-      const scan = new IndexScan(
-        source,
-        index,
-        firstWith(encodeTuple(terms)),
-        new Results(this.#layout, 'values'),
-      );
-      const all = scan.all();
-      return (isPromise(all) ? await all : all).items[0];
+      const lookup = this.#lookUp(source, index, terms);
+      if (lookup !== undefined && !isPromise(lookup)) return lookup;
+      if (lookup !== undefined) terms = ownTerms(terms);
+      const found = lookup && (await lookup);
+      if (found !== undefined || this.#latestWhole() !== undefined) return found;
+      const query = { ...firstWith(encodeTuple((terms = ownTerms(terms)))), isLookup: false };
+      // The omitted document may have been corrected since the lookup.
+      return await this.#lookUp(source, await usableIndex(source, this.name, query), terms);
     } catch (error) {
       throw this.#errors.forCaller(error);
     }
+  }
+
+  #lookUp(source: QuerySource, index: Index, terms: Terms): Awaitable<unknown> {
+    if (index.unique) return findUnique(source, index, terms);
+    const results = new Results(this.#layout, 'values');
+    const scan = new IndexScan(source, index, firstWith(encodeTuple(terms)), results);
+    return whenReady(scan.all(), ({ items }) => items[0]);
   }
 
   async #page(
@@ -288,7 +284,8 @@ export class IndexQueries {
     return this.#prepare(source, terms, ({ distinct = false, offset, filter, ...range }) => {
       if (typeof distinct !== 'boolean')
         throw new ArgumentTypeError(`distinct must be a boolean, received ${shown(distinct)}`);
-      const { keys, reverse, limit, signal, isEmpty } = checkRange(this.#syntax.bounds(range));
+      const bounds = this.#syntax.bounds(range);
+      const { keys, reverse, limit, signal, isEmpty } = checkRange(bounds);
       return {
         keys,
         reverse,
@@ -298,6 +295,8 @@ export class IndexQueries {
         distinct,
         offset: checkOffset(offset),
         filter: filter === undefined ? undefined : checkFilter(filter),
+        isLookup: false,
+        term: 'eq' in range ? (bounds.prefix as Uint8Array) : undefined,
       };
     });
   }
@@ -315,7 +314,7 @@ export class IndexQueries {
   }
 
   async #adapted(source: QuerySource, range: TermRange): Promise<TermRange> {
-    return this.#types.adapted(await completeIndex(source, this.name), range);
+    return this.#types.adapted(await usableIndex(source, this.name), range);
   }
 
   #collect(source: QuerySource, query: Query, results: Results, position?: Uint8Array): Awaitable<Results> {
@@ -324,14 +323,20 @@ export class IndexQueries {
     );
   }
 
-  #indexFor(source: QuerySource, { isEmpty }: Query): Awaitable<Index> {
-    return (isEmpty ? undefined : this.#latest()) ?? completeIndex(source, this.name);
+  #indexFor(source: QuerySource, query: Query): Awaitable<Index> {
+    return (query.isEmpty ? undefined : this.#latestWhole()) ?? usableIndex(source, this.name, query);
   }
 
-  /** The index in the catalog that was read last, if complete. A query that reads anything finds out whether it is still current. */
+  /** {@link #latest}, if that is known to omit no document. */
+  #latestWhole(): Index | undefined {
+    const index = this.#latest();
+    return index !== undefined && this.#layout.wholeIndexes.has(index) ? index : undefined;
+  }
+
+  /** The index in the catalog that was read last, if usable. A query that reads anything finds out whether it is still current. */
   #latest(): Index | undefined {
     for (const index of this.#layout.latest.indexes)
-      if (index.name === this.name && index.isComplete) return index;
+      if (index.name === this.name && index.isUsable) return index;
     return undefined;
   }
 }
@@ -357,5 +362,7 @@ function firstWith(terms: Uint8Array): Query {
     distinct: false,
     offset: 0,
     filter: undefined,
+    isLookup: true,
+    term: lower,
   };
 }

@@ -1,7 +1,6 @@
 /** What reads fetch, whether a local store has lent it or any store has returned it as arrays, and how it becomes their results. */
 import { endOf, keptFrom, keyFrom, sourceOf, startOf, viewOf, type Copied } from '../base/copies.ts';
 import { cursorOf, type DocumentPage } from '../base/cursor.ts';
-import { isMigrationFailure } from '../base/failed-migrations.ts';
 import type { IndexLayout } from '../catalog/layout.ts';
 
 /** A document that was read in place. Any other is copied, since `migrate` must not run inside the engine. */
@@ -39,8 +38,6 @@ export interface IndexBatch {
 /** For `terms`, their bytes take the place of a document. */
 export type ResultForm = 'entries' | 'keys' | 'values' | 'terms' | 'page' | 'count';
 
-export const SKIPPED: unique symbol = Symbol('skipped');
-
 /** The results of one query. The key of a document is the rest of `key` from `keyStart` on. */
 export class Results {
   readonly form: ResultForm;
@@ -73,15 +70,8 @@ export class Results {
       : { items, keys: this.#keys };
   }
 
-  /** {@link SKIPPED}, with a warning, for a document that fails to migrate. */
   decode(value: Copied, key: Copied, keyStart: number): unknown {
-    try {
-      return this.#layout.decodeShared(viewOf(value), keptFrom(key, keyStart));
-    } catch (error) {
-      if (!isMigrationFailure(error)) throw error;
-      this.#layout.skipWarnings.report(keptFrom(key, keyStart), error);
-      return SKIPPED;
-    }
+    return this.#layout.decodeShared(viewOf(value), keptFrom(key, keyStart));
   }
 
   /** The rest of `entry` after its prefix is the result's position in its range. */

@@ -5,11 +5,14 @@ import { limitWith, withPrefix } from '../base/cursor.ts';
 import { readBeforeClose } from '../base/reads.ts';
 import { SeenKeys } from '../base/seen-keys.ts';
 import type { Index } from '../catalog/layout.ts';
-import { completeIndex, isSame, type Query, type QuerySource } from './index-scan.ts';
+import { isSame, usableIndex, type Query, type QuerySource } from './query-source.ts';
 
 /** The number of entries, or with `distinct` of their documents. Reads no document. */
 export async function countEntries(source: QuerySource, name: string, query: Query): Promise<number> {
-  return readBeforeClose(source.layout.root, countFrom(source, await completeIndex(source, name), query));
+  return readBeforeClose(
+    source.layout.root,
+    countFrom(source, await usableIndex(source, name, query), query),
+  );
 }
 
 /** Counts again if the index was replaced meanwhile. */
@@ -17,7 +20,7 @@ async function countFrom(source: QuerySource, first: Index, query: Query): Promi
   for (let attempt = 1, index = first; ; attempt = nextAttempt(attempt)) {
     const count = query.isEmpty ? 0 : await countIn(source, index, query);
     const counted = index;
-    index = await completeIndex(source, index.name);
+    index = await usableIndex(source, index.name, query);
     if (isSame(index, counted)) return Math.max(0, count - query.offset);
   }
 }

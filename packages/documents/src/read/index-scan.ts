@@ -34,42 +34,19 @@ import { readAll } from '../base/reads.ts';
 import { SeenKeys } from '../base/seen-keys.ts';
 import type { Terms } from '../catalog/definitions.ts';
 import { ownTerms } from '../catalog/entry-changes.ts';
-import {
-  entryKeysOf,
-  termBytesOf,
-  type Index,
-  type KnownCatalog,
-  type IndexLayout,
-} from '../catalog/layout.ts';
+import { entryKeysOf, termBytesOf, type Index, type IndexLayout } from '../catalog/layout.ts';
 import { OpenLoop } from '../catalog/open-loops.ts';
-import type { DirectReads } from './direct-reads.ts';
-import { Decoded, SKIPPED, type IndexBatch, type Results, type UniqueEntry } from './fetched.ts';
-import { FILTERED_FIRST, FILTERED_MAX, Sieve, type Filter } from './filter.ts';
+import { Decoded, type IndexBatch, type Results, type UniqueEntry } from './fetched.ts';
+import { FILTERED_FIRST, FILTERED_MAX, Sieve } from './filter.ts';
 import { fetchAtOnce, fetchLinks } from './linked-batches.ts';
-
-/** The store below the view, or a transaction of it. Keys include the prefix of the view. */
-export interface QuerySource {
-  readonly layout: IndexLayout;
-  /** That store or transaction. */
-  readonly whole: KvStore | StoreTransaction;
-  /** What to try first. A transaction has none. */
-  readonly direct?: DirectReads | undefined;
-  /** The caller must not change it. */
-  value(key: Uint8Array): Awaitable<Uint8Array | undefined>;
-  /** The catalog that holds for this source, given the one that it has read. */
-  catalogFor(value: Uint8Array | undefined): KnownCatalog;
-  /** Resolves when the index is complete, or it is worth looking again. */
-  whenComplete(known: KnownCatalog, name: string): Promise<void>;
-}
-
-/** A range of the keys of an index without its prefix. */
-export interface Query extends CheckedRange {
-  /** Whether a document comes only at the first of its terms in the range. */
-  readonly distinct: boolean;
-  /** How many results to skip. They are counted by their entries, so only a collection has it. */
-  readonly offset: number;
-  readonly filter: Filter | undefined;
-}
+import {
+  isCurrent,
+  isSame,
+  isTransaction,
+  usableIndex,
+  type Query,
+  type QuerySource,
+} from './query-source.ts';
 
 /** Entries that are read at a time: fewer at first in a loop, since many are left early, unless a limit says how many are wanted. */
 const ENTRIES_FIRST = 16;
@@ -85,6 +62,8 @@ const NO_PREFIX = new Uint8Array();
 
 /** In place of a document that lacks the terms of its entry, or is absent. */
 const MISMATCH = Symbol('mismatch');
+/** In place of a document or term that the query has returned before. */
+const REPEATED = Symbol('repeated');
 
 type ListedEntry = [entryKey: Uint8Array, key: Uint8Array];
 
@@ -229,7 +208,7 @@ export class IndexScan {
       linked ?? lent ?? this.#fetch(range, readsDocuments),
       (batch): Awaitable<IndexBatch | undefined> => {
         if (isCurrent(index, source.catalogFor(batch.catalog))) return batch;
-        return completeIndex(source, index.name).then((current) => void (this.#index = current));
+        return usableIndex(source, index.name, this.#query).then((current) => void (this.#index = current));
       },
     );
   }
@@ -244,7 +223,7 @@ export class IndexScan {
         : passed?.rest;
     this.#mayJump = false;
     if (rest === undefined) return;
-    this.#index = await completeIndex(source, index.name);
+    this.#index = await usableIndex(source, index.name, this.#query);
     if (!isSame(index, this.#index)) return;
     this.#rest = rest;
     this.#returned = passed?.seen;
@@ -322,7 +301,7 @@ export class IndexScan {
       }
       this.#passed = entry;
       this.#used += 1;
-      if (document === SKIPPED || document === MISMATCH || loop?.take(key, entry) === false) continue;
+      if (document === REPEATED || document === MISMATCH || loop?.take(key, entry) === false) continue;
       this.#returned?.add(key);
       if (this.#results.form === 'terms') this.#lastTerms = document as Uint8Array;
       if (this.#isSkipping) {
@@ -392,27 +371,26 @@ export class IndexScan {
     );
   }
 
-  /** {@link SKIPPED} or {@link MISMATCH} unless the entry is a result. */
+  /** {@link REPEATED} or {@link MISMATCH} unless the entry is a result. */
   #documentAt({ entries, keys, keyStarts, values }: IndexBatch, at: number): unknown {
     const index = this.#index;
     const entry = entries[at] as Uint8Array;
     const key = keys[at] as Uint8Array;
-    if (this.#returned?.has(key) === true) return SKIPPED;
+    if (this.#returned?.has(key) === true) return REPEATED;
     if (this.#results.form === 'terms') {
       const terms = termBytesOf(index, entry, key);
-      return this.#lastTerms !== undefined && equalBytes(terms, this.#lastTerms) ? SKIPPED : terms;
+      return this.#lastTerms !== undefined && equalBytes(terms, this.#lastTerms) ? REPEATED : terms;
     }
     if (this.#isSkipping || this.#confirmed?.take(entry, key) === true) return undefined;
     const value = values[at];
     if (value === undefined) return MISMATCH;
     const keyStart = keyStarts[at]!;
     const document = value instanceof Decoded ? value.document : this.#results.decode(value, key, keyStart);
-    if (document === SKIPPED) return SKIPPED;
     const terms = index.partsOf(document);
     const end = key === entry ? keyStart : endOf(entry) - (index.unique ? 0 : key.length);
     if (!hasTermsAt(index, terms, sourceOf(entry), startOf(entry) + index.prefix.length, end))
       return MISMATCH;
-    return terms.length === 1 || this.#isFirstOf(terms, entry, key) ? document : SKIPPED;
+    return terms.length === 1 || this.#isFirstOf(terms, entry, key) ? document : REPEATED;
   }
 
   /** For a document with several terms: false if a distinct query has had it on an earlier page. Confirms its later entries. */
@@ -472,7 +450,7 @@ function uniqueDocument(
 ): Awaitable<unknown> {
   if (!isCurrent(index, source.catalogFor(found.catalog))) {
     const own = ownTerms(terms);
-    return completeIndex(source, index.name).then((current) => findUnique(source, current, own));
+    return usableIndex(source, index.name).then((current) => findUnique(source, current, own));
   }
   if (found.key === undefined) return undefined;
   const document = documentWith(source.layout, index, terms, found);
@@ -489,7 +467,7 @@ async function findLinked(source: QuerySource, index: Index, terms: Terms): Prom
       lte: entryKey,
       limit: 1,
     });
-    if (!isCurrent(current, source.catalogFor(catalog))) current = await completeIndex(source, index.name);
+    if (!isCurrent(current, source.catalogFor(catalog))) current = await usableIndex(source, index.name);
     else if (keys.length === 0) return undefined;
     else {
       const document = documentWith(source.layout, current, terms, {
@@ -524,11 +502,6 @@ function prefersLinks(source: QuerySource): boolean {
   return !isTransaction(source) && source.layout.backend.joinsLinks;
 }
 
-/** A transaction reads one state, or runs again. */
-function isTransaction({ whole, layout }: QuerySource): boolean {
-  return whole !== layout.root;
-}
-
 /** Whether a part of `bytes` has one of these terms, and the zero after them. Throws if any are invalid. */
 function hasTermsAt(
   index: Index,
@@ -545,26 +518,6 @@ function hasTermsAt(
     isFound ||= at === own.length;
   }
   return isFound;
-}
-
-/** Waits until it is complete. */
-export async function completeIndex(source: QuerySource, name: string): Promise<Index> {
-  for (let attempt = 1; ; attempt = nextAttempt(attempt)) {
-    const known = await whenReady(source.value(source.layout.catalogKey), (value) =>
-      source.catalogFor(value),
-    );
-    const index = known.indexes.find((each) => each.name === name);
-    if (index?.isComplete === true) return index;
-    await source.whenComplete(known, name);
-  }
-}
-
-function isCurrent(index: Index, { indexes }: KnownCatalog): boolean {
-  return (index.isComplete && indexes.includes(index)) || indexes.some((each) => isSame(each, index));
-}
-
-export function isSame(one: Index, other: Index): boolean {
-  return one.isComplete && one.id === other.id && one.name === other.name;
 }
 
 function readValues(

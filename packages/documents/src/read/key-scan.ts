@@ -19,7 +19,7 @@ import { readBeforeClose } from '../base/reads.ts';
 import type { IndexLayout } from '../catalog/layout.ts';
 import { OpenLoop } from '../catalog/open-loops.ts';
 import type { DirectReads } from './direct-reads.ts';
-import { Decoded, SKIPPED, type Fetched, type Results } from './fetched.ts';
+import { Decoded, type Fetched, type Results } from './fetched.ts';
 import { FILTERED_FIRST, FILTERED_MAX, Sieve, type Filter } from './filter.ts';
 
 export interface KeyReader extends Pick<KvStore, 'entries' | 'keys' | 'count'> {
@@ -338,7 +338,7 @@ export class KeyScan<Item> {
         if (value instanceof Decoded) ({ document } = value);
         else if (results.wanted > 0 || this.#sieve !== undefined)
           document = results.decode(value!, key, keyStart);
-        if (document !== SKIPPED && this.#sieve?.takes(document) !== false) {
+        if (this.#sieve?.takes(document) !== false) {
           results.add(document, key, keyStart, key, prefixBytes);
           this.#left -= 1;
           this.#loop?.noteResult();

@@ -5,7 +5,6 @@
 import type { DurabilityOption, StoreTransaction } from '@htkv/store';
 import { all, mayBeTooLarge, nextAttempt, Slices } from '@htkv/store/internal';
 
-import { isMigrationFailure } from '../base/failed-migrations.ts';
 import { isRefusedForSize } from '../base/refusals.ts';
 import type { IndexRegistry } from '../maintenance/registry.ts';
 import type { IndexingStore } from './indexing-store.ts';
@@ -88,16 +87,7 @@ export class ConditionalDeletes {
     }
   }
 
-  /** As in a query, a document that fails to migrate matches nothing. */
   #holdsFor(key: Uint8Array, value: Uint8Array | undefined): boolean {
-    if (value === undefined) return false;
-    let document: unknown;
-    try {
-      document = this.#registry.layout.decodeShared(value, key);
-    } catch (error) {
-      if (isMigrationFailure(error)) return false;
-      throw error;
-    }
-    return this.#condition(document, key);
+    return value !== undefined && this.#condition(this.#registry.layout.decodeShared(value, key), key);
   }
 }

@@ -160,7 +160,8 @@ export class DocumentWrites {
   /** Lets the first addition guess the catalog. `early` was read while the indexes were registered. Never rejects. */
   async noteCatalog(early: Promise<Stored>): Promise<void> {
     this.#lastCatalog = await early;
-    if (!this.#knowsCatalog) this.#lastCatalog = await readCatalogToGuess(this.#layout);
+    if (!this.#knowsCatalog && isFarAway(this.#layout))
+      this.#lastCatalog = await readCatalogEarly(this.#layout);
   }
 
   /** Whether no other catalog has been seen since `#lastCatalog`. A collection without indexes has none. */
@@ -470,10 +471,10 @@ export class DocumentWrites {
   }
 }
 
-/** The catalog for {@link DocumentWrites.noteCatalog}. Undefined if it is not needed or cannot be read. */
-export async function readCatalogToGuess(layout: IndexLayout): Promise<Stored> {
+/** The catalog for {@link DocumentWrites.noteCatalog}. Undefined if it cannot be read. */
+export async function readCatalogEarly(layout: IndexLayout): Promise<Stored> {
   try {
-    return isFarAway(layout) ? await layout.root.getEntry(layout.catalogKey) : undefined;
+    return await layout.root.getEntry(layout.catalogKey);
   } catch {
     return undefined;
   }

@@ -99,7 +99,7 @@ function commandsOf(
       encoded.newCopy = undefined;
       const document = newCopy ?? layout.decodeShared(value, key);
       for (const index of indexes) {
-        if (!index.isComplete) return undefined;
+        if (!index.isUsable) return undefined;
         for (const terms of index.partsOf(document)) {
           const entryKey = entryKeyOf(index, terms, key);
           layout.checkLength(index, entryKey, key);

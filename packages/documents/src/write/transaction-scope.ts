@@ -30,7 +30,7 @@ import {
 import type { Index, IndexLayout, KnownCatalog } from '../catalog/layout.ts';
 import { OpenLoop } from '../catalog/open-loops.ts';
 import type { IndexRegistry } from '../maintenance/registry.ts';
-import type { QuerySource } from '../read/index-scan.ts';
+import type { QuerySource } from '../read/query-source.ts';
 import { StepQueue, type Step } from './step-queue.ts';
 
 export type Expiry = Omit<TransactionPutOptions, 'system'>;
@@ -61,7 +61,7 @@ const queues = new WeakMap<StoreTransaction, StepQueue>();
 /** Catalogs that are newer than the one that a transaction has read. If it writes, it conflicts and runs again. */
 const newerCatalogs = new WeakMap<StoreTransaction, Map<IndexRegistry, KnownCatalog>>();
 
-/** For each `DOCUMENTS_INDEX_INCOMPLETE`, what a transaction can wait for before it runs again. */
+/** For the error of an index that is not usable yet, what a transaction can wait for before it runs again. */
 export const remedies: WeakMap<object, () => Promise<void>> = new WeakMap();
 
 class ScopedWrite implements DocumentChange {
@@ -127,8 +127,12 @@ export class TransactionScope implements QuerySource {
     // After a `clear` of the store, any index is right about no documents.
     else if ((await whole.entries(layout.keys.range({ limit: 1 })).toArray()).length === 0)
       return this.#useCatalog(await registry.register('query'));
+    const index = known.indexes.find((each) => each.name === name);
     const message = `the index ${JSON.stringify(name)} is still being built; await ready() before the transaction`;
-    const error = layout.indexError('DOCUMENTS_INDEX_INCOMPLETE', name, message);
+    const error =
+      index?.difference === undefined
+        ? layout.indexError('DOCUMENTS_INDEX_INCOMPLETE', name, message)
+        : layout.changed(index, index.difference);
     remedies.set(error, () => registry.whenComplete(known, name));
     throw error;
   }

@@ -67,19 +67,15 @@ describe.for(Object.entries(SCHEMAS))('with %s', ([name, schema]) => {
       () => parts.transaction((tx) => tx.get(1)),
       () => parts.transaction((tx) => tx.update(1, change)),
       () => parts.reencode(),
+      async () => parts.values().toArray(),
+      () => parts.values()[Symbol.asyncIterator]().next(),
+      () => parts.transaction((tx) => tx.values().toArray()),
+      () => parts.watch({ since }).next(),
     ])
       await expect(call()).rejects.toMatchObject({ code: 'DOCUMENTS_INVALID', key: 1 });
-    const looped: Part[] = [];
-    for await (const each of parts.values()) looped.push(each);
-    await using changes = parts.watch({ since });
-    expect([
-      await parts.values().toArray(),
-      looped,
-      await parts.by.code.values().toArray(),
-      await parts.transaction((tx) => tx.values().toArray()),
-      [(await changes.next()).value],
-    ]).toMatchObject([[PARTS[1]], [PARTS[1]], [PARTS[1]], [PARTS[1]], [{ key: 2 }]]);
-    expect(await parts.by.code.terms().toArray()).toEqual(['m1', 'm2']);
+    for (const results of [parts.by.code.values(), parts.by.code.terms()])
+      await expect(results.toArray()).rejects.toMatchObject({ code: 'DOCUMENTS_BUILD_FAILED', key: 1 });
+    expect(await parts.by.code.get('m2')).toEqual(PARTS[1]);
     expect(await parts.verify()).toMatchObject([{ kind: 'unreadable', key: 1 }]);
     const rival = (): Promise<unknown> =>
       codeOf(parts.put({ id: 3, code: 'm1' }, { key: keyOf ? undefined : 3 }));

@@ -1,5 +1,6 @@
 /** Proves that a change of the schema costs only the documents that fail, names them, and can be corrected. */
 import { collection, isDocumentError } from '@htkv/documents';
+import { errorCode } from '@htkv/engine';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 
@@ -8,7 +9,7 @@ import { codeOf, trialEngine, warningsOfTest } from '../trial-engine.ts';
 const User = z.object({ id: z.number(), email: z.string(), name: z.string().min(1) });
 type User = z.output<typeof User>;
 
-const [INVALID, NOT_UNIQUE] = ['DOCUMENTS_INVALID', 'DOCUMENTS_NOT_UNIQUE'];
+const [INVALID, NOT_UNIQUE, OMITS] = ['DOCUMENTS_INVALID', 'DOCUMENTS_NOT_UNIQUE', 'DOCUMENTS_BUILD_FAILED'];
 const user = (id: number, more = {}): User => ({ id, email: `e${id}`, name: 'n', ...more });
 const base = {
   key: ({ id }: User) => id,
@@ -21,7 +22,7 @@ async function storeWith(second: object) {
   return engine;
 }
 
-test('an invalid document is skipped and named, keeps its unique term, and can be updated', async () => {
+test('an invalid document is named, keeps its unique term, and can be updated', async () => {
   const [engine, warnings] = [await storeWith({ name: '' }), warningsOfTest()];
   const users = await collection(engine, 'users', {
     ...base,
@@ -31,14 +32,17 @@ test('an invalid document is skipped and named, keeps its unique term, and can b
   });
   await users.ready();
   expect([
-    (await users.page({ limit: 2 })).keys,
-    await users.values({ limit: 2 }).toArray(),
-    await users.by.email.keys().toArray(),
+    await users.keys().toArray(),
+    await users.values({ gt: 2 }).toArray(),
+    await codeOf(users.by.email.keys().toArray()),
     await codeOf(users.put(user(4, { email: 'e2' }))),
     await users.put(user(4)),
     warnings,
-  ]).toEqual([[1, 3], [user(1), user(3)], [1, 3], NOT_UNIQUE, 4, ['HTKV_DOCUMENT_SKIPPED']]);
+  ]).toEqual([[1, 2, 3], [user(3)], OMITS, NOT_UNIQUE, 4, [OMITS, OMITS]]);
   for (const call of [
+    () => users.page({ limit: 2 }),
+    () => users.count({ filter: () => true }),
+    () => users.clear({ filter: () => true }),
     () => users.get(2),
     () => users.getMany([1, 2]),
     () => users.by.email.get('e2'),
@@ -65,7 +69,10 @@ test.for<[string, (old: User) => User]>([
   const broken = await open(fault);
   await broken.ready();
   await broken.put(user(4));
-  expect([await broken.by.email.keys().toArray(), (await broken.verify())[0]?.key]).toEqual([[1, 3, 4], 2]);
+  expect([await codeOf(broken.by.email.keys().toArray()), (await broken.verify())[0]?.key]).toEqual([
+    OMITS,
+    2,
+  ]);
   expect(await codeOf(broken.reencode())).not.toBe('done');
   const fixed = await open((old) => ({ ...old, email: 'new' }));
   expect([
@@ -82,7 +89,9 @@ test('reencode moves the documents whose keys the migration changes, and overwri
     version: 1,
     migrate: (old: User) => ({ ...old, id: 10 + old.id }),
   });
-  await users.put(user(11));
+  expect(await codeOf(users.put(user(11)))).toBe('DOCUMENTS_KEY_CHANGED');
+  const unmoved = await collection(engine, 'users', { ...base, version: 1, migrate: (old: User) => old });
+  await unmoved.put(user(11));
   expect((await users.verify()).map(({ key }) => key)).toEqual([1, 2, 3]);
   await expect(users.reencode()).rejects.toMatchObject({ code: 'DOCUMENTS_EXISTS', key: 1 });
   expect([await users.keys().toArray(), await users.get(11)]).toEqual([[1, 11, 12, 13], user(11)]);
@@ -159,22 +168,22 @@ test('a unique term passes from one migrated duplicate to the next', async () =>
   const [users, other] = await Promise.all([open(), open()]);
   await Promise.all([users.ready(), other.ready()]);
   const state = async () => [
-    await users.by.email.count({ eq: 'same' }),
-    (await users.by.email.get('same'))?.id,
+    await users.by.email.count({ eq: 'same' }).catch(errorCode),
+    await users.by.email.get('same').then((found) => found?.id, errorCode),
     await codeOf(users.add(user(9, { email: 'same' }))),
   ];
   await users.delete(1);
-  expect(await state()).toEqual([1, 2, NOT_UNIQUE]);
+  expect(await state()).toEqual([OMITS, 2, NOT_UNIQUE]);
   await other.update(2, () => user(2));
-  expect(await state()).toEqual([1, 3, NOT_UNIQUE]);
+  expect(await state()).toEqual([OMITS, 3, NOT_UNIQUE]);
   clock.now += 2_000;
-  expect(await state()).toEqual([0, undefined, NOT_UNIQUE]);
+  expect(await state()).toEqual([OMITS, OMITS, NOT_UNIQUE]);
   await users.update(4, (same) => same);
   expect([await state(), await users.verify()]).toEqual([[1, 4, NOT_UNIQUE], []]);
 });
 
-test('a watch skips a document that fails to migrate', async () => {
-  const [engine, warnings] = [trialEngine(), warningsOfTest()];
+test('a watch ends at a document that fails to migrate, and its position passes no other change', async () => {
+  const engine = trialEngine();
   const old = await collection(engine, 'users', { key: base.key });
   const users = await collection(engine, 'users', {
     key: base.key,
@@ -182,15 +191,15 @@ test('a watch skips a document that fails to migrate', async () => {
     version: 1,
     migrate: (same: User) => same,
   });
-  await using single = users.watch();
-  await using batched = users.watch();
-  const first = Promise.all([single.next(), batched.batches().next()]);
+  const since = engine.latestSequence();
   await old.put(user(1, { name: '' }));
   await old.put(user(2));
-  expect([await first, warnings]).toMatchObject([
-    [{ value: { key: 2 } }, { value: [{ key: 2 }] }],
-    ['HTKV_DOCUMENT_SKIPPED'],
-  ]);
+  await engine.flush();
+  const [single, batched] = [users.watch({ since }), users.watch({ since })];
+  for (const changes of [single, batched.batches()])
+    await expect(changes.next()).rejects.toMatchObject({ code: INVALID, key: 1 });
+  await using rest = users.watch({ since: single.position });
+  expect([(await rest.next()).value, batched.position]).toMatchObject([{ key: 2 }, since]);
 });
 
 test('reencode leaves generated keys alone', async () => {

@@ -98,6 +98,8 @@ describe.for(
       return code !== 'bad';
     };
     const parts = await (await migratedParts(schemaWith(check), ['bad', 'down']))();
+    // The opening has read a sample.
+    expect(seen.splice(0)).toEqual(['bad', 'down']);
     await expect(parts.put({ id: 2, code: 'down' })).rejects.toThrow('no connection');
     expect([
       await codeOf(parts.put({ id: 2, code: 'bad' })),

@@ -60,7 +60,7 @@ export async function runProgram(
   const watched = watchUntilLast(db);
   await storeOldNotes(db);
   const scene = await sceneOf(db);
-  await scene.notes.page();
+  await scene.notes.page({ lt: 1 });
   const stage = { callers, scene, engine, hasRaces, guest: guest && (await sceneOf(guest)) };
   for (let step = 0; step < STEPS; step += 1) {
     await takeStep(randomOf(`${run.seed} ${step}`), stage);

@@ -86,6 +86,12 @@ async function prepare({ db, storage, deleteNamespace }: Site, limit: Limit, ran
     async function deleteOld() {
       await deleteNamespace('old');
     },
+    async function deleteByAnotherRelease() {
+      const other = await db.collection('users', { indexes: { city: (user: User) => user.city } });
+      const id = some();
+      expect(await other.delete(id as never)).toBe(cities.delete(id));
+      await other.ready();
+    },
     async function release() {
       await lock.release();
     },

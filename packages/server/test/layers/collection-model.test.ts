@@ -32,10 +32,14 @@ function migrate(item: Item, from: number, { version, failsAt }: Release): Item 
   return (version - from) % 2 === 0 ? item : { ...item, price: 0 - item.price };
 }
 
-async function deploy(store: KvStore, release: Release) {
+/** With `shifted`, the function of the prices yields another term for that document. */
+async function deploy(store: KvStore, release: Release, shifted?: number) {
   const items = await collection(store, 'items', {
     key: (item: Item) => item.id,
-    indexes: { code: { of: (item) => item.code, unique: true }, price: (item) => item.price },
+    indexes: {
+      code: { of: (item) => item.code, unique: true },
+      price: (item) => item.price + Number(item.id === shifted),
+    },
     version: release.version,
     migrate: (old: Item, from) => migrate(old, from, release),
   });
@@ -73,7 +77,16 @@ async function live(stores: KvStore[], seed: string): Promise<void> {
     expect(await items.delete(id)).toBe(model.delete(id));
   }
 
+  /** The collection is small, so the sample has every document. */
+  async function changeFunction(): Promise<void> {
+    const id = below(IDS);
+    const outcome = await deploy(stores[below(2)]!, release, id).then(() => 'opened', errorCode);
+    expect(outcome).toBe(model.has(id) && !isFailing(id) ? 'DOCUMENTS_INDEX_CHANGED' : 'opened');
+  }
+
   async function loop(isTransaction: boolean): Promise<void> {
+    // Loops are refused while a document fails.
+    for (const { item } of model.values()) if (isFailing(item.id)) await items.put(store(item));
     const [before, reverse] = [readable('price'), below(2) === 0];
     const moved = new Map(
       before
@@ -105,23 +118,25 @@ async function live(stores: KvStore[], seed: string): Promise<void> {
     for (const item of readable('id')) store(item);
   }
 
-  const uses = [write, write, () => loop(false), () => loop(true), reencode];
+  const uses = [write, write, () => loop(false), () => loop(true), reencode, changeFunction];
   await items.putMany(Array.from({ length: IDS }, (_, id) => store({ id, code: id, price: below(50) })));
   for (let step = 0; step < 12; step += 1) {
     if (step % 6 === 0) await redeploy({ version: release.version + 1, failsAt: below(7) });
     // A corrected migration, or a rollback.
     else if (step % 6 === 4) await redeploy({ version: release.version + below(2) });
     else await uses[below(uses.length)]!();
+    const failing = [...model.keys()].filter(isFailing);
+    const keyOf = (error: unknown): unknown => ({ refusedFor: items.keyOf(error) });
+    const [refusal, found] = [{ refusedFor: Math.min(...failing) }, readable('id')[below(5)]!];
+    expect(await items.by.code.get(found.code)).toEqual(found);
     expect([
-      await items.values().toArray(),
-      await items.by.code.values().toArray(),
-      await items.by.price.values().toArray(),
+      await (async () => items.values().toArray())().catch(keyOf),
+      await items.by.code.values().toArray().catch(keyOf),
+      await items.by.price.values().toArray().catch(keyOf),
       new Set((await items.verify()).map(({ kind, key }) => `${kind} ${key}`)),
     ]).toEqual([
-      readable('id'),
-      readable('code'),
-      readable('price'),
-      new Set([...model.keys()].filter(isFailing).map((id) => `unreadable ${id}`)),
+      ...(['id', 'code', 'price'] as const).map((order) => (failing.length > 0 ? refusal : readable(order))),
+      new Set(failing.map((id) => `unreadable ${id}`)),
     ]);
   }
 }
@@ -138,8 +153,8 @@ test.for([...KINDS, 'a shared store'] as const)(
         seed,
       ),
     );
-    expect(new Set(warn.mock.calls.map(([warning]) => errorCode(warning)))).toContain(
-      'HTKV_DOCUMENT_SKIPPED',
+    expect(new Set(warn.mock.calls.map(([, options]) => errorCode(options)))).toEqual(
+      new Set(['DOCUMENTS_BUILD_FAILED']),
     );
   },
 );

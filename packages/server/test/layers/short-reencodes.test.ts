@@ -148,13 +148,15 @@ test('short calls move documents whose new keys are still taken', async () => {
 test('a call that never ends has stored its position, and the progress of the next continues from there', async () => {
   const { store } = await filled(1500);
   const { promise: reached, resolve } = Promise.withResolvers<void>();
+  let hangsAt = Infinity;
   const validate = (note: unknown) =>
-    (note as Note).id < 1100 ? { value: note as Note } : new Promise<never>(() => resolve());
+    (note as Note).id < hangsAt ? { value: note as Note } : new Promise<never>(() => resolve());
   const options = { version: 1, migrate: same };
   const { notes: killed } = await notesIn(store, {
     ...options,
     schema: { '~standard': { version: 1, validate } },
   });
+  hangsAt = 1100;
   void killed.reencode();
   await reached;
   const stored = new StoredCollection('notes');

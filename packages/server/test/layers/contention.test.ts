@@ -33,13 +33,17 @@ async function runModel(place: Place, seed: string): Promise<void> {
   const faults: string[] = [];
   const added = { plain: 0, document: 0 };
   const slowCount = SLOW_CALLERS * processes.length;
-  const state = { slowLeft: slowCount };
+  const state = { slowLeft: slowCount, filled: 0 };
+  const allFilled = Promise.withResolvers<void>();
 
   const runProcess = async (db: Database, name: string): Promise<unknown> => {
     const items = await itemsOf(db);
     const increased = (item: Item): Item => ({ ...item, count: item.count + 1 });
     await items.putMany(['hot', 'replaced', name].map((id) => ({ id, count: 0 })));
     await db.put(['queue', 0], 0);
+    // A process that filled the keys later would undo the additions of the others.
+    if ((state.filled += 1) === processes.length) allFilled.resolve();
+    await allFilled.promise;
     await clock.sleep(TICK_MS);
 
     const timed = async (what: string, waitMsMax: number, call: () => Promise<unknown>): Promise<void> => {

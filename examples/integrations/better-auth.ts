@@ -37,8 +37,9 @@ export function htkvAdapter(db: Database, name = 'auth'): (options: BetterAuthOp
           adapterId: 'htkv',
           supportsJSON: true,
           supportsArrays: true,
-          // The body runs again after a conflict.
-          transaction: tx === undefined && ((body) => db.transaction((own) => body(adapterIn(own)))),
+          // The body runs again after a conflict. As with SQL, hooks may use the adapter outside the transaction.
+          transaction:
+            tx === undefined && ((body) => db.transaction((own) => own.outside(() => body(adapterIn(own))))),
         },
         adapter: methodsIn(db, tables, tx),
       })(options);

@@ -52,7 +52,7 @@ test('an update that conflicts with its own write is not retried for ever', asyn
     void users.put(user);
     return user;
   });
-  await expect(done).rejects.toMatchObject({ details: { outsideWrite: true } });
+  await expect(done).rejects.toMatchObject({ code: 'ENGINE_CONFLICT' });
 });
 
 test('clear refuses an undefined bound, also in views and if it is inherited', async () => {

@@ -4,6 +4,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { moment } from '@htkv/development/real-time';
 import { rejectionOf } from '@htkv/development/results';
 import { open, type Database, type DatabaseTransaction } from '@htkv/open';
+import { errorCode } from '@htkv/state';
 import { realTime } from '@htkv/store/internal';
 import { expect, test, vi } from 'vitest';
 
@@ -142,10 +143,20 @@ test('an update sees the variables of its call behind calls that are not awaited
   expect(await db.getMany([0, 1, 2])).toEqual([10, 11, 12]);
 });
 
-test('a write in reaction to a read is committed whether or not the attempt has waited', async () => {
+test('a write in reaction to a read fails the transaction whether or not the attempt has waited', async () => {
   await using db = await open(':memory:');
-  await together(db, 4, (tx, index) => void tx.get('key').then(() => tx.put(index, 1)));
-  expect(await db.keys().toArray()).toEqual([0, 1, 2, 3]);
+  const ended = [0, 1, 2, 3].map((index) =>
+    db
+      .transaction((tx) => {
+        void tx.put('begun', index);
+        tx.get('key')
+          .then(() => tx.put(index, 1))
+          .catch(() => undefined);
+      })
+      .catch(errorCode),
+  );
+  expect(await Promise.all(ended)).toEqual(ended.map(() => 'ENGINE_TRANSACTION_ENDED'));
+  expect(await db.count()).toBe(0);
 });
 
 test('calls that are not awaited keep their order, and end before the attempt', async () => {
@@ -206,7 +217,7 @@ test('nested transactions end under fake timers, and close() waits for a burst',
   vi.useFakeTimers();
   try {
     const burst = together(db, 600, add);
-    await together(db, 3, async (tx) => (await tx.get('outer'), db.transaction(add)));
+    await together(db, 3, async (tx) => (await tx.get('outer'), tx.outside(() => db.transaction(add))));
     const last = together(db, 600, add);
     await Promise.all([burst, db.close()]);
     expect(await last).toHaveLength(600);

@@ -2,7 +2,13 @@
 import { compareBytes } from '@htkv/state';
 import { joinBytes } from '@htkv/state/internal';
 import { checkKnownOptions, keyBytes, prefixed, type DurabilityOption, type RangeOptions } from '@htkv/store';
-import { checkRange, checkSubmitOptions, durabilityOf, plainRange } from '@htkv/store/internal';
+import {
+  checkRange,
+  checkSubmitOptions,
+  durabilityOf,
+  plainRange,
+  requireOutside,
+} from '@htkv/store/internal';
 
 import { positionOf, type CursorOptions, type DocumentPage } from '../base/cursor.ts';
 import { rejectedWith } from '../base/rejected-with.ts';
@@ -123,6 +129,7 @@ function clearByIndex(
         run: async () => clearMatchesIn(source, queries.keys(await checked())).catch(errors.rethrowNamed),
       });
     }
+    requireOutside(source.layout.root);
     checkSubmitOptions(options);
     const [core, own] = [source as DocumentCore, durabilityOf(options)];
     const clear = async (range: ClearRange): Promise<number> =>

@@ -125,6 +125,8 @@ interface DocumentCalls<Document, Key, IndexTerms, Input, WriteOptions> {
 /** A collection in a transaction. Await each write before reading what it has written. */
 export interface CollectionTransaction<Document, Key = string, IndexTerms = object, Input = Document>
   extends DocumentCalls<Document, Key, IndexTerms, Input, Expiry>, AnyTransaction {
+  /** Runs `task`, and all that it starts, outside the transaction. Any other call on the store without `tx` fails the transaction. */
+  readonly outside: <Result>(task: () => Result) => Result;
   getEntry(key: Key): Promise<ValueEntry<Document, number | undefined> | undefined>;
   /** Deletes a document. Resolves with `false` if it did not exist. */
   delete(key: Key): Promise<boolean>;

@@ -12,9 +12,12 @@ import {
   joinTransaction,
   mayBeTooLarge,
   nextAttempt,
+  outsideCallbacks,
   plainSet,
+  requireOutside,
   withContext,
   type AnyTransaction,
+  type runCallback,
   type WriteContext,
 } from '@htkv/store/internal';
 
@@ -45,6 +48,7 @@ import {
   type Revision,
 } from '../write/transaction-scope.ts';
 import { queueUpdate } from '../write/update-queues.ts';
+import { indexCallsIn } from './tracked-reads.ts';
 
 /** Index maintenance methods. */
 export interface IndexCare<Key> {
@@ -99,7 +103,7 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
   /** Adds the indexes that the store lacks. */
   static async open(layout: IndexLayout, syntax: RangeSyntax, sample?: Sample): Promise<DocumentCore> {
     const core = new DocumentCore(layout, syntax);
-    await core.#registry.open(sample);
+    await outsideCallbacks(() => core.#registry.open(sample));
     return core;
   }
 
@@ -134,7 +138,8 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
   /** The queries of each index, of the store or in a transaction. */
   indexesIn(source: QuerySource, indexes: Record<string, unknown> = {}): Indexes {
     for (const queries of this.#queries) {
-      const value = queries.of(source);
+      const value =
+        source instanceof TransactionScope ? indexCallsIn(source, queries.of(source)) : queries.of(source);
       // An assignment to `__proto__` would set the prototype.
       if (!(queries.name in indexes)) indexes[queries.name] = value;
       else defineProperty(indexes, queries.name, value);
@@ -284,22 +289,24 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
     );
   }
 
-  /** A query of an index that is being built makes the transaction wait for that, and run again. */
+  /** A query of an index that is being built makes the transaction wait for that, and run again. `call` runs the callback. */
   transaction<Transaction, Result>(
     body: (transaction: Transaction) => Result | Promise<Result>,
     join: (scope: TransactionScope) => Transaction,
     options: TransactionOptions | undefined,
+    call: typeof runCallback = (_, callback, given) => callback(given),
     attempt = 1,
   ): Promise<Result> {
     try {
       checkFunction(body, 'the transaction callback');
+      requireOutside(this.layout.root);
       const own = withOwnBytes(options);
       const run = (whole: StoreTransaction): Result | Promise<Result> =>
-        body(join(new TransactionScope(this.#registry, whole)));
+        call(whole as TransactionScope['whole'], body, join(new TransactionScope(this.#registry, whole)));
       return Promise.resolve(this.layout.root.transaction(run, own)).catch((error: unknown) => {
         const remedy = remedies.get(error as object);
         if (remedy === undefined) throw error;
-        return remedy().then(() => this.transaction(body, join, own, nextAttempt(attempt)));
+        return remedy().then(() => this.transaction(body, join, own, call, nextAttempt(attempt)));
       });
     } catch (error) {
       return rejectedWith(this.layout.errors.forCaller(error));
@@ -318,12 +325,14 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
   async ready(options?: ProgressOptions): Promise<void> {
     const call = new LongCall(options, 'ready');
     const names = await this.#registry.activeNames();
-    await this.#waitFor(Promise.all(names.map((name) => this.#registry.whenReady(name))), names, call);
+    const ready = outsideCallbacks(() => Promise.all(names.map((name) => this.#registry.whenReady(name))));
+    await this.#waitFor(ready, names, call);
     call.end();
   }
 
   async dropIndex(name: string): Promise<boolean> {
     if (typeof name !== 'string') throw new ArgumentTypeError('the index name must be a string');
+    requireOutside(this.layout.root);
     return this.#registry.drop(name);
   }
 
@@ -346,6 +355,7 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
 
   async #inspect(mode: 'verify' | 'repair', options?: ProgressOptions, last?: LastPass): Promise<Inspected> {
     const layout = this.layout;
+    requireOutside(layout.root);
     const call = new LongCall(options, mode);
     const names = await this.#registry.activeNames();
     await call.expect(async () => {

@@ -3,7 +3,7 @@
  * the first difference on, the first kind refuses queries, and the second is built again.
  */
 import { errorCode } from '@htkv/state';
-import { backOff, realTime } from '@htkv/store/internal';
+import { backOff, outsideCallbacks, realTime } from '@htkv/store/internal';
 
 import type { Difference, Index, IndexLayout } from '../catalog/layout.ts';
 import { standingOf } from '../catalog/sources.ts';
@@ -39,7 +39,8 @@ export class IndexChecks {
   start(): void {
     const layout = this.#layout;
     layout.onChange = () => {
-      for (const index of layout.latest.indexes) if (this.#isDue(index)) void this.#watch(index.name);
+      for (const index of layout.latest.indexes)
+        if (this.#isDue(index)) void outsideCallbacks(() => this.#watch(index.name));
     };
     layout.onChange();
   }

@@ -1,7 +1,7 @@
 /** Keeps the catalog in line with the indexes that a program defines: at its start, and whenever a call finds that it is not. */
 import { CodedError } from '@htkv/state';
 import type { Awaitable, StoreTransaction, TransactionEntry } from '@htkv/store';
-import { catchDamage, commitTo, emitWarning, nextAttempt } from '@htkv/store/internal';
+import { catchDamage, commitTo, emitWarning, nextAttempt, outsideCallbacks } from '@htkv/store/internal';
 
 import {
   catalogOf,
@@ -56,7 +56,11 @@ export class IndexRegistry {
    * Adds the indexes that the catalog lacks, or has in a lower version: an old program that starts again takes none back. Writes
    * nothing if there are none. Starts the builds, and waits for those of unique indexes that writers rely on, unless they pause.
    */
-  async register(occasion: Occasion): Promise<KnownCatalog> {
+  register(occasion: Occasion): Promise<KnownCatalog> {
+    return outsideCallbacks(() => this.#register(occasion));
+  }
+
+  async #register(occasion: Occasion): Promise<KnownCatalog> {
     const { layout, builds } = this;
     const { root, catalogKey } = layout;
     const { lastLossAt, uncertainUpToVersion } = root.supports;

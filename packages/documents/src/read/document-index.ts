@@ -18,6 +18,7 @@ import {
   NOT_JSON,
   plainRange,
   ReadSlices,
+  requireOutside,
   shown,
   whenReady,
 } from '@htkv/store/internal';
@@ -172,6 +173,7 @@ export class IndexQueries {
 
   async #get(source: QuerySource, given: unknown): Promise<unknown> {
     try {
+      if (source.whole === this.#layout.root) requireOutside(source.whole);
       const range = { get: this.#syntax.termsOf(given) };
       let terms = range.get;
       let index = this.#types.areConfirmed(range) ? this.#latest() : undefined;
@@ -280,6 +282,7 @@ export class IndexQueries {
   }
 
   #queryOf(source: QuerySource, given: object): () => Awaitable<Query> {
+    if (source.whole === this.#layout.root) requireOutside(source.whole);
     const terms = this.#syntax.terms(given);
     return this.#prepare(source, terms, ({ distinct = false, offset, filter, ...range }) => {
       if (typeof distinct !== 'boolean')

@@ -143,6 +143,7 @@ export class TransactionScope implements QuerySource {
    */
   inOrder<Result>(step: Step<Result>, willRead = true): Awaitable<Result> {
     const { whole } = this;
+    whole.callback?.beginCall();
     const waiting = whole.waitingCalls?.(willRead);
     if (waiting === undefined) return this.#afterEarlier(step);
     const { errors } = this.layout;

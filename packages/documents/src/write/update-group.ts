@@ -2,7 +2,7 @@
 import type { AsyncResource } from 'node:async_hooks';
 import { errorCode, type CodedError } from '@htkv/state';
 import type { Awaitable, DurabilityOption, StoreTransaction, TransactionOptions } from '@htkv/store';
-import { isContention, nextAttempt, plainSet, realTime, SharedCommit } from '@htkv/store/internal';
+import { nextAttempt, plainSet, realTime, SharedCommit } from '@htkv/store/internal';
 
 import { isRefusedForSize } from '../base/refusals.ts';
 import type { IndexRegistry } from '../maintenance/registry.ts';
@@ -113,7 +113,7 @@ export async function untilCommitted(
     try {
       return await layout.root.transaction(counted, options);
     } catch (error) {
-      if (!isContention(error)) throw error;
+      if (errorCode(error) !== 'ENGINE_CONFLICT') throw error;
     }
   }
 }
@@ -133,7 +133,7 @@ async function applyInOrder(
   let bytes = 0;
   for (const update of updates) {
     const scope = new TransactionScope(update.registry, whole);
-    // Only in the context of the attempt can the transaction tell that a callback conflicts with its own writes.
+    // In the context of the attempt, the callback's own writes do not wait for its reservation.
     const revise: Revise =
       updates.length === 1
         ? update.revise

@@ -43,7 +43,6 @@ export class SubmittedTransactions {
   ): Promise<Result> {
     const store = this.#store;
     const target: TransactionTarget<KvTransaction, BatchCommand> = {
-      store,
       reservations: this.#reservations,
       attempt: (each, { number }) => attemptOn(store.snapshot(), each, number, store, this.#clock),
       submit: async (batch, { durability, freesRoom }) => {

@@ -195,7 +195,7 @@ export function pausingCalls(callers: Callers, hasRaces: boolean): Calls {
         db.transaction(
           async (tx) => {
             const count = (await tx.get<number>(key)) ?? 0;
-            await db.put(key, count + 1);
+            await tx.outside(() => db.put(key, count + 1));
             await tx.put('copy', count);
           },
           { attempts },

@@ -1,4 +1,4 @@
-/** A write that races with the end of its transaction is either committed or refused, on every store. */
+/** A write that races with the end of its transaction is committed, is refused, or fails the transaction, on every store. */
 import { openQueue } from '@htkv/coordination';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { Resources } from '@htkv/development/resources';
@@ -16,8 +16,9 @@ interface Write {
   readonly isMade: (key: string) => boolean | Promise<boolean>;
 }
 
+const ENDED = 'ENGINE_TRANSACTION_ENDED';
 /** Microtasks after an event; beyond these, only the next macrotask differs. */
-const DELAYS = [0, 1, 2, 3, 4, 5, 6, 7, 'macrotask'] as const;
+const DELAYS = [...Array(20).keys(), 'macrotask'] as const;
 
 async function after(event: unknown, delay: (typeof DELAYS)[number]): Promise<void> {
   await event;
@@ -78,18 +79,18 @@ test.for(STORE_NAMES.filter((name) => !SAME_AS_ENGINE.has(name)))('%s', async (n
       const body = (tx: DatabaseTransaction): void => {
         const moment = after(start(tx), delay);
         late = Object.entries(writes).map(([kind, { make }]) =>
-          moment.then(() => make(tx, keyOf(kind))).then(() => 'committed', errorCode),
+          moment.then(() => make(tx, keyOf(kind))).then(() => 'accepted', errorCode),
         );
       };
-      await values.transaction(body, { durability: 'memory' });
+      const failure = await values.transaction(body, { durability: 'memory' }).catch(errorCode);
       const reported = await Promise.all(late);
       const made = await Promise.all(
         Object.entries(writes).map(async ([kind, { isMade }]) => isMade(keyOf(kind))),
       );
-      expect(reported, keyOf('all')).toEqual(
-        made.map((isMade) => (isMade ? 'committed' : 'ENGINE_TRANSACTION_ENDED')),
-      );
-      for (const outcome of reported) outcomes.add(outcome);
+      if (failure === undefined)
+        expect(reported, keyOf('all')).toEqual(made.map((isMade) => (isMade ? 'accepted' : ENDED)));
+      else expect([failure, made.includes(true)], keyOf('all')).toEqual([ENDED, false]);
+      outcomes.add(failure);
     }
   }
   expect([outcomes.size, await words.verify()]).toEqual([2, []]);

@@ -47,12 +47,14 @@ const READS: Record<string, (joined: Joined, rows: Rows) => unknown> = {
   },
   async 'outside the transaction'(joined, rows) {
     await joined.get(0);
-    await Promise.all([
-      rows.count(),
-      rows.values().toArray(),
-      rows.page({ offset: COUNT - 1 }),
-      walk(rows.keys()),
-    ]);
+    await joined.outside(() =>
+      Promise.all([
+        rows.count(),
+        rows.values().toArray(),
+        rows.page({ offset: COUNT - 1 }),
+        walk(rows.keys()),
+      ]),
+    );
   },
 };
 
@@ -231,7 +233,11 @@ test('a write that has queued behind a refused commit does not spoil the next at
   await rows.transaction(async (joined) => {
     await walk(joined.values());
     await joined.put({ id: -1 });
-    if ((attempts += 1) === 1) writes.push(rows.put({ id: 0 }, QUICK), writeSoon());
+    if ((attempts += 1) === 1)
+      writes.push(
+        joined.outside(() => rows.put({ id: 0 }, QUICK)),
+        joined.outside(() => writeSoon()),
+      );
   });
   await Promise.all(writes);
   expect(attempts).toBe(2);

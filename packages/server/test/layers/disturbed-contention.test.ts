@@ -73,7 +73,7 @@ async function reserve(
   const reserved = Promise.withResolvers<void>();
   const ended = db.transaction(async (tx) => {
     await Promise.all([tx.get(key), tx.get('spoilt')]);
-    if (tx.attempt < 3) await db.put('spoilt', tx.attempt);
+    if (tx.attempt < 3) await tx.outside(() => db.put('spoilt', tx.attempt));
     if (tx.attempt === 3) reserved.resolve();
     await clock.sleep(tx.attempt === 3 ? durationMs : 0);
     await tx.put('report', tx.attempt);

@@ -110,8 +110,8 @@ describe.each(LOCATIONS)('in %s', (location) => {
     const notes = await db.collection('notes', NOTES);
     const note = await db.transaction(async (tx) => {
       await tx.get('rate');
-      if (tx.attempt === 1) await other.put('rate', 2);
-      await notes.put({ id: 1, tags: [] });
+      if (tx.attempt === 1) await tx.outside(() => other.put('rate', 2));
+      await tx.outside(() => notes.put({ id: 1, tags: [] }));
       return notes.in(tx).update(1, (old) => ({ ...old, tags: ['a'] }));
     });
     expect(note).toEqual({ id: 1, tags: ['a'] });

@@ -15,7 +15,7 @@ test.for(LOCATIONS)(
         await tx.delete(0);
         await tx.put(4, 'own');
         const found = [await tx.keys({ reverse: true }).toArray(), await tx.count({ limit: 9 })];
-        if (tx.attempt === 1) await change();
+        if (tx.attempt === 1) await tx.outside<Promise<unknown>>(change);
         return [tx.attempt, ...found];
       });
       const keys = [

@@ -9,11 +9,11 @@ test.for(LOCATIONS)('in %s, every attempt sees a write that the callback has awa
     const seen: unknown[] = [];
     await db.transaction(async (tx) => {
       if (!isFirstRead) await tx.get('spoilt');
-      await db.put('own', tx.attempt);
+      await tx.outside(() => db.put('own', tx.attempt));
       seen.push(await tx.get('own'));
       await tx.get('spoilt');
       // The third attempt has a reservation.
-      if (tx.attempt < 3) await other.put('spoilt', tx.attempt);
+      if (tx.attempt < 3) await tx.outside(() => other.put('spoilt', tx.attempt));
       await tx.put('result', 1);
     });
     expect(seen).toEqual([1, 2, 3]);
@@ -28,10 +28,10 @@ test.for(LOCATIONS)(
       const seen = await db.transaction(async (tx) => {
         await tx.get('spoilt');
         // A remote store does not order these two.
-        const written = db.put('own', tx.attempt);
+        const written = tx.outside(() => db.put('own', tx.attempt));
         if (isRemote(location)) await written;
         const [own] = await Promise.all([tx.get<number>('own'), written]);
-        if (tx.attempt === 1) await other.put('spoilt', ending);
+        if (tx.attempt === 1) await tx.outside(() => other.put('spoilt', ending));
         if (tx.attempt === 1 || ending === 'write') await tx.put('result', 1);
         if (own !== tx.attempt && ending === 'throw') throw new Error('missed its own write');
         return own === tx.attempt;

@@ -86,7 +86,9 @@ async function runCaller(db: Database, random: Random, calls: Call[], clock: { n
       const own = (call = begin(began));
       for (const [key, kind] of plan) await step(tx, own, key!, kind!).then(() => pause(random));
       if (ending === 1)
-        await db.transaction((inner) => inner.update<number>(NESTED, (count = 0) => count + 1));
+        await tx.outside(() =>
+          db.transaction((inner) => inner.update<number>(NESTED, (count = 0) => count + 1)),
+        );
       if (ending === 2) throw REFUSAL;
     };
     try {

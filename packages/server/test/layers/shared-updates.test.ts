@@ -171,10 +171,10 @@ test.for(LOCATIONS)(
       if (tx.attempt === 3) {
         reserved.resolve();
         await setImmediate();
-        return Promise.all(times(2, () => db.update('key', add)));
+        return Promise.all(times(2, () => tx.outside(() => db.update('key', add))));
       }
       await tx.put('result', 1);
-      await other.put('key', 0);
+      await tx.outside(() => other.put('key', 0));
       return [];
     });
     expect(own).toEqual([1, 2]);

@@ -2,15 +2,19 @@
  * Tells a call which callbacks it was made from, by its asynchronous context. That slows down promises on some runtimes, so it is
  * enabled only while such a callback runs. Without `AsyncLocalStorage`, as in a browser, no call is inside one.
  */
-interface Context<Item> {
-  run<Result>(items: readonly Item[], task: () => Result): Result;
-  getStore(): readonly Item[] | undefined;
+export interface AsyncContext<Store> {
+  run<Result, Given extends unknown[]>(
+    store: Store,
+    task: (...given: Given) => Result,
+    ...given: Given
+  ): Result;
+  getStore(): Store | undefined;
   disable?(): void;
 }
 
 export class AsyncScope<Item> {
   readonly #running = new Set<Item>();
-  #context: Context<Item> | undefined;
+  #context: AsyncContext<readonly Item[]> | undefined;
 
   get isInUse(): boolean {
     return this.#running.size > 0;
@@ -23,7 +27,7 @@ export class AsyncScope<Item> {
 
   /** `item` encloses `task`, and everything that it starts, until {@link leave}. */
   enter<Result>(item: Item, task: () => Result): Result {
-    this.#context ??= createContext<Item>();
+    this.#context ??= createContext();
     if (this.#context === undefined) return task();
     const items = [...this.enclosing(), item];
     this.#running.add(item);
@@ -35,8 +39,8 @@ export class AsyncScope<Item> {
   }
 }
 
-function createContext<Item>(): Context<Item> | undefined {
+export function createContext<Store>(): AsyncContext<Store> | undefined {
   const { process: runtime } = globalThis as Partial<typeof globalThis>;
   const hooks = runtime?.getBuiltinModule?.('node:async_hooks');
-  return hooks && new hooks.AsyncLocalStorage<readonly Item[]>();
+  return hooks && new hooks.AsyncLocalStorage<Store>();
 }

@@ -1,5 +1,5 @@
 /** The operating errors that every store shares. */
-import { CodedError, errorCode } from '@htkv/state';
+import { CodedError } from '@htkv/state';
 
 /** The transaction has ended. Nothing was done. */
 export function transactionEnded(): CodedError {
@@ -16,14 +16,13 @@ export function unsupported(what: string): CodedError {
 
 /** Far more conflicts than other writers can cause, as each conflict means that one of them has succeeded. */
 const ATTEMPTS_MAX = 1_000;
-const USE_TRANSACTION = 'write through tx, as in tx.put(...) or collection.in(tx).put(...)';
 
 /** Each of `attempts` attempts met a change to what it had read. Nothing was done. */
 export function tooManyConflicts(attempts: number): CodedError {
   return new CodedError(
     'ENGINE_CONFLICT',
     `not committed: the data that was read changed during each of ${attempts} attempts; retry later or read fewer keys. ` +
-      `If a transaction function writes outside its transaction, ${USE_TRANSACTION}`,
+      'If a transaction function changes what it has read outside its transaction, write through tx instead',
     { details: { attempts } },
   );
 }
@@ -32,22 +31,4 @@ export function tooManyConflicts(attempts: number): CodedError {
 export function nextAttempt(attempt: number): number {
   if (attempt >= ATTEMPTS_MAX) throw tooManyConflicts(attempt);
   return attempt + 1;
-}
-
-/** The function of a transaction has changed what it had read, outside the transaction. Only those writes were applied. */
-export function selfConflict(attempts: number): CodedError {
-  return new CodedError(
-    'ENGINE_CONFLICT',
-    `not committed: the function conflicts with its own write outside the transaction; ${USE_TRANSACTION}. ` +
-      `It ran ${attempts} times, and its outside writes were not rolled back`,
-    { details: { attempts, outsideWrite: true } },
-  );
-}
-
-/** Whether `error` is a conflict that more attempts may resolve. */
-export function isContention(error: unknown): boolean {
-  return (
-    errorCode(error) === 'ENGINE_CONFLICT' &&
-    (error as Partial<CodedError>).details?.['outsideWrite'] !== true
-  );
 }

@@ -15,7 +15,7 @@ import type { CommitOptions } from '../input/commit-input.ts';
 import type { RangeOptions } from '../input/range.ts';
 import type { SkippedRange } from '../read/long-reads.ts';
 import type { SnapshotSource } from '../transaction/held-snapshot.ts';
-import { isTrackingWrites, trackApplied, trackCommit } from '../transaction/outside-writes.ts';
+import { isTrackingWrites, trackApplied, trackCommit } from '../transaction/write-reports.ts';
 import { WriteLog } from '../transaction/write-log.ts';
 import type { KvStore } from './kv-store.ts';
 import type { CommitBasis, LocalReader, LocalStore } from './local-store.ts';
@@ -155,6 +155,6 @@ export function commitLocally<Result = void>(
   if (isTracked) WriteLog.beforeWrites(store, commands, local);
   const done = local.commit(commands, durability, basis, result);
   if (done === undefined) return undefined;
-  if (isTracked) trackApplied(store, commands);
+  if (isTracked) trackApplied(commands);
   return backend.pendingWrites(basis?.context)?.add(done) ?? done;
 }

@@ -41,12 +41,11 @@ export class SharedCommit implements TransactionOptions {
   }
 
   /** What runs the transaction in place of `target`. */
-  over(target: Target): Target {
+  over(target: Target & { readonly store: object }): Target {
     // A wrapper that passes its options on may change keys and values.
     if (target.store !== this.#store) return target;
     this.#isSupported = true;
     return {
-      store: target.store,
       reserver: target.reserver,
       reservations: target.reservations,
       attempt: async (body, attempts, contender, turn) => {

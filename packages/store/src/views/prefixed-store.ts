@@ -31,7 +31,6 @@ import type {
   TransactionPutOptions,
 } from '../transaction/kv-transaction.ts';
 import type { TransactionHooks } from '../transaction/transaction-hooks.ts';
-import { trackSet } from '../transaction/outside-writes.ts';
 import type { TransactionEntry } from '../transaction/own-writes.ts';
 import type { ExpiryWatch, ExpiryWatchOptions, WatchOptions } from '../watch/change.ts';
 import { MappedWatch } from '../watch/mapped-watch.ts';
@@ -123,7 +122,7 @@ export class PrefixedStore implements KvStore {
 
   async put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<ApplyOutcome> {
     const whole = this.#keys.add(key);
-    return trackSet(this.#store, whole, this.#store.put(whole, value, options));
+    return this.#store.put(whole, value, options);
   }
 
   async delete(key: BytesLike, options?: DeleteOptions): Promise<ApplyOutcome> {

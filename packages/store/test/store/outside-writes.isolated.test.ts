@@ -1,6 +1,6 @@
-/** Proves that a transaction recognises conflicts with its own outside writes, and never confuses them with contention. */
-import { BaseStore, prefixed, type KvStore } from '@htkv/store';
-import { isTrackingWrites, realTime } from '@htkv/store/internal';
+/** A transaction of a store of bytes may write outside itself, and never waits for such a write. */
+import { BaseStore, type KvStore } from '@htkv/store';
+import { realTime } from '@htkv/store/internal';
 import { describe, expect, test, vi } from 'vitest';
 
 import { openEngine } from '../open-engine.ts';
@@ -15,44 +15,10 @@ class OptimisticStore extends BaseStore {
   async close(): Promise<void> {}
 }
 
-type Write = (store: KvStore) => Promise<unknown>;
-
-const SELF_CONFLICT = { code: 'ENGINE_CONFLICT', details: { attempts: 10, outsideWrite: true } };
-
 describe.for<[string, () => KvStore]>([
   ['an engine', openEngine],
   ['a BaseStore', () => new OptimisticStore()],
 ])('%s', ([, openStore]) => {
-  test.for<[string, Write]>([
-    ['put', (store) => store.put('key', '1')],
-    ['increment', (store) => store.increment('key')],
-    [
-      'batch',
-      (store) =>
-        store.putMany([
-          ['a', '1'],
-          ['key', '1'],
-        ]),
-    ],
-    [
-      'commit of a view',
-      (store) => prefixed(store, Buffer.from('k')).commit([{ type: 'set', key: 'ey', value: '1' }]),
-    ],
-    ['transaction', (store) => store.transaction((tx) => tx.put('key', '1'))],
-  ])('stops early after an outside %s', async ([, write]) => {
-    for (const isRange of [false, true]) {
-      const store = openStore();
-      const done = store.transaction(async (tx) => {
-        await (isRange ? tx.entries({ prefix: 'k' }).toArray() : tx.get('key'));
-        await write(store);
-        tx.put('order', '');
-      });
-      await expect(done).rejects.toMatchObject(SELF_CONFLICT);
-      await expect(done).rejects.toThrow('.in(tx)');
-      expect([await store.has('order'), isTrackingWrites()]).toEqual([false, false]);
-    }
-  });
-
   test.for([{ last: 10 }, { last: 20, attempts: 20 }])(
     'can force retries up to attempt $last',
     async ({ last, ...options }) => {
@@ -110,14 +76,4 @@ describe.for<[string, () => KvStore]>([
     });
     expect(await Promise.all([done, rival()])).toEqual([20, undefined]);
   });
-});
-
-test('a synchronous transaction stops early too', () => {
-  const engine = openEngine();
-  expect(() =>
-    engine.transactionSync((tx) => {
-      engine.incrementSync('key');
-      tx.put('copy', tx.get('key') ?? '');
-    }),
-  ).toThrow(expect.objectContaining(SELF_CONFLICT));
 });

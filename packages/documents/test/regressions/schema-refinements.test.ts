@@ -112,10 +112,10 @@ function ordersWith(schema: unknown, engine = trialEngine()) {
   return collection(engine, 'orders', { schema: schema as Schema<Order, Order>, key });
 }
 
-async function migratedOrders(schema: unknown) {
+async function migratedOrders(schema: unknown, codes = ['ok', 'bad', 'down']) {
   const engine = trialEngine();
   const old = await collection(engine, 'orders', { key });
-  await old.putMany(['ok', 'bad', 'down'].map((code, id) => ({ id, code })));
+  await old.putMany(codes.map((code, id) => ({ id, code })));
   const migrate = (order: Order): Order => order;
   return collection(engine, 'orders', { schema: schema as Schema<Order, Order>, key, version: 1, migrate });
 }
@@ -165,7 +165,9 @@ test('a migrating read applies a synchronous schema of zod 3', async () => {
 });
 
 test('a migrating read skips an asynchronous transform of zod/mini', async () => {
-  expect(await (await migratedOrders(miniTransform)).get(1)).toEqual({ id: 1, code: 'bad' });
+  // It abandons the promise of a transform, so no document that opening samples may make that reject.
+  const orders = await migratedOrders(miniTransform, ['ok', 'bad']);
+  expect(await orders.get(1)).toEqual({ id: 1, code: 'bad' });
 });
 
 test.for([

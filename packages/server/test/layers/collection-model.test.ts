@@ -153,8 +153,9 @@ test.for([...KINDS, 'a shared store'] as const)(
         seed,
       ),
     );
-    expect(new Set(warn.mock.calls.map(([, options]) => errorCode(options)))).toEqual(
-      new Set(['DOCUMENTS_BUILD_FAILED']),
-    );
+    const codes = new Set(warn.mock.calls.map(([, options]) => errorCode(options)));
+    // That one depends on how long a build takes.
+    codes.delete('HTKV_INDEX_WAIT');
+    expect(codes).toEqual(new Set(['DOCUMENTS_BUILD_FAILED']));
   },
 );

@@ -108,6 +108,8 @@ async function compare(
   });
   const { start, termsOf, shown, repeats = false } = LOOPS[name]!;
   const [db, isPlain] = [handles[0]!, name === 'plain'];
+  // The raw writes of the last comparison have left entries for which opening would reject.
+  await db.store.clear();
   const collections = await Promise.all(handles.map((handle) => itemsOf(handle, 'items')));
   const model = new Map(Array.from({ length: IDS }, (_, id) => [2 * id, draw(2 * id)]));
   await db.store.clear();

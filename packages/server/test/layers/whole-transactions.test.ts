@@ -121,6 +121,36 @@ describe.for(LOCATIONS)('in %s', (location) => {
     expect(await scene.db.getMany(['key', 'other'])).toEqual([3, 1]);
   });
 
+  test('a failure that only a chain awaits fails the transaction, unless it is caught', async () => {
+    const { db, items } = await sceneAt(location);
+    const outcomes: unknown[] = [];
+    for (const leave of [
+      (added: Promise<unknown>) => codeOf((async () => void (await added))()),
+      (added: Promise<unknown>) => added.catch(errorCode),
+    ]) {
+      const done = db.transaction(async (tx) => {
+        await tx.put('inside', 1);
+        void leave(items.in(tx).add(ITEM));
+      });
+      outcomes.push(await codeOf(done), await db.has('inside'));
+    }
+    expect(outcomes).toEqual(['DOCUMENTS_EXISTS', false, 'done', true]);
+  });
+
+  test('a call after the commit rejects', async () => {
+    const { db, items, jobs } = await sceneAt(location);
+    const [tx, own, queue] = await db.transaction((each) => [each, items.in(each), jobs.in(each)] as const);
+    const calls = [
+      tx.get('key'),
+      tx.put('key', 2),
+      tx.delete('key'),
+      own.put(ITEM),
+      queue.add(1),
+      queue.cancel('id'),
+    ];
+    expect(await Promise.all(calls.map(codeOf))).toEqual(calls.map(() => ENDED));
+  });
+
   test('tx.outside, other requests, other databases and later work are not refused', async () => {
     const { db, items, jobs } = await sceneAt(location);
     await using memory = await open(':memory:');

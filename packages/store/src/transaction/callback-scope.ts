@@ -6,6 +6,7 @@ import { CodedError } from '@htkv/state';
 
 import { createContext, type AsyncContext } from '../base/async-scope.ts';
 import { isPromise } from '../base/awaitable.ts';
+import { transactionEnded } from '../base/failure.ts';
 import { identityOf } from '../base/identity.ts';
 import { sharedSymbol } from '../base/version.ts';
 
@@ -45,6 +46,12 @@ export class CallbackScope {
     if (this.#hasRecentCall) return;
     this.#hasRecentCall = true;
     void RESOLVED.then(this.#forgetCall);
+  }
+
+  /** For a call that throws for a wrong argument, but must reject if it is late. Undefined if it is in time. */
+  refuseIfLate(): Promise<never> | undefined {
+    if (this.state === 'running') return undefined;
+    return Promise.reject(this.state === 'ended' ? transactionEnded() : (this.failure ??= leftRunning()));
   }
 
   /**

@@ -6,6 +6,7 @@ import { CodedError, type Change, type ExpireChange, type Position } from '@htkv
 import {
   BufferedStream,
   LinkedAbort,
+  positionOf,
   untilAborted,
   type EmptyPosition,
   type WatchStart,
@@ -195,8 +196,4 @@ function changeOf({ id, event, data }: EventBlock): Item {
   if (event === 'delete' || event === 'expire') return { type: event, ...change };
   const set = { type: 'set', ...change, value: fromBase64(value) } as const;
   return expiresAt === undefined ? set : { ...set, expiresAt };
-}
-
-function positionOf(id: string): Position {
-  return /^\d+$/.test(id) ? Number(id) : id;
 }

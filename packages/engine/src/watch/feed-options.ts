@@ -2,7 +2,7 @@
 import { ArgumentRangeError, ArgumentTypeError, checkTimestamp } from '@htkv/state/internal';
 import type { ChangeQuery, FeedBounds, KeyRange } from '@htkv/storage/internal';
 import { checkKnownOptions, type CommitLogOptions, type SourceOptions, type WatchOptions } from '@htkv/store';
-import { BOUND_NAMES, checkFilter, checkFollow, checkRange, shown } from '@htkv/store/internal';
+import { BOUND_NAMES, checkFilter, checkFollow, checkRange, positionOf, shown } from '@htkv/store/internal';
 
 /** Checked options. */
 export interface FeedOptions {
@@ -26,7 +26,8 @@ const READ_NAMES = ['key', ...BOUND_NAMES, 'from', 'limit', 'signal', 'system'];
  */
 export function checkWatch(options: WatchOptions, bounds: () => FeedBounds): FeedOptions {
   const keys = checkFollow(options);
-  const { since, signal, persistent } = options;
+  const { signal, persistent } = options;
+  const since = positionOf(options.since);
   if (since !== undefined) checkSequence(since, 'since', () => bounds().last);
   return {
     since,

@@ -498,7 +498,7 @@ describe('wrong calls', () => {
     [{ keys: 'a' }, 'VALIDATION_TYPE', 'in the watch options; valid properties:'],
     [{ reverse: true }, 'VALIDATION_TYPE', 'in the watch options; valid properties:'],
     [{ key: 7 }, 'VALIDATION_TYPE', 'key'],
-    [{ since: '1' }, 'VALIDATION_TYPE', 'since'],
+    [{ since: '1st' }, 'VALIDATION_TYPE', 'since'],
     [{ since: -1 }, 'VALIDATION_RANGE', 'since'],
     [{ since: 0.5 }, 'VALIDATION_RANGE', 'since'],
     [{ since: Number.NaN }, 'VALIDATION_RANGE', 'since'],

@@ -4,6 +4,7 @@ import type { Change, ExpireChange, ExpiryWatchOptions, Position } from '@htkv/s
 import {
   BufferedStream,
   Expiries,
+  positionOf,
   realTime,
   shown,
   TIMER_MS_MAX,
@@ -56,7 +57,8 @@ export class PostgresWatch extends BufferedStream<AnyChange, Position> {
   #wait: PromiseWithResolvers<void> | undefined;
 
   constructor(source: WatchSource, options: Partial<ExpiryWatchOptions<Position>>) {
-    const { since, signal } = options;
+    const { signal } = options;
+    const since = positionOf(options.since);
     if (since !== undefined && since !== '' && !(Number.isSafeInteger(since) && (since as number) >= 0))
       throw new ArgumentTypeError(`since must be a non-negative integer, received ${shown(since)}`);
     super(since ?? '');

@@ -1,5 +1,5 @@
 /** `/watch`: changes as server-sent events, each once and in order, over reconnects too. */
-import type { Position } from '@htkv/engine';
+import { positionOf } from '@htkv/store/internal';
 import { Type } from 'typebox';
 
 import { HttpFailure } from '../base/http-failure.ts';
@@ -60,7 +60,7 @@ export function addWatchRoutes(
       const { key, since, encoding, values = true, expiry, ...query } = request.query;
       const { exchange } = request;
       const data = dataFor(request);
-      const position = positionOf(request.headers['last-event-id']?.toString() ?? since);
+      const position = positionOf((request.headers['last-event-id']?.toString() ?? since) || undefined);
       const filter =
         key === undefined ? rangeOf({ ...query, encoding }) : { key: bytesOfQuery(key, encoding, 'key') };
       const check = (): void => data.requireWatch(filter);
@@ -104,9 +104,4 @@ export function addWatchRoutes(
         .send(events);
     },
   });
-}
-
-function positionOf(text: string | undefined): Position | undefined {
-  if (text === undefined || text === '') return undefined;
-  return /^\d{1,16}$/.test(text) ? Number(text) : text;
 }

@@ -1,6 +1,6 @@
 /** A watch of a shared store. Its position and the entries that will expire are kept here, so the next owner continues it. */
 import type { Change, ChangeFilter, ExpireChange, ExpiryWatchOptions, Position } from '@htkv/store';
-import { BufferedStream, Expiries } from '@htkv/store/internal';
+import { BufferedStream, Expiries, positionOf } from '@htkv/store/internal';
 
 import type { Membership } from './membership.ts';
 import { clientClosed, type WatchReply, type WatchStep } from '../protocol/requests.ts';
@@ -26,7 +26,8 @@ export class SharedWatch extends BufferedStream<Change<Position> | ExpireChange<
     filter: ChangeFilter,
     options: Partial<ExpiryWatchOptions<Position>>,
   ) {
-    const { since, signal, persistent = true, expiry = false } = options;
+    const { signal, persistent = true, expiry = false } = options;
+    const since = positionOf(options.since);
     // An engine's own watch also reports the durable sequence at first.
     super(since ?? membership.lastLink?.engine?.commitLog.durableSequence ?? '');
     this.#membership = membership;

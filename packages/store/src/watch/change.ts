@@ -68,7 +68,7 @@ export interface ChangeFilter {
 
 export interface WatchOptions<At = number> extends ChangeFilter {
   /**
-   * Start after this position: a change's `sequence` or a stream's `position`. Default: the current position.
+   * Start after this position: a change's `sequence` or a stream's `position`, also as a string. Default: the current position.
    */
   readonly since?: At | undefined;
   /** Aborts the iteration, which then throws the signal's reason. */

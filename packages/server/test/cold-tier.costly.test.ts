@@ -59,7 +59,10 @@ test.for(['', '/ns/shop'])('what needs no value of %s/values is served without t
     Promise.all(
       asked.map(async (init) => {
         const { status, headers } = await request(url, init);
-        return [status, [...headers].filter(([name]) => name !== 'date' && name !== 'x-request-id')];
+        return [
+          status,
+          [...headers].filter(([name]) => !['date', 'htkv-time', 'x-request-id'].includes(name)),
+        ];
       }),
     );
   const before = await answers();

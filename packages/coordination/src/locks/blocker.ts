@@ -1,7 +1,7 @@
 /** Waits for an entry to go: a lock, or the ticket of an earlier waiter. */
 import { errorCode } from '@htkv/state';
 import type { Entry, KvStore, Position } from '@htkv/store';
-import { backOff, inBackground } from '@htkv/store/internal';
+import { backOff, clockOf, inBackground } from '@htkv/store/internal';
 
 import { hasFakeTimers, startAlarm, untilClockStops } from '../base/timers.ts';
 
@@ -78,6 +78,6 @@ export class Blocker {
         now + expiresAt - timestamp + MARGIN_MS,
         RETRY_MS_FIRST,
       ];
-    return Math.max(this.#retryMs, Math.min(expiresAt - Date.now(), this.#staleAt - now));
+    return Math.max(this.#retryMs, Math.min(expiresAt - clockOf(this.#store)(), this.#staleAt - now));
   }
 }

@@ -6,9 +6,8 @@ import { randomBytes } from 'node:crypto';
 
 import { errorCode, type CodedError } from '@htkv/state';
 import type { Commit } from '@htkv/store';
-import { CommitGroups, realTime, type WaitingCommit } from '@htkv/store/internal';
+import { CommitGroups, realTime, type WaitingCommit, type RemoteClock } from '@htkv/store/internal';
 
-import type { DatabaseClock } from '../base/database-clock.ts';
 import { isInSpan, numbersOf, type Parameter, type Row, type StoredKey } from '../base/wire.ts';
 import { unreachable } from '../connection/failures.ts';
 import type { Routines } from '../connection/routines.ts';
@@ -18,7 +17,7 @@ import { GroupItems } from './group-items.ts';
 
 export interface SenderContext {
   readonly routines: Routines;
-  readonly clock: DatabaseClock;
+  readonly clock: RemoteClock;
   /** Set while a commit must not be sent yet. Never rejects. */
   readonly barrier: Promise<unknown> | undefined;
   /** Makes a call that sets the clock. */

@@ -1,8 +1,7 @@
 /** What all handles of one store share in this thread: the order of commits, the feed, the clock and the removal of old rows. */
 import type { Commit } from '@htkv/store';
-import { EmptyPosition, realTime, reasonOf, warnOnce } from '@htkv/store/internal';
+import { EmptyPosition, realTime, reasonOf, RemoteClock, warnOnce } from '@htkv/store/internal';
 
-import { DatabaseClock } from '../base/database-clock.ts';
 import { numbersOf, type Parameter, type Row } from '../base/wire.ts';
 import { EMPTY_PLAN, type CommitPlan } from '../commit/commit-plan.ts';
 import { CommitSender, type SenderContext } from '../commit/commit-sender.ts';
@@ -16,7 +15,7 @@ const TIDY_PATIENCE_MS = 500;
 
 export class Session implements SenderContext, WatchedStore {
   readonly routines: Routines;
-  readonly clock: DatabaseClock = new DatabaseClock();
+  readonly clock: RemoteClock = new RemoteClock();
   readonly emptyPosition: EmptyPosition = new EmptyPosition();
   readonly sender: CommitSender = new CommitSender(this);
   readonly feed: Feed;

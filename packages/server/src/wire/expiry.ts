@@ -4,7 +4,7 @@ import { invalidRequest } from '../base/http-failure.ts';
 /** As milliseconds these are in the spring of 1970; as seconds they are 2001 to 2286. */
 const [SECONDS_MIN, SECONDS_MAX] = [1e9, 1e10];
 
-/** The time of a store, in milliseconds since the epoch: that of this machine, or of a cluster's log. */
+/** The time of a store, in milliseconds since the epoch. */
 export interface Clock {
   now(): number;
 }

@@ -240,7 +240,9 @@ describe.for(LOCATIONS)('in %s', (location) => {
     const hasExpired = async (): Promise<boolean> => !(await db.has(3)) && !(await items.has(3));
     for (const [name, { start, shown }] of Object.entries(LOOPS)) {
       for (const id of [0, 1, 2, 3]) {
-        const options = id % 2 === 0 ? {} : { ttl: 50 };
+        // A client does not expect the clock of its server to stand still.
+        const expiry = pass === undefined ? { ttl: 50 } : { expiresAt: pass(0) + 50 };
+        const options = id % 2 === 0 ? {} : expiry;
         await Promise.all([items.put(itemAt(id), options), db.put(id, itemAt(id), options)]);
       }
       const results: unknown[] = [];

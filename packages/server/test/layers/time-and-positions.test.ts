@@ -1,7 +1,9 @@
 /** Time and positions are the store's, in every location. */
+import { open } from '@htkv/open';
 import { describe, expect, test } from 'vitest';
 
 import { handlesAt, LOCATIONS } from '../locations.ts';
+import { served } from '../served.ts';
 
 describe.for(LOCATIONS)('in %s', (location) => {
   test('a watch resumes at a position that has been text', async () => {
@@ -15,3 +17,32 @@ describe.for(LOCATIONS)('in %s', (location) => {
     expect((await resumed.next()).value).toMatchObject({ key: 'second' });
   });
 });
+
+test.for([-15_000, 3_600_000])(
+  'a ttl counts by the clock of a server that is %i ms ahead',
+  async (aheadMs) => {
+    const clock = (): number => Date.now() + aheadMs;
+    await using server = await served({}, { clock });
+    const beganAt = clock();
+    await using db = await open(server.url);
+    const documents = await db.collection<{ id: number }>('documents');
+    const options = { ttl: 600_000 };
+    const changes = db.store.watch();
+    await db.put('put', 1, options);
+    await db.putMany([['putMany', 1]], options);
+    await db.update('update', () => 1, options);
+    await db.transaction((tx) => tx.put('transaction', 1, options));
+    await documents.put({ id: 1 }, options);
+    const after = clock();
+
+    const starts: number[] = [];
+    for await (const change of changes) {
+      if (change.type === 'set' && change.expiresAt !== undefined)
+        starts.push(change.expiresAt - options.ttl);
+      if (starts.length === 5) break;
+    }
+    // The estimate may lag by the time that a response has taken, which is within the test.
+    expect(Math.min(...starts)).toBeGreaterThanOrEqual(beganAt - 2);
+    expect(Math.max(...starts)).toBeLessThanOrEqual(after + (after - beganAt) + 2);
+  },
+);

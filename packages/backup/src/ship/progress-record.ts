@@ -30,6 +30,8 @@ export class ProgressRecord {
     const record = port.record();
     const stored = record?.note as ShippingProgress | undefined;
     this.hasRun = stored !== undefined;
+    // A store that was never written has nothing to ship, wherever its sequences begin.
+    if (engine.latestVersion() === 0) this.position = port.lastSequence;
     if (record === undefined || stored === undefined) this.progress = { family: newToken() };
     else if (record.isOwn && !port.isReplica) this.progress = stored;
     else

@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 
 import { errorCode, type KvStore } from '@htkv/engine';
+import { isEngine } from '@htkv/engine/internal';
 import { realTime } from '@htkv/store/internal';
 
 import type { CommandContext } from '../context/command-context.ts';
@@ -15,7 +16,7 @@ import { cannotCopy, sourceChanged, sourceOpen, storesDiffer, targetUnusable } f
 import { CopyRun, hasReached, type Comparison } from './copy-run.ts';
 import { withSource, type CopySource, type SourceView } from './copy-source.ts';
 import { readState, START, type CopyState } from './copy-state.ts';
-import { CopyTarget, withTarget } from './copy-target.ts';
+import { CopyTarget, skipPositions, withTarget } from './copy-target.ts';
 import { seal, unseal } from './seal.ts';
 
 export interface CopyRequest {
@@ -57,6 +58,7 @@ export async function copyStore(
       return withTarget(request, 'create', async (store) => {
         const { state, version } = await readState(store, nameOf(to), fresh);
         if (state !== undefined) await run.say(`continuing the copy in ${nameOf(to)}`);
+        else if (isEngine(store)) await skipPositions(store, isPostgres(from) ? 0 : fresh.position);
         const target = new CopyTarget(store, nameOf(to), state ?? fresh, version);
         const checked = withSameSource(source, request, fresh.source);
         // Marks a new target as unfinished before anything slow.

@@ -132,6 +132,22 @@ describe.for(WAYS)('from %s to %s', ([fromKind, toKind]) => {
     });
   });
 
+  test("the target refuses the source's positions, also once it has had as many writes", async () => {
+    const [from, to] = await places();
+    const write = async ({ store }: Database, count: number): Promise<number | string> => {
+      for (let index = 0; index < count; index += 1) await store.put('key', '');
+      return (await store.commit([])).sequence;
+    };
+    // The sequences of this engine begin at 0.
+    if (fromKind === 'directory') await (await SingleNodeEngine.open({ dataDir: from })).close();
+    const since = await withDb(from, (db) => write(db, 10));
+    await copy(from, to);
+    await withDb(to, async (db) => {
+      await write(db, 15);
+      await expect(db.watch({ since }).next()).rejects.toMatchObject({ code: 'ENGINE_SEQUENCE_COMPACTED' });
+    });
+  });
+
   test('it follows, lets the application restart, and continues after an interruption', async () => {
     const [from, to] = await places();
     await withDb(from, (db) => fill(db.store, 10));

@@ -29,6 +29,7 @@ export function openInMemory(config: Omit<StoreConfig, 'dataDir'> = {}): SingleN
     },
     {
       ...node,
+      hasOrigin: true,
       volatile: {
         segmentBytesMin: maxSegmentSize ?? SEGMENT_BYTES_MIN,
         segmentBytesMax: maxSegmentSize ?? SEGMENT_SIZE_MAX,

@@ -12,10 +12,10 @@ import type {
   RangeOptions,
   SourceOptions,
 } from '@htkv/store';
-import { boundsOf, ExpiringSource, type ExpiringStore } from '@htkv/store/internal';
+import { boundsOf, ExpiringSource, foreignPosition, type ExpiringStore } from '@htkv/store/internal';
 
 import type { Environment } from '../base/environment.ts';
-import { checkRead, checkSource, checkWatch, type FeedOptions } from './feed-options.ts';
+import { checkRead, checkSource, checkWatch, isForeign, type FeedOptions } from './feed-options.ts';
 import { LogSource, type SourceContext } from './log-source.ts';
 import type { OpenSources } from './open-sources.ts';
 import { SourceStream } from './source-stream.ts';
@@ -54,7 +54,10 @@ export class ChangeFeeds implements CommitLog {
   /** `expiring` is only called with the option `expiry`. */
   watch(options: Partial<ExpiryWatchOptions>, expiring: (range: RangeOptions) => ExpiringStore): ExpiryWatch {
     this.#lifetime.requireOpen();
-    const checked = { ...checkWatch(options, () => this.#feed.bounds()), space: this.#space };
+    const checked = { ...checkWatch(options), space: this.#space };
+    const { since } = checked;
+    if (since !== undefined && isForeign(since, this.#feed.bounds()))
+      return new SourceStream(foreignSource(since), checked, this.#environment);
     if (options.expiry !== true) return this.#stream<Change>(checked);
     const { keys } = checked;
     const changes = new LogSource<Change>(this.#sources, this.#feed.open(checked), keys);
@@ -89,4 +92,12 @@ export class ChangeFeeds implements CommitLog {
     const source = new LogSource<Item>(this.#sources, this.#feed.open(options), options.keys);
     return new SourceStream(source, options, this.#environment);
   }
+}
+
+/** Fails at the first read, as a source does whose history is gone, so that one `catch` serves for both. */
+function foreignSource(position: number): ChangeSource<Change> {
+  const read = (): never => {
+    throw foreignPosition(position);
+  };
+  return { read, position, isAtEnd: false, isOpen: true, news: 0, listen: () => () => undefined };
 }

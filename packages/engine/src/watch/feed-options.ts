@@ -2,7 +2,16 @@
 import { ArgumentRangeError, ArgumentTypeError, checkTimestamp } from '@htkv/state/internal';
 import type { ChangeQuery, FeedBounds, KeyRange } from '@htkv/storage/internal';
 import { checkKnownOptions, type CommitLogOptions, type SourceOptions, type WatchOptions } from '@htkv/store';
-import { BOUND_NAMES, checkFilter, checkFollow, checkRange, positionOf, shown } from '@htkv/store/internal';
+import {
+  BOUND_NAMES,
+  checkFilter,
+  checkFollow,
+  checkRange,
+  foreignPosition,
+  isShardPosition,
+  positionOf,
+  shown,
+} from '@htkv/store/internal';
 
 /** Checked options. */
 export interface FeedOptions {
@@ -20,15 +29,12 @@ export interface FeedOptions {
 
 const READ_NAMES = ['key', ...BOUND_NAMES, 'from', 'limit', 'signal', 'system'];
 
-/**
- * Throws a `TypeError` or `RangeError`. `bounds` returns the range of the log; it is only called if that
- * matters.
- */
-export function checkWatch(options: WatchOptions, bounds: () => FeedBounds): FeedOptions {
+/** Throws a `TypeError` or `RangeError`. `since` may still be the position of another store. */
+export function checkWatch(options: WatchOptions): FeedOptions {
   const keys = checkFollow(options);
   const { signal, persistent } = options;
   const since = positionOf(options.since);
-  if (since !== undefined) checkSequence(since, 'since', () => bounds().last);
+  if (since !== undefined && !isShardPosition(since)) checkTimestamp(since, 'since');
   return {
     since,
     keys,
@@ -49,7 +55,7 @@ export function checkRead(options: CommitLogOptions, bounds: () => FeedBounds): 
     throw new ArgumentTypeError(`system must be a boolean, received ${shown(system)}`);
   }
   const checked = checkRange({ limit, signal });
-  if (from !== undefined) checkSequence(from, 'from', () => bounds().last + 1);
+  if (from !== undefined) checkFrom(from, bounds().last + 1);
   return {
     since: from === undefined ? bounds().oldest : Math.max(0, from - 1),
     keys,
@@ -62,24 +68,23 @@ export function checkRead(options: CommitLogOptions, bounds: () => FeedBounds): 
   };
 }
 
-/** Checks the options of a source of changes. Throws a `TypeError` or `RangeError`. */
+/** Checks the options of a source of changes. Throws a `TypeError`, a `RangeError` or `ENGINE_SEQUENCE_COMPACTED`. */
 export function checkSource(options: SourceOptions, bounds: () => FeedBounds): ChangeQuery {
   const { since, system, ...filter } = options;
   checkKnownOptions(filter, ['key', ...BOUND_NAMES], 'the options');
-  checkSequence(since, 'since', () => bounds().last);
+  checkTimestamp(since, 'since');
+  if (isForeign(since, bounds())) throw foreignPosition(since);
   const records = system === undefined ? undefined : checkRange({ prefix: system }).keys;
   return { since, keys: checkFilter(options), records, marksBatches: true };
 }
 
-/**
- * Refuses a sequence that the store has not reached. It comes from another store, or from before a loss of
- * data, and following it would leave out changes.
- */
-function checkSequence(sequence: number, name: string, most: () => number): void {
-  checkTimestamp(sequence, name);
-  const last = most();
-  if (sequence <= last) return;
-  throw new ArgumentRangeError(
-    `${name} must be at most ${last} (the store's last sequence), received ${sequence}`,
-  );
+/** Whether the store has not reached a position. It comes from another store, or from before a loss of data. */
+export function isForeign(since: number | string, { last }: FeedBounds): boolean {
+  return typeof since === 'string' || since > last;
+}
+
+function checkFrom(from: number, most: number): void {
+  checkTimestamp(from, 'from');
+  if (from <= most) return;
+  throw new ArgumentRangeError(`from must be at most ${most} (the store's last sequence), received ${from}`);
 }

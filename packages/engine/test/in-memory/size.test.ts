@@ -53,8 +53,9 @@ test.for([{ historyBytes: 30 * MEBIBYTE }, { historyMs: 600_000 }, { maxSegmentS
   '%o keeps the history that it keeps in a directory',
   (config) => {
     const engine = opened(config);
+    const first = engine.latestSequence() + 1;
     for (let index = 0; index < 400; index += 1) engine.putSync('key', SMALL);
-    expect(engine.commitLog.oldestSequence).toBe(1);
+    expect(engine.commitLog.oldestSequence).toBe(first);
   },
 );
 

@@ -502,7 +502,6 @@ describe('wrong calls', () => {
     [{ since: -1 }, 'VALIDATION_RANGE', 'since'],
     [{ since: 0.5 }, 'VALIDATION_RANGE', 'since'],
     [{ since: Number.NaN }, 'VALIDATION_RANGE', 'since'],
-    [{ since: 2 }, 'VALIDATION_RANGE', "since must be at most 1 (the store's last sequence), received 2"],
     [{ signal: {} }, 'VALIDATION_TYPE', 'signal'],
     [{ persistent: 1 }, 'VALIDATION_TYPE', 'persistent must be a boolean, received 1'],
   ] as const;

@@ -51,6 +51,7 @@ export async function runProgram(
   await using other = path === ':memory:' ? undefined : await open(path, OPTIONS);
   await using guest = other && (await open(path, { ...OPTIONS, guestCacheBytes: 2 ** 20 }));
   const engine = engineOf(db);
+  const origin = engine.latestSequence();
   const local = backendOf(db.store).local()!;
   const spies = [vi.spyOn(local, 'commit'), vi.spyOn(local, 'takeRange')] as const;
   if (!run.isDirect) turnOff(run.general, spies[0], [db, guest]);
@@ -79,10 +80,11 @@ export async function runProgram(
   const versions = hasRaces ? changes.map(({ version }) => version) : undefined;
   const observed = {
     changes: changes
+      .map((change) => Object.assign(change, { sequence: Number(change.sequence) - origin }))
       .map((change) => shown(change, versions))
       .filter(({ key }) => hasRaces || !key.includes(INDEX_MARK)),
     stored: entries.map(([key, entry]) => JSON.stringify(shown({ key, ...entry }, versions))).toSorted(),
-    stats: [stats, await scene.jobs.counts(), hasRaces && engine.latestSequence()],
+    stats: [stats, await scene.jobs.counts(), hasRaces && engine.latestSequence() - origin],
     faults: await scene.users.verify(),
     // Other warnings come once in a process.
     warnings: warnings.filter((warning) => String(warning).includes('migrat')),

@@ -4,6 +4,8 @@ import type { Change, ExpireChange, ExpiryWatchOptions, Position } from '@htkv/s
 import {
   BufferedStream,
   Expiries,
+  foreignPosition,
+  isShardPosition,
   positionOf,
   realTime,
   shown,
@@ -59,17 +61,18 @@ export class PostgresWatch extends BufferedStream<AnyChange, Position> {
   constructor(source: WatchSource, options: Partial<ExpiryWatchOptions<Position>>) {
     const { signal } = options;
     const since = positionOf(options.since);
-    if (since !== undefined && since !== '' && !(Number.isSafeInteger(since) && (since as number) >= 0))
+    const isSequence = Number.isSafeInteger(since) && (since as number) >= 0;
+    if (since !== undefined && since !== '' && !isSequence && !isShardPosition(since))
       throw new ArgumentTypeError(`since must be a non-negative integer, received ${shown(since)}`);
     super(since ?? '');
     this.#source = source;
     this.#options = options;
     const { store, span, siblings } = source;
     if (since === undefined) this.#start = store.startWatch();
+    else if (since === '') this.#start = store.emptyPosition.resolve() as Promise<number>;
     else
-      this.#start = (
-        since === '' ? store.emptyPosition.resolve() : Promise.resolve(since)
-      ) as Promise<number>;
+      this.#start =
+        typeof since === 'number' ? Promise.resolve(since) : Promise.reject(foreignPosition(since));
     const start = this.#start.then(
       (position) => (this.buffer([], (this.#reader.since = position)), position),
       () => undefined,

@@ -35,7 +35,11 @@ const OF_ENGINE: readonly Figure<EngineStats>[] = [
     'Memory used by the hash index and the ordered index',
     ({ indexBytes, orderedBytes }) => indexBytes + orderedBytes,
   ],
-  ['htkv_writes_total', 'Writes since the store was created', ({ lastSequence }) => lastSequence],
+  [
+    'htkv_writes_total',
+    'Writes, counted from the first sequence of the store',
+    ({ lastSequence }) => lastSequence,
+  ],
   ['htkv_durable_writes_total', 'Writes that are on disk', ({ durableSequence }) => durableSequence],
   ['htkv_commits_total', 'Groups of writes that were synced together', ({ commits }) => commits],
   [

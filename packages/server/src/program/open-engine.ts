@@ -1,10 +1,11 @@
 /** Opens the store of the program. `DISK_MAX_SIZE_GB` sizes a new store, and must not lock out an existing one. */
-import { errorCode, SingleNodeEngine, type StoreConfig } from '@htkv/engine';
+import { errorCode, type SingleNodeEngine, type StoreConfig } from '@htkv/engine';
+import { openLocation } from '@htkv/engine/internal';
 
 type Warn = (message: string) => void;
 
 export function openEngine(store: StoreConfig, warn: Warn): Promise<SingleNodeEngine> {
-  return openAtAnySize(store, warn, (config) => SingleNodeEngine.open(config));
+  return openAtAnySize(store, warn, openLocation);
 }
 
 /** Calls `open` again without `maxLogSize` if the store was made for less. */

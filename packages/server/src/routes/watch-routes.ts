@@ -68,7 +68,7 @@ export function addWatchRoutes(
       check();
       exchange.onEnd(watches.takeFor(exchange));
       // The id may be from a node that is ahead of this one.
-      if (cluster !== undefined && typeof position === 'number') await cluster.reach(position);
+      if (cluster !== undefined && Number(position) > cluster.position) await cluster.reach();
       const events = await ChangeEvents.open(
         data.watch({
           ...filter,

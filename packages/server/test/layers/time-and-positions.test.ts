@@ -16,6 +16,22 @@ describe.for(LOCATIONS)('in %s', (location) => {
     expect(resumed.position).toBe(sequence);
     expect((await resumed.next()).value).toMatchObject({ key: 'second' });
   });
+
+  test('a watch refuses the position of another store, and begins with the first write at 0', async () => {
+    const [[old], [db]] = [await handlesAt(location), await handlesAt(location)];
+    await old.put('old', 1);
+    for (const key of ['a', 'b', 'c']) await db.put(key, 1);
+    const [own, foreign] = [(await db.store.commit([])).sequence, (await old.store.commit([])).sequence];
+    // The engine of a test's server begins at 0.
+    const others = [Number(own) + 1, '0:1.1', ...(location === 'a server' ? [] : [foreign])];
+    for (const since of others) {
+      const changes = db.watch({ since });
+      await expect(changes.next(), String(since)).rejects.toMatchObject({
+        code: 'ENGINE_SEQUENCE_COMPACTED',
+      });
+    }
+    expect((await db.watch({ since: 0 }).next()).value).toMatchObject({ key: 'a' });
+  });
 });
 
 test.for([-15_000, 3_600_000])(

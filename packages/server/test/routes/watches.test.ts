@@ -89,7 +89,7 @@ test('a position that cannot be read from is refused before the events begin', a
     { maxSegmentSize: 4096, compactionIntervalMs: 0, tombstoneGraceMs: 0 },
   );
   const { engine, url } = server;
-  expect((await request(`${url}/watch?since=99`)).status).toBe(400);
+  expect((await request(`${url}/watch?since=99`)).status).toBe(410);
   expect((await request(`${url}/watch?since=nowhere`)).status).toBe(400);
   for (let index = 0; index < 200; index += 1) await engine.put('key', 'x'.repeat(200));
   await engine.runCompactionNow();

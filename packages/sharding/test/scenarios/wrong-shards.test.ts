@@ -81,15 +81,13 @@ test('wrong numbers of shards, and calls after the end', async () => {
     expect(await codeOf(store.resize(count))).toBe('VALIDATION_RANGE');
   }
   expect(await codeOf(store.resize(2))).toBe('SHARDING_SHARD_MISSING');
-  for (const since of ['a', '0:1.x', 7, '', '1.2'] as string[]) {
+  for (const since of ['a', '0:1.x', -7, '', '1.2'] as string[]) {
     expect(() => store.watch({ since })).toThrow(expect.objectContaining({ code: 'VALIDATION_TYPE' }));
   }
-  expect(() => store.watch({ since: '0:999999' })).toThrow(
-    expect.objectContaining({ code: 'VALIDATION_RANGE' }),
-  );
-  expect(() => store.watch({ since: '0:0.0' })).toThrow(
-    expect.objectContaining({ code: 'ENGINE_SEQUENCE_COMPACTED' }),
-  );
+  for (const since of ['0:999999', '0:0.0', 7, '7'])
+    expect(() => store.watch({ since })).toThrow(
+      expect.objectContaining({ code: 'ENGINE_SEQUENCE_COMPACTED' }),
+    );
   for (const commands of [undefined, [undefined]] as never[]) {
     expect(await codeOf(store.commit(commands))).toBe('VALIDATION_TYPE');
     expect(await codeOf(store.system('notes').commit(commands))).toBe('VALIDATION_TYPE');

@@ -3,6 +3,7 @@ import { Buffer } from 'node:buffer';
 
 import { assert } from '@htkv/base';
 
+import { originOf } from '../base/origin.ts';
 import { imageOf } from '../format/page-walk.ts';
 import type { IndexContext } from '../index/index-context.ts';
 import { appliedSequenceIn } from '../log/store-progress.ts';
@@ -51,13 +52,16 @@ export class LogFeed {
 
   /**
    * Opens a reader for the changes after `query.since`, which defaults to the last write and must not be
-   * later than it. Throws `STORAGE_BUSY`.
+   * later than it. Sequence 0 precedes the first write, wherever the store has begun. Throws `STORAGE_BUSY`.
    */
   open(query: ChangeQuery): ChangeReader {
     return this.#context.session.run(() => {
-      const lastSequence = this.#context.control.get(Field.lastSequence);
+      const { control, identity } = this.#context;
+      const lastSequence = control.get(Field.lastSequence);
       assert((query.since ?? 0) <= lastSequence, 'a reader begins at a sequence that was reached');
-      return new ChangeReader(this.#shared(), query);
+      const oldest = control.get(Field.compactedSequence);
+      const isAtOrigin = query.since === 0 && oldest === originOf(identity.storeId);
+      return new ChangeReader(this.#shared(), isAtOrigin ? { ...query, since: oldest } : query);
     });
   }
 

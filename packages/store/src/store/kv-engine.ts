@@ -70,7 +70,6 @@ export interface KvEngine extends KvReader, KvWriter {
   watch(options: ExpiryWatchOptions): ExpiryWatch;
   /**
    * Watches a key, a range or the whole store, starting now or after `since`; see {@link ChangeStream}.
-   * Throws a `RangeError` if `since` is beyond the last sequence.
    */
   watch(options?: WatchOptions): Watch;
   /** The history of changes that compaction has not yet removed. */

@@ -18,7 +18,7 @@ export function openInMemory(config: Omit<StoreConfig, 'dataDir'> = {}): SingleN
   // An option that is given has the same effect as in a directory, also on the defaults that depend on it.
   const hasHistoryOption = (historyBytes ?? historyMs ?? maxSegmentSize) !== undefined;
   const hasGraceOption = tombstoneGraceMs !== undefined || tombstoneGraceBy === 'commands';
-  return SingleNodeEngine.openSync(
+  const engine = SingleNodeEngine.openSync(
     {
       ...config,
       dataDir: 'memory',
@@ -42,6 +42,8 @@ export function openInMemory(config: Omit<StoreConfig, 'dataDir'> = {}): SingleN
       whenever: weakTimers(node.whenever),
     },
   );
+  void engine.followClock();
+  return engine;
 }
 
 /** An open watch may be as far behind as in a directory, where the bound of the log adds two segments to the history. */

@@ -151,3 +151,21 @@ test.for([Number.NaN, undefined, Infinity, 1.7e18])(
     engine.closeSync();
   },
 );
+
+test('an engine that follows its clock waits for a snapshot, and then lets nothing reappear', async () => {
+  const machine = new SimulatedMachine({ isManual: true, now: Date.UTC(2027, 0) });
+  const engine = machine.open();
+  await engine.followClock();
+  for (let key = 0; key < 200; key += 1) engine.putSync(`key ${key}`, '', { ttl: HOUR });
+  engine.commitSync([{ type: 'set', system: 'other', key: 'key', value: '', expiresAt: machine.now + HOUR }]);
+  const snapshot = engine.snapshot();
+  machine.now += YEAR;
+  expect(engine.size).toBe(0);
+  machine.now -= YEAR;
+  await machine.runFor(5000);
+  expect([engine.stats().clockAheadMs! > HOUR, snapshot.count()]).toEqual([true, 200]);
+  snapshot[Symbol.dispose]();
+  await machine.runFor(60_000);
+  for (const each of [engine, machine.afterPowerLoss().open()])
+    expect([each.stats().clockAheadMs, each.size, each.system('other').count()]).toEqual([0, 0, 0]);
+});

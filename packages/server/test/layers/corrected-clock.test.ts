@@ -33,7 +33,7 @@ async function writeAndJump(db: Database, setClock: (aheadMs: number) => void): 
 
 async function expectCorrected(db: Database, setClock: (aheadMs: number) => void): Promise<void> {
   await db.put('code', 1, { ttl: HOUR });
-  await db.put('session', 1, { expiresAt: Date.now() + 3 * HOUR });
+  await db.put('session', 1, { expiresAt: systemTime() + 3 * HOUR });
   expect(await db.getMany(['early', 'recent', 'code'])).toEqual([undefined, undefined, 1]);
   setClock(2 * HOUR);
   expect(await db.keys().toArray()).toEqual(['during', 'lasting', 'session']);
@@ -42,7 +42,7 @@ async function expectCorrected(db: Database, setClock: (aheadMs: number) => void
 async function isCorrected(db: Database): Promise<boolean> {
   // A guest learns the time from a reply.
   await db.store.commit([]);
-  return clockOf(db.store)() < Date.now() + HOUR;
+  return clockOf(db.store)() < systemTime() + HOUR;
 }
 
 test.for(LOCAL_LOCATIONS)('in %s, a ttl elapses after the clock was corrected', async (location) => {

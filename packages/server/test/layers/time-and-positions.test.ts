@@ -1,4 +1,5 @@
 /** Time and positions are the store's, in every location. */
+import { systemTime } from '@htkv/development/real-time';
 import { open } from '@htkv/open';
 import { describe, expect, test } from 'vitest';
 
@@ -37,7 +38,7 @@ describe.for(LOCATIONS)('in %s', (location) => {
 test.for([-15_000, 3_600_000])(
   'a ttl counts by the clock of a server that is %i ms ahead',
   async (aheadMs) => {
-    const clock = (): number => Date.now() + aheadMs;
+    const clock = (): number => systemTime() + aheadMs;
     await using server = await served({}, { clock });
     const beganAt = clock();
     await using db = await open(server.url);

@@ -202,7 +202,7 @@ describe.for(Object.keys(LOCATIONS))('%s', (name) => {
     expect(found).toEqual([[['a', 1]], ['a']]);
     expect(await db.stats()).toMatchObject({ isWritable: false });
     await writer.put('later', 1);
-    expect(await db.has('later')).toBe(!name.startsWith('a directory'));
+    expect(await db.has('later')).toBe(true);
   });
 
   test('adapters on a database keep to their own keys', async () => {

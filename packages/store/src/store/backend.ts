@@ -19,6 +19,7 @@ import { isTrackingWrites, trackApplied, trackCommit } from '../transaction/writ
 import { WriteLog } from '../transaction/write-log.ts';
 import type { KvStore } from './kv-store.ts';
 import type { CommitBasis, LocalReader, LocalStore } from './local-store.ts';
+import type { UnsyncedWrites } from './unsynced-writes.ts';
 
 export interface Backend {
   /** Equal for all handles of the same data. Undefined if the store is its own identity. */
@@ -49,7 +50,9 @@ export interface Backend {
 
   /** The engine, while it is in this thread and a call would overtake no other. That holds until the next `await`, but a snapshot lasts. */
   local(): LocalStore | undefined;
-  /** The same, or in a guest the store's files as they are now. It serves one call, until the next `await`. */
+  /** What has to be on disk before a caller learns what `local` or `snapshot` have shown. Only the owner of a directory has it. */
+  unsynced(): UnsyncedWrites | undefined;
+  /** Like `local` without the keys that have to wait for the disk, or in a guest the store's files as they are now. It serves one call, until the next `await`. */
   reader(): LocalReader | undefined;
   /** For an attempt that finds no local store; its first read takes it. Without one, the attempt reads the present state. */
   snapshot(): SnapshotSource | undefined;
@@ -110,6 +113,7 @@ export const PLAIN_BACKEND: Backend = {
   namespace: () => undefined,
   isServedPart: () => false,
   local: () => undefined,
+  unsynced: () => undefined,
   reader: () => undefined,
   snapshot: () => undefined,
   skip: async () => undefined,

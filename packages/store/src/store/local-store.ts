@@ -20,7 +20,7 @@ import type { VersionCondition } from '../transaction/transaction-hooks.ts';
  */
 export type Take<Item> = (words: Int32Array, from: number, length: number) => Item;
 
-/** The reading half. A guest has it for the files of its owner, and returns `Unknown` for a key that only the owner can read. */
+/** The reading half. A guest has it for the files of its owner, and returns `Unknown` for a key that only the owner can read, as the owner does for one that has to wait. */
 export interface LocalReader<Unknown = 'unknown'> {
   has(key: Uint8Array): boolean | Unknown;
   /** The value may share its buffer, and must not be changed. */

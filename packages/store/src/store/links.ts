@@ -55,6 +55,7 @@ async function readSnapshot(
       for await (const item of reads.entries(checkRange(range))) listed.push(item);
       if (!reads.isOneState) return undefined;
       const targets = await targetsOf(listed, prefix, (key) => reads.entry(key, false), admit);
+      if ((await reads.unsynced) !== undefined) continue;
       return listed.map(([key, entry], at) => ({ key, entry, target: targets[at], isConfirmed: true }));
     } catch (error) {
       if (!reads.isLost) throw error;

@@ -2,11 +2,14 @@
  * Fetches from a local store in one step, and without an array for each key and value. It decides nothing: its callers treat what
  * it returns as they do the arrays of any other store. They call it between `markCopies` and `releaseCopies`.
  */
-import type { Awaitable } from '@htkv/store';
+import type { Awaitable, KvStore, RangeOptions } from '@htkv/store';
 import {
+  backendOf,
+  checkRange,
   endOfParts,
   lendJoined,
   lendTuple,
+  readDurably,
   type CheckedRange,
   type LentRanges,
   type LocalReader,
@@ -61,6 +64,11 @@ export class DirectReads {
     this.#prefix = layout.keys.bytes;
   }
 
+  /** A query that fetches ranges runs in this, since those show writes that are not on disk yet. It may run again. */
+  durably<Result>(query: () => Awaitable<Result>): Awaitable<Result> {
+    return readDurably(this.#layout.backend, query);
+  }
+
   /** The value of a key of the program. */
   value(key: unknown): Fetched | undefined | 'unknown' {
     const local = this.#layout.backend.reader();
@@ -113,9 +121,9 @@ export class DirectReads {
     index: Index,
     range: CheckedRange,
     most: number,
-  ): Awaitable<{ readonly seen: SeenKeys; readonly rest: CheckedRange }> | undefined {
+  ): Awaitable<{ readonly seen: SeenKeys; readonly rest: CheckedRange } | undefined> {
     const { prefix, unique } = index;
-    return this.readInSlices(withPrefix(prefix, range, most), (ranges) => {
+    const begin = (ranges: LentRanges) => {
       const seen = new SeenKeys();
       let rest = range;
       return () => {
@@ -142,7 +150,8 @@ export class DirectReads {
           releaseCopies(mark);
         }
       };
-    });
+    };
+    return this.durably(() => this.readInSlices(withPrefix(prefix, range, most), begin));
   }
 
   indexRange(index: Index, range: CheckedRange): IndexBatch | undefined {
@@ -219,6 +228,28 @@ export class DirectReads {
     this.#untried = UNTRIED_AFTER_UNUSUAL;
     return addCopy(words, from, length);
   };
+}
+
+/**
+ * A short range of `root` if reading it there would wait for the disk, and otherwise undefined. It is for the checks of types, whose
+ * sample no program sees, and which must not hold up a transaction.
+ */
+export function sampleAtOnce(
+  root: KvStore,
+  options: RangeOptions,
+  hasValues: boolean,
+): TakenRange<Uint8Array, Uint8Array> | undefined {
+  const backend = backendOf(root);
+  const local = backend.unsynced()?.isPending === true ? backend.local() : undefined;
+  if (local === undefined) return undefined;
+  const range = checkRange(options);
+  return local.advanceOrder(range)
+    ? local.takeRange(range, copyOf, hasValues ? copyOf : undefined)
+    : undefined;
+}
+
+function copyOf(words: Int32Array, from: number, length: number): Uint8Array {
+  return new Uint8Array(words.buffer, words.byteOffset + 4 * from, length).slice();
 }
 
 /** Where the key of a document begins: in the value of a unique entry, or in the key of any other. */

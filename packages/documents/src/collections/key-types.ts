@@ -6,6 +6,7 @@ import { encodeTuple, run, runAtOnce, type Steps } from '@htkv/store/internal';
 import { readBeforeClose } from '../base/reads.ts';
 import type { Terms } from '../catalog/definitions.ts';
 import type { IndexLayout } from '../catalog/layout.ts';
+import { sampleAtOnce } from '../read/direct-reads.ts';
 import { compareShape, ISO_DATE, shapeError, typeOf, typesOf, type Mismatch } from '../read/tuple-shapes.ts';
 import { BOUNDS, partsOf } from './keys.ts';
 
@@ -89,7 +90,15 @@ export class KeyTypes {
   #sample(prefix: Uint8Array, limit: number): Awaitable<Terms[]> {
     const decode = (keys: Uint8Array[]): Terms[] => keys.map((key) => encodings.tuple.decode(key));
     try {
-      const keys = this.#layout.documents.keys({ prefix, reverse: true, limit }).toArray();
+      const layout = this.#layout;
+      const taken = sampleAtOnce(
+        layout.root,
+        { prefix: layout.documentKey(prefix), reverse: true, limit },
+        false,
+      );
+      const keys =
+        taken?.keys.map((key) => key.subarray(layout.keys.bytes.length)) ??
+        layout.documents.keys({ prefix, reverse: true, limit }).toArray();
       return Array.isArray(keys) ? decode(keys) : keys.then(decode).catch(() => []);
     } catch {
       return [];

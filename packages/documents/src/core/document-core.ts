@@ -14,6 +14,7 @@ import {
   nextAttempt,
   outsideCallbacks,
   plainSet,
+  refuseDurably,
   requireOutside,
   withContext,
   type AnyTransaction,
@@ -241,7 +242,7 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
         layout.errors.after(turn, () => this.update(key, revise, expiry, durability, true)),
       );
     const before = local.readEntry(documentKey);
-    const revised = revise(before?.value);
+    const revised = this.#revised(revise, before?.value);
     const context = hasWaited && !('then' in revised) ? HAS_WAITED : undefined;
     const commit = ({
       value,
@@ -274,6 +275,17 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
   /** Makes `close()` wait for a write of several steps. */
   beforeClose<Result>(write: Promise<Result>): Promise<Result> {
     return finishBeforeClose(this.layout.root, write);
+  }
+
+  /** An error of `revise` tells its caller about `value`, which may not be on disk yet. */
+  #revised(revise: Revise, value: Uint8Array | undefined): ReturnType<Revise> {
+    const { backend } = this.layout;
+    try {
+      const revised = revise(value);
+      return 'then' in revised ? revised.then(undefined, refuseDurably.bind(undefined, backend)) : revised;
+    } catch (error) {
+      return refuseDurably(backend, error);
+    }
   }
 
   #writeOf(

@@ -9,6 +9,7 @@ import { run } from '@htkv/store/internal';
 
 import type { Terms } from '../catalog/definitions.ts';
 import { termBytesOf, type Index } from '../catalog/layout.ts';
+import { sampleAtOnce } from './direct-reads.ts';
 import { compareShape, ISO_DATE, shapeError, typesOf } from './tuple-shapes.ts';
 
 /** Bounds by name, and other options of a range. */
@@ -63,7 +64,10 @@ export class BoundTypes {
   async #lastTerms(index: Index, start: Uint8Array, limit: number): Promise<Terms[]> {
     try {
       const range = { prefix: joinBytes(index.prefix, start), reverse: true, limit };
-      const entries = await this.#root.entries(range).toArray();
+      const taken = sampleAtOnce(this.#root, range, true);
+      const entries =
+        taken?.keys.map((key, at): [Uint8Array, Uint8Array] => [key, taken.values[at]!]) ??
+        (await this.#root.entries(range).toArray());
       return entries.map((entry) => encodings.tuple.decode(termBytesOf(index, ...entry)));
     } catch {
       // The query reports what is wrong with the entries in its own range.

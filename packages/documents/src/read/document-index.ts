@@ -201,8 +201,10 @@ export class IndexQueries {
   #lookUp(source: QuerySource, index: Index, terms: Terms): Awaitable<unknown> {
     if (index.unique) return findUnique(source, index, terms);
     const results = new Results(this.#layout, 'values');
-    const scan = new IndexScan(source, index, firstWith(encodeTuple(terms)), results);
-    return whenReady(scan.all(), ({ items }) => items[0]);
+    return whenReady(
+      scanIndex(source, index, firstWith(encodeTuple(terms)), results),
+      ({ items }) => items[0],
+    );
   }
 
   async #page(
@@ -322,7 +324,7 @@ export class IndexQueries {
 
   #collect(source: QuerySource, query: Query, results: Results, position?: Uint8Array): Awaitable<Results> {
     return whenReady(this.#indexFor(source, query), (index) =>
-      readBeforeClose(this.#layout.root, new IndexScan(source, index, query, results, position).all()),
+      readBeforeClose(this.#layout.root, scanIndex(source, index, query, results, position)),
     );
   }
 
@@ -368,4 +370,16 @@ function firstWith(terms: Uint8Array): Query {
     isLookup: true,
     term: lower,
   };
+}
+
+/** `form` is only the pattern of the results, because the scan may start over. */
+function scanIndex(
+  source: QuerySource,
+  index: Index,
+  query: Query,
+  form: Results,
+  position?: Uint8Array,
+): Awaitable<Results> {
+  const scan = (): Awaitable<Results> => new IndexScan(source, index, query, form.fresh(), position).all();
+  return source.direct === undefined ? scan() : source.direct.durably(scan);
 }

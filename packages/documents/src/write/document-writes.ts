@@ -27,6 +27,7 @@ import {
   nextAttempt,
   NO_OPTIONS,
   realTime,
+  refuseDurably,
   setCommand,
   sliceOf,
   unsupported,
@@ -207,10 +208,7 @@ export class DocumentWrites {
           write.before = before === 'damaged' ? undefined : before;
         }
       const plan = this.#plan(writes, catalog);
-      const entries =
-        plan?.effective === writes.length
-          ? entryChangesAtOnce(layout, local, plan.indexes, plan.changes)
-          : undefined;
+      const entries = plan?.effective === writes.length ? this.#entriesAtOnce(local, plan) : undefined;
       if (entries === undefined) return undefined;
       for (const entry of entries) commands.push(entry);
     }
@@ -251,6 +249,16 @@ export class DocumentWrites {
     if (done === undefined) return layout.root.put(command.key, value, options).then(() => undefined);
     recycle(value);
     return done;
+  }
+
+  /** A refusal that may have to wait for the disk is left to {@link commit}. */
+  #entriesAtOnce(local: LocalStore, { indexes, changes }: Plan): EntryChange[] | undefined {
+    try {
+      return entryChangesAtOnce(this.#layout, local, indexes, changes);
+    } catch (error) {
+      if (this.#layout.backend.unsynced()?.isPending === true) return undefined;
+      throw error;
+    }
   }
 
   async #commitIndexed(
@@ -403,6 +411,8 @@ export class DocumentWrites {
           entries,
           count,
         }));
+      } catch (error) {
+        return refuseDurably(layout.backend, error);
       } finally {
         for (const write of taken) write.newCopy = undefined;
       }

@@ -133,13 +133,13 @@ test.for<[string, (stored: Uint8Array) => Uint8Array, object, string]>([
   await db.store.put(storedKey, change(stored));
   const declare = () => db.collection('items', { key, indexes, ...options });
   const reads = [
-    (await declare()).get(item.id),
-    (await declare()).by.serial.get(0),
-    (await declare()).page(),
-    (await declare()).by.rank.page(),
-    (await declare()).by.serial.values().toArray(),
+    await rejectionOf((await declare()).get(item.id)),
+    await rejectionOf((await declare()).by.serial.get(0)),
+    await rejectionOf((await declare()).page()),
+    await rejectionOf((await declare()).by.rank.page()),
+    await rejectionOf((await declare()).by.serial.values().toArray()),
   ];
-  expect(await Promise.all(reads.map(rejectionOf))).toEqual(reads.map(() => code));
+  expect(reads).toEqual(reads.map(() => code));
 });
 
 test('a document of an earlier version is migrated and validated', async () => {

@@ -1,6 +1,6 @@
 /** Proves that a read-only handle changes no file, and sees the later writes of any writer. */
 import { hash } from 'node:crypto';
-import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
@@ -105,7 +105,7 @@ const WRITERS: Record<string, (dataDir: string) => Promise<Write>> = {
 test.for(Object.keys(WRITERS))('reads and watches follow %s', async (name) => {
   const dataDir = await newStore();
   const write = await WRITERS[name]!(dataDir);
-  const declare = (db: Database) => db.collection<string>('users', { indexes: { name: (user) => user } });
+  const declare = (db: Database) => db.collection('users', { indexes: { name: (user: string) => user } });
   await (name === 'an owner that starts later'
     ? WRITERS['owners that come and go']!(dataDir).then((other) => other(declare))
     : write(declare));
@@ -115,7 +115,7 @@ test.for(Object.keys(WRITERS))('reads and watches follow %s', async (name) => {
     () => reader.get('role'),
     async () => (await reader.entries().toArray())[0]![1],
     () => reader.transaction((tx) => tx.get('role')),
-    async () => (await users.by['name']!.values().toArray())[0],
+    async () => (await users.by.name.values().toArray())[0],
   ];
   for (const [round, read] of reads.entries()) {
     const role = `role ${round}`;
@@ -146,6 +146,19 @@ test('it does not take over from an owner', async () => {
   const before = filesOf(dataDir);
   expect(await reader.get('role')).toBe('none');
   expect(filesOf(dataDir)).toEqual(before);
+});
+
+test('it joins an owner that had the lock, but was not listening yet', async () => {
+  const dataDir = await newStore();
+  const owner = await opened(dataDir, CONFIG);
+  const folder = join(dataDir, '.htkv-shared');
+  const entrance = join(folder, readdirSync(folder).includes('socket') ? 'socket' : 'endpoint');
+  renameSync(entrance, join(folder, 'hidden'));
+  const reader = await opened(dataDir, READ_ONLY);
+  renameSync(join(folder, 'hidden'), entrance);
+  const openings = countOpenings();
+  await owner.put('role', 'none', { durability: 'memory' });
+  expect([await reader.get('role'), openings()]).toEqual(['none', 0]);
 });
 
 test('a write that only overwrites the filler of the log is seen', async () => {

@@ -208,7 +208,13 @@ export class DocumentWrites {
           write.before = before === 'damaged' ? undefined : before;
         }
       const plan = this.#plan(writes, catalog);
-      const entries = plan?.effective === writes.length ? this.#entriesAtOnce(local, plan) : undefined;
+      if (plan?.effective !== writes.length) return undefined;
+      let entries: EntryChange[] | undefined;
+      try {
+        entries = entryChangesAtOnce(layout, local, plan.indexes, plan.changes);
+      } catch (error) {
+        return refuseDurably(layout.backend, error).catch(layout.errors.rethrow);
+      }
       if (entries === undefined) return undefined;
       for (const entry of entries) commands.push(entry);
     }
@@ -249,16 +255,6 @@ export class DocumentWrites {
     if (done === undefined) return layout.root.put(command.key, value, options).then(() => undefined);
     recycle(value);
     return done;
-  }
-
-  /** A refusal that may have to wait for the disk is left to {@link commit}. */
-  #entriesAtOnce(local: LocalStore, { indexes, changes }: Plan): EntryChange[] | undefined {
-    try {
-      return entryChangesAtOnce(this.#layout, local, indexes, changes);
-    } catch (error) {
-      if (this.#layout.backend.unsynced()?.isPending === true) return undefined;
-      throw error;
-    }
   }
 
   async #commitIndexed(

@@ -183,7 +183,7 @@ test('unchanged files are opened once, and a transaction or a loop keeps its sta
   for (const key of [0, 1, 2]) expect(await reader.get(key)).toBe(0);
   const pair = await reader.transaction(async (tx) => {
     const first = await tx.get(0);
-    await writer.putMany([0, 1].map((key) => [key, 1] as const));
+    await tx.outside(() => writer.putMany([0, 1].map((key) => [key, 1] as const)));
     return [first, await tx.get(1)];
   });
   expect([pair, openings()]).toEqual([[0, 0], 1]);
@@ -202,8 +202,10 @@ test('a transaction that loses its state runs again, and may throw', async () =>
     const seen = [await tx.get(0), await tx.get(1)];
     attempts += 1;
     // The first write concerns the attempt, and the second does not.
-    await writer.putMany((attempts === 1 ? [0, 1, 2] : [3]).map((key) => [key, 1] as const));
-    await reader.get(3);
+    await tx.outside(() =>
+      writer.putMany((attempts === 1 ? [0, 1, 2] : [3]).map((key) => [key, 1] as const)),
+    );
+    await tx.outside(() => reader.get(3));
     throw new Error([...seen, await tx.get(2)].join());
   });
   await expect(failure).rejects.toThrow('1,1,1');
@@ -217,7 +219,7 @@ test('a file that compaction has removed fails no read', async () => {
   const reader = await opened(dataDir, READ_ONLY);
   const length = await reader.transaction(async (tx) => {
     await tx.get('role');
-    await writer.put('large', new Uint8Array(1));
+    await tx.outside(() => writer.put('large', new Uint8Array(1)));
     await (writer.store as SingleNodeEngine).runCompactionNow({ whole: true });
     return (await tx.get<Uint8Array>('large'))!.length;
   });

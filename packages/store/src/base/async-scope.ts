@@ -8,9 +8,12 @@ export interface AsyncContext<Store> {
     task: (...given: Given) => Result,
     ...given: Given
   ): Result;
+  enterWith(store: Store): void;
   getStore(): Store | undefined;
   disable?(): void;
 }
+
+const hooks = (globalThis as Partial<typeof globalThis>).process?.getBuiltinModule?.('node:async_hooks');
 
 export class AsyncScope<Item> {
   readonly #running = new Set<Item>();
@@ -39,8 +42,19 @@ export class AsyncScope<Item> {
   }
 }
 
+/** As `context.run`, at half the cost: in Node 24, that builds a new frame to restore the old one, whereas a resource keeps it. */
+export function runInContext<Store, Given, Result>(
+  context: AsyncContext<Store>,
+  store: Store,
+  task: (given: Given) => Result,
+  given: Given,
+): Result {
+  return new hooks!.AsyncResource('htkv').runInAsyncScope(() => {
+    context.enterWith(store);
+    return task(given);
+  });
+}
+
 export function createContext<Store>(): AsyncContext<Store> | undefined {
-  const { process: runtime } = globalThis as Partial<typeof globalThis>;
-  const hooks = runtime?.getBuiltinModule?.('node:async_hooks');
   return hooks && new hooks.AsyncLocalStorage<Store>();
 }

@@ -4,7 +4,7 @@
  */
 import { CodedError } from '@htkv/state';
 
-import { createContext, type AsyncContext } from '../base/async-scope.ts';
+import { createContext, runInContext, type AsyncContext } from '../base/async-scope.ts';
 import { isPromise } from '../base/awaitable.ts';
 import { transactionEnded } from '../base/failure.ts';
 import { identityOf } from '../base/identity.ts';
@@ -97,7 +97,7 @@ export function runCallback<Given, Result>(
   const context = (shared.context ??= createContext());
   const outer = context?.getStore();
   const scopes = outer?.some(isOpen) === true ? [...outer.filter(isOpen), scope] : [scope];
-  const result = context === undefined ? body(given) : context.run(scopes, body, given);
+  const result = context === undefined ? body(given) : runInContext(context, scopes, body, given);
   if (!isPromise(result)) {
     scope.state = 'returned';
     return result;

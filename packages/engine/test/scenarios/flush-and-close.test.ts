@@ -189,7 +189,7 @@ test('every call of a closed engine says ENGINE_CLOSED', async () => {
   for (const [name, call] of Object.entries(rejecting))
     expect(await resultOf(call()), name).toBe('ENGINE_CLOSED');
   // The list is complete: a new call is added here.
-  const others = ['close', 'closeSync', 'coldReads', 'now', 'readMarks', 'supports'];
+  const others = ['close', 'closeSync', 'coldReads', 'followClock', 'now', 'readMarks', 'supports'];
   const names = new Set<string>();
   let prototype = SingleNodeEngine.prototype as object;
   for (; prototype !== Object.prototype; prototype = Object.getPrototypeOf(prototype) as object) {

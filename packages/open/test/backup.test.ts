@@ -4,10 +4,12 @@ import { existsSync, readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
-import { listBackups } from '@htkv/backup';
+import { continuousBackup, listBackups, verifyBackup } from '@htkv/backup';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { IS_FULL_SCALE } from '@htkv/development/trials';
+import { backupPortOf } from '@htkv/engine/internal';
 import { CodedError, open, type OpenOptions } from '@htkv/open';
+import { openShared } from '@htkv/shared-store';
 import { MemoryObjects } from '@htkv/tiering/testing';
 import { expect, test, vi } from 'vitest';
 
@@ -146,4 +148,28 @@ test('statistics report the backup in every process, also in one without the opt
   const failing = { failure: 'TIERING_DENIED', lagMs: expect.toSatisfy((lagMs: number) => lagMs > 0) };
   await expect.poll(states).toMatchObject([failing, failing]);
   put.mockRestore();
+});
+
+test("a guest's flush succeeds if the owner begins to close its backup meanwhile", async () => {
+  const [dataDir, to] = [freshDirectory(), new MemoryObjects()];
+  await using owner = await openShared({ dataDir, ...SMALL });
+  await using guest = await openShared({ dataDir, ...SMALL });
+  const first = await continuousBackup(owner, { to, intervalMs: 2 ** 31 - 1 });
+  const second = await continuousBackup(guest, { to, intervalMs: 2 ** 31 - 1 });
+  await second.flush();
+  const [put, held, upload] = [to.put.bind(to), Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  to.put = (...request) => (held.resolve(), upload.promise.then(() => put(...request)));
+  await owner.put('a', '1');
+  const closed = first.close();
+  await held.promise;
+  await guest.put('b', '2');
+  const port = backupPortOf(owner)!;
+  const respond = port.responder!;
+  port.responder = (request) => {
+    if (request === 'flush') setImmediate(upload.resolve);
+    return respond(request);
+  };
+  await second.close();
+  await closed;
+  expect((await verifyBackup({ from: to })).entries).toBe(2);
 });

@@ -335,12 +335,13 @@ class RelayedBackup implements Relay {
 
   async #respond(request: BackupRequest): Promise<Response> {
     try {
-      if (request === 'flush') {
-        await this.#claim();
-        if (this.#own === undefined) throw noShipper();
-        await this.#own.flush();
-      }
-      return { stats: this.stats() };
+      if (request !== 'flush') return { stats: this.stats() };
+      await this.#claim();
+      const own = this.#own;
+      if (own === undefined) throw noShipper();
+      await own.flush();
+      // This process may have begun to close meanwhile, and the caller looks for the line in its own location.
+      return { stats: { ...this.stats(), line: own.stats().line } };
     } catch (error) {
       return { stats: this.stats(), refusal: this.#failureOf(error as Error) };
     }

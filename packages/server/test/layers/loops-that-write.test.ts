@@ -36,6 +36,8 @@ interface Loop {
 
 /** More than the first read of an index. */
 const IDS = 18;
+/** The steps of the stopped clock. A client adds the real time since its server's last response, which must be negligible. */
+const MINUTE = 60_000;
 const byKey = (): number[] => [0];
 const byRank = ({ rank }: Item): number[] => [rank];
 const byTag = ({ tags }: Item): readonly number[] => tags;
@@ -118,7 +120,7 @@ async function compare(
   const expiries = new Map<number, number>();
   for (const [id, item] of model) {
     if (isJoined || below(3) > 0) continue;
-    const expiresAt = pass(0) + 100 * (1 + below(4));
+    const expiresAt = pass(0) + MINUTE * (1 + below(4));
     expiries.set(id, expiresAt);
     await (isPlain ? db.put(id, item, { expiresAt }) : collections[0]!.put(item, { expiresAt }));
   }
@@ -168,7 +170,7 @@ async function compare(
     for (let term = 0; term < IDS; term += 1) pending.delete(nameOf(id, term));
   };
   const letTimePass = (): void => {
-    const now = pass(100);
+    const now = pass(MINUTE);
     for (const [id, expiresAt] of expiries) if (expiresAt <= now) lose(id);
   };
   /** These writes keep no index, so they change no terms, and leave entries that only their documents show to be stale. */
@@ -240,14 +242,13 @@ describe.for(LOCATIONS)('in %s', (location) => {
     const hasExpired = async (): Promise<boolean> => !(await db.has(3)) && !(await items.has(3));
     for (const [name, { start, shown }] of Object.entries(LOOPS)) {
       for (const id of [0, 1, 2, 3]) {
-        // A client does not expect the clock of its server to stand still.
-        const expiry = pass === undefined ? { ttl: 50 } : { expiresAt: pass(0) + 50 };
+        const expiry = pass === undefined ? { ttl: 50 } : { expiresAt: pass(0) + MINUTE };
         const options = id % 2 === 0 ? {} : expiry;
         await Promise.all([items.put(itemAt(id), options), db.put(id, itemAt(id), options)]);
       }
       const results: unknown[] = [];
       for await (const result of start(items, { reverse: false, limit: undefined }, db))
-        if (results.push(result) === 1) await (pass?.(50) ?? until(hasExpired));
+        if (results.push(result) === 1) await (pass?.(MINUTE) ?? until(hasExpired));
       expect(results, name).toEqual([0, 2].map((id) => shown(itemAt(id), id)));
     }
   });
@@ -321,7 +322,7 @@ describe.for(['a guest', 'a server'] as const)('in %s', (location) => {
     const pass = stoppedClock();
     const [db, other] = await handlesAt(location);
     const [items, all] = [await itemsOf(db, 'items'), Array.from({ length: 40 }, (_, id) => itemAt(id))];
-    await items.putMany(all, { ttl: 1_000_000 });
+    await items.putMany(all, { ttl: 1000 * MINUTE });
     const reads = (['fullEntries', 'keys', 'getMany'] as const).map((name) => vi.spyOn(db.store, name));
     // A server reads index entries and their documents in one request.
     const isLinked = location === 'a server';
@@ -331,7 +332,7 @@ describe.for(['a guest', 'a server'] as const)('in %s', (location) => {
     for (const query of [items.keys(), items.values(), items.by.rank.values()]) {
       for await (const result of query) {
         const item = typeof result === 'number' ? itemAt(result) : result;
-        pass(10);
+        pass(MINUTE);
         await Promise.all([items.put({ ...item, revision: 1 }), other.put('visits', item.id)]);
       }
       counts.push(reads.flatMap(({ mock }) => mock.calls.splice(0)).length);
@@ -343,11 +344,11 @@ describe.for(['a guest', 'a server'] as const)('in %s', (location) => {
     const pass = stoppedClock();
     const [db] = await handlesAt(location);
     const ids = Array.from({ length: 40 }, (_, id) => id);
-    for (const id of ids) await db.put(id, new Uint8Array(20_000), id === 30 ? { ttl: 295 } : {});
+    for (const id of ids) await db.put(id, new Uint8Array(20_000), id === 30 ? { ttl: 29.5 * MINUTE } : {});
     const [read, keys] = [vi.spyOn(db.store, 'fullEntries'), [] as unknown[]];
     for await (const key of db.keys()) {
       keys.push(key);
-      pass(10);
+      pass(MINUTE);
     }
     expect(keys).toEqual(ids.toSpliced(30, 1));
     expect(read.mock.calls.map(([range]) => range?.limit)).toEqual([16]);

@@ -1,5 +1,5 @@
 /**
- * Runs a read in slices, and lets it see one state: that of the call. It reads the present state until its first slice is over, and
+ * Runs a read in slices, and lets it see one state: that of its source, or of the call. It reads the present state until its first slice is over, and
  * takes a snapshot only then, so a short read costs nothing more. Closing the engine completes it first.
  */
 import { errorCode } from '@htkv/state';
@@ -16,18 +16,19 @@ export type BeginRead<Result> = (source: EntrySource) => () => Result | undefine
 
 /** No promise if the first slice suffices. The ordered index is completed before the first step. */
 export function readInSlices<Result>(
-  context: ReadContext,
+  source: EntrySource,
   begin: BeginRead<Result>,
   signal?: AbortSignal,
 ): Awaitable<Result> {
+  const { context } = source;
   const slices = new ReadSlices(context.time);
-  const read = new LongRead(context, begin, signal);
+  const read = new LongRead(source.forLongRead(), begin, signal);
   return read.run(slices) ?? context.lifetime.track(continueRead(context, read, slices));
 }
 
 /** Lets the event loop run while the ordered index catches up with the log, which a range would otherwise do at once. */
 export function completeOrder(context: ReadContext, signal?: AbortSignal): Awaitable<unknown> {
-  return readInSlices(context, () => () => true, signal);
+  return readInSlices(new EntrySource(context), () => () => true, signal);
 }
 
 function continueRead<Result>(
@@ -62,11 +63,11 @@ class LongRead<Result> {
   /** The last write when it last advanced the ordered index. */
   #sequence: number;
 
-  constructor(context: ReadContext, begin: BeginRead<Result>, signal: AbortSignal | undefined) {
-    this.#source = new EntrySource(context);
+  constructor(source: EntrySource, begin: BeginRead<Result>, signal: AbortSignal | undefined) {
+    this.#source = source;
     this.#begin = begin;
     this.#signal = signal;
-    this.#sequence = context.store.progress.lastSequence;
+    this.#sequence = source.context.store.progress.lastSequence;
   }
 
   /** Undefined if the slice is over. It then holds a snapshot until {@link release}. */
@@ -79,8 +80,7 @@ class LongRead<Result> {
         if (result !== undefined) return result;
       } catch (error) {
         // A full device has rolled back writes that it has read.
-        if (errorCode(error) !== 'STORAGE_SNAPSHOT_REVOKED') throw error;
-        this.release();
+        if (errorCode(error) !== 'STORAGE_SNAPSHOT_REVOKED' || !this.#source.unpin()) throw error;
         this.#step = undefined;
       }
       if (slice.isOver) break;

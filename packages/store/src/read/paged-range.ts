@@ -62,6 +62,16 @@ export class PagedRange<Item> implements StoreRange<Item> {
     return all;
   }
 
+  /** The same range, already read; undefined if it takes a further page. */
+  async ifOnePage(): Promise<PagedRange<Item> | undefined> {
+    const range = this.#range;
+    if (range.isEmpty || range.limit === 0) return this;
+    range.signal?.throwIfAborted();
+    const { items, last } = await this.#read(optionsOf(range, Math.min(range.limit, this.#pageItems)));
+    if (last !== undefined && items.length < range.limit) return undefined;
+    return new PagedRange(range, this.#pageItems, () => ({ items, last: undefined }));
+  }
+
   toJSON(): object {
     return NOT_JSON.toJSON();
   }

@@ -17,6 +17,7 @@ import type { SkippedRange } from '../read/long-reads.ts';
 import type { SnapshotSource } from '../transaction/held-snapshot.ts';
 import { isTrackingWrites, trackApplied, trackCommit } from '../transaction/write-reports.ts';
 import { WriteLog } from '../transaction/write-log.ts';
+import type { HeldState } from './held-state.ts';
 import type { KvStore } from './kv-store.ts';
 import type { CommitBasis, LocalReader, LocalStore } from './local-store.ts';
 import type { UnsyncedWrites } from './unsynced-writes.ts';
@@ -34,6 +35,8 @@ export interface Backend {
   readonly isReadOnly: boolean;
   /** Whether it can answer {@link linksAnd}. */
   readonly joinsLinks: boolean;
+  /** Whether each of its ranges, and each `getMany`, shows one state by itself. */
+  readonly hasStableReads: boolean;
   /** Unless undefined, the store's writes wait for the reservations of transactions. */
   readonly reserver: Reserver | undefined;
 
@@ -56,6 +59,8 @@ export interface Backend {
   reader(): LocalReader | undefined;
   /** For an attempt that finds no local store; its first read takes it. Without one, the attempt reads the present state. */
   snapshot(): SnapshotSource | undefined;
+  /** Its present state. One that takes a request is at least as new as this call, and its reads wait for that request. */
+  holdState(): HeldState | undefined;
 
   /** `skipKeys` without listing the keys. Like the next two, it resolves with undefined if ordinary reads have to do the work. */
   skip(range: RangeOptions): Promise<SkippedRange | undefined>;
@@ -106,6 +111,7 @@ export const PLAIN_BACKEND: Backend = {
   isServed: false,
   isReadOnly: false,
   joinsLinks: false,
+  hasStableReads: false,
   reserver: undefined,
   readsKeysAtOnce: () => false,
   timeoutMs: () => undefined,
@@ -116,6 +122,7 @@ export const PLAIN_BACKEND: Backend = {
   unsynced: () => undefined,
   reader: () => undefined,
   snapshot: () => undefined,
+  holdState: () => undefined,
   skip: async () => undefined,
   links: () => undefined,
   linksAnd: async () => undefined,

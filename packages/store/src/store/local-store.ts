@@ -38,18 +38,8 @@ export interface LentRanges {
   ): TakenRange<Key, Item>;
 }
 
-export interface LocalStore extends LocalReader<never>, LentRanges {
-  /** Grows with every write and every rollback. */
-  readonly stamp: number;
-  /** The table that its writes wait for. The handle or the owner that keeps one sets it. */
-  reservations?: Reservations | undefined;
-  /**
-   * {@link readEntry} for a key that is rarely written. It keeps the array, and may return the same object while the key is
-   * unchanged. Returns `'unknown'` if the key expires, or if other threads may write.
-   */
-  steadyEntry(key: Uint8Array): Entry | undefined | 'unknown';
-  /** {@link readEntry} among the system keys of all names; see `systemKey`. */
-  readSystemEntry(key: Uint8Array): Entry | undefined;
+/** What a query reads in place, of the present state or of a held one. */
+export interface LentReads extends LentRanges {
   /** The result of `keyAt` has to be valid only until its next call. */
   takeValues<Item>(
     count: number,
@@ -66,6 +56,20 @@ export interface LocalStore extends LocalReader<never>, LentRanges {
     begin: (ranges: LentRanges) => () => Result | undefined,
     signal?: AbortSignal,
   ): Awaitable<Result>;
+}
+
+export interface LocalStore extends LocalReader<never>, LentReads {
+  /** Grows with every write and every rollback. */
+  readonly stamp: number;
+  /** The table that its writes wait for. The handle or the owner that keeps one sets it. */
+  reservations?: Reservations | undefined;
+  /**
+   * {@link readEntry} for a key that is rarely written. It keeps the array, and may return the same object while the key is
+   * unchanged. Returns `'unknown'` if the key expires, or if other threads may write.
+   */
+  steadyEntry(key: Uint8Array): Entry | undefined | 'unknown';
+  /** {@link readEntry} among the system keys of all names; see `systemKey`. */
+  readSystemEntry(key: Uint8Array): Entry | undefined;
   /** For long work, before each of its writes: lets compaction free space in slices, so that the write need not. Never rejects. */
   waitForRoom(): Promise<void> | undefined;
   /** Of the present state. */

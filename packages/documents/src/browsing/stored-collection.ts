@@ -3,7 +3,7 @@ import { Buffer } from 'node:buffer';
 import { KEY_BYTES_MAX, utf8 } from '@htkv/state';
 import { joinBytes } from '@htkv/state/internal';
 import { encodings, type KeyPart, type KvStore } from '@htkv/store';
-import { countInSlices, encodeTuple, pagesOf } from '@htkv/store/internal';
+import { countInSlices, encodeTuple, pagesOf, unheld } from '@htkv/store/internal';
 
 import { asCatalog, isKept } from '../catalog/catalog.ts';
 import { CATALOG, indexPrefixOf } from '../catalog/layout.ts';
@@ -156,7 +156,7 @@ export class StoredCollection {
   async isConsistent(store: KvStore): Promise<boolean> {
     const { prefix, catalogKey } = this;
     let documents = 0;
-    for await (const [key, entry] of store.fullEntries({ prefix })) {
+    for await (const [key, entry] of unheld(store.fullEntries({ prefix }))) {
       if (this.decode(key, entry).value === UNREADABLE) return false;
       documents += 1;
     }

@@ -2,7 +2,7 @@
 import { errorCode, KEY_BYTES_MAX } from '@htkv/state';
 import { equalBytes, keyText } from '@htkv/state/internal';
 import type { Awaitable, KeyPart, TransactionEntry } from '@htkv/store';
-import { ByKey, catchDamage, plainSet, whenReady } from '@htkv/store/internal';
+import { ByKey, catchDamage, plainSet, unheld, whenReady } from '@htkv/store/internal';
 
 import { blame } from '../base/culprits.ts';
 import {
@@ -15,7 +15,6 @@ import {
 import { copyOf } from '../encodings/structured.ts';
 import type { Terms } from './definitions.ts';
 import { entryKeyOf, entryKeysOf, type Index, type IndexLayout } from './layout.ts';
-import { OpenLoop } from './open-loops.ts';
 
 type StoredDocument = Pick<TransactionEntry, 'value' | 'expiresAt'>;
 
@@ -132,7 +131,6 @@ function differences(
 ): Awaitable<EntryChange[]> {
   const changes: EntryChange[] = [];
   const unique: UniqueEntry[] = [];
-  const hasLoops = OpenLoop.areAnyOver(layout);
   let at = 0;
   /** The one whose terms are being computed. */
   let current: Index | undefined;
@@ -143,9 +141,6 @@ function differences(
       const old = olds[at];
       const expiresAt = after?.expiresAt;
       const keepsExpiry = before?.expiresAt === expiresAt;
-      /** For open loops: the old entries by the name of their index. */
-      const places = hasLoops ? new Map<string | undefined, Uint8Array[]>() : undefined;
-      let touched = hasLoops ? [layout.documentKey(key)] : undefined;
       for (let indexAt = 0; indexAt < indexes.length; indexAt += 1) {
         const index = (current = indexes[indexAt]!);
         const oldTerms = old instanceof OldTerms ? old.ofIndexes[indexAt]! : storedTerms(index, old);
@@ -153,12 +148,11 @@ function differences(
         if (index.isPaused || (index.unique && index.difference !== undefined))
           requireNoClaim(layout, index, key, oldTerms, terms);
         const isTrusted = oldCopy !== undefined && index.isComplete;
-        if (isTrusted && keepsExpiry && !hasLoops && areSameTerms(oldTerms, terms)) continue;
+        if (isTrusted && keepsExpiry && areSameTerms(oldTerms, terms)) continue;
         if (oldTerms.length === 0 && found === undefined) {
           for (const parts of terms) {
             const change = plainSet(entryKeyOf(index, parts, key), key, expiresAt);
             layout.checkLength(index, change.key, key);
-            touched?.push(change.key);
             if (index.unique) unique.push(new UniqueEntry(index, change, key));
             else changes.push(change);
           }
@@ -166,8 +160,6 @@ function differences(
         }
         const oldKeys = found?.get(keyText(key))?.[indexAt] ?? storedKeys(index, oldTerms, key);
         const newKeys = entryKeysOf(index, terms, key);
-        places?.set(index.name, oldKeys);
-        touched = touched?.concat(oldKeys, newKeys);
         const own = index.unique ? [] : changes;
         // A document from before the index may have terms that no key can hold.
         const bytesMax = index.isComplete ? KEY_BYTES_MAX : SAFE_KEY_BYTES;
@@ -183,9 +175,6 @@ function differences(
         if (index.unique) for (const change of own) unique.push(new UniqueEntry(index, change, key));
       }
       current = undefined;
-      if (before !== undefined) places?.set(undefined, [key]);
-      if (places !== undefined)
-        OpenLoop.noteWrite(layout, reader, key, (name) => places.get(name) ?? [], touched!);
     }
   } catch (error) {
     const blamed = blame(error, documents[at]!.key, documents.length > 1);
@@ -474,7 +463,7 @@ async function search(
 ): Promise<Map<string, Uint8Array[][]>> {
   const found = new Map(documents.map(({ key }) => [keyText(key), indexes.map((): Uint8Array[] => [])]));
   for (const [at, { prefix }] of indexes.entries())
-    for await (const [entryKey, key] of root.entries({ prefix }))
+    for await (const [entryKey, key] of unheld(root.entries({ prefix })))
       found.get(keyText(key))?.[at]!.push(entryKey);
   return found;
 }

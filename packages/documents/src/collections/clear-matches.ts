@@ -8,6 +8,7 @@ import {
   durabilityOf,
   plainRange,
   requireOutside,
+  unheld,
 } from '@htkv/store/internal';
 
 import { positionOf, type CursorOptions, type DocumentPage } from '../base/cursor.ts';
@@ -147,7 +148,7 @@ async function termsOf(source: QuerySource, name: string): Promise<KeyLister> {
   const entries = prefixed(source.layout.root, index.prefix);
   return {
     async *keys(range) {
-      for await (const [entry, key] of entries.entries(range))
+      for await (const [entry, key] of unheld(entries.entries(range)))
         yield termBytesOf(index, joinBytes(index.prefix, entry), key);
     },
   };

@@ -2,6 +2,7 @@
 import { CodedError, errorCode } from '@htkv/state';
 import { equalBytes, keyText } from '@htkv/state/internal';
 import type { BytesLike, Entry } from '@htkv/store';
+import { unheld } from '@htkv/store/internal';
 
 import { isMigrationFailure } from '../base/failed-migrations.ts';
 import type { LongCall } from '../base/long-call.ts';
@@ -94,7 +95,7 @@ export class Reencoding {
       return total;
     });
     for (const range of round.ranges) {
-      for await (const [key, entry] of this.#core.indexing.fullEntries(range)) {
+      for await (const [key, entry] of unheld(this.#core.indexing.fullEntries(range))) {
         await this.#rewrite(key, entry);
         round.pass(key);
         passed += 1;

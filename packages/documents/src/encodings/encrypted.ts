@@ -3,7 +3,13 @@ import type { MasterKeys } from '@htkv/crypto';
 import { AesGcmEncryptor, masterKeyId } from '@htkv/crypto/internal';
 import { ArgumentTypeError } from '@htkv/state/internal';
 import { checkKnownOptions, type Encoding, type KvStore } from '@htkv/store';
-import type { EncodedStore, EncodingOption, InputOf, OutputOf } from '@htkv/store/internal';
+import {
+  unheld,
+  type EncodedStore,
+  type EncodingOption,
+  type InputOf,
+  type OutputOf,
+} from '@htkv/store/internal';
 
 import { checkEncoded } from './check-encoded.ts';
 import { wrapped } from './compressed.ts';
@@ -73,7 +79,7 @@ export async function reencode(documents: { readonly store: KvStore }): Promise<
   checkEncoded(documents);
   const { store, codec } = documents as EncodedStore<KvStore, unknown, unknown, unknown, unknown>;
   const rewrites = new Rewrites(store);
-  for await (const [key, entry] of store.fullEntries())
+  for await (const [key, entry] of unheld(store.fullEntries()))
     if (rewrites.add(key, entry, codec.valueToWrite(codec.decodeExactly(entry.value, key))))
       await rewrites.flush();
   await rewrites.flush();

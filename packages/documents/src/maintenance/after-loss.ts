@@ -5,7 +5,7 @@
 import { errorCode, utf8 } from '@htkv/state';
 import { equalBytes, joinBytes } from '@htkv/state/internal';
 import type { KvStore } from '@htkv/store';
-import { catchDamage } from '@htkv/store/internal';
+import { catchDamage, unheld } from '@htkv/store/internal';
 
 import { asCatalog, catalogText, inRepair, type IndexCatalog } from '../catalog/catalog.ts';
 import {
@@ -31,7 +31,7 @@ export async function markIndexes(
   mayBeLost: (prefix: Uint8Array) => boolean,
 ): Promise<AffectedDocuments[]> {
   const affected: AffectedDocuments[] = [];
-  for await (const key of store.keys()) {
+  for await (const key of unheld(store.keys())) {
     const prefix = endsWith(key, CATALOG_BYTES)
       ? documentPrefixOf(key.subarray(0, -CATALOG_BYTES.length))
       : undefined;

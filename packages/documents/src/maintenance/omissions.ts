@@ -1,6 +1,6 @@
 /** A build skips a document that fails to migrate, and marks it. A query that might miss such a document is refused. */
 import { equalBytes, joinBytes } from '@htkv/state/internal';
-import { isInside, type CheckedRange } from '@htkv/store/internal';
+import { isInside, unheld, type CheckedRange } from '@htkv/store/internal';
 
 import { readEntry, type VersionedReader } from '../base/reads.ts';
 import type { Index, IndexLayout } from '../catalog/layout.ts';
@@ -31,7 +31,7 @@ export async function omissionIn(
     query?.term !== undefined &&
     (await readEntry(reader, joinBytes(index.prefix, query.term))) !== undefined;
   let isWhole = reader === layout.root;
-  for await (const mark of layout.root.keys({ prefix })) {
+  for await (const mark of unheld(layout.root.keys({ prefix }))) {
     const key = mark.slice(prefix.length);
     const stored = await readEntry(reader, layout.documentKey(key));
     // Its next writer has indexed it.

@@ -1,7 +1,7 @@
 /** Keeps the catalog in line with the indexes that a program defines: at its start, and whenever a call finds that it is not. */
 import { CodedError } from '@htkv/state';
 import type { Awaitable, StoreTransaction, TransactionEntry } from '@htkv/store';
-import { catchDamage, commitTo, emitWarning, nextAttempt, outsideCallbacks } from '@htkv/store/internal';
+import { catchDamage, emitWarning, nextAttempt, outsideCallbacks } from '@htkv/store/internal';
 
 import {
   catalogOf,
@@ -189,7 +189,7 @@ export class IndexRegistry {
       const changed = withoutOtherSources(catalog, indexes);
       if (changed === undefined) return;
       const command = { type: 'set', key, value: catalogText(changed), ifVersion: entry!.version } as const;
-      await commitTo(root, [command], { freesRoom: true });
+      await root.commit([command], { freesRoom: true });
     }
   }
 

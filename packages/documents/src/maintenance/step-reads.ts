@@ -5,7 +5,7 @@
 import { compareBytes } from '@htkv/state';
 import { equalBytes } from '@htkv/state/internal';
 import type { Awaitable, RangeOptions, StoreTransaction, TransactionEntry } from '@htkv/store';
-import { checkRange, hashOfKey, isUnreadableKey, optionsOf } from '@htkv/store/internal';
+import { checkRange, hashOfKey, isUnreadableKey, optionsOf, unheld } from '@htkv/store/internal';
 
 import { readOnePastDamage, readPastDamage, type VersionedReader } from '../base/reads.ts';
 import type { IndexLayout } from '../catalog/layout.ts';
@@ -150,7 +150,7 @@ async function* entriesPastDamage(
   const rest = (): RangeOptions => optionsOf(checkRange(range), Infinity, passed);
   for (;;) {
     try {
-      for await (const item of root.fullEntries(rest())) {
+      for await (const item of unheld(root.fullEntries(rest()))) {
         passed = item[0];
         yield item;
       }

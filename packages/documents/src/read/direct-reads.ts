@@ -9,9 +9,10 @@ import {
   endOfParts,
   lendJoined,
   lendTuple,
-  readDurably,
   type CheckedRange,
+  type HeldState,
   type LentRanges,
+  type LentReads,
   type LocalReader,
   type LocalStore,
   type Take,
@@ -35,6 +36,7 @@ import type { Terms } from '../catalog/definitions.ts';
 import type { Index, IndexLayout, InPlaceCodec } from '../catalog/layout.ts';
 import { UNUSUAL, UsualReader } from '../encodings/usual-cbor-reader.ts';
 import { Decoded, type Fetched, type IndexBatch, type UniqueEntry } from './fetched.ts';
+import type { Reader } from './query-source.ts';
 
 /** Longer keys are left to the checks of the store. */
 const LENT_KEY_BYTES_MAX = 4_096;
@@ -64,11 +66,6 @@ export class DirectReads {
     this.#prefix = layout.keys.bytes;
   }
 
-  /** A query that fetches ranges runs in this, since those show writes that are not on disk yet. It may run again. */
-  durably<Result>(query: () => Awaitable<Result>): Awaitable<Result> {
-    return readDurably(this.#layout.backend, query);
-  }
-
   /** The value of a key of the program. */
   value(key: unknown): Fetched | undefined | 'unknown' {
     const local = this.#layout.backend.reader();
@@ -92,16 +89,18 @@ export class DirectReads {
     return value === 'unknown' ? undefined : { catalog, key, value };
   }
 
-  /** Values are decoded only for the first `wanted` keys, and not read without it. `ranges` is that of a long read. */
-  keyRange(
-    range: CheckedRange,
-    wanted: number | undefined,
-    ranges: LentRanges | undefined = this.#localFor(range),
-  ): TakenRange<Copied, Fetched> | undefined {
+  /** The lent reads of the store or of a state of it, if they can read `range` without blocking for the ordered index. */
+  lenderOf(reader: Reader, range: CheckedRange): LentReads | undefined {
+    const lent = this.#lent(reader, range);
+    return lent?.advanceOrder(range) === true ? lent : undefined;
+  }
+
+  /** Values are decoded only for the first `wanted` keys, and not read without it. */
+  keyRange(ranges: LentRanges, range: CheckedRange, wanted: number | undefined): TakenRange<Copied, Fetched> {
     let left = wanted ?? 0;
     const take: Take<Fetched> = (words, from, length) =>
       (left -= 1) < 0 ? addCopy(words, from, length) : this.#decode(words, from, length);
-    return ranges?.takeRange(
+    return ranges.takeRange(
       range,
       addCopy,
       wanted === undefined ? undefined : wanted < range.limit ? take : this.#decode,
@@ -110,14 +109,16 @@ export class DirectReads {
 
   /** `LocalStore.readInSlices` for steps that read parts of `range`. */
   readInSlices<Result>(
+    reader: Reader,
     range: CheckedRange,
     begin: (ranges: LentRanges) => () => Result | undefined,
   ): Awaitable<Result> | undefined {
-    return isLendable(range) ? this.#layout.backend.local()?.readInSlices(begin, range.signal) : undefined;
+    return this.#lent(reader, range)?.readInSlices(begin, range.signal);
   }
 
   /** The first `most` distinct documents of a range of terms, in one state, and the range that follows the last of them. */
   passDistinct(
+    reader: Reader,
     index: Index,
     range: CheckedRange,
     most: number,
@@ -151,12 +152,17 @@ export class DirectReads {
         }
       };
     };
-    return this.durably(() => this.readInSlices(withPrefix(prefix, range, most), begin));
+    return this.readInSlices(reader, withPrefix(prefix, range, most), begin);
   }
 
-  indexRange(index: Index, range: CheckedRange): IndexBatch | undefined {
+  indexRange(
+    reader: Reader,
+    index: Index,
+    range: CheckedRange,
+    needsCatalog: boolean,
+  ): IndexBatch | undefined {
     const { unique } = index;
-    const local = this.#localFor(range);
+    const local = this.lenderOf(reader, range);
     if (local === undefined) return undefined;
     // An entry ends with the key of its document unless the index is unique, so its own record need not be read.
     const { keys: entries, values: owners } = local.takeRange(range, addCopy, unique ? addCopy : undefined);
@@ -170,15 +176,23 @@ export class DirectReads {
     }
     const keyAt = (at: number): Uint8Array =>
       lendJoined(this.#prefix, sourceOf(keys[at]!), keyStarts[at]!, endOf(keys[at]!));
-    const catalog = this.#catalogIn<never>(local);
+    const catalog = needsCatalog ? this.#catalogOf(reader, local) : undefined;
     const values = local.takeValues(keys.length, keyAt, this.#decode);
-    return { catalog, entries, keys, keyStarts, values, expiries: undefined };
+    return { catalog, entries, keys, keyStarts, values };
   }
 
-  /** If the ordered index is far behind, the store's own ranges wait for it without blocking. */
-  #localFor(range: CheckedRange): LocalStore | undefined {
-    const local = isLendable(range) ? this.#layout.backend.local() : undefined;
-    return local?.advanceOrder(range) === false ? undefined : local;
+  #lent(reader: Reader, range: CheckedRange): LentReads | undefined {
+    const { root, backend } = this.#layout;
+    const local = isLendable(range) ? backend.local() : undefined;
+    return reader === root ? local : local && (reader as HeldState).lent;
+  }
+
+  /** A state that lends its memory is synchronous. */
+  #catalogOf(reader: Reader, lent: LentReads): Uint8Array | undefined {
+    const { root, catalogKey } = this.#layout;
+    return reader === root
+      ? this.#catalogIn<never>(lent as LocalStore)
+      : (reader.get(catalogKey) as Uint8Array | undefined);
   }
 
   /** The stored catalog. It is not copied if it is the one that was read last. */

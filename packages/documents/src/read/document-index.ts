@@ -17,7 +17,6 @@ import {
   isPromise,
   NOT_JSON,
   plainRange,
-  ReadSlices,
   requireOutside,
   shown,
   whenReady,
@@ -33,8 +32,10 @@ import { BoundTypes, type TermRange } from './bound-types.ts';
 import { Results, type ResultForm } from './fetched.ts';
 import { checkFilter } from './filter.ts';
 import { countEntries } from './index-count.ts';
-import { AFTER_TERMS, END_OF_TERMS, findUnique, IndexScan } from './index-scan.ts';
-import { usableIndex, type Query, type QuerySource } from './query-source.ts';
+import { AFTER_TERMS, END_OF_TERMS } from './index-entries.ts';
+import { collectByIndex, loopByIndex } from './index-reads.ts';
+import { isTransaction, usableIndex, type Query, type QuerySource } from './query-source.ts';
+import { findUnique } from './unique-lookup.ts';
 
 /** A range of index terms. Documents with equal terms are sorted by key. */
 export type IndexRange = EncodedRange<Terms>;
@@ -173,7 +174,7 @@ export class IndexQueries {
 
   async #get(source: QuerySource, given: unknown): Promise<unknown> {
     try {
-      if (source.whole === this.#layout.root) requireOutside(source.whole);
+      if (!isTransaction(source)) requireOutside(source.whole);
       const range = { get: this.#syntax.termsOf(given) };
       let terms = range.get;
       let index = this.#types.areConfirmed(range) ? this.#latest() : undefined;
@@ -200,9 +201,9 @@ export class IndexQueries {
 
   #lookUp(source: QuerySource, index: Index, terms: Terms): Awaitable<unknown> {
     if (index.unique) return findUnique(source, index, terms);
-    const results = new Results(this.#layout, 'values');
+    const [query, form] = [firstWith(encodeTuple(terms)), new Results(this.#layout, 'values')];
     return whenReady(
-      scanIndex(source, index, firstWith(encodeTuple(terms)), results),
+      collectByIndex({ source, index, query, form, position: undefined }),
       ({ items }) => items[0],
     );
   }
@@ -248,20 +249,21 @@ export class IndexQueries {
       throw errors.forCaller(error);
     }
     const layout = this.#layout;
-    const start = (results: Results): Awaitable<IndexScan> =>
-      whenReady(query(), (ready) =>
-        whenReady(this.#indexFor(source, ready), (index) => new IndexScan(source, index, ready, results)),
-      );
+    const start = async (): Promise<AsyncIterable<Item>> => {
+      const ready = await query();
+      const index = await this.#indexFor(source, ready);
+      return loopByIndex({
+        source,
+        index,
+        query: ready,
+        form: new Results(layout, form),
+        position: undefined,
+      });
+    };
     return {
       async *[Symbol.asyncIterator]() {
-        const results = new Results(layout, form);
-        const slices = new ReadSlices();
         try {
-          for await (const next of (await start(results)).batches())
-            while (next()) {
-              yield results.items.pop() as Item;
-              if (slices.isOverAfterBody()) await slices.pause();
-            }
+          yield* await start();
         } catch (error) {
           throw errors.forCaller(error);
         }
@@ -284,7 +286,7 @@ export class IndexQueries {
   }
 
   #queryOf(source: QuerySource, given: object): () => Awaitable<Query> {
-    if (source.whole === this.#layout.root) requireOutside(source.whole);
+    if (!isTransaction(source)) requireOutside(source.whole);
     const terms = this.#syntax.terms(given);
     return this.#prepare(source, terms, ({ distinct = false, offset, filter, ...range }) => {
       if (typeof distinct !== 'boolean')
@@ -322,9 +324,9 @@ export class IndexQueries {
     return this.#types.adapted(await usableIndex(source, this.name), range);
   }
 
-  #collect(source: QuerySource, query: Query, results: Results, position?: Uint8Array): Awaitable<Results> {
+  #collect(source: QuerySource, query: Query, form: Results, position?: Uint8Array): Awaitable<Results> {
     return whenReady(this.#indexFor(source, query), (index) =>
-      readBeforeClose(this.#layout.root, scanIndex(source, index, query, results, position)),
+      readBeforeClose(this.#layout.root, collectByIndex({ source, index, query, form, position })),
     );
   }
 
@@ -370,16 +372,4 @@ function firstWith(terms: Uint8Array): Query {
     isLookup: true,
     term: lower,
   };
-}
-
-/** `form` is only the pattern of the results, because the scan may start over. */
-function scanIndex(
-  source: QuerySource,
-  index: Index,
-  query: Query,
-  form: Results,
-  position?: Uint8Array,
-): Awaitable<Results> {
-  const scan = (): Awaitable<Results> => new IndexScan(source, index, query, form.fresh(), position).all();
-  return source.direct === undefined ? scan() : source.direct.durably(scan);
 }

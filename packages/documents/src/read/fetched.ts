@@ -23,16 +23,13 @@ export interface UniqueEntry {
 
 /** Consecutive entries of an index, and their documents. */
 export interface IndexBatch {
+  /** Undefined also if it was not asked for. */
   readonly catalog: Uint8Array | undefined;
   readonly entries: readonly Copied[];
   /** The key of each document is the rest of one of these, from its start on. */
   readonly keys: readonly Copied[];
   readonly keyStarts: readonly number[];
   readonly values: readonly (Fetched | undefined)[];
-  /** Only for a loop over a store. */
-  readonly expiries: readonly (number | undefined)[] | undefined;
-  /** Whether each entry is known to be of the same state as its document. By default, none is. */
-  readonly areConfirmed?: readonly boolean[];
 }
 
 /** For `terms`, their bytes take the place of a document. */

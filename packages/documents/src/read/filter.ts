@@ -20,8 +20,6 @@ export const FILTERED_MAX = 1_000;
 
 /** The filter and the offset of one scan. */
 export class Sieve {
-  /** Whether the range has had any document. */
-  isUsed = false;
   readonly #filter: Filter;
   readonly #signal: AbortSignal | undefined;
   #toSkip: number;
@@ -35,7 +33,6 @@ export class Sieve {
   /** Whether the next document is a result. Throws like {@link matches}, or the signal's reason. */
   takes(document: unknown): boolean {
     this.#signal?.throwIfAborted();
-    this.isUsed = true;
     return matches(this.#filter, document) && (this.#toSkip -= 1) < 0;
   }
 }

@@ -5,7 +5,14 @@ import { limitWith, withPrefix } from '../base/cursor.ts';
 import { readBeforeClose } from '../base/reads.ts';
 import { SeenKeys } from '../base/seen-keys.ts';
 import type { Index } from '../catalog/layout.ts';
-import { isSame, usableIndex, type Query, type QuerySource } from './query-source.ts';
+import {
+  isSame,
+  scanOneState,
+  usableIndex,
+  type Query,
+  type QuerySource,
+  type Reader,
+} from './query-source.ts';
 
 /** The number of entries, or with `distinct` of their documents. Reads no document. */
 export async function countEntries(source: QuerySource, name: string, query: Query): Promise<number> {
@@ -25,12 +32,25 @@ async function countFrom(source: QuerySource, first: Index, query: Query): Promi
   }
 }
 
-async function countIn({ whole: reader, direct }: QuerySource, index: Index, query: Query): Promise<number> {
+async function countIn(source: QuerySource, index: Index, query: Query): Promise<number> {
+  const { whole } = source;
   const limit = limitWith(query.limit, query.offset);
-  const range = optionsOf(withPrefix(index.prefix, query, limit), Number.POSITIVE_INFINITY);
   const isDistinct = query.distinct && index.hasSeveral;
-  if (!isDistinct && 'count' in reader) return reader.count({ ...range, limit });
-  const passed = isDistinct ? await direct?.passDistinct(index, query, limit) : undefined;
+  if (!isDistinct && 'count' in whole) return whole.count(optionsOf(withPrefix(index.prefix, query, limit)));
+  return scanOneState(source, (reader) =>
+    countListed(source, reader, index, { ...query, limit, distinct: isDistinct }),
+  );
+}
+
+async function countListed(
+  { direct }: QuerySource,
+  reader: Reader,
+  index: Index,
+  query: Query,
+): Promise<number> {
+  const { limit, distinct: isDistinct } = query;
+  const range = optionsOf(withPrefix(index.prefix, query, Number.POSITIVE_INFINITY));
+  const passed = isDistinct ? await direct?.passDistinct(reader, index, query, limit) : undefined;
   if (passed !== undefined) return passed.seen.size;
   const seen = new SeenKeys();
   let count = 0;

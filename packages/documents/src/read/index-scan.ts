@@ -1,19 +1,15 @@
-/**
- * Reads the documents of a range of an index: a request for some entries, and one for their documents. An entry that does not match
- * its document is stale, or has changed between the two. Where that matters, both are read again, as links.
- */
-import { compareBytes, startsWith } from '@htkv/state';
+/** One pass over a range of an index: a read of some entries, and one of their documents. An entry that does not match its document is stale. */
+import { compareBytes } from '@htkv/state';
 import { equalBytes, joinBytes, keyText } from '@htkv/state/internal';
-import type { Awaitable, KvStore, StoreTransaction } from '@htkv/store';
+import type { Awaitable } from '@htkv/store';
 import {
-  all,
-  encodeTuple,
+  backendOf,
+  collectInSlices,
   isInside,
-  lendTuple,
-  nextAttempt,
+  isPromise,
   optionsOf,
-  pooledCopy,
   ReadSlices,
+  stateLost,
   whenReady,
   type CheckedRange,
 } from '@htkv/store/internal';
@@ -26,19 +22,16 @@ import {
   releaseCopies,
   sourceOf,
   startOf,
-  viewOf,
   type Copied,
 } from '../base/copies.ts';
 import { restAfterOffset, restOf, withPrefix } from '../base/cursor.ts';
 import { readAll } from '../base/reads.ts';
 import { SeenKeys } from '../base/seen-keys.ts';
 import type { Terms } from '../catalog/definitions.ts';
-import { ownTerms } from '../catalog/entry-changes.ts';
-import { entryKeysOf, termBytesOf, type Index, type IndexLayout } from '../catalog/layout.ts';
-import { OpenLoop } from '../catalog/open-loops.ts';
-import { Decoded, type IndexBatch, type Results, type UniqueEntry } from './fetched.ts';
+import { entryKeysOf, termBytesOf, type Index } from '../catalog/layout.ts';
+import { Decoded, type IndexBatch, type Results } from './fetched.ts';
 import { FILTERED_FIRST, FILTERED_MAX, Sieve } from './filter.ts';
-import { fetchAtOnce, fetchLinks } from './linked-batches.ts';
+import { AFTER_TERMS, fetchLinks, hasTermsAt } from './index-entries.ts';
 import {
   isCurrent,
   isSame,
@@ -46,19 +39,16 @@ import {
   usableIndex,
   type Query,
   type QuerySource,
+  type Reader,
 } from './query-source.ts';
 
 /** Entries that are read at a time: fewer at first in a loop, since many are left early, unless a limit says how many are wanted. */
 const ENTRIES_FIRST = 16;
 const COLLECTED_FIRST = 128;
 const ENTRIES_MAX = 256;
+/** For a store that is read by requests. */
+const REQUESTED_MAX = 512;
 const LIMIT_AT_ONCE = 1_024;
-
-/** After the terms of an entry comes 0, and after those of longer ones a higher byte. */
-export const END_OF_TERMS: Uint8Array = Uint8Array.of(0);
-export const AFTER_TERMS: Uint8Array = Uint8Array.of(1);
-
-const NO_PREFIX = new Uint8Array();
 
 /** In place of a document that lacks the terms of its entry, or is absent. */
 const MISMATCH = Symbol('mismatch');
@@ -67,19 +57,32 @@ const REPEATED = Symbol('repeated');
 
 type ListedEntry = [entryKey: Uint8Array, key: Uint8Array];
 
-/** A batch has only arrays in a loop, and for an offset, terms, or documents that have to be told apart. */
+/** What the scans of one query share. */
+export interface IndexQuery {
+  readonly source: QuerySource;
+  readonly query: Query;
+  /** Only the pattern of the results. */
+  readonly form: Results;
+  /** Where an earlier page has ended. */
+  readonly position: Uint8Array | undefined;
+  /** It may be outdated. A scan that finds that out replaces it. */
+  index: Index;
+}
+
+/** A batch has only arrays for an offset, terms, or documents that have to be told apart. */
 export class IndexScan {
+  readonly #shared: IndexQuery;
   readonly #source: QuerySource;
+  readonly #reader: Reader;
   readonly #query: Query;
   readonly #results: Results;
   #index: Index;
+  /** Set once a held state is known to have the index. Any other reader may lose it between two batches. */
+  #isChecked = false;
   #rest: CheckedRange;
   #left: number;
   /** How many entries the current or next read asks for. */
   #limit: number;
-  /** How many entries of the current batch were used, and how many of those were results. */
-  #used = 0;
-  #found = 0;
   /** Whether the current batch is for the offset, and so has no documents. */
   #isSkipping = false;
   /** Keys of the documents that were returned, if they must not come again. */
@@ -91,30 +94,22 @@ export class IndexScan {
   /** Whether the store may find the end of the offset by itself. */
   #mayJump: boolean;
   #lastTerms: Uint8Array | undefined;
-  /** The last entry that was used, if {@link #rest} still contains it. */
-  #passed: Copied | undefined;
-  #loop: OpenLoop | undefined;
   #slices: ReadSlices | undefined;
-  /** The range from where the scan began. */
-  readonly #whole: CheckedRange;
-  /** Counts the reads since the last result that were repeated after a mismatch. */
-  #races = 0;
-  /** Set by the first repetition. */
-  #readsLinks = false;
-  /** Whether it has skipped an entry whose term may have moved to a position that it has passed. */
-  #mayHaveMissed = false;
+  #failure: { readonly error: unknown } | undefined;
 
-  /** `index` may be outdated. `position` is where an earlier scan has ended. */
-  constructor(source: QuerySource, index: Index, query: Query, results: Results, position?: Uint8Array) {
-    const { form } = results;
+  constructor(shared: IndexQuery, reader: Reader, isLoop = false) {
+    const { source, query, index, position } = shared;
+    const { form } = (this.#results = shared.form.fresh());
     const limit = form === 'page' ? query.limit + 1 : query.limit;
+    this.#shared = shared;
     this.#source = source;
+    this.#reader = reader;
     this.#index = index;
     this.#query = query;
-    this.#results = results;
-    this.#rest = this.#whole = restOf(query, position);
+    this.#rest = restOf(query, position);
     this.#left = this.#rest.isEmpty ? 0 : limit;
-    this.#limit = limit <= LIMIT_AT_ONCE ? limit : form === 'terms' ? ENTRIES_FIRST : COLLECTED_FIRST;
+    this.#limit =
+      limit <= LIMIT_AT_ONCE ? limit : form === 'terms' || isLoop ? ENTRIES_FIRST : COLLECTED_FIRST;
     this.#continues = position !== undefined;
     this.#toSkip = this.#continues ? 0 : query.offset;
     if (query.filter !== undefined) {
@@ -132,141 +127,159 @@ export class IndexScan {
   /** No promise if the store returns none, and the range is short. */
   all(): Awaitable<Results> {
     while (this.#left > 0) {
-      const collected = this.#pause()?.then(() => this.#collect()) ?? this.#collect();
-      if (collected !== undefined) return collected.then(() => this.all());
+      const waiting = this.#collect()?.then(() => this.#pause()) ?? this.#pause();
+      if (waiting !== undefined) return waiting.then(() => this.all());
     }
+    if (this.#failure !== undefined) throw this.#failure.error;
     return this.#results;
   }
 
-  /** For a caller that may write between the results. Each function adds one to them, until it returns false. */
-  async *batches(): AsyncGenerator<() => boolean, void, undefined> {
-    const { layout, whole: reader } = this.#source;
-    const { distinct, reverse, limit, signal } = this.#query;
-    const repeats = this.#results.form === 'terms' || (this.#index.hasSeveral && !distinct);
-    const remaining = (keys: readonly Uint8Array[]): Uint8Array[] => {
-      const { prefix } = this.#index;
-      const rest = restOf(this.#rest, (this.#passed as Uint8Array | undefined)?.subarray(prefix.length));
-      return this.#within(keys, rest).filter((key) => startsWith(key, prefix));
-    };
-    const index = this.#index.name;
-    const returned = { has: (key: Uint8Array): boolean => this.#returned?.has(key) === true };
-    if (limit > LIMIT_AT_ONCE) this.#limit = ENTRIES_FIRST;
-    this.#loop = new OpenLoop({ layout, reader, index, reverse, signal, repeats, returned, remaining });
-    try {
-      while (this.#left > 0) {
-        const pause = this.#pause();
-        if (pause !== undefined) await pause;
-        const { keys } = withPrefix(this.#index.prefix, this.#rest, this.#limit);
-        if (this.#loop.beginRead(keys)) this.#confirmed &&= new ConfirmedEntries();
-        const batch = await this.#read();
-        if (batch === undefined) continue;
-        this.#loop.endRead(batch.keys as Uint8Array[]);
-        yield () => this.#next(batch);
+  async *iterate<Item>(): AsyncGenerator<Item, void, undefined> {
+    const slices = new ReadSlices();
+    for (;;) {
+      for (const item of this.#results.items.splice(0)) {
+        this.#query.signal?.throwIfAborted();
+        yield item as Item;
+        if (slices.isOverAfterBody()) await slices.pause();
       }
-    } finally {
-      this.#loop.close();
+      if (this.#left === 0) break;
+      await this.#keepFailure(() => this.#collect());
+      await this.#pause();
     }
+    if (this.#failure !== undefined) throw this.#failure.error;
   }
 
-  /** A store that responds at once would keep the event loop from running. */
-  #pause(): Promise<void> | undefined {
-    if (this.#used === 0) return undefined;
-    return (this.#slices ??=
-      this.#limit < ENTRIES_MAX ? new ReadSlices() : ReadSlices.ofLongWork()).afterStep();
-  }
-
-  /** Adds the results of one read. */
-  #collect(): Promise<void> | undefined {
+  /** The results from one lent batch of the present state; undefined unless that has them all. */
+  ifOneBatch(): Results | undefined {
+    if (this.#left === 0) return this.#results;
+    if (this.#left > this.#limit || this.#toSkip > 0 || this.#sieve !== undefined) return undefined;
     const mark = markCopies();
     try {
-      const batch = this.#read();
-      if (batch instanceof Promise) return batch.then((arrays) => void (arrays && this.#next(arrays)));
-      if (batch !== undefined) this.#next(batch);
-      return undefined;
+      return this.#ifComplete(this.#borrow(this.#nextRange()));
     } finally {
       releaseCopies(mark);
     }
   }
 
-  /** The catalog is read with each batch, so an index that was replaced or lost is noticed. Then there is no batch. */
-  #read(): Awaitable<IndexBatch | undefined> {
+  /** Makes one request, for `most` entries unless the limit says how many. Returns whether it has all results, or a failure. */
+  async takeOneReply(most: number): Promise<boolean> {
+    if (this.#left === 0) return true;
+    // Links bring a document once for each of its terms in the range.
+    const mayRepeat = this.#index.hasSeveral && this.#query.term === undefined;
+    if (mayRepeat || this.#toSkip > 0 || !this.#readsDocuments) return false;
+    this.#limit = this.#left > LIMIT_AT_ONCE ? most : Math.min(this.#limit, LIMIT_AT_ONCE);
+    const batch = await fetchLinks(this.#source.layout, optionsOf(this.#nextRange()));
+    await this.#keepFailure(() => this.#ifComplete(batch));
+    return this.#left === 0;
+  }
+
+  #ifComplete(batch: IndexBatch | undefined): Results | undefined {
+    if (batch === undefined || !isCurrent(this.#index, this.#source.catalogFor(batch.catalog)))
+      return undefined;
+    if (batch.entries.length === this.#limit && this.#left > this.#limit) return undefined;
+    this.#take(batch);
+    return this.#left === 0 ? this.#results : undefined;
+  }
+
+  /** A store that responds at once would keep the event loop from running. */
+  #pause(): Promise<void> | undefined {
+    if (this.#left === 0) return undefined;
+    return (this.#slices ??=
+      this.#limit < ENTRIES_MAX ? new ReadSlices() : ReadSlices.ofLongWork()).afterStep();
+  }
+
+  /** A failure ends the scan, and is thrown after the results before it. */
+  async #keepFailure(step: () => unknown): Promise<void> {
+    try {
+      await step();
+    } catch (error) {
+      this.#failure = { error };
+      this.#left = 0;
+    }
+  }
+
+  /** Adds the results of one read. */
+  #collect(): Promise<void> | undefined {
     if (this.#mayJump) return this.#jump();
-    const source = this.#source;
-    const index = this.#index;
+    const mark = markCopies();
+    try {
+      const range = this.#nextRange();
+      const batch = this.#borrow(range) ?? this.#fetch(range);
+      return isPromise(batch)
+        ? batch.then((arrays) => this.#takeIfCurrent(arrays))
+        : this.#takeIfCurrent(batch);
+    } finally {
+      releaseCopies(mark);
+    }
+  }
+
+  #nextRange(): CheckedRange {
     this.#isSkipping = this.#toSkip > 0;
     if (this.#isSkipping) this.#limit = Math.min(this.#toSkip + ENTRIES_FIRST, LIMIT_AT_ONCE);
-    this.#used = this.#found = 0;
-    const range = withPrefix(index.prefix, this.#rest, this.#limit);
-    const readsDocuments = !this.#isSkipping && this.#results.form !== 'terms';
-    const canBorrow = readsDocuments && (this.#loop ?? this.#returned ?? this.#confirmed) === undefined;
-    const linked =
-      this.#readsLinks && readsDocuments
-        ? fetchLinks(source.layout, optionsOf(range, range.limit))
-        : undefined;
-    const lent = canBorrow && linked === undefined ? source.direct?.indexRange(index, range) : undefined;
-    return whenReady(
-      linked ?? lent ?? this.#fetch(range, readsDocuments),
-      (batch): Awaitable<IndexBatch | undefined> => {
-        if (isCurrent(index, source.catalogFor(batch.catalog))) return batch;
-        return usableIndex(source, index.name, this.#query).then((current) => void (this.#index = current));
-      },
-    );
+    return withPrefix(this.#index.prefix, this.#rest, this.#limit);
+  }
+
+  get #readsDocuments(): boolean {
+    return !this.#isSkipping && this.#results.form !== 'terms';
+  }
+
+  get #isHeld(): boolean {
+    return this.#reader !== this.#source.layout.root && !isTransaction(this.#source);
+  }
+
+  #borrow(range: CheckedRange): IndexBatch | undefined {
+    if (!this.#readsDocuments || (this.#returned ?? this.#confirmed) !== undefined) return undefined;
+    return this.#source.direct?.indexRange(this.#reader, this.#index, range, !this.#isChecked);
+  }
+
+  #takeIfCurrent(batch: IndexBatch): Promise<void> | undefined {
+    if (!this.#isChecked && !isCurrent(this.#index, this.#source.catalogFor(batch.catalog)))
+      return usableIndex(this.#source, this.#index.name, this.#query).then((index) =>
+        this.#replaceIndex(index),
+      );
+    this.#isChecked = this.#isHeld;
+    this.#take(batch);
+    return undefined;
+  }
+
+  /** A held state may lack the new index, so the query starts again. */
+  #replaceIndex(index: Index): void {
+    this.#index = this.#shared.index = index;
+    if (this.#isHeld) throw stateLost();
   }
 
   /** Passes the offset, unless the store cannot or the index is replaced meanwhile. */
-  async #jump(): Promise<undefined> {
-    const [source, index] = [this.#source, this.#index];
-    const passed = this.#returned && (await source.direct?.passDistinct(index, this.#rest, this.#toSkip));
+  async #jump(): Promise<void> {
+    const [source, reader, index] = [this.#source, this.#reader, this.#index];
+    const passed =
+      this.#returned && (await source.direct?.passDistinct(reader, index, this.#rest, this.#toSkip));
     const rest =
       this.#returned === undefined
-        ? await restAfterOffset(source.layout.backend, index.prefix, this.#rest, this.#toSkip)
+        ? await restAfterOffset(backendOf(reader), index.prefix, this.#rest, this.#toSkip)
         : passed?.rest;
     this.#mayJump = false;
     if (rest === undefined) return;
-    this.#index = await usableIndex(source, index.name, this.#query);
-    if (!isSame(index, this.#index)) return;
+    const current = await usableIndex(source, index.name, this.#query);
+    if (!isSame(index, current)) return this.#replaceIndex(current);
     this.#rest = rest;
     this.#returned = passed?.seen;
     this.#toSkip = 0;
     if (rest.isEmpty) this.#left = 0;
   }
 
-  #fetch(range: CheckedRange, readsDocuments: boolean): Awaitable<IndexBatch> {
-    // Links would bring a document once for each of its terms.
-    if (!readsDocuments || this.#index.hasSeveral || !prefersLinks(this.#source))
-      return this.#fetchInSteps(range, readsDocuments);
-    return fetchAtOnce(this.#source.layout, optionsOf(range, range.limit)).then(
-      (batch) => batch ?? this.#fetchInSteps(range, true),
-    );
-  }
-
-  #fetchInSteps(range: CheckedRange, readsDocuments: boolean): Awaitable<IndexBatch> {
-    const { whole, layout } = this.#source;
-    const options = optionsOf(range, range.limit);
-    const withDocuments = (
-      listed: ListedEntry[],
-      expiries?: IndexBatch['expiries'],
-    ): Awaitable<IndexBatch> => {
-      const keys = [layout.catalogKey];
-      const places = readsDocuments ? this.#addDocumentKeys(listed, keys) : [];
-      return whenReady(readValues(whole, keys), (values) => ({
-        catalog: values[0],
+  #fetch(range: CheckedRange): Awaitable<IndexBatch> {
+    const reader = this.#reader;
+    return whenReady(collectInSlices(reader.entries(optionsOf(range))), (listed) => {
+      const keys = this.#isChecked ? [] : [this.#source.layout.catalogKey];
+      const places = this.#readsDocuments ? this.#addDocumentKeys(listed, keys) : [];
+      return whenReady(readValues(reader, keys), (values) => ({
+        catalog: this.#isChecked ? undefined : values[0],
         entries: listed.map(([entryKey]) => entryKey),
         keys: listed.map(([, key]) => key),
         keyStarts: listed.map(() => 0),
         values: places.map((place) => (place === undefined ? undefined : values[place])),
-        expiries,
       }));
-    };
-    if (this.#loop === undefined || whole !== layout.root)
-      return whenReady(whole.entries(options).toArray(), withDocuments);
-    // An entry expires with its document.
-    return whenReady(layout.root.fullEntries(options).toArray(), (entries) =>
-      withDocuments(
-        entries.map(([entryKey, { value }]) => [entryKey, value]),
-        entries.map(([, { expiresAt }]) => expiresAt),
-      ),
-    );
+    });
   }
 
   /** Adds the documents that have to be read to `keys`, each once, and returns the place of each entry's document. */
@@ -282,92 +295,47 @@ export class IndexScan {
     });
   }
 
-  /** Adds the results of the batch; in a loop, only the next. Returns false at its end, or if the rest of it is outdated; then call it no more. */
-  #next(batch: IndexBatch): boolean {
-    const loop = this.#loop;
+  /** Adds the results of the batch, and prepares the next read. */
+  #take(batch: IndexBatch): void {
     const { entries } = batch;
-    let isOutdated = false;
-    while (this.#used < entries.length && (this.#isSkipping ? this.#toSkip : this.#left) > 0) {
-      const at = this.#used;
-      const entry = entries[at] as Uint8Array;
-      const key = batch.keys[at] as Uint8Array;
-      isOutdated = loop?.isOutdated(key, entry, batch.expiries?.[at]) === true;
-      if (isOutdated) break;
-      const document = this.#documentAt(batch, at);
-      if (document === MISMATCH && batch.areConfirmed?.[at] !== true && !isTransaction(this.#source)) {
-        // Another document may have taken the same entry.
-        if (this.#index.unique) return this.#readAgain();
-        this.#mayHaveMissed = true;
-      }
-      this.#passed = entry;
-      this.#used += 1;
-      if (document === REPEATED || document === MISMATCH || loop?.take(key, entry) === false) continue;
+    let [used, found] = [0, 0];
+    for (; used < entries.length && (this.#isSkipping ? this.#toSkip : this.#left) > 0; used += 1) {
+      const key = batch.keys[used] as Uint8Array;
+      const document = this.#documentAt(batch, used);
+      if (document === REPEATED || document === MISMATCH) continue;
       this.#returned?.add(key);
       if (this.#results.form === 'terms') this.#lastTerms = document as Uint8Array;
-      if (this.#isSkipping) {
-        this.#toSkip -= 1;
-        continue;
+      if (this.#isSkipping) this.#toSkip -= 1;
+      else if (this.#sieve?.takes(document) !== false) {
+        found += 1;
+        this.#left -= 1;
+        this.#results.add(document, key, batch.keyStarts[used]!, entries[used]!, this.#index.prefix.length);
       }
-      this.#races = 0;
-      if (this.#sieve?.takes(document) === false) continue;
-      this.#found += 1;
-      this.#left -= 1;
-      loop?.noteResult();
-      this.#results.add(document, key, batch.keyStarts[at]!, entry, this.#index.prefix.length);
-      if (loop !== undefined) return true;
     }
-    const isLast = this.#used === entries.length && this.#used < this.#limit;
-    const seemsEmpty = this.#results.count === 0 && this.#sieve?.isUsed !== true;
-    if (isLast && this.#mayHaveMissed && seemsEmpty) return this.#startOver();
-    if (isLast && loop?.mayLackResults !== true) this.#left = 0;
-    if (this.#left > 0) this.#advance(this.#passed!, isOutdated);
-    return false;
+    if (used === entries.length && used < this.#limit) this.#left = 0;
+    if (this.#left === 0) return;
+    this.#passTo(entries[used - 1]!);
+    this.#limit = this.#nextLimit(used, found);
   }
 
-  /** Ends the batch before an entry that has to be read again. */
-  #readAgain(): false {
-    if (this.#used > 0) this.#advance(this.#passed!, false);
-    this.#noteRace();
-    return false;
-  }
-
-  /** The range may never have been empty. A scan that has an offset cannot tell, and ends. */
-  #startOver(): false {
-    this.#rest = this.#whole;
-    this.#passed = undefined;
-    this.#mayHaveMissed = false;
-    if (this.#query.offset > 0 && !this.#continues) this.#left = 0;
-    else this.#noteRace();
-    return false;
-  }
-
-  /** Throws `ENGINE_CONFLICT` if races keep the scan from advancing. */
-  #noteRace(): void {
-    this.#readsLinks = true;
-    this.#races = nextAttempt(this.#races);
-  }
-
-  /** Prepares the next read. */
-  #advance(entry: Copied, isOutdated: boolean): void {
-    const [terms, limit, found] = [this.#lastTerms, this.#limit, this.#found];
-    this.#passed = undefined;
+  #passTo(entry: Copied): void {
+    const terms = this.#lastTerms;
     this.#rest = restOf(this.#rest, keptFrom(entry, startOf(entry) + this.#index.prefix.length));
     if (terms !== undefined)
       this.#rest = restOf(this.#rest, this.#query.reverse ? terms : joinBytes(terms, AFTER_TERMS));
     if (this.#rest.isEmpty) this.#left = 0;
-    if (this.#isSkipping) {
-      this.#limit = this.#left <= LIMIT_AT_ONCE ? this.#left : ENTRIES_FIRST;
-      return;
-    }
-    if (this.#sieve !== undefined && !isOutdated) {
-      const isLocal = this.#source.layout.backend.local() !== undefined;
-      this.#limit = Math.min(4 * limit, isLocal ? ENTRIES_MAX : FILTERED_MAX);
-      return;
-    }
-    const wanted = found < this.#used ? 2 * limit : Math.min(this.#left, 4 * limit);
-    this.#limit = Math.min(
-      isOutdated ? ENTRIES_FIRST : ENTRIES_MAX,
-      terms === undefined ? wanted : ENTRIES_FIRST * (found + 1),
+  }
+
+  /** `found` of the `used` entries of the last batch were results. */
+  #nextLimit(used: number, found: number): number {
+    const { backend } = this.#source.layout;
+    if (this.#isSkipping) return this.#left <= LIMIT_AT_ONCE ? this.#left : ENTRIES_FIRST;
+    if (this.#sieve !== undefined)
+      return Math.min(4 * this.#limit, backend.local() === undefined ? FILTERED_MAX : ENTRIES_MAX);
+    const wanted = found < used ? 2 * this.#limit : Math.min(this.#left, 4 * this.#limit);
+    return Math.min(
+      backend.joinsLinks ? REQUESTED_MAX : ENTRIES_MAX,
+      this.#lastTerms === undefined ? wanted : ENTRIES_FIRST * (found + 1),
     );
   }
 
@@ -413,117 +381,8 @@ export class IndexScan {
   }
 }
 
-/** The document that has these terms in a unique index, which may be outdated. */
-export function findUnique(source: QuerySource, index: Index, terms: Terms): Awaitable<unknown> {
-  const mark = markCopies();
-  try {
-    const lent = source.direct?.uniqueEntry(index, terms);
-    if (lent !== undefined) return uniqueDocument(source, index, terms, lent);
-  } finally {
-    releaseCopies(mark);
-  }
-  const [entryKey, own] = [pooledCopy(lendTuple(index.prefix, terms, true)), ownTerms(terms)];
-  return whenReady(fetchUnique(source, entryKey), (found) => uniqueDocument(source, index, own, found));
-}
-
-function fetchUnique(source: QuerySource, entryKey: Uint8Array): Awaitable<UniqueEntry> {
-  const { layout } = source;
-  const inSteps = (): Awaitable<UniqueEntry> =>
-    whenReady(source.value(entryKey), (key) =>
-      whenReady(
-        all([source.value(layout.catalogKey), key && source.value(layout.documentKey(key))]),
-        ([catalog, value]) => ({ catalog, key, value }),
-      ),
-    );
-  if (!prefersLinks(source)) return inSteps();
-  return fetchAtOnce(layout, { gte: entryKey, lte: entryKey, limit: 1 }).then((batch) =>
-    batch === undefined ? inSteps() : { catalog: batch.catalog, key: batch.keys[0], value: batch.values[0] },
-  );
-}
-
-/** The document is checked against its entry. */
-function uniqueDocument(
-  source: QuerySource,
-  index: Index,
-  terms: Terms,
-  found: UniqueEntry,
-): Awaitable<unknown> {
-  if (!isCurrent(index, source.catalogFor(found.catalog))) {
-    const own = ownTerms(terms);
-    return usableIndex(source, index.name).then((current) => findUnique(source, current, own));
-  }
-  if (found.key === undefined) return undefined;
-  const document = documentWith(source.layout, index, terms, found);
-  if (document !== MISMATCH) return document;
-  return isTransaction(source) ? undefined : findLinked(source, index, ownTerms(terms));
-}
-
-/** {@link findUnique} after a mismatch. Rejects with `ENGINE_CONFLICT` if the store reads in steps, and the entry keeps changing. */
-async function findLinked(source: QuerySource, index: Index, terms: Terms): Promise<unknown> {
-  for (let attempt = 1, current = index; ; attempt = nextAttempt(attempt)) {
-    const entryKey = pooledCopy(lendTuple(current.prefix, terms, true));
-    const { catalog, keys, values, areConfirmed } = await fetchLinks(source.layout, {
-      gte: entryKey,
-      lte: entryKey,
-      limit: 1,
-    });
-    if (!isCurrent(current, source.catalogFor(catalog))) current = await usableIndex(source, index.name);
-    else if (keys.length === 0) return undefined;
-    else {
-      const document = documentWith(source.layout, current, terms, {
-        catalog,
-        key: keys[0],
-        value: values[0],
-      });
-      if (document !== MISMATCH) return document;
-      if (areConfirmed![0]!) return undefined;
-    }
-  }
-}
-
-/** The document of an entry, or {@link MISMATCH}. */
-function documentWith(layout: IndexLayout, index: Index, terms: Terms, { key, value }: UniqueEntry): unknown {
-  if (value === undefined) return MISMATCH;
-  const document =
-    value instanceof Decoded
-      ? value.document
-      : layout.decodeShared(viewOf(value), keptFrom(key!, startOf(key!)));
-  const stored = index.partsOf(document);
-  const [first] = stored;
-  if (stored.length === 1 && first!.length === terms.length && first!.every((part, at) => part === terms[at]))
-    return document;
-  // Equal dates and bytes are not identical.
-  const bytes = joinBytes(encodeTuple(terms), END_OF_TERMS);
-  return hasTermsAt(index, stored, bytes, 0, bytes.length) ? document : MISMATCH;
-}
-
-/** Whether entries and their documents may take one round trip as links, and two otherwise. */
-function prefersLinks(source: QuerySource): boolean {
-  return !isTransaction(source) && source.layout.backend.joinsLinks;
-}
-
-/** Whether a part of `bytes` has one of these terms, and the zero after them. Throws if any are invalid. */
-function hasTermsAt(
-  index: Index,
-  stored: readonly Terms[],
-  bytes: Uint8Array,
-  start: number,
-  end: number,
-): boolean {
-  let isFound = false;
-  for (const terms of stored) {
-    const own = index.lend(NO_PREFIX, terms);
-    let at = 0;
-    if (own.length === end - start) while (at < own.length && own[at] === bytes[start + at]) at += 1;
-    isFound ||= at === own.length;
-  }
-  return isFound;
-}
-
-function readValues(
-  reader: KvStore | StoreTransaction,
-  keys: Uint8Array[],
-): Awaitable<(Uint8Array | undefined)[]> {
+function readValues(reader: Reader, keys: Uint8Array[]): Awaitable<(Uint8Array | undefined)[]> {
+  if (keys.length === 0) return [];
   if ('getMany' in reader) return reader.getMany(keys);
   return whenReady(readAll(reader, keys), (entries) => entries.map((entry) => entry?.value));
 }

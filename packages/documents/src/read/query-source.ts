@@ -1,19 +1,31 @@
 /** What a query of an index reads from, and which index may answer it. */
 import type { Awaitable, KvStore, StoreTransaction } from '@htkv/store';
-import { nextAttempt, whenReady, type CheckedRange } from '@htkv/store/internal';
+import {
+  loopInOneState,
+  nextAttempt,
+  readInOneState,
+  whenReady,
+  type CheckedRange,
+  type TransactionHooks,
+} from '@htkv/store/internal';
 
 import type { Index, IndexLayout, KnownCatalog } from '../catalog/layout.ts';
 import { omissionIn } from '../maintenance/omissions.ts';
 import type { DirectReads } from './direct-reads.ts';
 import type { Filter } from './filter.ts';
 
-/** The store below the view, or a transaction of it. Keys include the prefix of the view. */
-export interface QuerySource {
+/** What a scan reads: the store below the view, a held state of it, or a transaction. Keys include the prefix of the view. */
+export type Reader = KvStore | (StoreTransaction & TransactionHooks);
+
+export interface KeySource {
   readonly layout: IndexLayout;
-  /** That store or transaction. */
-  readonly whole: KvStore | StoreTransaction;
+  /** The store below the view, or a transaction of it. */
+  readonly whole: Reader;
   /** What to try first. A transaction has none. */
   readonly direct?: DirectReads | undefined;
+}
+
+export interface QuerySource extends KeySource {
   /** The caller must not change it. */
   value(key: Uint8Array): Awaitable<Uint8Array | undefined>;
   /** The catalog that holds for this source, given the one that it has read. */
@@ -36,8 +48,28 @@ export interface Query extends CheckedRange {
 }
 
 /** A transaction reads one state, or runs again. */
-export function isTransaction({ whole, layout }: QuerySource): boolean {
+export function isTransaction({ whole, layout }: KeySource): boolean {
   return whole !== layout.root;
+}
+
+/** The result of a scan of several reads, which all show one state. It is called again if that is lost. */
+export function scanOneState<Result>(
+  source: KeySource,
+  scan: (reader: Reader) => Awaitable<Result>,
+): Awaitable<Result> {
+  return isTransaction(source) ? scan(soFar(source.whole)) : readInOneState(source.layout.root, scan);
+}
+
+/** {@link scanOneState} for a loop, which may write between its results. */
+export function loopOneState<Item>(
+  source: KeySource,
+  scan: (reader: Reader) => AsyncGenerator<Item, void, undefined>,
+): AsyncGenerator<Item, void, undefined> {
+  return isTransaction(source) ? scan(soFar(source.whole)) : loopInOneState(source.layout.root, scan);
+}
+
+function soFar(transaction: Reader): Reader {
+  return (transaction as TransactionHooks).withoutLaterWrites?.() ?? transaction;
 }
 
 /** Waits until the index is complete. Rejects if its function has changed, or if `query` might miss a document that it omits. */

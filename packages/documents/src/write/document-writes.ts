@@ -18,7 +18,6 @@ import {
   ByKey,
   clockOf,
   commitLocally,
-  commitTo,
   Contender,
   givenContextOf,
   isUnreadableKey,
@@ -48,7 +47,6 @@ import {
   type EntryChange,
 } from '../catalog/entry-changes.ts';
 import type { Index, IndexLayout } from '../catalog/layout.ts';
-import { OpenLoop } from '../catalog/open-loops.ts';
 import { recycle } from '../encodings/usual-cbor-writer.ts';
 import type { IndexRegistry } from '../maintenance/registry.ts';
 import { DamagedDocument, readListed } from '../maintenance/step-reads.ts';
@@ -305,7 +303,7 @@ export class DocumentWrites {
         early?.catch(() => undefined);
         const submit = (given: readonly SingleInput[], expected: typeof conditions): Promise<Commit> => {
           const send = (context?: WriteContext): Promise<Commit> =>
-            commitTo(root, given, withContext({ ...options, conditions: expected }, context));
+            root.commit(given, withContext({ ...options, conditions: expected }, context));
           return contender === undefined ? send() : contender.commit(whole, send);
         };
         const stamp = local?.stamp;
@@ -344,10 +342,9 @@ export class DocumentWrites {
     }
   }
 
-  /** A plan tells open loops where its documents have been, so with those it must know. */
   #mayGuess(writes: readonly DocumentWrite[]): boolean {
     const layout = this.#layout;
-    if (!isFarAway(layout) || writes.length === 0 || OpenLoop.areAnyOver(layout)) return false;
+    if (!isFarAway(layout) || writes.length === 0) return false;
     return this.#knowsCatalog && writes.every(({ condition }) => condition?.ifAbsent === true);
   }
 
@@ -374,7 +371,7 @@ export class DocumentWrites {
     if (plan === undefined || plan instanceof Promise) return undefined;
     const whole = [...commands, ...plan.entries];
     try {
-      const commit = await commitTo(root, whole, { ...options, conditions: reads.conditions });
+      const commit = await root.commit(whole, { ...options, conditions: reads.conditions });
       // The `add` of a collection needs to know only that its key was taken. `indexed` reports the whole result of the commit.
       const isTaken = isStrict && writes.length === 1 && commit.existed[0] === true;
       return commit.applied || isTaken ? commit : undefined;

@@ -4,7 +4,7 @@
  */
 import { keyText } from '@htkv/state/internal';
 import type { Commit, CommitOptions, SingleInput } from '@htkv/store';
-import { BatchSplitter, commitTo, emitWarning, reasonOf, run } from '@htkv/store/internal';
+import { BatchSplitter, emitWarning, reasonOf, run } from '@htkv/store/internal';
 
 import { readPastDamage } from '../base/reads.ts';
 import type { EntryChange } from '../catalog/entry-changes.ts';
@@ -57,7 +57,7 @@ async function removeEntries(
 ): Promise<void> {
   const splitter = new BatchSplitter();
   const commit = async (deletes: readonly SingleInput[]): Promise<Commit['outcomes']> =>
-    (await commitTo(root, deletes, { durability, atomic: 'perItem' })).outcomes;
+    (await root.commit(deletes, { durability, atomic: 'perItem' })).outcomes;
   try {
     for (const part of parts) await run(splitter.submit(part, commit));
   } catch (error) {

@@ -16,7 +16,6 @@ import {
 import type { EncodedDocument } from '../base/encoded-document.ts';
 import { isRefusedForSize } from '../base/refusals.ts';
 import { entryKeyOf, type Index, type IndexLayout } from '../catalog/layout.ts';
-import { OpenLoop } from '../catalog/open-loops.ts';
 import { recycle } from '../encodings/usual-cbor-writer.ts';
 import type { IndexRegistry } from '../maintenance/registry.ts';
 
@@ -45,7 +44,7 @@ export class NewDocuments {
     const { layout } = this.#registry;
     if (this.#untried > 0) return void (this.#untried -= 1);
     // An entry that has expired would not refuse its duplicate in the same commit.
-    if (OpenLoop.areAnyOver(layout) || (expiresAt !== undefined && documents.length > 1)) return undefined;
+    if (expiresAt !== undefined && documents.length > 1) return undefined;
     const first = layout.documentKey(documents[0]!.key);
     const last = documents[documents.length - 1]!;
     // In `add`, the functions of the indexes must not run for a key that is taken.

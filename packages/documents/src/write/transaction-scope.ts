@@ -13,7 +13,6 @@ import {
   partOf,
   tooManyConflicts,
   whenReady,
-  WriteLog,
   type TransactionHooks,
 } from '@htkv/store/internal';
 
@@ -28,7 +27,6 @@ import {
   type EntryChange,
 } from '../catalog/entry-changes.ts';
 import type { Index, IndexLayout, KnownCatalog } from '../catalog/layout.ts';
-import { OpenLoop } from '../catalog/open-loops.ts';
 import type { IndexRegistry } from '../maintenance/registry.ts';
 import type { QuerySource } from '../read/query-source.ts';
 import { StepQueue, type Step } from './step-queue.ts';
@@ -219,10 +217,7 @@ export class TransactionScope implements QuerySource {
     const writes = last.all;
     if (writes.length === 0) return undefined;
     whole.expectWrites?.(writes.length);
-    if (!layout.hasCatalog)
-      return whenReady(all(writes.map((write) => this.#tellLoops(write))), () =>
-        this.#apply(writes, NO_ENTRIES),
-      );
+    if (!layout.hasCatalog) return this.#apply(writes, NO_ENTRIES);
     const catalog = readEntry(whole, layout.catalogKey, true);
     return whenReady(all<unknown>([catalog, this.#readAllReplaced(writes)]), ([stored]) =>
       this.#plan(writes, stored as Stored),
@@ -318,25 +313,12 @@ export class TransactionScope implements QuerySource {
   }
 
   #write(write: ScopedWrite): Awaitable<void> {
-    if (!this.layout.hasCatalog) {
-      this.#apply([write], NO_ENTRIES);
-      return OpenLoop.areAnyOver(this.layout) ? this.#tellLoops(write) : undefined;
-    }
+    if (!this.layout.hasCatalog) return this.#apply([write], NO_ENTRIES);
     const catalog = readEntry(this.whole, this.layout.catalogKey, true);
     const before = readReplaced(this.whole, write.documentKey);
     if (!(catalog instanceof Promise || before instanceof Promise))
       return this.#replace(write, catalog, before);
     return this.#replaceLater(write, catalog, before);
-  }
-
-  /** Tells open loops of a plain value that is new. */
-  #tellLoops({ key, documentKey, after }: ScopedWrite): Awaitable<void> {
-    const { layout, whole } = this;
-    if (after === undefined || !OpenLoop.areAnyOver(layout)) return undefined;
-    // A read of the transaction could make it conflict.
-    return whenReady(layout.root.has(documentKey), (existed) =>
-      existed ? undefined : OpenLoop.noteWrite(layout, whole, key, () => [], [documentKey]),
-    );
   }
 
   #replaceLater(write: ScopedWrite, catalog: Awaitable<Stored>, before: Awaitable<Stored>): Promise<void> {
@@ -386,7 +368,6 @@ export class TransactionScope implements QuerySource {
 
   #set(key: Uint8Array, value: Uint8Array | undefined, expiry: Expiry): void {
     const { whole } = this;
-    WriteLog.addToTransaction(whole, key, value);
     if (whole.writeOwned !== undefined) whole.writeOwned(key, value, expiry);
     else if (value === undefined) whole.delete(key);
     else whole.put(key, value, expiry);

@@ -31,6 +31,10 @@ export class EngineState extends HeldState {
     return this.reader.get(key);
   }
 
+  override async getMany(keys: Iterable<BytesLike>): Promise<(Uint8Array | undefined)[]> {
+    return this.reader.getMany(keys);
+  }
+
   override has(key: BytesLike): boolean {
     return this.reader.has(key);
   }

@@ -1,7 +1,8 @@
 /** What the errors of `pg` mean for a call: whether to repeat it, whether it may have had an effect, and what to tell the caller. */
 import { CodedError, errorCode } from '@htkv/state';
-import { reasonOf, storeSealed } from '@htkv/store/internal';
+import { reasonOf, stateLost, storeSealed } from '@htkv/store/internal';
 
+import { STATE_LOST } from '../schema/past-states.ts';
 import { SEALED } from '../schema/seal.ts';
 import { ConnectionLost } from './connection.ts';
 
@@ -77,6 +78,8 @@ export function refused(cause: unknown): CodedError {
       return failure('STORAGE_READ_ONLY', 'PostgreSQL is read-only', cause, 'connect to the primary');
     case SEALED:
       return storeSealed((cause as ServerError).detail!, cause);
+    case STATE_LOST:
+      return stateLost(cause);
     case '53100':
       return failure('STORAGE_NO_SPACE', 'PostgreSQL has no space', cause, 'enlarge its disk');
     case '3F000':

@@ -6,9 +6,14 @@ import type { CallTerms, Database } from './database.ts';
 /** A procedure is listed with the number of its results, for each of which a call passes null. */
 const RESULTS_OF_PROCEDURES = { commit: 5, await: 1, settle: 2, tidy: 1 };
 
+/** Each also exists for a past state, whose position and time are then its last arguments. */
+export type StateRoutine = 'get' | 'page' | 'keys' | 'count';
+
 export type Routine =
   | keyof typeof RESULTS_OF_PROCEDURES
-  | ('get' | 'page' | 'keys' | 'links' | 'count' | 'check' | 'changes' | 'stats');
+  | StateRoutine
+  | `past_${StateRoutine}`
+  | ('links' | 'state' | 'check' | 'changes' | 'stats');
 
 export class Routines {
   readonly database: Database;

@@ -34,23 +34,24 @@ function flush(sequence: string, onConflict: string): string {
   insert into htkv_flushes values (${sequence}) on conflict (sequence) do ${onConflict};`;
 }
 
-const WRITE = `
+/** Format 2 keeps what an entry replaces, and gives it the position of its group. */
+export const writeSql = (create: string, keep: string, sequence?: true): string => `
 -- Writes the last record of each key that the group has changed.
-create function htkv_write_entries(
+${create} function htkv_write_entries(
   heads htkv_head[], keys bytea[], vals bytea[], timestamps bigint[], moment bigint, group_sequence bigint, flags int[]
 ) returns boolean language plpgsql as $$
 declare
   all_flags int := 0;
   flag int;
 begin
-  foreach flag in array flags loop all_flags := all_flags | flag; end loop;
+  foreach flag in array flags loop all_flags := all_flags | flag; end loop;${keep}
   if all_flags & ${FLAGS.set} <> 0 then
-    insert into htkv_entries (version, written_at, expires_at, key, value)
-      select h.version, coalesce(timestamps[h.item], moment), htkv_expiry_of(h.gone_at, false), keys[h.slot], vals[h.item]
+    insert into htkv_entries (version, written_at, expires_at, key, value${sequence ? ', sequence' : ''})
+      select h.version, coalesce(timestamps[h.item], moment), htkv_expiry_of(h.gone_at, false), keys[h.slot], vals[h.item]${sequence ? ', group_sequence' : ''}
       from unnest(heads) with ordinality h(version, gone_at, is_deleted, item, slot)
       where h.item is not null and not h.is_deleted
       on conflict (key) do update set
-        version = excluded.version, written_at = excluded.written_at, expires_at = excluded.expires_at, value = excluded.value;
+        version = excluded.version, written_at = excluded.written_at, expires_at = excluded.expires_at, value = excluded.value${sequence ? ', sequence = excluded.sequence' : ''};
   end if;
   if all_flags & ${FLAGS.delete} <> 0 then
     with buried as (
@@ -180,4 +181,4 @@ begin
 end $$;
 `;
 
-export const COMMIT_STEPS: string = WRITE + applySql('create', '') + COMMIT + AWAIT;
+export const COMMIT_STEPS: string = writeSql('create', '') + applySql('create', '') + COMMIT + AWAIT;

@@ -5,7 +5,8 @@
  */
 
 /** Of all formats. With names, the query uses an index, however many stores the database has. */
-const TABLE_NAMES = "'htkv_store', 'htkv_entries', 'htkv_tombstones', 'htkv_groups', 'htkv_flushes'";
+const TABLE_NAMES =
+  "'htkv_store', 'htkv_entries', 'htkv_tombstones', 'htkv_groups', 'htkv_flushes', 'htkv_replaced'";
 const MARK = `'htkv: default privileges were revoked from table ' || c.oid`;
 /** Begins the comment of a table that `open` has found exposed. The roles follow, each between spaces. */
 const EXPOSED = 'htkv: default privileges may have exposed this table to';

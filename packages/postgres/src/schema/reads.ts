@@ -139,9 +139,10 @@ ${BEGIN}
 end $$;
 `;
 
-const STATS = `
+/** `tables` are all that grow. */
+export const statsSql = (create: string, tables: string): string => `
 -- Beyond counted_max keys, their number is the estimate of PostgreSQL, which includes system keys and expired entries.
-create function htkv_stats(
+${create} function htkv_stats(
   store text, counted_max bigint,
   out key_count bigint, out bytes bigint, out latest_version bigint, out flushed bigint, out store_id uuid, out is_writable boolean
 ) language plpgsql stable ${SETTINGS} as $$
@@ -151,7 +152,7 @@ ${BEGIN}
     key_count := (select greatest(counted_max, reltuples, pg_stat_get_live_tuples(oid)) from pg_class where oid = 'htkv_entries'::regclass);
   end if;
   bytes := (select sum(pg_total_relation_size(each))
-    from unnest('{htkv_entries,htkv_tombstones,htkv_groups,htkv_flushes}'::regclass[]) each);
+    from unnest('{${tables}}'::regclass[]) each);
   latest_version := (select latest_version from htkv_groups order by sequence desc limit 1);
   flushed := (select max(sequence) from htkv_flushes);
   store_id := (select id from htkv_store);
@@ -159,4 +160,5 @@ ${BEGIN}
 end $$;
 `;
 
-export const READS: string = GET + RANGES + CHECK + STATS;
+export const GROWING_TABLES = 'htkv_entries,htkv_tombstones,htkv_groups,htkv_flushes';
+export const READS: string = GET + RANGES + CHECK + statsSql('create', GROWING_TABLES);

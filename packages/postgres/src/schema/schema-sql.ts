@@ -5,6 +5,7 @@ import { CHANGES } from './changes.ts';
 import { COMMIT_RULES } from './commit-rules.ts';
 import { COMMIT_STEPS } from './commit-steps.ts';
 import { PROTECT_SCHEMA, PROTECT_TABLES } from './default-privileges.ts';
+import { PAST_STATES } from './past-states.ts';
 import { READS } from './reads.ts';
 import { SEAL } from './seal.ts';
 import { TABLES } from './tables.ts';
@@ -14,10 +15,8 @@ import { TIDY } from './tidy.ts';
 /** Step `n` leads from format `n` to `n + 1`. A released step never changes; see docs/internals/postgres.md. */
 export const FORMAT_STEPS: readonly string[] = [
   TABLES + COMMIT_RULES + COMMIT_STEPS + READS + CHANGES + TIDY,
-  SEAL,
+  SEAL + PAST_STATES,
 ];
-/** Only sealing needs format 2, so a store that a handle may not upgrade stays usable. */
-export const FORMAT_MIN = 1;
 export const DEFAULT_SCHEMA = 'htkv';
 
 const NAME = /^(?!pg_)[\w-]{1,63}$/;

@@ -2,14 +2,15 @@
 import { GRACE_MS, SETTINGS, IS_STRICTER, NEXT_TRANSACTION, USE_SCHEMA } from './terms.ts';
 
 /** Few large steps, because each begins with the dead rows that an open transaction elsewhere keeps in the indexes. */
-const ROWS_MAX = 100_000;
+export const ROWS_MAX = 100_000;
 const GROUPS_MAX = 20_000;
 /** A commit that replaces one of these entries waits for the step. */
 const ENTRIES_PER_STEP = 1000;
 
-export const TIDY: string = `
+/** `beforeGroups` may lower `first_kept`, and `isCut` then says so. */
+export const removeHistorySql = (create: string, beforeGroups: string, isCut: string): string => `
 -- Returns whether more may be left. The newest of the old groups stays: it is the position of a watch that has missed nothing.
-create function htkv_remove_history() returns boolean language plpgsql ${SETTINGS} as $$
+${create} function htkv_remove_history() returns boolean language plpgsql ${SETTINGS} as $$
 declare
   moment bigint := htkv_millis(statement_timestamp());
   kept_ms bigint := (select greatest(history_ms, ${GRACE_MS}) from htkv_store);
@@ -19,10 +20,10 @@ declare
 begin
   -- A group from the far future, before the clock was corrected, must not keep all that follow it.
   select max(sequence) filter (where abs(moment - committed_at) > kept_ms) into first_kept
-    from (select sequence, committed_at from htkv_groups order by sequence limit ${GROUPS_MAX + 1}) oldest;
+    from (select sequence, committed_at from htkv_groups order by sequence limit ${GROUPS_MAX + 1}) oldest;${beforeGroups}
   delete from htkv_groups where sequence < least(first_kept, (select max(sequence) from htkv_flushes)) and first_kept is not null;
   get diagnostics removed = row_count;
-  has_more := removed = ${GROUPS_MAX};
+  has_more := removed = ${GROUPS_MAX}${isCut};
 
   delete from htkv_flushes where ctid = any(array(
     select ctid from htkv_flushes where sequence < (select max(sequence) from htkv_flushes) order by sequence limit ${ROWS_MAX}));
@@ -34,11 +35,14 @@ begin
   get diagnostics removed = row_count;
   return has_more or removed = ${ROWS_MAX};
 end $$;
+`;
 
+/** `keptMs` is an SQL expression. */
+export const removeExpiredSql = (create: string, keptMs: string): string => `
 -- Removes some entries that have expired from since on. Returns where to continue, or null at the end.
-create function htkv_remove_expired(since bigint) returns bigint language plpgsql ${SETTINGS} as $$
+${create} function htkv_remove_expired(since bigint) returns bigint language plpgsql ${SETTINGS} as $$
 declare
-  until bigint := htkv_millis(statement_timestamp()) - ${GRACE_MS};
+  until bigint := htkv_millis(statement_timestamp()) - ${keptMs};
   reached bigint;
 begin
   with removed as (
@@ -49,7 +53,9 @@ begin
   select case when count(*) = ${ENTRIES_PER_STEP} then max(expires_at) end into reached from removed;
   return reached;
 end $$;
+`;
 
+const STEPS = `
 create procedure htkv_tidy(store text, out has_more boolean) language plpgsql as $$
 declare
   ${IS_STRICTER};
@@ -73,3 +79,6 @@ begin
   has_more := has_more or since is not null;
 end $$;
 `;
+
+export const TIDY: string =
+  removeHistorySql('create', '', '') + removeExpiredSql('create', String(GRACE_MS)) + STEPS;

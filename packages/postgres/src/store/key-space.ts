@@ -30,13 +30,14 @@ import {
   durabilityOf,
   GatheredReads,
   inMilliseconds,
-  MappedRange,
-  PrefixedStore,
+  optionsOf,
   PLAIN_BACKEND,
+  PrefixedStore,
   prefixOfSystem,
+  rangeInOneState,
+  readInOneState,
   setCommand,
-  trackCommit,
-  whenGathered,
+  withOwnBytes,
   type Backend,
   type KeyHead,
 } from '@htkv/store/internal';
@@ -45,6 +46,7 @@ import { spanOf, SYSTEM_KEYS, USER_KEYS, type Space } from '../base/wire.ts';
 import { planCommit } from '../commit/commit-plan.ts';
 import { PostgresWatch } from '../watch/postgres-watch.ts';
 import type { Handle } from './handle.ts';
+import { gatheredReads, PastState } from './past-state.ts';
 import type { PostgresStats, PostgresStore } from './postgres-store.ts';
 import { StoredEntries } from './stored-entries.ts';
 
@@ -80,17 +82,14 @@ export class KeySpace extends BaseStore implements PostgresStore {
       ...PLAIN_BACKEND,
       identity: handle.identity + space,
       joinsLinks: true,
+      hasStableReads: true,
+      holdState: () => new PastState(handle.read, space),
       timeoutMs: () => handle.session.routines.database.timeoutMs,
       skip: async (range) => entries.skip(checkRange(range)),
-      links: async (range, prefix) => (await entries.links(range, prefix, prefix))?.[0],
       linksAnd: (range, prefix, key) => entries.links(range, prefix, key),
       pendingWrites: () => handle.writes,
     };
-    this.#reads = new GatheredReads({
-      one: async (key) => (await entries.get([key]))[0],
-      many: (keys) => entries.get(keys),
-      gather: (send) => whenGathered(false, send),
-    });
+    this.#reads = gatheredReads(entries);
   }
 
   protected override now(): number {
@@ -103,15 +102,27 @@ export class KeySpace extends BaseStore implements PostgresStore {
   }
 
   override async getMany(keys: Iterable<BytesLike>): Promise<(Uint8Array | undefined)[]> {
-    return (await this.#entries.get(allKeyBytes(keys))).map((entry) => entry?.value);
+    const all = withOwnBytes(allKeyBytes(keys));
+    const entries = await this.#entries.getAtOnce(all);
+    return entries?.map((entry) => entry?.value) ?? readInOneState(this, (state) => state.getMany(all));
+  }
+
+  override async hasMany(keys: Iterable<BytesLike>): Promise<boolean[]> {
+    return (await this.getMany(keys)).map((value) => value !== undefined);
   }
 
   fullEntries(range?: RangeOptions): StoreRange<[key: Uint8Array, entry: Entry]> {
-    return this.#entries.entries(checkRange(range));
+    const checked = checkRange(range);
+    return rangeInOneState(this, this.#entries.entries(checked), (state) =>
+      state.fullEntries(optionsOf(checked)),
+    );
   }
 
   override versions(range?: RangeOptions): StoreRange<[key: Uint8Array, version: number]> {
-    return new MappedRange(this.#entries.heads(checkRange(range)), ([key, { version }]) => [key, version]);
+    const checked = checkRange(range);
+    return rangeInOneState(this, this.#entries.versions(checked), (state) =>
+      state.versions(optionsOf(checked)),
+    );
   }
 
   override async count(range?: RangeOptions): Promise<number> {
@@ -120,15 +131,14 @@ export class KeySpace extends BaseStore implements PostgresStore {
 
   /** After a lost connection it is sent again and applied once. Only at the timeout does it reject with `CLIENT_COMMIT_UNKNOWN`. */
   commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
-    return trackCommit(this, commands, this.#commit(commands, options));
+    return this.#commit(commands, options);
   }
 
   /** `ttl` counts from the time of the commit, so locks do not depend on any client's clock. */
   override async put(key: BytesLike, value: BytesLike, options: PutOptions = {}): Promise<ApplyOutcome> {
     if (options?.ttl === undefined) return super.put(key, value, options);
     const command = setCommand(this.handle.session, keyBytes(key), valueBytes(value), options);
-    const commit = this.#commit([command], durabilityOf(options), options.ttl);
-    return (await trackCommit(this, [command], commit)).outcomes[0]!;
+    return (await this.#commit([command], durabilityOf(options), options.ttl)).outcomes[0]!;
   }
 
   /** Later reads and writes of this thread wait until the watch has started. */

@@ -5,7 +5,7 @@ import { checkInteger, checkNumber, isForCopy, kindOf, TIMER_MS_MAX } from '@htk
 
 import { addressOf } from '../connection/address.ts';
 import { loadLibrary } from '../connection/library.ts';
-import { FORMAT_MIN, FORMAT_STEPS } from '../schema/schema-sql.ts';
+import { FORMAT_STEPS } from '../schema/schema-sql.ts';
 import { requireFinished } from './copy-marks.ts';
 import { Handle } from './handle.ts';
 import { KeySpace } from './key-space.ts';
@@ -37,7 +37,7 @@ const OPTIONS = ['timeoutMs', 'connectionsMax', 'historyMs', 'createIfMissing', 
  * Its parameter `schema` (default: `htkv`) selects one of several stores in a database.
  */
 export async function openPostgres(url: string | URL, options: PostgresOptions = {}): Promise<PostgresStore> {
-  const store = await openInFormat(FORMAT_STEPS, url, options, FORMAT_MIN);
+  const store = await openInFormat(FORMAT_STEPS, url, options);
   if (!isForCopy(options)) await requireFinished(store);
   return store;
 }
@@ -46,7 +46,6 @@ export async function openInFormat(
   steps: readonly string[],
   url: string | URL,
   options: PostgresOptions,
-  formatMin: number = steps.length,
 ): Promise<PostgresStore> {
   checkKnownOptions(options, OPTIONS, 'the options of a PostgreSQL store');
   const {
@@ -71,7 +70,7 @@ export async function openInFormat(
   const handle = new Handle(await loadLibrary(options.pg), address, settings);
   try {
     await handle.identify(
-      await prepareSchema(handle.session, steps, { createIfMissing, readOnly, historyMs, formatMin }),
+      await prepareSchema(handle.session, steps, { createIfMissing, readOnly, historyMs }),
     );
     return new KeySpace(handle);
   } catch (error) {

@@ -11,8 +11,6 @@ export interface SchemaWishes {
   readonly createIfMissing: boolean;
   readonly readOnly: boolean;
   readonly historyMs: number | undefined;
-  /** An older format must be upgraded. */
-  readonly formatMin: number;
 }
 
 interface Found {
@@ -57,16 +55,12 @@ export async function prepareSchema(
         `the schema ${schema} has no store; check the database and the parameter schema of the URL`,
       );
     const problem = `the store in the schema ${schema} has format ${found.format}, and this release needs ${steps.length}`;
-    const isUsable = found.format >= wishes.formatMin;
-    if (wishes.readOnly && !isUsable)
-      throw new CodedError('POSTGRES_FORMAT', `${problem}; open it once without readOnly`);
+    if (wishes.readOnly) throw new CodedError('POSTGRES_FORMAT', `${problem}; open it once without readOnly`);
     try {
-      if (!wishes.readOnly)
-        await database.call(UPGRADE_SETTINGS + upgradeSql(schema, steps), undefined, { isLong: true });
+      await database.call(UPGRADE_SETTINGS + upgradeSql(schema, steps), undefined, { isLong: true });
     } catch (cause) {
       const isForbidden = (cause as CodedError).details['state'] === '42501';
-      if (!isForbidden && errorCode(cause) !== 'STORAGE_READ_ONLY') throw cause;
-      if (!isUsable) throw isForbidden ? mayNotUpgrade(found.format, schema, problem, cause) : cause;
+      throw isForbidden ? mayNotUpgrade(found.format, schema, problem, cause) : cause;
     }
     found = await inspect(session);
   }

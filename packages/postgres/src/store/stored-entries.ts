@@ -1,6 +1,6 @@
 /** The reads of one key space. No reply is much larger than {@link REPLY_BYTES}, or than one value. */
 import type { Entry } from '@htkv/state';
-import type { RangeOptions, StoreRange } from '@htkv/store';
+import type { RangeOptions } from '@htkv/store';
 import {
   checkRange,
   PagedRange,
@@ -29,6 +29,8 @@ export type Read = (
   values: readonly Parameter[],
   isLong?: boolean,
 ) => Promise<readonly Row[]>;
+type StoredKey = ReturnType<typeof storedKey>;
+
 const REPLY_ENTRIES = 1000;
 const REPLY_BYTES = 4_194_304;
 
@@ -43,20 +45,31 @@ export class StoredEntries {
 
   async get(keys: readonly Uint8Array[]): Promise<(Entry | undefined)[]> {
     const stored = keys.map((key) => storedKey(this.#space, key));
-    const entries = stored.map((): Entry | undefined => undefined);
-    for (let start = 0; start < stored.length;) {
-      const part = stored.slice(start, start + REPLY_ENTRIES);
-      let [bytes, slot] = [0, 0];
-      for (const row of await this.#read('get', [byteaArray(part), REPLY_BYTES])) {
-        slot = Number(row[0]);
-        bytes += (entries[start + slot - 1] = entryOf(row, 1)).value.length;
-      }
-      start += bytes >= REPLY_BYTES ? slot : part.length;
-    }
+    const entries: (Entry | undefined)[] = [];
+    while (entries.length < stored.length)
+      entries.push(...(await this.#getFirst(stored.slice(entries.length, entries.length + REPLY_ENTRIES))));
     return entries;
   }
 
-  entries(range: CheckedRange): StoreRange<[key: Uint8Array, entry: Entry]> {
+  /** Undefined if they take more than one statement. */
+  async getAtOnce(keys: readonly Uint8Array[]): Promise<(Entry | undefined)[] | undefined> {
+    if (keys.length === 0 || keys.length > REPLY_ENTRIES) return keys.length === 0 ? [] : undefined;
+    const entries = await this.#getFirst(keys.map((key) => storedKey(this.#space, key)));
+    return entries.length === keys.length ? entries : undefined;
+  }
+
+  /** The entries of as many keys as one reply has room for. */
+  async #getFirst(stored: readonly StoredKey[]): Promise<(Entry | undefined)[]> {
+    const entries = stored.map((): Entry | undefined => undefined);
+    let [bytes, slot] = [0, 0];
+    for (const row of await this.#read('get', [byteaArray(stored), REPLY_BYTES])) {
+      slot = Number(row[0]);
+      bytes += (entries[slot - 1] = entryOf(row, 1)).value.length;
+    }
+    return bytes >= REPLY_BYTES ? entries.slice(0, slot) : entries;
+  }
+
+  entries(range: CheckedRange): PagedRange<[key: Uint8Array, entry: Entry]> {
     return new PagedRange(range, REPLY_ENTRIES, async (rest) => {
       const rows = await this.#inRange('page', checkRange(rest), [REPLY_BYTES]);
       const items = rows.map((row): [Uint8Array, Entry] => [keyOf(row[0]!), entryOf(row, 1)]);
@@ -68,12 +81,23 @@ export class StoredEntries {
     });
   }
 
-  heads(range: CheckedRange): StoreRange<KeyHead> {
+  heads(range: CheckedRange): PagedRange<KeyHead> {
+    return this.#keys(range, (version, expiresAt) => ({ version, expiresAt }));
+  }
+
+  versions(range: CheckedRange): PagedRange<[key: Uint8Array, version: number]> {
+    return this.#keys(range, (version) => version);
+  }
+
+  #keys<Head>(
+    range: CheckedRange,
+    headOf: (version: number, expiresAt: number | undefined) => Head,
+  ): PagedRange<[Uint8Array, Head]> {
     return new PagedRange(range, REPLY_ENTRIES, async (rest) => {
       const items = (await this.#inRange('keys', checkRange(rest), [0])).map(
-        ([key, version, expiresAt]): KeyHead => [
+        ([key, version, expiresAt]): [Uint8Array, Head] => [
           keyOf(key!),
-          { version: Number(version), expiresAt: expiresAt === null ? undefined : Number(expiresAt) },
+          headOf(Number(version), expiresAt === null ? undefined : Number(expiresAt)),
         ],
       );
       return { items, last: items[rest.limit - 1]?.[0] };
@@ -102,7 +126,6 @@ export class StoredEntries {
       key: keyOf(row[0]!),
       entry: entryOf(row, 1),
       target: row[5] === null ? undefined : entryOf(row, 5),
-      isConfirmed: true,
     }));
     return [links, other![1] === null ? undefined : entryOf(other!, 1).value];
   }

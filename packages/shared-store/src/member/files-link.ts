@@ -25,6 +25,8 @@ export class FilesLink implements Link {
   readonly #onGone: () => void;
   readonly #pollMs: number;
   readonly #running = new PendingCalls();
+  /** The held states, for which the engine stays open when the link has become outdated. */
+  readonly #kept = new PendingCalls();
   #cancelPoll: (() => void) | undefined;
   #watchCount = 0;
   #closing: Promise<void> | undefined;
@@ -60,12 +62,17 @@ export class FilesLink implements Link {
 
   /** While it closes, it still answers the reads that it was opened for, so that no writer can keep them from finishing. */
   call(request: Request): Promise<unknown> {
-    const isGone = request.type === 'watch' ? this.#closing !== undefined : this.#isClosed;
+    const isKept = 'opens' in request && request.opens === false && !this.#kept.isEmpty;
+    const isGone = request.type === 'watch' ? this.#closing !== undefined : this.#isClosed && !isKept;
     return isGone ? Promise.reject(new OwnerGone()) : this.#running.add(this.#answer(request));
   }
 
   releaseSnapshot(snapshot: number): void {
     this.#session.releaseSnapshot(snapshot);
+  }
+
+  keep(): () => void {
+    return this.#kept.begin();
   }
 
   close(): Promise<void> {
@@ -78,8 +85,17 @@ export class FilesLink implements Link {
     this.#isClosed = true;
     await this.#session.reportPositions();
     await this.#running.settled();
-    this.#session.end();
-    await this.#engine.close();
+    const end = async (): Promise<void> => {
+      this.#session.end();
+      await this.#engine.close();
+    };
+    if (this.#kept.isEmpty) return end();
+    // The next link must not wait for a loop, whose body may be waiting for that link.
+    this.#session.endWatches();
+    void this.#kept
+      .settled()
+      .then(end)
+      .catch(() => undefined);
   }
 
   async #answer(request: Request): Promise<unknown> {

@@ -3,7 +3,7 @@ import { isPromise, type Awaitable } from '../base/awaitable.ts';
 import { realTime } from '../base/real-time.ts';
 import { NOT_JSON } from '../input/likely-mistakes.ts';
 import type { PagedRange } from '../read/paged-range.ts';
-import type { StoreRange } from '../read/ranges.ts';
+import type { HoldingRange, StoreRange } from '../read/ranges.ts';
 import { backendOf } from '../store/backend.ts';
 import { isStateLost, stateLost, type HeldState } from '../store/held-state.ts';
 import type { KvStore } from '../store/kv-store.ts';
@@ -85,6 +85,25 @@ export async function* loopInOneState<Item>(
   }
 }
 
+/** {@link loopInOneState} for an engine. It does not start again. */
+export function* loopInOneStateSync<Item>(
+  store: KvStore,
+  list: (state: KvStore) => Iterable<Item>,
+): Generator<Item, void, undefined> {
+  const state = holdState(store);
+  const loop = state && new OpenLoop(state);
+  try {
+    for (const item of list(state ?? store)) {
+      yield item;
+      loop?.noteUse();
+    }
+  } catch (error) {
+    throw isStateLost(error) ? stateLost(error) : error;
+  } finally {
+    loop?.end();
+  }
+}
+
 /**
  * A range of a store that reads by requests, each of which shows one state. If the first of `present` does not have all items, `list`
  * reads them again from a held state, so that a short range costs one request.
@@ -93,8 +112,9 @@ export function rangeInOneState<Item>(
   store: KvStore,
   present: PagedRange<Item>,
   list: (state: KvStore) => StoreRange<Item>,
-): StoreRange<Item> {
+): HoldingRange<Item> {
   return {
+    unheld: () => present,
     async *[Symbol.asyncIterator]() {
       yield* (await present.ifOnePage()) ?? loopInOneState(store, list);
     },

@@ -12,7 +12,10 @@ export interface RangePage<Item> {
 }
 
 /** Reads the first items of `range`, at most its limit. */
-export type ReadPage<Item> = (range: RangeOptions & { readonly limit: number }) => Awaitable<RangePage<Item>>;
+export type ReadPage<Item> = (
+  range: RangeOptions & { readonly limit: number },
+  isFirst: boolean,
+) => Awaitable<RangePage<Item>>;
 
 /** Decides how long to wait between two pages. */
 export type Pace = Pick<ReadSlices, 'afterStep'>;
@@ -67,7 +70,7 @@ export class PagedRange<Item> implements StoreRange<Item> {
     const range = this.#range;
     if (range.isEmpty || range.limit === 0) return this;
     range.signal?.throwIfAborted();
-    const { items, last } = await this.#read(optionsOf(range, Math.min(range.limit, this.#pageItems)));
+    const { items, last } = await this.#read(optionsOf(range, Math.min(range.limit, this.#pageItems)), true);
     if (last !== undefined && items.length < range.limit) return undefined;
     return new PagedRange(range, this.#pageItems, () => ({ items, last: undefined }));
   }
@@ -81,7 +84,10 @@ export class PagedRange<Item> implements StoreRange<Item> {
     let after: Uint8Array | undefined;
     for (let left = range.isEmpty ? 0 : range.limit; left > 0;) {
       range.signal?.throwIfAborted();
-      const { items, last } = await this.#read(optionsOf(range, Math.min(left, this.#pageItems), after));
+      const { items, last } = await this.#read(
+        optionsOf(range, Math.min(left, this.#pageItems), after),
+        after === undefined,
+      );
       // The caller may change the keys that it gets.
       after = last && Uint8Array.from(last);
       left = last === undefined ? 0 : left - items.length;

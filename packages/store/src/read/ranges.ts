@@ -43,6 +43,17 @@ export interface RangeReader<Item> extends Iterable<Item>, AsyncIterable<Item> {
   ): RangeReader<Other>;
 }
 
+/** A range whose loops read a held state. */
+export interface HoldingRange<Item> extends StoreRange<Item> {
+  /** See {@link unheld}. */
+  unheld(): StoreRange<Item>;
+}
+
+/** The same range for long work, which reads each part from the state of its time. So it keeps no space, and outlasts a restart. */
+export function unheld<Item>(range: StoreRange<Item>): StoreRange<Item> {
+  return (range as Partial<HoldingRange<Item>>).unheld?.() ?? range;
+}
+
 /** A range with each item converted as it is read. */
 export class MappedRange<Source, Item> implements StoreRange<Item> {
   readonly #source: StoreRange<Source>;
@@ -64,6 +75,11 @@ export class MappedRange<Source, Item> implements StoreRange<Item> {
       const items: Item[] = [];
       return visitInSlices(all, (item) => void items.push(this.#convert(item)))?.then(() => items) ?? items;
     });
+  }
+
+  /** @internal */
+  unheld(): StoreRange<Item> {
+    return new MappedRange(unheld(this.#source), this.#convert);
   }
 
   toJSON(): object {

@@ -5,18 +5,13 @@
 import type { Durability } from '@htkv/replication';
 import type { Entry, SingleCommand } from '@htkv/state';
 
-import type { Commit } from '../base/commit.ts';
 import { BACKEND } from '../base/identity.ts';
 import type { PendingCalls } from '../base/pending-calls.ts';
 import type { WriteContext } from '../base/write-context.ts';
 import type { Reserver } from '../contention/reservations.ts';
-import type { SingleInput } from '../input/command-input.ts';
-import type { CommitOptions } from '../input/commit-input.ts';
 import type { RangeOptions } from '../input/range.ts';
 import type { SkippedRange } from '../read/long-reads.ts';
 import type { SnapshotSource } from '../transaction/held-snapshot.ts';
-import { isTrackingWrites, trackApplied, trackCommit } from '../transaction/write-reports.ts';
-import { WriteLog } from '../transaction/write-log.ts';
 import type { HeldState } from './held-state.ts';
 import type { KvStore } from './kv-store.ts';
 import type { CommitBasis, LocalReader, LocalStore } from './local-store.ts';
@@ -62,11 +57,9 @@ export interface Backend {
   /** Its present state. One that takes a request is at least as new as this call, and its reads wait for that request. */
   holdState(): HeldState | undefined;
 
-  /** `skipKeys` without listing the keys. Like the next two, it resolves with undefined if ordinary reads have to do the work. */
+  /** `skipKeys` without listing the keys. Like the next, it resolves with undefined if ordinary reads have to do the work. */
   skip(range: RangeOptions): Promise<SkippedRange | undefined>;
-  /** `readLinks` in one round trip. No promise if the store never does that. */
-  links(range: RangeOptions, prefix: Uint8Array): Promise<Link[] | undefined> | undefined;
-  /** The same, with the value of `key` at the same time or later. */
+  /** The links of a short range and the value of `key`, of one state and in one round trip. The key of a target is `prefix` and the value of its link. */
   linksAnd(range: RangeOptions, prefix: Uint8Array, key: Uint8Array): Promise<LinksAndValue | undefined>;
 
   /** Called for each read of a transaction. Throws once the handle is closed, although its local store is not. */
@@ -97,8 +90,6 @@ export interface Link {
   readonly key: Uint8Array;
   readonly entry: Entry;
   readonly target: Entry | undefined;
-  /** Whether both are known to be of one state of the store. */
-  readonly isConfirmed: boolean;
 }
 
 export type LinksAndValue = readonly [links: Link[], value: Uint8Array | undefined];
@@ -124,7 +115,6 @@ export const PLAIN_BACKEND: Backend = {
   snapshot: () => undefined,
   holdState: () => undefined,
   skip: async () => undefined,
-  links: () => undefined,
   linksAnd: async () => undefined,
   requireOpen: () => undefined,
   pendingWrites: () => undefined,
@@ -142,15 +132,6 @@ export function finishBeforeClose<Result>(store: object, write: Promise<Result>)
   return backendOf(store).pendingWrites()?.add(write) ?? write;
 }
 
-/** The `commit` of any store, for a layer above it. A program's own store does not report its writes to loops and transactions. */
-export function commitTo(
-  store: Pick<KvStore, 'commit'>,
-  commands: readonly SingleInput[],
-  options: CommitOptions,
-): Promise<Commit> {
-  return trackCommit(store, commands, store.commit(commands, options));
-}
-
 /** {@link LocalStore.commit} as a write of `store`. It writes nothing without a local store. */
 export function commitLocally<Result = void>(
   store: object,
@@ -162,10 +143,7 @@ export function commitLocally<Result = void>(
   const backend = backendOf(store);
   const local = backend.isReadOnly ? undefined : backend.local();
   if (local === undefined) return undefined;
-  const isTracked = isTrackingWrites();
-  if (isTracked) WriteLog.beforeWrites(store, commands, local);
   const done = local.commit(commands, durability, basis, result);
   if (done === undefined) return undefined;
-  if (isTracked) trackApplied(commands);
   return backend.pendingWrites(basis?.context)?.add(done) ?? done;
 }

@@ -7,9 +7,10 @@ import { Slices } from '../base/slices.ts';
 import { checkDefinedBounds } from '../input/likely-mistakes.ts';
 import type { RangeOptions } from '../input/range.ts';
 import { checkSubmitOptions, durabilityOf, type DurabilityOption } from '../input/write-options.ts';
+import { unheld } from '../read/ranges.ts';
 import { clearInBatches, KEYS_PER_BATCH, type SubmitDeletes } from '../transaction/clear.ts';
 import type { KvStore } from './kv-store.ts';
-import { backendOf, commitTo, finishBeforeClose, type Backend } from './backend.ts';
+import { backendOf, finishBeforeClose, type Backend } from './backend.ts';
 
 /** `root` is the backend of the store below that gets the commits. For `areCostly`, see {@link clearInBatches}. `through` gets each batch. */
 export async function clearStore(
@@ -28,7 +29,7 @@ export async function clearStore(
     if (slices.isOver) await slices.pause();
     const waiting = root.local()?.waitForRoom();
     if (waiting !== undefined) await waiting;
-    return (await commitTo(store, deletes, perItem)).outcomes;
+    return (await store.commit(deletes, perItem)).outcomes;
   };
   const keys = keysToClear(store, range);
   const steps = clearInBatches(keys, through(submit), areCostly);
@@ -43,7 +44,8 @@ async function* keysToClear(store: KvStore, range: RangeOptions | undefined): As
     compareBytes(key, other) * (reverse ? -1 : 1) > 0;
   let count = 0;
   let last: Uint8Array | undefined;
-  for await (const key of store.keys(range)) {
+  // A held state would keep the space that the deletes are to free.
+  for await (const key of unheld(store.keys(range))) {
     if (last !== undefined && isBeyond(key, last)) return;
     if ((count += 1) === KEYS_PER_BATCH) {
       const [end] = await store.keys({ ...own, reverse: !reverse, limit: 1 }).toArray();

@@ -5,7 +5,7 @@ import { copyBytes, isExpired } from '@htkv/state/internal';
 import { ByKey } from '../base/by-key.ts';
 import type { CheckedRange } from '../input/range.ts';
 import { plainSet } from '../input/plain-set.ts';
-import { itemAt, rankOf, withItem, type SortedTree } from './sorted-tree.ts';
+import { itemAt, itemWith, rankOf, withItem, type SortedTree } from './sorted-tree.ts';
 
 export interface OwnWrite {
   readonly key: Uint8Array;
@@ -51,11 +51,36 @@ export class OwnWrites {
     return (this.#sorted ??= this.#writes.all.reduce<SortedTree<OwnWrite>>(withItem, undefined));
   }
 
+  /**
+   * For reads that must not see the writes that follow. O(1) once a range has been read.
+   * @internal
+   */
+  soFar(): OwnWrites {
+    return new EarlierWrites(this.sorted);
+  }
+
   /** The writes as commands, which share their bytes. */
   get commands(): SingleCommand[] {
     return this.#writes.all.map(({ key, value, expiresAt }) =>
       value === undefined ? { type: 'delete', key } : plainSet(key, value, expiresAt),
     );
+  }
+}
+
+class EarlierWrites extends OwnWrites {
+  readonly #tree: SortedTree<OwnWrite>;
+
+  constructor(tree: SortedTree<OwnWrite>) {
+    super();
+    this.#tree = tree;
+  }
+
+  override find(key: Uint8Array): OwnWrite | undefined {
+    return itemWith(this.#tree, key);
+  }
+
+  override get sorted(): SortedTree<OwnWrite> {
+    return this.#tree;
   }
 }
 

@@ -32,6 +32,12 @@ export function rankOf(tree: SortedTree<Keyed>, key: Uint8Array, isInclusive: bo
     : rankOf(tree.left, key, isInclusive);
 }
 
+export function itemWith<Item extends Keyed>(tree: SortedTree<Item>, key: Uint8Array): Item | undefined {
+  if (tree === undefined) return undefined;
+  const order = compareBytes(key, tree.item.key);
+  return order === 0 ? tree.item : itemWith(order < 0 ? tree.left : tree.right, key);
+}
+
 /** `index` must be less than the size. */
 export function itemAt<Item>(tree: SortedTree<Item>, index: number): Item {
   const { left, item, right } = tree!;

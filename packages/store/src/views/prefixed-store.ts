@@ -22,7 +22,6 @@ import type {
   ValueChange,
 } from '../input/write-options.ts';
 import { MappedRange, type StoreRange } from '../read/ranges.ts';
-import { commitTo } from '../store/backend.ts';
 import type { KvStore, StoreSupport, StoreWatch } from '../store/kv-store.ts';
 import type {
   KvTransaction,
@@ -117,7 +116,7 @@ export class PrefixedStore implements KvStore {
   }
 
   async commit(commands: readonly SingleInput[], options: CommitOptions = {}): Promise<Commit> {
-    return commitTo(this.#store, this.#keys.commands(commands), this.#keys.commitOptions(options));
+    return this.#store.commit(this.#keys.commands(commands), this.#keys.commitOptions(options));
   }
 
   async put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<ApplyOutcome> {

@@ -34,6 +34,7 @@ import {
   type PrefixedView,
 } from '@htkv/store/internal';
 
+import { CallOrder } from '../base/call-order.ts';
 import { ErrorSubject } from '../base/error-subject.ts';
 import type { UsualReader } from '../encodings/usual-cbor-reader.ts';
 import {
@@ -129,6 +130,7 @@ export class IndexLayout {
   /** Those that are known to omit no document. Only a build can change that, and the catalog then yields new objects. */
   readonly wholeIndexes: WeakSet<Index> = new WeakSet();
   readonly errors: ErrorSubject;
+  readonly order: CallOrder;
   writerKeys: WriterKeys = new WriterKeys();
   /** How many documents a step of a build or repair takes; lowered if the store refuses its commit. */
   keysPerStep = 128;
@@ -169,6 +171,7 @@ export class IndexLayout {
     this.codec = codec;
     this.definitions = definitions;
     this.errors = errors;
+    this.order = CallOrder.of(store, keys.bytes);
     this.isStrict = kind !== 'indexed';
     this.hasCatalog = kind !== 'values';
     this.isSynchronous = store.supports.synchronous;

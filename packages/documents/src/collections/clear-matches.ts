@@ -135,7 +135,7 @@ function clearByIndex(
     const [core, own] = [source as DocumentCore, durabilityOf(options)];
     const clear = async (range: ClearRange): Promise<number> =>
       clearMatches(core, queries, range, own, await index.membership(source, range));
-    return core.beforeClose(errors.after(checked(), clear));
+    return core.calls.clear(() => errors.after(checked(), clear));
   } catch (error) {
     if (source instanceof TransactionScope) throw errors.forCaller(error);
     return rejectedWith(errors.forCaller(error));

@@ -4,8 +4,9 @@
  */
 import { CodedError, errorCode } from '@htkv/state';
 import { ArgumentTypeError, withOwnBytes } from '@htkv/state/internal';
-import type { Awaitable, DurabilityOption, StoreTransaction, TransactionOptions } from '@htkv/store';
+import type { Awaitable, Commit, DurabilityOption, StoreTransaction, TransactionOptions } from '@htkv/store';
 import {
+  catchDamage,
   checkFunction,
   expiryOf,
   finishBeforeClose,
@@ -48,7 +49,9 @@ import {
   type Revise,
   type Revision,
 } from '../write/transaction-scope.ts';
+import type { Update } from '../write/update-group.ts';
 import { queueUpdate } from '../write/update-queues.ts';
+import { OrderedCalls } from './ordered-calls.ts';
 import { indexCallsIn } from './tracked-reads.ts';
 
 /** Index maintenance methods. */
@@ -94,6 +97,7 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
   /** The documents as a store of bytes, whose writes keep the indexes. */
   readonly indexing: IndexingStore;
   readonly writes: DocumentWrites;
+  readonly calls: OrderedCalls;
   readonly direct: DirectReads | undefined;
   readonly #registry: IndexRegistry;
   readonly #new: NewDocuments;
@@ -114,6 +118,7 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
     this.direct = layout.codec.inPlace && new DirectReads(layout, layout.codec.inPlace);
     this.#registry = new IndexRegistry(layout);
     this.writes = new DocumentWrites(this.#registry);
+    this.calls = new OrderedCalls(this);
     this.#new = new NewDocuments(this.#registry);
     this.#newBatches = new NewDocuments(this.#registry);
     this.indexing = new IndexingStore(layout, this.writes);
@@ -159,7 +164,7 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
     const mayBeNew = documents.length > 1 && this.layout.hasCatalog;
     const local = mayBeNew ? this.writes.localFor(documents) : undefined;
     const added = local && this.#newBatches.add(local, documents, expiresAt, durability, result);
-    if (added !== undefined) return added;
+    if (added !== undefined) return this.layout.order.applied(added);
     const writes = documents.map((document) => this.#writeOf(document, expiresAt));
     return (
       this.writes.commitLocally(writes, durability, result) ??
@@ -181,7 +186,7 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
     const documents = [document];
     const local = this.writes.localFor(documents);
     const added = local && this.#new.add(local, documents, expiresAt, durability, id);
-    if (added !== undefined) return added;
+    if (added !== undefined) return this.layout.order.applied(added);
     const writes = [this.#writeOf(document, expiresAt, IF_ABSENT)];
     return (
       this.writes.commitLocally(writes, durability, id) ??
@@ -193,54 +198,58 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
     );
   }
 
-  /** Resolves with whether the document existed. If it did not, it first awaits `onAbsent`. */
-  async delete(
+  /** Resolves with whether the document existed. If it did not, it first awaits `onAbsent`. It may throw, and `close()` waits for it. */
+  delete(
     key: Uint8Array,
     options: DurabilityOption,
     onAbsent?: (key: Uint8Array) => unknown,
   ): Promise<boolean> {
-    const writes = [new DocumentWrite(key, { type: 'delete', key: this.layout.documentKey(key) })];
-    // Only the result of a commit tells whether a plain value existed, without reading it.
+    const { layout } = this;
+    const documentKey = layout.documentKey(key);
+    const writes = [new DocumentWrite(key, { type: 'delete', key: documentKey })];
     try {
-      const done = this.layout.hasCatalog && this.writes.commitLocally(writes, options.durability, true);
-      if (done) return await done;
+      // The plan of a collection finds out by itself whether there is a document.
+      const mayExist =
+        layout.hasCatalog ||
+        catchDamage(
+          () => layout.backend.local()?.has(documentKey),
+          () => false,
+        ) === true;
+      const done = mayExist ? this.writes.commitLocally(writes, options.durability, true) : undefined;
+      if (done !== undefined) return done;
     } catch (error) {
-      if (!mayBeTooLarge(error)) throw this.layout.errors.forCaller(error);
+      if (!mayBeTooLarge(error)) throw error;
     }
-    try {
-      if ((await this.writes.commit(writes, options)).existed[0]!) return true;
-      await onAbsent?.(key);
-    } catch (error) {
-      throw this.layout.errors.forCaller(error);
-    }
-    return false;
+    const existedIn = async ({ existed }: Commit): Promise<boolean> => {
+      if (!existed[0]!) await onAbsent?.(key);
+      return existed[0]!;
+    };
+    return this.beforeClose(layout.errors.after(this.writes.commit(writes, options), existedIn));
   }
 
   deletesIf(condition: Condition, options: DurabilityOption): ConditionalDeletes {
     return new ConditionalDeletes(this.#registry, this.indexing, condition, options);
   }
 
-  /** Without `expiry`, the document keeps its expiry time. It may throw, and `close()` waits for it. */
+  /** A call on one key that waits in its queue. `close()` waits for it. */
+  queued(update: Omit<Update, 'registry'>): Promise<unknown> {
+    return this.beforeClose(queueUpdate({ ...update, registry: this.#registry }));
+  }
+
+  /** Without `expiry`, the document keeps its expiry time. It may throw, and `close()` waits for it. `hasWaited` for its turn. */
   update(
     key: Uint8Array,
     revise: Revise,
     expiry: Expiry | undefined,
     durability: Durability,
-    hasWaited = false,
+    hasWaited: boolean,
   ): Promise<unknown> {
     const { writes, layout } = this;
-    const inQueue = (): Promise<unknown> =>
-      queueUpdate({ registry: this.#registry, key, revise, expiry, durability }, writes.endOfWrites(key));
+    const inQueue = (): Promise<unknown> => this.queued({ key, revise, expiry, durability });
     const local = writes.localFor([{ key }]);
-    if (local === undefined) return this.beforeClose(inQueue());
+    if (local === undefined) return inQueue();
     const { stamp } = local;
     const documentKey = layout.documentKey(key);
-    // It reads only when it may write, so it never loses and reserves nothing, which would hold up the next update in turn.
-    const turn = hasWaited ? undefined : local.reservations?.turnOf(documentKey);
-    if (turn !== undefined)
-      return this.beforeClose(
-        layout.errors.after(turn, () => this.update(key, revise, expiry, durability, true)),
-      );
     const before = local.readEntry(documentKey);
     const revised = this.#revised(revise, before?.value);
     const context = hasWaited && !('then' in revised) ? HAS_WAITED : undefined;

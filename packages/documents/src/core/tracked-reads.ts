@@ -1,16 +1,14 @@
-/** The queries of a program in a transaction, which notices those that its callback leaves behind; see `CallbackScope`. */
+/** The queries of a program in a transaction. They follow its earlier writes, and it notices those that its callback leaves behind; see `CallbackScope`. */
 import type { PagedIndex, QueryResults } from '../read/document-index.ts';
 import type { TransactionScope } from '../write/transaction-scope.ts';
 
 type Index = PagedIndex<unknown, unknown, unknown, object> & { terms?: Index['keys'] };
 
-export function trackedRead<Result>(
-  { whole: { callback } }: TransactionScope,
-  read: () => Promise<Result>,
-): Promise<Result> {
-  if (callback === undefined) return read();
-  callback.beginCall();
-  return callback.track(read());
+export function trackedRead<Result>(scope: TransactionScope, read: () => Promise<Result>, followsWrites = true): Promise<Result> {
+  const { callback } = scope.whole;
+  callback?.beginCall();
+  const reading = followsWrites ? Promise.resolve(scope.afterWrites(read)) : read();
+  return callback?.track(reading) ?? reading;
 }
 
 export function trackedResults<Item>(
@@ -23,8 +21,9 @@ export function trackedResults<Item>(
     toArray: () => trackedRead(scope, () => results.toArray()),
     [Symbol.asyncIterator]() {
       const items = results[Symbol.asyncIterator]();
+      let count = 0;
       const iterator: AsyncIterableIterator<Item> = {
-        next: () => trackedRead(scope, () => items.next()),
+        next: () => trackedRead(scope, () => items.next(), (count += 1) === 1),
         return: async (value) => items.return?.(value) ?? { done: true, value },
         [Symbol.asyncIterator]: () => iterator,
       };

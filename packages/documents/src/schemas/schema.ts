@@ -6,6 +6,7 @@ import type { Awaitable } from '@htkv/store';
 import { isPromise, whenReady } from '@htkv/store/internal';
 
 import { rejectedWith } from '../base/rejected-with.ts';
+import { inSchemaScope } from '../base/schema-scope.ts';
 import { copyOf } from '../encodings/structured.ts';
 import { runOfZod3 } from './zod3-schema.ts';
 import { runOfZod } from './zod4-schema.ts';
@@ -46,7 +47,7 @@ export function validatorOf(schema: Schema<unknown, unknown> | undefined): Valid
     throw new ArgumentTypeError(
       'schema must implement Standard Schema version 1, as zod and valibot schemas do',
     );
-  const validate = runOf(schema, standard);
+  const validate = scoped(runOf(schema, standard));
   // The caller may change its document before an asynchronous schema has finished, so that schema gets a copy.
   let isAsynchronous = false;
   const outputFor = (copy: unknown, canWait?: boolean): Awaitable<unknown> => {
@@ -68,6 +69,22 @@ export function validatorOf(schema: Schema<unknown, unknown> | undefined): Valid
       (result) => unlessChanged(() => outputOf(result)),
       () => unlessChanged(() => ended),
     );
+  };
+}
+
+/** A scope costs time, so a schema gets none after its first result, unless it has ever returned a promise. */
+function scoped(run: Run): Run {
+  let isAsynchronous: boolean | undefined;
+  return (value, canWait) => {
+    if (isAsynchronous === false || canWait === false) {
+      const result = run(value, canWait);
+      if (canWait === false || !isPromise(result)) return result;
+      result.then(undefined, () => undefined);
+      isAsynchronous = true;
+    }
+    const result = inSchemaScope(() => run(value, canWait));
+    isAsynchronous ||= isPromise(result);
+    return result;
   };
 }
 

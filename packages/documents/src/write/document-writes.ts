@@ -174,11 +174,6 @@ export class DocumentWrites {
     return this.#turns.hasAny(documents) ? undefined : this.#layout.backend.local();
   }
 
-  /** Resolves when the writes of this document that are waiting or reading have ended. Undefined if there are none. */
-  endOfWrites(key: Uint8Array): Promise<void> | undefined {
-    return this.#turns.endOf(key);
-  }
-
   /**
    * Applies all writes in a local store, and resolves with `result`. Otherwise it returns `undefined`, and leaves them to {@link commit}. `readAt` is the stamp
    * at which the caller has set `before` of its only write.
@@ -223,7 +218,7 @@ export class DocumentWrites {
     const done = commitLocally(layout.root, commands, durability, basis, result);
     const value = writes[writes.length - 1]?.after?.value;
     if (done !== undefined && value !== undefined) recycle(value);
-    return done;
+    return done && layout.order.applied(done);
   }
 
   /**
@@ -252,7 +247,7 @@ export class DocumentWrites {
     const done = commitLocally(layout.root, [command], options.durability);
     if (done === undefined) return layout.root.put(command.key, value, options).then(() => undefined);
     recycle(value);
-    return done;
+    return layout.order.applied(done);
   }
 
   async #commitIndexed(

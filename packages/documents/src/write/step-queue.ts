@@ -21,12 +21,18 @@ export interface Step<Result> {
 }
 
 export class StepQueue {
+  /** False if reading ahead would save nothing. */
+  readonly readsAhead: boolean;
   #last: Promise<unknown> = Promise.resolve();
-  /** The unfinished steps, in order. Undefined if reading ahead would save nothing. */
-  readonly #waiting: Set<Step<unknown>> | undefined;
+  /** The unfinished steps, in order. */
+  readonly #waiting = new Set<Step<unknown>>();
 
   constructor(readsAhead: boolean) {
-    this.#waiting = readsAhead ? new Set() : undefined;
+    this.readsAhead = readsAhead;
+  }
+
+  get isEmpty(): boolean {
+    return this.#waiting.size === 0;
   }
 
   /** Runs `step` when all that were added have ended. */
@@ -38,16 +44,16 @@ export class StepQueue {
   add(step: Step<unknown>, done: Promise<unknown>): void {
     const waiting = this.#waiting;
     this.#last = done;
-    if (waiting === undefined) return;
     const remove = (): boolean => waiting.delete(step);
     waiting.add(step);
     void done.then(remove, remove);
-    step.readAhead?.();
+    if (this.readsAhead) step.readAhead?.();
   }
 
   /** Call it when the running step has started a read, so that the others can share its request. */
   prepare(): void {
+    if (!this.readsAhead) return;
     const written: WrittenKeys = new ByKey();
-    for (const step of this.#waiting ?? []) if (step.prepare?.(written) !== true) return;
+    for (const step of this.#waiting) if (step.prepare?.(written) !== true) return;
   }
 }

@@ -19,6 +19,7 @@ import {
 import type { EncodedDocument } from '../base/encoded-document.ts';
 import { readEntry } from '../base/reads.ts';
 import { rejectedWith } from '../base/rejected-with.ts';
+import { isInSchema } from '../base/schema-scope.ts';
 import {
   entryChanges,
   readReplaced,
@@ -43,6 +44,11 @@ export interface Revision extends Partial<Pick<DocumentChange, 'newCopy' | 'oldC
 
 /** Gets the stored bytes, which it must not change, or `undefined` for an absent document. It may run more than once. */
 export type Revise = (value: Uint8Array | undefined) => Awaitable<Revision>;
+
+/** A {@link Revise} for any call on one key. It deletes without a value, and only reads if it returns the value that it got. */
+export type Change = (
+  value: Uint8Array | undefined,
+) => Awaitable<Omit<Revision, 'value'> & { readonly value: Uint8Array | undefined }>;
 
 type Stored = TransactionEntry | undefined;
 
@@ -177,6 +183,28 @@ export class TransactionScope implements QuerySource {
     return queue;
   }
 
+  /** Starts a read of the program once its earlier writes have been made. Those of `keys` share their request. */
+  afterWrites<Result>(read: () => Awaitable<Result>, keys: readonly Uint8Array[] = []): Awaitable<Result> {
+    const waiting = this.whole.waitingCalls?.(true);
+    return waiting === undefined
+      ? this.#afterSteps(read, keys)
+      : waiting.later(() => this.#afterSteps(read, keys));
+  }
+
+  /** {@link getEntry} for the program. */
+  entryAfterWrites(key: Uint8Array): Awaitable<Stored> {
+    const isFree = this.whole.waitingCalls?.(true) === undefined && !queues.has(this.whole);
+    return isFree ? this.getEntry(key) : this.afterWrites(this.getEntry.bind(this, key), [key]);
+  }
+
+  #afterSteps<Result>(read: () => Awaitable<Result>, keys: readonly Uint8Array[]): Awaitable<Result> {
+    const queue = queues.get(this.whole);
+    if (queue === undefined || queue.isEmpty || isInSchema()) return read();
+    if (queue.readsAhead) for (const key of keys) Promise.resolve(this.getEntry(key)).catch(() => undefined);
+    const done = queue.after({ run: read });
+    return this.whole.callback?.track(done) ?? done;
+  }
+
   /** {@link inOrder} that returns a promise and does not throw. A failure that nothing awaits fails the transaction. */
   promiseInOrder<Result>(step: Step<Result>, willRead = true): Promise<Result> {
     let done: Awaitable<Result>;
@@ -255,7 +283,7 @@ export class TransactionScope implements QuerySource {
   /** For a step. Without `expiry`, the document keeps its expiry time. */
   update(
     key: Uint8Array,
-    revise: Revise,
+    revise: Change,
     expiry: Expiry | undefined,
     documentKey: Uint8Array = this.layout.documentKey(key),
   ): Awaitable<unknown> {
@@ -288,7 +316,7 @@ export class TransactionScope implements QuerySource {
   #revise(
     key: Uint8Array,
     documentKey: Uint8Array,
-    revise: Revise,
+    revise: Change,
     expiry: Expiry | undefined,
     before: Stored,
   ): Awaitable<unknown> {
@@ -303,8 +331,9 @@ export class TransactionScope implements QuerySource {
     documentKey: Uint8Array,
     given: Expiry | undefined,
     before: Stored,
-    { value, result, newCopy, oldCopy, expiry = given }: Revision,
+    { value, result, newCopy, oldCopy, expiry = given }: Awaited<ReturnType<Change>>,
   ): Awaitable<unknown> {
+    if (value === before?.value) return result;
     const write = new ScopedWrite(key, documentKey, value, expiryAfter(before, expiry), newCopy);
     write.before = before;
     write.oldCopy = oldCopy;

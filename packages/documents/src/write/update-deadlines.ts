@@ -2,8 +2,9 @@
  * Keeps the timeouts of a queue's groups from adding up. From a request that has gone unanswered until the next response, an update that
  * waits behind others gives up, before its callback has run, once it has waited for as long as a request may.
  */
-import { CodedError, errorCode } from '@htkv/state';
 import { realTime, TIMER_MS_MAX } from '@htkv/store/internal';
+
+import { isOutage, notSent } from '../base/call-order.ts';
 
 export interface Abandonable {
   readonly done: { reject(error: Error): void };
@@ -30,8 +31,7 @@ export class UpdateDeadlines {
 
   /** Call it when an update has failed. A long wait alone says nothing about the store: a transaction may have reserved the key. */
   readonly noteFailure = (error: unknown): void => {
-    const code = errorCode(error);
-    if (this.#isSilent || (code !== 'CLIENT_UNREACHABLE' && code !== 'CLIENT_COMMIT_UNKNOWN')) return;
+    if (this.#isSilent || !isOutage(error)) return;
     this.#isSilent = true;
     this.#onTimer();
   };
@@ -58,11 +58,4 @@ export class UpdateDeadlines {
       update.done.reject((update.abandoned = notSent()));
     }
   };
-}
-
-function notSent(): CodedError {
-  return new CodedError(
-    'CLIENT_UNREACHABLE',
-    'the store has not responded in time to earlier updates of this key, so nothing was written; check that its server or owner is running',
-  );
 }

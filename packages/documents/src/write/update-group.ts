@@ -1,12 +1,12 @@
-/** Runs waiting updates of one document in one transaction, in order, and gives each its own result or error after the commit. */
+/** Runs waiting updates and other calls of one document in one transaction, in order, and gives each its own result or error after the commit. */
 import type { AsyncResource } from 'node:async_hooks';
 import { errorCode, type CodedError } from '@htkv/state';
-import type { Awaitable, DurabilityOption, StoreTransaction, TransactionOptions } from '@htkv/store';
+import type { DurabilityOption, StoreTransaction, TransactionOptions } from '@htkv/store';
 import { nextAttempt, plainSet, realTime, SharedCommit } from '@htkv/store/internal';
 
 import { isRefusedForSize } from '../base/refusals.ts';
 import type { IndexRegistry } from '../maintenance/registry.ts';
-import { TransactionScope, type Expiry, type Revise, type Revision } from './transaction-scope.ts';
+import { TransactionScope, type Change, type Expiry } from './transaction-scope.ts';
 import type { Abandonable } from './update-deadlines.ts';
 
 type Durability = DurabilityOption['durability'];
@@ -14,7 +14,9 @@ type Durability = DurabilityOption['durability'];
 export interface Update {
   readonly registry: IndexRegistry;
   readonly key: Uint8Array;
-  readonly revise: Revise;
+  readonly revise: Change;
+  /** Set if it never writes. */
+  readonly isRead?: true | undefined;
   readonly expiry: Expiry | undefined;
   readonly durability: Durability;
 }
@@ -33,8 +35,6 @@ export interface WaitingUpdate extends Update, Abandonable {
   /** The asynchronous context of the call. */
   readonly context: AsyncResource;
   readonly done: PromiseWithResolvers<unknown>;
-  /** The end of the other writes of its document that it must follow. */
-  readonly earlier: Promise<void> | undefined;
   /** The size of the largest group that it may lead. */
   groupSizeMax: number;
   /** Set if that commit had its write. */
@@ -42,19 +42,17 @@ export interface WaitingUpdate extends Update, Abandonable {
 }
 
 /** What became of an update in an attempt. With `alone`, it has to run in a transaction of its own, outside the queue. */
-type Outcome = { readonly result: unknown } | { readonly error: unknown } | 'alone';
+type Outcome = { readonly result: unknown; readonly isRead: boolean } | { readonly error: unknown } | 'alone';
 
-/** How long callbacks and schemas may delay other updates. It is well within a reservation. */
+/** After so long, a group takes no further update. It is well within a reservation. */
 export const PATIENCE_MS = 250;
 /** In base64 and with one more document, that is within the 1 MiB that proxies commonly accept. */
 const GROUP_BYTES_MAX = 256 * 1024;
 /** A server has no reservations, and there a long attempt could always lose against the short ones of another process. */
 const ATTEMPTS_PER_HALVING = 8;
-const TOO_SLOW = new Error('the update has left its group');
 
 /** An update in a transaction of its own. */
-export function updateAlone(update: Update, revise: Revise = update.revise): Promise<unknown> {
-  const { registry, key, expiry, durability } = update;
+export function updateAlone({ registry, key, revise, expiry, durability }: Update): Promise<unknown> {
   const body = (whole: StoreTransaction): unknown =>
     new TransactionScope(registry, whole).update(key, revise, expiry);
   return untilCommitted(registry, body, { durability });
@@ -134,37 +132,31 @@ async function applyInOrder(
   for (const update of updates) {
     const scope = new TransactionScope(update.registry, whole);
     // In the context of the attempt, the callback's own writes do not wait for its reservation.
-    const revise: Revise =
+    const revise: Change =
       updates.length === 1
         ? update.revise
-        : (value) => withPatience(update.context.runInAsyncScope(update.revise, undefined, value));
+        : (value) => update.context.runInAsyncScope(update.revise, undefined, value);
     try {
       if (update.doubt?.isOver === false && update.doubt.version !== version) throw update.doubt.error;
-      outcomes.push({ result: await scope.update(key, revise, update.expiry) });
+      outcomes.push({
+        result: await scope.update(key, revise, update.expiry),
+        isRead: update.isRead === true,
+      });
     } catch (error) {
-      outcomes.push(error === TOO_SLOW ? 'alone' : { error });
-      if (error === TOO_SLOW || realTime.now() >= endsAt) break;
+      outcomes.push({ error });
+      if (realTime.now() >= endsAt) break;
       continue;
     }
+    if (update.isRead) continue;
     if (last !== undefined) commit.keep(last);
     const written = await scope.getEntry(key);
-    // It has expired at once.
+    // It was deleted, or has expired at once.
     if (written === undefined) break;
     last = plainSet(documentKey, written.value, written.expiresAt);
     bytes += documentKey.length + written.value.length;
     if (bytes >= GROUP_BYTES_MAX || realTime.now() >= endsAt) break;
   }
   return outcomes;
-}
-
-/** An asynchronous schema may never end, or may be waiting for another write of the document. */
-function withPatience(revised: Awaitable<Revision>): Awaitable<Revision> {
-  if (!('then' in revised)) return revised;
-  return new Promise((resolve, reject) => {
-    // After a stall of the event loop, timers run before the events that the schema has waited for.
-    const stopTimer = realTime.later(PATIENCE_MS, () => realTime.soon(() => reject(TOO_SLOW)));
-    void revised.then(resolve, reject).then(stopTimer);
-  });
 }
 
 /** Returns the updates that have to run again. None that may have been written is among them. */
@@ -197,7 +189,7 @@ function afterFailure(
 }
 
 function hasWritten(outcome: Outcome | undefined): boolean {
-  return typeof outcome === 'object' && 'result' in outcome;
+  return typeof outcome === 'object' && 'result' in outcome && !outcome.isRead;
 }
 
 function isRefusedByProxy(error: unknown): boolean {
@@ -208,7 +200,7 @@ function isRefusedByProxy(error: unknown): boolean {
 
 /** At least what each has asked for. Only the store knows its default, which may be any level. */
 function durabilityFor(updates: readonly Update[]): Durability {
-  const levels = new Set(updates.map(({ durability }) => durability));
-  if (levels.size === 1) return updates[0]!.durability;
+  const levels = new Set(updates.flatMap(({ durability, isRead }) => (isRead ? [] : [durability])));
+  if (levels.size <= 1) return [...levels][0];
   return levels.has('disk') || levels.has(undefined) ? 'disk' : 'os';
 }

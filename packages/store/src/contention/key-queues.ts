@@ -16,11 +16,6 @@ export class KeyQueues {
     return this.#last.size > 0 && keys.some(({ key }) => this.#last.has(keyText(key)));
   }
 
-  /** Resolves when the calls on `key` that have joined so far have ended. Undefined if the caller need not wait. */
-  endOf(key: Uint8Array): Promise<void> | undefined {
-    return this.#last.size === 0 || holdsReservation() ? undefined : this.#last.get(keyText(key));
-  }
-
   /** Resolves when it is the caller's turn, with the function that ends it. All queues are joined at once, so there is no deadlock. */
   async join(keys: readonly UsedKey[]): Promise<() => void> {
     if (holdsReservation()) return () => undefined;

@@ -1,5 +1,5 @@
 /** The operating errors that every store shares. */
-import { CodedError } from '@htkv/state';
+import { CodedError, errorCode } from '@htkv/state';
 
 /** The transaction has ended. Nothing was done. */
 export function transactionEnded(): CodedError {
@@ -31,4 +31,24 @@ export function tooManyConflicts(attempts: number): CodedError {
 export function nextAttempt(attempt: number): number {
   if (attempt >= ATTEMPTS_MAX) throw tooManyConflicts(attempt);
   return attempt + 1;
+}
+
+const LOSSES: ReadonlySet<unknown> = new Set([
+  'ENGINE_SNAPSHOT_LOST',
+  'ENGINE_SNAPSHOT_DISPOSED',
+  'STORAGE_SNAPSHOT_REVOKED',
+]);
+
+export function stateLost(cause?: unknown): CodedError {
+  return new CodedError(
+    'ENGINE_SNAPSHOT_LOST',
+    'the snapshot from which this read was taking its results is no longer available; start the read again, ' +
+      'or read in pages: page() continues from its cursor, and a range from its last key with gt',
+    cause === undefined ? {} : { cause },
+  );
+}
+
+/** Whether a read of a held state has failed only because that state is gone. */
+export function isStateLost(error: unknown): boolean {
+  return LOSSES.has(errorCode(error));
 }

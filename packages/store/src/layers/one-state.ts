@@ -1,11 +1,12 @@
 /** Lets a call or a loop of several reads show one state of a store. A store that holds no states is read as it is. */
 import { isPromise, type Awaitable } from '../base/awaitable.ts';
+import { isStateLost, stateLost } from '../base/failure.ts';
 import { realTime } from '../base/real-time.ts';
 import { NOT_JSON } from '../input/likely-mistakes.ts';
 import type { PagedRange } from '../read/paged-range.ts';
 import type { HoldingRange, StoreRange } from '../read/ranges.ts';
 import { backendOf } from '../store/backend.ts';
-import { isStateLost, stateLost, type HeldState } from '../store/held-state.ts';
+import type { HeldState } from '../store/held-state.ts';
 import type { KvStore } from '../store/kv-store.ts';
 import { PrefixedState } from '../views/prefixed-state.ts';
 import { isPrefixedView } from '../views/prefixed-store.ts';

@@ -2,7 +2,6 @@
  * One state of a store, which later writes do not change. A read of several steps takes place in one; see
  * `docs/internals/held-states.md`.
  */
-import { CodedError, errorCode } from '@htkv/state';
 
 import { unsupported } from '../base/failure.ts';
 import { BACKEND } from '../base/identity.ts';
@@ -13,11 +12,6 @@ import { BaseStore } from './base-store.ts';
 import type { StoreSupport } from './kv-store.ts';
 import type { LentReads } from './local-store.ts';
 
-const LOSSES: ReadonlySet<unknown> = new Set([
-  'ENGINE_SNAPSHOT_LOST',
-  'ENGINE_SNAPSHOT_DISPOSED',
-  'STORAGE_SNAPSHOT_REVOKED',
-]);
 const SUPPORTS: StoreSupport = {
   writes: false,
   ranges: true,
@@ -26,7 +20,7 @@ const SUPPORTS: StoreSupport = {
   systemKeys: false,
 };
 
-/** A store that only reads. Its entries expire by the time at which it was taken. Once it is lost, reads fail with {@link stateLost}. */
+/** A store that only reads. Its entries expire by the time at which it was taken. Once it is lost, reads fail with `stateLost`. */
 export abstract class HeldState extends BaseStore {
   readonly supports: StoreSupport = SUPPORTS;
   /** Set if its engine is in this thread. */
@@ -64,16 +58,3 @@ export abstract class HeldState extends BaseStore {
   }
 }
 
-export function stateLost(cause?: unknown): CodedError {
-  return new CodedError(
-    'ENGINE_SNAPSHOT_LOST',
-    'the snapshot from which this read was taking its results is no longer available; start the read again, ' +
-      'or read in pages: page() continues from its cursor, and a range from its last key with gt',
-    cause === undefined ? {} : { cause },
-  );
-}
-
-/** Whether a read of a held state has failed only because that state is gone. */
-export function isStateLost(error: unknown): boolean {
-  return LOSSES.has(errorCode(error));
-}

@@ -103,7 +103,7 @@ function routesOfSources(): string[] {
       const path = url!.replace('*', '{key}').replaceAll(/:(\w+)/g, '{$1}');
       return [method!.toLowerCase(), path] as const;
     });
-    const isForData = /^(kv|value|counter|range|tree|batch|watch|transfer)-/.test(name);
+    const isForData = /^(kv|value|counter|range|snapshot|tree|batch|watch|transfer)-/.test(name);
     return routes.flatMap(([method, path]) =>
       isForData && !path.startsWith('/admin/')
         ? [`${method} ${path}`, `${method} /ns/{namespace}${path}`]

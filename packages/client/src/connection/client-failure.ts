@@ -89,6 +89,11 @@ export function isForeign(error: unknown): error is CodedError {
   return error instanceof CodedError && error.code === 'CLIENT_NO_STORE';
 }
 
+/** Whether a request has reached another server than the one that holds its snapshot. */
+export function isMisdirected(error: unknown): boolean {
+  return error instanceof CodedError && error.details['status'] === 421;
+}
+
 /** A request that waits for a connection fails only by its timeout. A call that has waited for a watch to start has no cause. */
 function noteOnSilence(url: string, cause: unknown): string | undefined {
   return cause === undefined || membersOf(cause)['name'] === 'TimeoutError' ? watchNote(url) : undefined;

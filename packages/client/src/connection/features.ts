@@ -5,7 +5,7 @@ import { backOff, realTime } from '@htkv/store/internal';
 export type Feature = 'groups' | 'link-key';
 
 /** The routes whose responses have that header. */
-const ANNOUNCING = /^(?:batch|read)(?:\/|$)/;
+const ANNOUNCING = /^(?:batch|read)(?:[/?]|$)/;
 const SUSPENDED_MS_FIRST = 100;
 const SUSPENDED_MS_MAX = 60_000;
 

@@ -51,7 +51,7 @@ export class ServedLinks {
   ): Promise<LinksAndValue | undefined> {
     const { features, url } = this.#connection;
     const body = { ...bodyOf(range, prefix), key: toBase64(key), targetKeys: false };
-    if (features.has(url, 'link-key') !== true) return undefined;
+    if (features.has(url, 'link-key') === false) return undefined;
     // Any number of reads by key share two requests.
     if (range.gte !== undefined && range.gte === range.lte && !(await this.#isOnlyLookup())) return undefined;
     try {

@@ -12,6 +12,7 @@ import type { ServerOptions } from '../base/server-options.ts';
 import type { StoreEngines } from '../base/store-engines.ts';
 import type { ThreadPart } from '../counts/thread-part.ts';
 import type { TierCount } from '../counts/tier-count.ts';
+import type { HeldSnapshots } from '../data/held-snapshots.ts';
 import type { UserData } from '../data/user-data.ts';
 import type { RequestParts } from './request-parts.ts';
 import type { ServedTasks } from './served-tasks.ts';
@@ -35,6 +36,7 @@ export interface ServerContext {
   readonly bodies: RequestBodies;
   readonly asyncWrites: AsyncWrites;
   readonly parts: RequestParts;
+  readonly snapshots: HeldSnapshots;
   /**
    * Calls `end` when the server begins to stop, which waits for every response. Returns a function that
    * unsubscribes.

@@ -1,6 +1,8 @@
 /** Reads the entries of many keys, and stops as soon as they are too long for one response. */
-import type { Awaitable, Entry, RangeOptions } from '@htkv/engine';
-import { followLinks, whenReady, type Link } from '@htkv/store/internal';
+import { Buffer } from 'node:buffer';
+
+import type { Entry, KvStore, RangeOptions } from '@htkv/engine';
+import { collectInSlices, readInOneState } from '@htkv/store/internal';
 
 import { HttpFailure } from '../base/http-failure.ts';
 import type { ServedStore } from '../base/served-store.ts';
@@ -10,64 +12,93 @@ const VALUES_BYTES_MAX = 64 * 1024 * 1024;
 /** The number of concurrent asynchronous reads, such as those from a bucket. */
 const READS_AT_ONCE = 16;
 
-/** `hold` counts the bytes that were read, and may throw. Throws `SERVER_BODY_TOO_LARGE`. */
+export interface FoundLinks {
+  readonly links: readonly {
+    readonly key: Uint8Array;
+    readonly entry: Entry;
+    readonly target: Entry | undefined;
+  }[];
+  /** That of the additional key. */
+  readonly entry: Entry | undefined;
+}
+
+/** The entries of one state. `hold` counts the bytes that were read, and may throw. Throws `SERVER_BODY_TOO_LARGE`. */
 export async function readKeys(
   store: ServedStore,
   keys: readonly Uint8Array[],
   hold: (bytes: number) => void,
 ): Promise<(Entry | undefined)[]> {
+  const onBytes = withinLimit(hold, keys.length === 1);
   // A node of a cluster has to fetch some values, and sees to it that all are of one moment.
-  if (store.getEntries !== undefined) {
-    const onBytes = (total: number): void => {
-      if (total > VALUES_BYTES_MAX && keys.length > 1) throw tooLarge();
-      hold(total);
-    };
-    return store.getEntries(keys, { onBytes });
-  }
-  const entries: (Entry | undefined)[] = keys.map(() => undefined);
-  const unread = keys.entries();
-  let bytes = 0;
-  const readOn = async (): Promise<void> => {
-    for (const [index, key] of unread) {
-      if (bytes > VALUES_BYTES_MAX) return;
-      const read = store.getEntry(key);
-      // An engine returns synchronously, and no other request of this thread comes between its reads.
-      const entry = read instanceof Promise ? await read : read;
-      entries[index] = entry;
-      bytes += entry?.value.length ?? 0;
-      if (bytes <= VALUES_BYTES_MAX || keys.length === 1) hold(bytes);
-    }
-  };
-  await Promise.all(Array.from({ length: READS_AT_ONCE }, readOn));
-  if (bytes <= VALUES_BYTES_MAX || keys.length === 1) return entries;
-  throw tooLarge();
+  if (store.getEntries !== undefined) return store.getEntries(keys, { onBytes });
+  const read = (state: KvStore): Promise<(Entry | undefined)[]> => readEach(state, keys, onBytes);
+  return keys.length > 1 ? readInOneState(store, read) : read(store);
 }
 
-export interface FoundLinks {
-  readonly links: readonly Link[];
-  /** That of the additional key. */
-  readonly entry: Entry | undefined;
-}
-
-/** The same for the links of a range, their targets, and then `key`. A single link may be of any size. */
-export function readLinkedKeys(
+/** The same for the links of a range, their targets, and `key`. A single link may be of any size. */
+export async function readLinkedKeys(
   store: ServedStore,
   range: RangeOptions,
   prefix: Uint8Array,
   key: Uint8Array | undefined,
   hold: (bytes: number) => void,
-): Awaitable<FoundLinks> {
+): Promise<FoundLinks> {
+  const onBytes = withinLimit(hold, range.limit === 1);
+  return readInOneState(store, async (state) => {
+    if (state === store) throw linksRefused();
+    const listed = await collectInSlices(state.fullEntries(range));
+    const linkBytes = listed.reduce((sum, [, { value }]) => sum + value.length, 0);
+    onBytes(linkBytes);
+    const keys: Uint8Array[] = listed.map(([, { value }]) => Buffer.concat([prefix, value]));
+    if (key !== undefined) keys.push(key);
+    const found = await readEach(state, keys, (bytes) => onBytes(linkBytes + bytes));
+    const links = listed.map(([own, entry], at) => ({ key: own, entry, target: found[at] }));
+    return { links, entry: found[listed.length] };
+  });
+}
+
+/** `onBytes` gets the length of the values so far, and ends the read by throwing. */
+async function readEach(
+  state: KvStore,
+  keys: readonly Uint8Array[],
+  onBytes: (bytes: number) => void,
+): Promise<(Entry | undefined)[]> {
+  const entries: (Entry | undefined)[] = keys.map(() => undefined);
+  const unread = keys.entries();
   let bytes = 0;
-  const admit = ({ value }: Entry): void => {
-    bytes += value.length;
-    if (bytes > VALUES_BYTES_MAX && range.limit !== 1) throw tooLarge();
+  let hasFailed = false;
+  const readOn = async (): Promise<void> => {
+    try {
+      for (const [index, key] of unread) {
+        if (hasFailed) return;
+        const read = state.getEntry(key);
+        const entry = read instanceof Promise ? await read : read;
+        if (hasFailed) return;
+        entries[index] = entry;
+        onBytes((bytes += entry?.value.length ?? 0));
+      }
+    } catch (error) {
+      hasFailed = true;
+      throw error;
+    }
+  };
+  await Promise.all(Array.from({ length: Math.min(READS_AT_ONCE, keys.length) }, readOn));
+  return entries;
+}
+
+function withinLimit(hold: (bytes: number) => void, isSingle: boolean): (bytes: number) => void {
+  return (bytes) => {
+    if (bytes > VALUES_BYTES_MAX && !isSingle) throw tooLarge();
     hold(bytes);
   };
-  return whenReady(followLinks(store, range, prefix, admit), (links) =>
-    whenReady(key && store.getEntry(key), (entry) => {
-      if (entry !== undefined) admit(entry);
-      return { links, entry };
-    }),
+}
+
+/** Clients use the ordinary reads after a status below 500. */
+function linksRefused(): HttpFailure {
+  return new HttpFailure(
+    400,
+    'SERVER_NOT_SUPPORTED',
+    'the store behind this server cannot read links in one state; use /entries and /read',
   );
 }
 

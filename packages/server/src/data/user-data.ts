@@ -12,6 +12,7 @@ import type {
   Entry,
   ExpiryWatch,
   ExpiryWatchOptions,
+  KvStore,
   Position,
   RangeContent,
   RangeOptions,
@@ -21,14 +22,17 @@ import type {
 import { errorCode } from '@htkv/engine';
 import { isDamage } from '@htkv/engine/internal';
 import {
+  backendOf,
   checkRange,
   countInSlices,
   definedBounds,
   nextAttempt,
   optionsOf,
   PagedRange,
+  readInOneState,
   skipKeys,
   whenReady,
+  type HeldState,
 } from '@htkv/store/internal';
 import type { ColdHead } from '@htkv/tiering';
 import {
@@ -41,7 +45,7 @@ import {
 
 import { HttpFailure } from '../base/http-failure.ts';
 import type { ServedStore } from '../base/served-store.ts';
-import type { DurableReads } from './durable-reads.ts';
+import { HELD_READS, holdDurably, type Reads } from './durable-reads.ts';
 import { checkStamps, hasStamp, withSafeTimestamps, type Reach } from './given-stamps.ts';
 import type { HiddenKeys } from './hidden-keys.ts';
 import { settleImported } from './imported-folder.ts';
@@ -57,7 +61,7 @@ export interface ServedKeys {
   readonly store: ServedStore;
   /** Undefined if its values can have none. */
   readonly types: MediaTypes | undefined;
-  readonly reads: DurableReads;
+  readonly reads: Reads;
   readonly hidden: HiddenKeys;
   /** The highest version in the whole store, whose counter the namespaces share. */
   readonly latestVersion: () => number;
@@ -101,7 +105,7 @@ const RESERVED =
 export class UserData {
   readonly #store: ServedStore;
   readonly #types: MediaTypes | undefined;
-  readonly #reads: DurableReads;
+  readonly #reads: Reads;
   readonly #hidden: HiddenKeys;
   readonly #latestVersion: () => number;
   readonly #counting: object;
@@ -121,6 +125,26 @@ export class UserData {
     this.#counting = counting;
     this.#writer = writer;
     this.#permission = permission;
+  }
+
+  /** The same for all requests to the store, or to one namespace while it exists. */
+  get identity(): object {
+    return this.#store;
+  }
+
+  /** The present state, once it is on disk; undefined if the store holds none. The caller must release it. */
+  async holdState(): Promise<HeldState | undefined> {
+    return (await holdDurably(this.#reads, [this.#store]))[0];
+  }
+
+  /** The same keys in a state from {@link holdState}, without their media types. */
+  at(state: HeldState): UserData {
+    const keys = { hidden: this.#hidden, latestVersion: this.#latestVersion, counting: this.#counting };
+    return new UserData(
+      { ...keys, store: state, types: undefined, reads: HELD_READS },
+      this.#writer,
+      this.#permission,
+    );
   }
 
   /** A watch from here on misses no change that a later read does not show. Undefined where there is no such position. */
@@ -206,27 +230,21 @@ export class UserData {
   /** Entries with their values. The page ends before a damaged record, and fails if that is its first. */
   page(range: RangeOptions, options: PageOptions): Promise<Page<readonly [Uint8Array, Entry]>> {
     const sizeOf = ([, { value }]: readonly [Uint8Array, Entry]): number => value.length;
-    return this.#page(range, options, (part) => this.#store.fullEntries(part), sizeOf, isDamage);
+    return this.#page(range, options, (state, part) => state.fullEntries(part), sizeOf, isDamage);
   }
 
   /** Keys and versions. A key whose record is damaged has the version 0. */
   async keyPage(range: RangeOptions, options: PageOptions): Promise<Page<readonly [Uint8Array, number]>> {
-    const store = this.#store;
     try {
       return await this.#page(
         range,
         options,
-        (part) => store.versions(part),
+        (state, part) => state.versions(part),
         () => 0,
       );
     } catch (error) {
       if (!isDamage(error)) throw error;
-      return this.#page(
-        range,
-        options,
-        (part) => versionsPastDamage(store, part),
-        () => 0,
-      );
+      return this.#page(range, options, versionsPastDamage, () => 0);
     }
   }
 
@@ -265,9 +283,9 @@ export class UserData {
 
   count(range: RangeOptions): Promise<number> {
     this.requireRange('read', range);
-    return this.#reads.read(async () => {
-      // They begin together, so that they see one state.
-      const counts = this.#hidden.partsOf(range).map((part) => countInSlices(this.#store, part));
+    const parts = this.#hidden.partsOf(range);
+    return this.#inOneState(parts.length === 1, async (state) => {
+      const counts = parts.map((part) => countInSlices(state, part));
       return (await Promise.all(counts)).reduce((sum, count) => sum + count, 0);
     });
   }
@@ -401,17 +419,24 @@ export class UserData {
     return entry;
   }
 
+  /** `isOneCall` if `read` makes a single call, for which a store in another process may need no snapshot. */
+  #inOneState<Result>(isOneCall: boolean, read: (state: KvStore) => Promise<Result>): Promise<Result> {
+    const store = this.#store;
+    const isStable = isOneCall && backendOf(store).hasStableReads;
+    return this.#reads.read(() => (isStable ? read(store) : readInOneState(store, read)));
+  }
+
   #page<Item extends readonly [Uint8Array, unknown]>(
     range: RangeOptions,
     { limit, offset = 0, bytesMax }: PageOptions,
-    read: (part: RangeOptions) => AsyncIterable<Item>,
+    read: (state: KvStore, part: RangeOptions) => AsyncIterable<Item>,
     sizeOf: (item: Item) => number,
     endsPage?: (error: unknown) => boolean,
   ): Promise<Page<Item>> {
     this.requireRange('read', range);
     const parts = this.#hidden.partsOf(range);
     if (range.reverse === true) parts.reverse();
-    return this.#reads.read(async () => {
+    return this.#inOneState(parts.length === 1 && offset === 0, async (state) => {
       const items: Item[] = [];
       let bytes = 0;
       let isFull = false;
@@ -419,13 +444,13 @@ export class UserData {
       try {
         for (let part of parts) {
           if (toSkip > 0) {
-            const { count, last } = await skipKeys(this.#store, { ...part, limit: toSkip });
+            const { count, last } = await skipKeys(state, { ...part, limit: toSkip });
             toSkip -= count;
             if (last === undefined) continue;
             part = optionsOf(checkRange(part), Infinity, last);
           }
           // One item more than the page holds shows whether there is another page.
-          for await (const item of read({ ...part, limit: limit - items.length + 1 })) {
+          for await (const item of read(state, { ...part, limit: limit - items.length + 1 })) {
             const itemBytes = item[0].length + sizeOf(item);
             isFull = items.length === limit || (items.length > 0 && bytes + itemBytes > bytesMax);
             if (isFull) break;

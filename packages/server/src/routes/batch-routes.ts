@@ -2,6 +2,7 @@
 import { Buffer } from 'node:buffer';
 
 import type { ApplyOutcome, Commit, RangeContent } from '@htkv/engine';
+import { holdState } from '@htkv/store/internal';
 import { Type } from 'typebox';
 
 import { NeedsBarrier } from '../access/assumed-callers.ts';
@@ -19,6 +20,7 @@ import { entryPieces, JsonEntrySchema } from '../wire/json-entry.ts';
 import { listPieces } from '../wire/json-pieces.ts';
 import { RESULT_LINES, sendLines } from '../wire/result-lines.ts';
 import { DurabilitySchema, FailureSchema, sendPieces, type Durability } from './route-schemas.ts';
+import { dataAt, SnapshotParameter } from './snapshot-routes.ts';
 
 const COMMANDS_MAX = 10_000;
 const BATCHES_MAX = 1_000;
@@ -193,7 +195,7 @@ const LinksBody = Type.Object(
     targetKeys: Type.Optional(
       Type.Boolean({ description: 'With `false`, the keys of targets are left empty.' }),
     ),
-    key: Type.Optional(Type.String({ description: 'One more key, which is read after the links.' })),
+    key: Type.Optional(Type.String({ description: 'One more key to read.' })),
     encoding: Type.Optional(EncodingSchema),
   },
   { title: 'LinkRange', ...strict },
@@ -206,7 +208,7 @@ const LinksResponse = Type.Object(
           entry: JsonEntrySchema,
           target: Type.Union([JsonEntrySchema, Type.Null()], { description: '`null` for an absent key.' }),
           confirmed: Type.Boolean({
-            description: 'False if the entry may have changed before its target was read.',
+            description: 'Always true: the response shows one state.',
           }),
         },
         { title: 'Link' },
@@ -224,8 +226,13 @@ const sends = ['Htkv-Features'] as const;
 export function addBatchRoutes(server: HttpServer, context: ServerContext): void {
   const { store, dataFor, asyncWrites, parts, cluster } = context;
   const isBatch = compileBody(BatchBody);
+  const state = holdState(store);
+  state?.release();
   // The writes of a group need an `Idempotency-Key`.
-  const features = store.supports.systemKeys ? 'groups, link-key' : 'link-key';
+  const features = [
+    ...(store.supports.systemKeys ? ['groups'] : []),
+    ...(state === undefined ? [] : ['link-key']),
+  ].join(', ');
   server.addHook('onRequest', (_request, reply, done) => {
     void reply.header('htkv-features', features);
     done();
@@ -300,13 +307,14 @@ export function addBatchRoutes(server: HttpServer, context: ServerContext): void
       summary: 'Get the entries of several keys',
       needs: 'read',
       sends,
+      querystring: Type.Object({ snapshot: SnapshotParameter }),
       body: ReadBody,
       response: { 200: ReadResponse, '4xx': FailureSchema },
     },
     handler: async (request, reply) => {
       const { encoding } = request.body;
       const keys = request.body.keys.map((key) => bytesOfText(key, encoding));
-      const entries = await dataFor(request).getEntries(keys);
+      const entries = await dataAt(context, request, request.query.snapshot).getEntries(keys);
       return sendPieces(
         reply,
         listPieces('entries', entries, (entry, index) =>
@@ -413,13 +421,13 @@ function* linksPieces(
   encoding: ByteEncoding | undefined,
 ): Generator<string, void, undefined> {
   yield '{"links":[';
-  for (const [index, { key, entry, target, isConfirmed }] of links.entries()) {
+  for (const [index, { key, entry, target }] of links.entries()) {
     yield index === 0 ? '{"entry":' : ',{"entry":';
     yield* entryPieces(key, entry, encoding);
     yield ',"target":';
     const targetKey = Buffer.concat(prefix === undefined ? [] : [prefix, entry.value]);
     yield* target === undefined ? ['null'] : entryPieces(targetKey, target, encoding);
-    yield `,"confirmed":${isConfirmed}}`;
+    yield ',"confirmed":true}';
   }
   yield ']';
   if (extraKey !== undefined) {

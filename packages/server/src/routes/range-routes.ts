@@ -16,13 +16,14 @@ import {
   sendPieces,
   SequenceSchema,
 } from './route-schemas.ts';
+import { dataAt, SnapshotParameter } from './snapshot-routes.ts';
 
 const PAGE_ENTRIES = 100;
 const PAGE_ENTRIES_MAX = 10_000;
 /** A page has at most this many bytes of values, or one entry. */
 const PAGE_BYTES = 4 * 1024 * 1024;
 
-const PageQuery = rangeQuery({
+const PAGE_PARAMETERS = {
   limit: Type.Optional(
     Type.Integer({
       minimum: 1,
@@ -45,7 +46,9 @@ const PageQuery = rangeQuery({
     }),
   ),
   cursor: Type.Optional(Type.String({ description: 'The `cursor` from the previous page.' })),
-});
+};
+const PageQuery = rangeQuery({ ...PAGE_PARAMETERS, snapshot: SnapshotParameter });
+const PageRequest = rangeQuery(PAGE_PARAMETERS);
 const PageResponse = Type.Object(
   {
     entries: Type.Array(JsonEntrySchema),
@@ -54,16 +57,17 @@ const PageResponse = Type.Object(
   },
   { title: 'Page' },
 );
-const PageBody = Type.Unsafe<Type.Static<typeof PageQuery>>({ ...PageQuery, title: 'PageRequest' });
+const PageBody = Type.Unsafe<Type.Static<typeof PageRequest>>({ ...PageRequest, title: 'PageRequest' });
 const CountQuery = rangeQuery({
   limit: Type.Optional(Type.Integer({ minimum: 1, description: 'Counting stops at this number.' })),
+  snapshot: SnapshotParameter,
 });
 const CountResponse = Type.Object({ count: Type.Integer() }, { title: 'Count' });
 const DeletedResponse = Type.Object({ deleted: Type.Integer() }, { title: 'DeletedRange' });
 const ClearQuery = rangeQuery({ durability: Type.Optional(DurabilitySchema) });
 const tags = ['ranges'];
 
-export function addRangeRoutes(server: HttpServer, { dataFor }: ServerContext): void {
+export function addRangeRoutes(server: HttpServer, context: ServerContext): void {
   server.route({
     method: 'GET',
     url: '/entries',
@@ -72,12 +76,15 @@ export function addRangeRoutes(server: HttpServer, { dataFor }: ServerContext): 
       tags,
       summary: 'Read a range in key order, page by page',
       description:
-        'Cursors stay valid across writes. To follow later changes, watch ' +
-        'from the `sequence` of the first page.',
+        'Each page shows one state, and cursors stay valid across writes. To follow later changes, watch ' +
+        'from the `sequence` of the first page, or of the snapshot.',
       querystring: PageQuery,
       response: { 200: PageResponse, '4xx': FailureSchema },
     },
-    handler: async (request, reply) => sendPieces(reply, await pageOf(dataFor(request), request.query, true)),
+    handler: async (request, reply) => {
+      const { snapshot, ...query } = request.query;
+      return sendPieces(reply, await pageOf(dataAt(context, request, snapshot), query, true));
+    },
   });
 
   server.route({
@@ -88,11 +95,12 @@ export function addRangeRoutes(server: HttpServer, { dataFor }: ServerContext): 
       tags,
       summary: 'Read a page of a range whose bounds or cursor are too long for a URL',
       needs: 'read',
-      querystring: Type.Object({}, { additionalProperties: false }),
+      querystring: Type.Object({ snapshot: SnapshotParameter }, { additionalProperties: false }),
       body: PageBody,
       response: { 200: PageResponse, '4xx': FailureSchema },
     },
-    handler: async (request, reply) => sendPieces(reply, await pageOf(dataFor(request), request.body, false)),
+    handler: async (request, reply) =>
+      sendPieces(reply, await pageOf(dataAt(context, request, request.query.snapshot), request.body, false)),
   });
 
   server.route({
@@ -112,7 +120,7 @@ export function addRangeRoutes(server: HttpServer, { dataFor }: ServerContext): 
       const range = rangeOf(query);
       if (Object.keys(range).length === 0)
         throw invalidRequest('a prefix or range bound is required; use an empty prefix= to delete all keys');
-      return { deleted: await dataFor(request).clear(range, { durability }) };
+      return { deleted: await context.dataFor(request).clear(range, { durability }) };
     },
   });
 
@@ -128,9 +136,9 @@ export function addRangeRoutes(server: HttpServer, { dataFor }: ServerContext): 
       response: { 200: CountResponse, '4xx': FailureSchema },
     },
     handler: async (request, reply) => {
-      const data = dataFor(request);
+      const { limit, snapshot, ...query } = request.query;
+      const data = dataAt(context, request, snapshot);
       if (data.sequence !== undefined) void reply.header('htkv-sequence', data.sequence);
-      const { limit, ...query } = request.query;
       const count = await data.count({ ...rangeOf(query), ...(limit === undefined ? {} : { limit }) });
       // The limit holds for each part between hidden keys.
       return { count: Math.min(count, limit ?? count) };
@@ -140,7 +148,7 @@ export function addRangeRoutes(server: HttpServer, { dataFor }: ServerContext): 
 
 async function pageOf(
   data: UserData,
-  asked: Type.Static<typeof PageQuery>,
+  asked: Type.Static<typeof PageRequest>,
   isForUrl: boolean,
 ): Promise<Iterable<string>> {
   const { limit = PAGE_ENTRIES, reverse = false, values = true, offset, cursor, ...query } = asked;

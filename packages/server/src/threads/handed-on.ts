@@ -1,6 +1,6 @@
 /**
  * Forwards the requests that only the main thread can handle: those for namespaces, whose storage it has,
- * for server-wide statistics, and for administration. Other threads proxy them unchanged through a local
+ * for snapshots, for server-wide statistics, and for administration. Other threads proxy them unchanged through a local
  * socket, with backpressure in both directions.
  */
 import { Agent, createServer, request as sendRequest, type RequestListener, type Server } from 'node:http';
@@ -12,6 +12,9 @@ import type { ThreadPart } from '../counts/thread-part.ts';
 /** The routes for data outside of namespaces, which every thread handles. */
 const FOR_EVERY_THREAD =
   /^\/(?:kv|values|counters|entries|tree|count|batch|read|watch|export|import)(?:[/?]|$)/;
+
+/** These routes read from a snapshot if their query names one. */
+const MAY_HAVE_SNAPSHOT = /^\/(?:entries|count|read)\?/;
 
 /**
  * The header that carries the original sender, and proves that a thread of this server forwarded the request.
@@ -65,7 +68,8 @@ export function handOnTo({ socketPath, secret }: MainThread): NonNullable<Thread
     });
     further.once('response', (received) => {
       const { connection: _close, 'keep-alive': _time, ...others } = received.headers;
-      response.writeHead(received.statusCode ?? 500, others);
+      const { statusCode = 500 } = received;
+      response.writeHead(statusCode, statusCode === 421 ? { ...others, connection: 'close' } : others);
       pipeline(received, response, () => undefined);
     });
     // Drop the connection on failure, so that the client retries.
@@ -73,5 +77,11 @@ export function handOnTo({ socketPath, secret }: MainThread): NonNullable<Thread
     response.once('close', () => further.destroy());
     pipeline(request, further, () => undefined);
   };
-  return { isNeeded: (url) => !FOR_EVERY_THREAD.test(url), respond };
+  return { isNeeded: (url) => !FOR_EVERY_THREAD.test(url) || hasSnapshot(url), respond };
+}
+
+function hasSnapshot(url: string): boolean {
+  // The name of a parameter may be percent-encoded.
+  if (!MAY_HAVE_SNAPSHOT.test(url) || !/snapshot|%[67]/.test(url)) return false;
+  return new URLSearchParams(url.slice(url.indexOf('?'))).has('snapshot');
 }

@@ -7,6 +7,7 @@ import { Slices } from '../base/slices.ts';
 import { checkDefinedBounds } from '../input/likely-mistakes.ts';
 import type { RangeOptions } from '../input/range.ts';
 import { checkSubmitOptions, durabilityOf, type DurabilityOption } from '../input/write-options.ts';
+import { inPages } from '../read/in-pages.ts';
 import { clearInBatches, KEYS_PER_BATCH, type SubmitDeletes } from '../transaction/clear.ts';
 import type { KvStore } from './kv-store.ts';
 import { backendOf, commitTo, finishBeforeClose, type Backend } from './backend.ts';
@@ -43,7 +44,7 @@ async function* keysToClear(store: KvStore, range: RangeOptions | undefined): As
     compareBytes(key, other) * (reverse ? -1 : 1) > 0;
   let count = 0;
   let last: Uint8Array | undefined;
-  for await (const key of store.keys(range)) {
+  for await (const key of inPages(own, (page) => store.keys(page))) {
     if (last !== undefined && isBeyond(key, last)) return;
     if ((count += 1) === KEYS_PER_BATCH) {
       const [end] = await store.keys({ ...own, reverse: !reverse, limit: 1 }).toArray();

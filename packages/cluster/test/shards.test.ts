@@ -1,6 +1,7 @@
 /** Proves that long values stay with their owners and move by themselves, only as many as necessary, while clients write. */
 import type { ClusterStore } from '@htkv/cluster';
 import { utf8 } from '@htkv/state';
+import { holdState } from '@htkv/store/internal';
 import { expect, test } from 'vitest';
 
 import { Placement } from '../src/shards/placement.ts';
@@ -257,3 +258,20 @@ test('a temporary replica is not a member, and does not count for trimming', () 
     ]);
     await expectSame(a, temporary);
   }, SMALL_LOG));
+
+test('a held state fetches values from other nodes, and is lost if one of them has been replaced', () =>
+  simulate(async (cluster) => {
+    const stores = await cluster.openAll(['a', 'b'], { copies: 1 });
+    const [a, b] = stores;
+    const keys = await writeLongValues(a, 20);
+    await balanced(cluster, stores, keys, 1);
+    const [own, foreign] = [heldKeys(a, 'k')[0]!, heldKeys(b, 'k')[0]!];
+    await using state = holdState(a)!;
+    expect((await state.getMany(keys)).map(text)).toEqual(keys.map(longValue));
+    await a.put(own, 'new');
+    expect((await state.values().toArray()).map(text)).toEqual(keys.toSorted().map(longValue));
+    await a.put(foreign, 'new');
+    await b.get(foreign);
+    await expect(state.get(foreign)).rejects.toMatchObject({ code: 'ENGINE_SNAPSHOT_LOST' });
+    await expect(state.values().toArray()).rejects.toMatchObject({ code: 'ENGINE_SNAPSHOT_LOST' });
+  }));

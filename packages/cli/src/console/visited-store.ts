@@ -21,9 +21,19 @@ import {
   type StoreWatch,
   type WatchOptions,
 } from '@htkv/store';
-import { BACKEND, checkRange, optionsOf, PLAIN_BACKEND, type Backend } from '@htkv/store/internal';
+import {
+  BACKEND,
+  checkRange,
+  holdState,
+  optionsOf,
+  PLAIN_BACKEND,
+  stateLost,
+  ViewState,
+  type Backend,
+  type HeldState,
+} from '@htkv/store/internal';
 
-import type { DirectoryAccess } from './directory-access.ts';
+import type { DirectoryAccess, Source } from './directory-access.ts';
 
 export class VisitedStore extends BaseStore {
   readonly supports: StoreSupport = {
@@ -36,25 +46,35 @@ export class VisitedStore extends BaseStore {
   /** @internal */
   readonly [BACKEND]: Backend = {
     ...PLAIN_BACKEND,
+    holdState: () => {
+      const held = new HeldVisit(this.#access, this.#keysOf);
+      return new ViewState(new VisitedStore(this.#access, this.#keysOf, held), held);
+    },
     // Lets the console ask the application about its backup.
     backupPort: () => this.#access.latest && backupPortOf(this.#access.latest),
   };
   readonly #access: DirectoryAccess;
   readonly #keysOf: (store: KvStore) => KvStore;
+  readonly #held: HeldVisit | undefined;
 
   /** `keysOf` selects a space of system keys. */
-  constructor(access: DirectoryAccess, keysOf: (store: KvStore) => KvStore = (store) => store) {
+  constructor(
+    access: DirectoryAccess,
+    keysOf: (store: KvStore) => KvStore = (store) => store,
+    held?: HeldVisit,
+  ) {
     super();
     this.#access = access;
     this.#keysOf = keysOf;
+    this.#held = held;
   }
 
   getEntry(key: BytesLike): Promise<Entry | undefined> {
-    return this.#access.read((source) => this.#keysOf(source).getEntry(key));
+    return this.#read((keys) => keys.getEntry(key));
   }
 
   override count(range?: RangeOptions): Promise<number> {
-    return this.#access.read((source) => this.#keysOf(source).count(range));
+    return this.#read((keys) => keys.count(range));
   }
 
   fullEntries(range: RangeOptions = {}): StoreRange<[key: Uint8Array, entry: Entry]> {
@@ -99,20 +119,32 @@ export class VisitedStore extends BaseStore {
     return this.#access.close();
   }
 
-  /** If the source is replaced, continues after the last key in the new one. */
+  async #read<Result>(use: (keys: KvStore) => Result | Promise<Result>): Promise<Result> {
+    if (this.#held === undefined) return this.#access.read((source) => use(this.#keysOf(source)));
+    const { source, keys } = await this.#held.visit();
+    try {
+      return await use(keys);
+    } catch (error) {
+      this.#access.recover(source, error, 1);
+      throw stateLost(error);
+    }
+  }
+
+  /** If the source is replaced, continues after the last key in the new one. A held state is lost then. */
   #range<Item extends [Uint8Array, unknown]>(
     range: RangeOptions,
     read: (store: KvStore, rest: RangeOptions) => StoreRange<Item>,
   ): StoreRange<Item> {
-    const [access, keysOf] = [this.#access, this.#keysOf];
+    const [access, keysOf, held] = [this.#access, this.#keysOf, this.#held];
     async function* all(): AsyncGenerator<Item, void, undefined> {
       const checked = checkRange(range);
       let left = checked.limit;
       let last: Uint8Array | undefined;
       for (let attempt = 1; ; attempt += 1) {
-        const source = await access.source();
+        const visit = await held?.visit();
+        const source = visit?.source ?? (await access.source());
         try {
-          for await (const item of read(keysOf(source), optionsOf(checked, left, last))) {
+          for await (const item of read(visit?.keys ?? keysOf(source), optionsOf(checked, left, last))) {
             last = Uint8Array.from(item[0]);
             left -= 1;
             yield item;
@@ -120,9 +152,47 @@ export class VisitedStore extends BaseStore {
           return;
         } catch (error) {
           access.recover(source, error, attempt);
+          if (held !== undefined) throw stateLost(error);
         }
       }
     }
     return { [Symbol.asyncIterator]: all, toArray: () => Readable.from(all()).toArray() };
+  }
+}
+
+interface Visit {
+  readonly source: Source;
+  readonly keys: KvStore;
+}
+
+/** A state of the source that the first read finds. */
+class HeldVisit {
+  readonly #access: DirectoryAccess;
+  readonly #keysOf: (store: KvStore) => KvStore;
+  #visit: Promise<Visit> | undefined;
+  #state: HeldState | undefined;
+  #leave: (() => void) | undefined;
+  #isReleased = false;
+
+  constructor(access: DirectoryAccess, keysOf: (store: KvStore) => KvStore) {
+    this.#access = access;
+    this.#keysOf = keysOf;
+  }
+
+  visit(): Promise<Visit> {
+    return (this.#visit ??= this.#access.read((source) => {
+      if (this.#isReleased) throw stateLost();
+      const keys = this.#keysOf(source);
+      this.#state = holdState(keys);
+      this.#leave = this.#access.keep(source);
+      return { source, keys: this.#state ?? keys };
+    }));
+  }
+
+  release(): void {
+    if (this.#isReleased) return;
+    this.#isReleased = true;
+    this.#state?.release();
+    this.#leave?.();
   }
 }

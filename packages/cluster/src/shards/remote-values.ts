@@ -1,5 +1,7 @@
 /** Reads entries from the replica, and fetches the values that it has dropped from the nodes that hold them, or from the cold tier. */
 import type { Entry, RangeOptions } from '@htkv/engine';
+import type { EngineState } from '@htkv/engine/internal';
+import { stateLost } from '@htkv/store/internal';
 
 import { clusterFailure } from '../base/failure.ts';
 import { inParallel } from '../base/in-parallel.ts';
@@ -34,11 +36,11 @@ export class RemoteValues {
 
   /**
    * The entry with its value, fetched if necessary. Rejects with `CLUSTER_VALUE_UNAVAILABLE`, and with the
-   * errors of the cold tier.
+   * errors of the cold tier. In a `held` state, it rejects as a lost one if the value has been replaced and is gone.
    */
-  getEntry(key: Uint8Array): Entry | undefined | Promise<Entry | undefined> {
-    const stored = this.#node.replica.engine.getHeld(key);
-    if (stored?.outside === true) return this.#fetchEntry(key, stored, true);
+  getEntry(key: Uint8Array, held?: EngineState): Entry | undefined | Promise<Entry | undefined> {
+    const stored = (held?.reader ?? this.#node.replica.engine).getHeld(key);
+    if (stored?.outside === true) return this.#fetchEntry(key, stored, true, held);
     if (stored !== undefined) this.#offloaded.reader?.onRead(key, stored);
     return stored;
   }
@@ -92,11 +94,14 @@ export class RemoteValues {
   }
 
   /** The entries of a range. Values are fetched ahead of the reader. */
-  async *fullEntries(range: RangeOptions | undefined): AsyncGenerator<[Uint8Array, Entry], void, undefined> {
+  async *fullEntries(
+    range: RangeOptions | undefined,
+    held?: EngineState,
+  ): AsyncGenerator<[Uint8Array, Entry], void, undefined> {
     const ahead: Promise<[Uint8Array, Entry | undefined]>[] = [];
     const complete = async (key: Uint8Array, stored: Entry): Promise<[Uint8Array, Entry | undefined]> => [
       key,
-      stored.outside === true ? await this.#fetchEntry(key, stored, false) : stored,
+      stored.outside === true ? await this.#fetchEntry(key, stored, false, held) : stored,
     ];
     async function* release(keep: number): AsyncGenerator<[Uint8Array, Entry], void, undefined> {
       while (ahead.length > keep) {
@@ -104,7 +109,7 @@ export class RemoteValues {
         if (entry !== undefined) yield [key, entry];
       }
     }
-    for await (const [key, stored] of this.#node.replica.engine.heldEntries(range)) {
+    for await (const [key, stored] of (held?.reader ?? this.#node.replica.engine).heldEntries(range)) {
       if (ahead.length === 0 && stored.outside !== true) {
         yield [key, stored];
         continue;
@@ -161,9 +166,19 @@ export class RemoteValues {
     }
   }
 
-  async #fetchEntry(key: Uint8Array, stored: Entry, isByKey: boolean): Promise<Entry | undefined> {
+  async #fetchEntry(
+    key: Uint8Array,
+    stored: Entry,
+    isByKey: boolean,
+    held: EngineState | undefined,
+  ): Promise<Entry | undefined> {
     const value = await this.#valueOf(key, stored, isByKey);
-    return value === undefined ? this.getEntry(key) : withValue(stored, value);
+    if (value !== undefined) return withValue(stored, value);
+    const present = await this.getEntry(key);
+    // A value that has only moved keeps its version.
+    const isSame = present?.version === stored.version && present.timestamp === stored.timestamp;
+    if (held !== undefined && !isSame) throw stateLost();
+    return present;
   }
 
   /**

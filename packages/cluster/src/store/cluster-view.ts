@@ -23,7 +23,7 @@ import {
   type SyncStore,
   type WatchOptions,
 } from '@htkv/engine';
-import { isDamage, systemKeysOf } from '@htkv/engine/internal';
+import { isDamage, systemKeysOf, type EngineState } from '@htkv/engine/internal';
 import { checkKnownOptions, keyBytes } from '@htkv/store';
 import type { BatchCommand } from '@htkv/state';
 import { ArgumentTypeError, withOwnBytes } from '@htkv/state/internal';
@@ -34,17 +34,18 @@ import {
   commandFrom,
   commitCommand,
   countInSlices,
-  followLinks,
+  holdState,
   inMilliseconds,
   NOT_JSON,
   optionsOf,
   PrefixedStore,
   PLAIN_BACKEND,
   skipKeys,
+  stateLost,
+  ViewState,
   wholeOf,
   type Backend,
   type Clocked,
-  type Link,
   type ReplicatedKeys,
 } from '@htkv/store/internal';
 
@@ -84,6 +85,8 @@ export interface ClusterViewContext {
   readonly isLocal: boolean;
   /** The replica's system keys, if this is a view of system keys. */
   readonly systemKeys?: SyncStore | undefined;
+  /** Set if it reads one state. */
+  readonly held?: HeldReplica | undefined;
 }
 
 const SUPPORTS: StoreSupport = Object.freeze({
@@ -100,8 +103,8 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
   /** @internal */
   [BACKEND]: Backend = {
     ...PLAIN_BACKEND,
-    skip: (range) => this.#read(() => skipKeys(this.#keys, range), []),
-    links: (range, prefix) => this.#links(range, prefix),
+    skip: (range) => this.#read(() => skipKeys(this.#readKeys, range), []),
+    holdState: () => this.#holdState(),
   };
   readonly #context: ClusterViewContext;
   readonly #keys: SyncStore;
@@ -135,50 +138,54 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
     const { onBytes } = options;
     if (onBytes !== undefined && typeof onBytes !== 'function')
       throw new ArgumentTypeError('onBytes must be a function');
-    const { systemKeys, running } = this.#context;
+    const { systemKeys, running, held } = this.#context;
     const all = withOwnBytes(allKeyBytes(keys));
     return this.#read(
       () =>
-        systemKeys === undefined
+        systemKeys === undefined && held === undefined
           ? running.values.getEntries(all, onBytes)
-          : all.map((key) => systemKeys.getEntry(key)),
+          : Promise.all(all.map(async (key) => this.#entryOf(key))),
       all,
     );
   }
 
   override async has(key: BytesLike): Promise<boolean> {
     const bytes = withOwnBytes(keyBytes(key));
-    return this.#read(() => this.#keys.has(bytes), [bytes]);
+    return this.#read(() => this.#readKeys.has(bytes), [bytes]);
   }
 
   override async hasMany(keys: Iterable<BytesLike>): Promise<boolean[]> {
     const all = withOwnBytes(allKeyBytes(keys));
-    return this.#read(() => this.#keys.hasMany(all), all);
+    return this.#read(() => this.#readKeys.hasMany(all), all);
   }
 
   override async count(range?: RangeOptions): Promise<number> {
     checkRange(range);
     const own = withOwnBytes(range);
-    return this.#read(() => countInSlices(this.#keys, own), []);
+    return this.#read(() => countInSlices(this.#readKeys, own), []);
   }
 
   fullEntries(range?: RangeOptions): StoreRange<[key: Uint8Array, entry: Entry]> {
-    const { systemKeys, running } = this.#context;
-    return this.#range(range, (own) => systemKeys?.fullEntries(own) ?? running.values.fullEntries(own));
+    const { systemKeys, running, held } = this.#context;
+    return this.#range(range, (own) =>
+      systemKeys === undefined
+        ? running.values.fullEntries(own, held?.state)
+        : this.#readKeys.fullEntries(own),
+    );
   }
 
   override keys(range?: RangeOptions): StoreRange<Uint8Array> {
-    return this.#range(range, (own) => this.#keys.keys(own));
+    return this.#range(range, (own) => this.#readKeys.keys(own));
   }
 
   override versions(range?: RangeOptions): StoreRange<[key: Uint8Array, version: number]> {
-    return this.#range(range, (own) => this.#keys.versions(own));
+    return this.#range(range, (own) => this.#readKeys.versions(own));
   }
 
-  /** One barrier serves the links and their targets. */
-  async #links(range: RangeOptions, prefix: Uint8Array): Promise<Link[]> {
-    await this.#beforeRead();
-    return followLinks(new ClusterView({ ...this.#context, isLocal: true }), range, prefix);
+  /** One barrier serves all reads of the state. */
+  #holdState(): ViewState {
+    const held = new HeldReplica(() => this.#beforeRead(), this.#keys);
+    return new ViewState(new ClusterView({ ...this.#context, held }), held);
   }
 
   async commit(
@@ -293,9 +300,14 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
 
   /** Without `keys`, a repair was tried already, and this throws what the caller gets. */
   async #repair(damage: Error, keys: (() => readonly Uint8Array[]) | undefined): Promise<void> {
-    const { running, systemKeys } = this.#context;
+    const { running, systemKeys, held } = this.#context;
     try {
-      if (keys !== undefined) return await running.repairer.repair(keys(), systemKeys && true);
+      if (keys !== undefined) {
+        await running.repairer.repair(keys(), systemKeys && true);
+        // A held state keeps the damaged record.
+        if (held !== undefined) throw stateLost(damage);
+        return;
+      }
     } catch (error) {
       if (!isDamage(error)) throw error;
     } finally {
@@ -313,13 +325,22 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
   }
 
   #beforeRead(): Promise<void> | void {
-    const { running, isLocal } = this.#context;
-    return isLocal ? running.node.requireOpen() : running.node.beforeRead();
+    const { running, isLocal, held } = this.#context;
+    if (!isLocal && held === undefined) return running.node.beforeRead();
+    running.node.requireOpen();
+    return held?.taken;
+  }
+
+  /** What is read, after {@link #beforeRead}. */
+  get #readKeys(): KvStore {
+    return this.#context.held?.state ?? this.#keys;
   }
 
   #entryOf(key: Uint8Array): Awaitable<Entry | undefined> {
-    const { systemKeys, running } = this.#context;
-    return systemKeys === undefined ? running.values.getEntry(key) : systemKeys.getEntry(key);
+    const { systemKeys, running, held } = this.#context;
+    return systemKeys === undefined
+      ? running.values.getEntry(key, held?.state)
+      : this.#readKeys.getEntry(key);
   }
 
   /** Each iteration passes a barrier of its own. At damage, the next keys are repaired, and it continues after its last item. */
@@ -364,6 +385,33 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
         return all;
       },
     };
+  }
+}
+
+/** A state of the replica, which is taken once a barrier has passed. */
+class HeldReplica {
+  /** Undefined if there was no barrier. */
+  readonly taken: Promise<void> | undefined;
+  #state: EngineState | undefined;
+  #isReleased = false;
+
+  constructor(barrier: () => Promise<void> | void, keys: SyncStore) {
+    const take = (): void => {
+      if (!this.#isReleased) this.#state = holdState(keys) as EngineState;
+    };
+    const passed = barrier();
+    if (passed instanceof Promise) (this.taken = passed.then(take)).catch(() => undefined);
+    else take();
+  }
+
+  get state(): EngineState {
+    if (this.#state === undefined) throw stateLost();
+    return this.#state;
+  }
+
+  release(): void {
+    this.#isReleased = true;
+    this.#state?.release();
   }
 }
 

@@ -11,13 +11,20 @@ import {
   type StoreSupport,
   type StoreWatch,
 } from '@htkv/store';
-
-import type { SingleNodeEngine } from '../engine/single-node-engine.ts';
+import { BACKEND, holdState, PLAIN_BACKEND, ViewState, type Backend } from '@htkv/store/internal';
 
 export class DistantStore extends BaseStore {
-  readonly #engine: SingleNodeEngine;
+  /** @internal */
+  readonly [BACKEND]: Backend = {
+    ...PLAIN_BACKEND,
+    holdState: () => {
+      const state = holdState(this.#engine);
+      return state && new ViewState(new DistantStore(state), state);
+    },
+  };
+  readonly #engine: KvStore;
 
-  constructor(engine: SingleNodeEngine) {
+  constructor(engine: KvStore) {
     super();
     this.#engine = engine;
   }

@@ -27,11 +27,14 @@ import {
 } from '@htkv/state/internal';
 import {
   BACKEND,
+  backendOf,
   commitCommand,
   countInSlices,
   durabilityOf,
   givenContextOf,
   hasMembers,
+  holdState,
+  isPrefixedView,
   mayBeRefused,
   NAMESPACE_KEYS,
   PLAIN_BACKEND,
@@ -83,6 +86,11 @@ export class LimitedStore extends BaseStore implements Pick<TierCalls, 'coldHead
   readonly [BACKEND]: Backend = {
     ...PLAIN_BACKEND,
     namespace: () => ({ name: this.#name, parent: this.#context.space.parent }),
+    unsynced: () => {
+      const { store } = this.#context.space;
+      return backendOf(isPrefixedView(store) ? store.whole.store : store).unsynced();
+    },
+    holdState: () => holdState(this.#store),
     skip: async (range) => skipKeys(this.#store, range),
   };
   readonly #name: string;

@@ -5,7 +5,7 @@
 import type { ClusterStore } from '@htkv/cluster';
 import type { KvStore, SingleNodeEngine, StoreSupport } from '@htkv/engine';
 import { BaseStore } from '@htkv/store';
-import { BACKEND, hasMembers, PLAIN_BACKEND, skipKeys, type Backend } from '@htkv/store/internal';
+import { BACKEND, hasMembers, holdState, PLAIN_BACKEND, skipKeys, type Backend } from '@htkv/store/internal';
 import type { TieredStore } from '@htkv/tiering';
 
 import type { ServedStore } from '../base/served-store.ts';
@@ -35,6 +35,7 @@ export class NodeStore extends BaseStore implements ServedStore {
   /** @internal */
   readonly [BACKEND]: Backend = {
     ...PLAIN_BACKEND,
+    holdState: () => holdState(this.#local),
     skip: (range) => skipKeys(this.#local, range),
   };
   readonly #cluster: ClusterStore;

@@ -2,8 +2,9 @@
 import type { Awaitable, KvStore, RangeOptions } from '@htkv/engine';
 import { compareBytes, type Entry } from '@htkv/state';
 import { equalBytes } from '@htkv/state/internal';
-import { wait, type RangePage, type Steps } from '@htkv/store/internal';
+import { wait, whenReady, type RangePage, type Steps } from '@htkv/store/internal';
 
+import type { Patch } from '../commit/missing-writes.ts';
 import type { Shard } from '../shard/shard.ts';
 
 /** What is read of each key of a store. */
@@ -36,7 +37,55 @@ export const fullPairs: ReadPairs<Entry> = (store, range) => {
   return pairs;
 };
 
-export type MergedPart<Content> = RangePage<[key: Uint8Array, content: Content]>;
+type MergedPart<Content> = RangePage<[key: Uint8Array, content: Content]>;
+
+/** What a range yields: how its content is read from a store, and from the entry of a write that the store lacks. */
+export interface Listing<Content, Item> {
+  readonly read: ReadPairs<Content>;
+  readonly contentOf: (entry: Entry) => Content;
+  readonly toItem: (pair: [key: Uint8Array, content: Content]) => Item;
+}
+
+/** The keys of a shard, and the writes that it lacks. */
+export interface ListedShard {
+  readonly store: KvStore;
+  readonly patch?: Patch | undefined;
+}
+
+/** Unlike their versions, keys can be listed past a damaged record. */
+export const KEYS: Listing<undefined, Uint8Array> = {
+  read: (store, range) =>
+    whenReady(store.keys(range).toArray(), (keys) => keys.map((key) => [key, undefined])),
+  contentOf: () => undefined,
+  toItem: ([key]) => key,
+};
+export const VERSIONS: Listing<number, [key: Uint8Array, version: number]> = {
+  read: versionPairs,
+  contentOf: ({ version }) => version,
+  toItem: (pair) => pair,
+};
+export const FULL_ENTRIES: Listing<Entry, [key: Uint8Array, entry: Entry]> = {
+  read: fullPairs,
+  contentOf: (entry) => entry,
+  toItem: (pair) => pair,
+};
+
+/** {@link readPart} with the missing writes, which expire by `now`. */
+export function* readListed<Content, Item>(
+  shards: readonly ListedShard[],
+  { read, contentOf, toItem }: Listing<Content, Item>,
+  range: RangeOptions,
+  now: () => number,
+): Steps<RangePage<Item>> {
+  const { items, last } = yield* readPart(shards, read, range, ({ patch }, pairs) => {
+    if (patch === undefined) return pairs;
+    const added = patch.entries(range, now());
+    return pairs
+      .filter(([key]) => !patch.has(key))
+      .concat(added.map(([key, entry]): [Uint8Array, Content] => [key, contentOf(entry)]));
+  });
+  return { items: items.map(toItem), last };
+}
 
 /** All keys between the bounds, in ascending order. O(range). */
 export function* readMerged<Content>(
@@ -58,11 +107,11 @@ export function* readMerged<Content>(
  * then a key that is present all the time is found in one of the two, or in both, and returned once. `patched` replaces the pairs
  * of a shard, in any order.
  */
-export function* readPart<Content>(
-  shards: readonly Shard[],
+function* readPart<Content>(
+  shards: readonly ListedShard[],
   read: ReadPairs<Content>,
   range: RangeOptions,
-  patched?: (shard: Shard, pairs: Pairs<Content>) => Pairs<Content>,
+  patched?: (shard: ListedShard, pairs: Pairs<Content>) => Pairs<Content>,
 ): Steps<MergedPart<Content>> {
   const { reverse = false, limit = Number.POSITIVE_INFINITY } = range;
   const most = Math.min(KEYS_PER_PART, limit);

@@ -26,15 +26,22 @@ import {
   type StoreWatch,
   type WatchOptions,
 } from '@htkv/engine';
+import type { EngineState } from '@htkv/engine/internal';
 import { keyBytes } from '@htkv/store';
 import { withOwnBytes } from '@htkv/state/internal';
 import {
   allKeyBytes,
   BACKEND,
   countInSlices,
+  holdState,
+  isPrefixedView,
   PLAIN_BACKEND,
+  PrefixedStore,
   skipKeys,
+  stateLost,
+  ViewState,
   type Backend,
+  type HeldState,
   type SkippedRange,
 } from '@htkv/store/internal';
 
@@ -67,23 +74,31 @@ export interface TieredViewContext extends TierContext {
   readonly onColdRead: (stored: LocatedEntry, value: Uint8Array) => void;
 }
 
+/** The entries of a held state as they are stored. An engine's state can also list them; that of shards cannot. */
+type StoredState = Pick<EngineState['reader'], 'getHeld'> &
+  Partial<Pick<EngineState['reader'], 'heldEntries'>>;
+
 export class TieredView extends BaseStore {
   /** @internal */
   readonly [BACKEND]: Backend = {
     ...PLAIN_BACKEND,
+    holdState: () => this.#holdState(),
     skip: (range) => this.#skip(range),
   };
   readonly #context: TieredViewContext;
   readonly #store: KvStore;
   /** The store whose engines have the entries: `#store`, or the replica of a cluster, which reads offloaded values itself. */
   readonly #local: KvStore;
+  /** Set if `#store` is a held state of `#local`. */
+  readonly #held: StoredState | undefined;
 
   /** @internal */
-  constructor(context: TieredViewContext, store: KvStore, local: KvStore = store) {
+  constructor(context: TieredViewContext, store: KvStore, local: KvStore = store, held?: StoredState) {
     super();
     this.#context = context;
     this.#store = store;
     this.#local = local;
+    this.#held = held;
   }
 
   get supports(): StoreSupport {
@@ -127,13 +142,10 @@ export class TieredView extends BaseStore {
     try {
       return await this.#store.getMany(all);
     } catch (error) {
-      if (this.#local !== this.#store) throw error;
+      if (this.#isCluster) throw error;
       // Some values are offloaded. For any other error, the reads below throw it again.
     }
-    const stored = all.map((key): [Uint8Array, Entry | undefined] => [
-      key,
-      findStored(this.#store, key)?.entry,
-    ]);
+    const stored = all.map((key): [Uint8Array, Entry | undefined] => [key, this.#stored(key)]);
     return (await this.#valuesOf(stored)).map((entry) => entry?.value);
   }
 
@@ -172,6 +184,27 @@ export class TieredView extends BaseStore {
   override async count(range?: RangeOptions): Promise<number> {
     this.#requireOpen();
     return countInSlices(this.#store, range);
+  }
+
+  #holdState(): HeldState | undefined {
+    this.#requireOpen();
+    const store = this.#store;
+    if (this.#isCluster) return holdState(store);
+    if (isPrefixedView(store))
+      return holdState(new PrefixedStore(new TieredView(this.#context, store.whole.store), store.whole.keys));
+    const state = holdState(store) as EngineState | (HeldState & StoredState) | undefined;
+    if (state === undefined) return undefined;
+    const stored = 'reader' in state ? state.reader : state;
+    return new ViewState(new TieredView(this.#context, state, store, stored), state);
+  }
+
+  get #isCluster(): boolean {
+    return this.#local !== this.#store && this.#held === undefined;
+  }
+
+  /** With a pointer for an offloaded value. */
+  #stored(key: Uint8Array): Entry | undefined {
+    return this.#held === undefined ? findStored(this.#local, key)?.entry : this.#held.getHeld(key);
   }
 
   async #skip(range: RangeOptions): Promise<SkippedRange> {
@@ -219,8 +252,10 @@ export class TieredView extends BaseStore {
     toItem: (key: Uint8Array, entry: Entry) => Each,
   ): StoreRange<Each> {
     this.#requireOpen();
-    const isCluster = this.#local !== this.#store;
-    const stored = isCluster ? undefined : storedRange(this.#store, range);
+    const isCluster = this.#isCluster;
+    const stored = isCluster
+      ? undefined
+      : (this.#held?.heldEntries?.(range) ?? storedRange(this.#store, range));
     const keys = this.#store.keys(range);
     const ofCluster = isCluster ? this.#store.fullEntries(range) : undefined;
     const source = {
@@ -239,25 +274,27 @@ export class TieredView extends BaseStore {
   /** The entries of keys that several engines have. */
   async *#storedItemsOf(keys: StoreRange<Uint8Array>): AsyncGenerator<StoredItem[], void, undefined> {
     for await (const key of keys) {
-      const stored = findStored(this.#store, key);
-      if (stored !== undefined) yield [[key, stored.entry]];
+      const stored = this.#stored(key);
+      if (stored !== undefined) yield [[key, stored]];
     }
   }
 
   /** The slow path after the store has thrown: reads an offloaded value, or throws the same error again. */
   #storedEntry(key: BytesLike): Awaitable<Entry | undefined> {
     const bytes = withOwnBytes(keyBytes(key));
-    const stored = findStored(this.#local, bytes);
-    return stored?.entry.outside === true ? this.#coldEntry(bytes, stored) : stored?.entry;
+    const stored = this.#stored(bytes);
+    return stored?.outside === true ? this.#coldEntry(bytes, stored) : stored;
   }
 
-  async #coldEntry(key: Uint8Array, stored: LocatedEntry): Promise<Entry | undefined> {
-    const [entry] = await this.#valuesOf([[key, stored.entry]]);
-    if (entry?.version === stored.entry.version) this.#context.onColdRead(stored, entry.value);
+  async #coldEntry(key: Uint8Array, stored: Entry): Promise<Entry | undefined> {
+    const present = findStored(this.#local, key);
+    const [entry] = await this.#valuesOf([[key, stored]]);
+    if (present?.entry.outside === true && entry?.version === present.entry.version)
+      this.#context.onColdRead(present, entry.value);
     return entry;
   }
 
-  /** The entries with their values. One whose object is gone was moved meanwhile, and is read again. */
+  /** The entries with their values. One whose object is gone was moved meanwhile, and is read again; if it was replaced, a held state is lost. */
   async #valuesOf(
     stored: readonly (readonly [Uint8Array, Entry | undefined])[],
   ): Promise<(Entry | undefined)[]> {
@@ -280,7 +317,13 @@ export class TieredView extends BaseStore {
         if (errorCode(error) !== 'TIERING_OBJECT_MISSING' || attempt === ATTEMPTS_MAX)
           throw this.#failed(error);
         const before = cold.map((index) => entries[index]!.value);
-        for (const index of cold) entries[index] = findStored(this.#store, stored[index]![0])?.entry;
+        for (const index of cold) {
+          const [key, first] = stored[index]!;
+          const present = findStored(this.#local, key)?.entry;
+          const isMoved = present?.version === first!.version && present.timestamp === first!.timestamp;
+          if (this.#held !== undefined && !isMoved) throw stateLost(error);
+          entries[index] = present;
+        }
         const isSame = cold.every((index, at) => {
           const entry = entries[index];
           return entry?.outside === true && Buffer.compare(entry.value, before[at]!) === 0;

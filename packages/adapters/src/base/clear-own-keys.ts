@@ -1,11 +1,12 @@
 /** The `clear` of all adapters: that of a store, without the keys that the library maintains. */
-import type { DurabilityOption, KvStore, RangeOptions, StoreRange } from '@htkv/store';
+import type { DurabilityOption, KvStore, RangeOptions } from '@htkv/store';
 import {
   backendOf,
   checkSubmitOptions,
   clearAtOnce,
   clearInBatches,
   finishBeforeClose,
+  inPages,
   isPrefixedView,
   run,
   type Steps,
@@ -23,14 +24,22 @@ export async function clearOwnKeys(
 ): Promise<void> {
   checkSubmitOptions(options);
   // Forwards where the order does not matter, so that indexes come before their documents.
-  const keys = listing.keys({ ...bounds, reverse: reverse === true && Number.isFinite(limit) });
+  const range = { ...bounds, reverse: reverse === true && Number.isFinite(limit) };
+  const keys = listing.keys(range);
   if (limit === 0) return;
   const own = new OwnKeys(store);
   const submit: SubmitDeletes = (deletes) => store.submitBatch(deletes, { ...options, atomic: 'perItem' });
   const whole = isPrefixedView(store) ? store.whole.store : store;
   const steps = store.supports.synchronous
     ? clearSynchronous(() => selectNow(keys as unknown as Iterable<Uint8Array>, own, limit), submit, whole)
-    : clearInBatches(select(keys, own, limit), submit);
+    : clearInBatches(
+        select(
+          inPages(range, (page) => listing.keys(page)),
+          own,
+          limit,
+        ),
+        submit,
+      );
   await finishBeforeClose(whole, run(steps));
 }
 
@@ -56,7 +65,7 @@ function* selectNow(keys: Iterable<Uint8Array>, own: OwnKeys, limit: number): Ge
 }
 
 async function* select(
-  keys: StoreRange<Uint8Array>,
+  keys: AsyncIterable<Uint8Array>,
   own: OwnKeys,
   limit: number,
 ): AsyncGenerator<Uint8Array> {

@@ -2,7 +2,7 @@
 import { Buffer } from 'node:buffer';
 import type { KvStore, SingleInput } from '@htkv/engine';
 import { firstForm, joinBytes } from '@htkv/state/internal';
-import { AUTH_KEY_RANGES, clockOf, MEDIA_TYPE_KEYS } from '@htkv/store/internal';
+import { AUTH_KEY_RANGES, clockOf, inPages, MEDIA_TYPE_KEYS } from '@htkv/store/internal';
 
 import { scopeOf } from './scope.ts';
 import { replacedFolders } from './whole-folders.ts';
@@ -59,7 +59,8 @@ export async function copyRange(
     }
   }
   async function* others(): AsyncGenerator<{ readonly type: 'delete'; readonly key: Uint8Array }> {
-    for await (const key of deleteOthers || isReplaced !== undefined ? target.keys({ prefix }) : []) {
+    if (!deleteOthers && isReplaced === undefined) return;
+    for await (const key of inPages({ prefix }, (page) => target.keys(page))) {
       if (isReplaced?.(key) === false || isOfAuth(key)) continue;
       if (!(await isRestored(key))) yield { type: 'delete', key };
     }

@@ -2,8 +2,9 @@
 import { createReadStream } from 'node:fs';
 
 import type { Command } from 'commander';
-import { SingleNodeEngine, type Entry, type KvStore, type RangeOptions } from '@htkv/engine';
+import { CodedError, SingleNodeEngine, type Entry, type KvStore, type RangeOptions } from '@htkv/engine';
 import { catchDamage, keysOutOfOrder } from '@htkv/engine/internal';
+import { isStateLost, loopInOneState } from '@htkv/store/internal';
 import { NO_BUCKET } from '@htkv/tiering/internal';
 import { COUNTER_KEY, entriesPastLoss, withCounter, type EntrySource } from '@htkv/transfer/internal';
 
@@ -86,7 +87,7 @@ export const addExport: CommandDefinition = (program, context) => {
     .description(
       'Export entries in key order, in a format that import can read. All formats except CSV include ' +
         'versions and timestamps. Namespaces are not exported; use backup or copy for those.\n\nThe store can be ' +
-        'in use. An export from a directory is a point-in-time snapshot; an export with --url is not. ' +
+        'in use: an export is a point-in-time snapshot. It fails if that is lost, as when a server restarts. ' +
         'Offloaded values are read from the bucket in S3_BUCKET (see htkvctl help tier status). ' +
         'Unreadable keys are skipped and listed, and the command fails after exporting the rest.',
     )
@@ -95,7 +96,7 @@ export const addExport: CommandDefinition = (program, context) => {
       '-o, --output <file>',
       'file to create, gzipped if its name ends in .gz (default: standard output)',
     )
-    .option('--resume', 'continue an interrupted export to the same file')
+    .option('--resume', 'continue an interrupted export to the same file, from a new snapshot')
     .option('--places', 'write where each offloaded value is stored, instead of the value (JSON only)')
     .option('--skip-damaged', 'succeed even if some keys are unreadable; they are still listed')
     .addOption(jsonOption('{"entries":7} after writing the --output file'))
@@ -282,6 +283,25 @@ async function* exportedEntries(
   for await (const pair of entriesPastLoss(store, range, lost)) if (!lost.endsApiKey(pair[0])) yield pair;
 }
 
+/** The same from one state of a server or of PostgreSQL. */
+async function* entriesOfOneState(
+  store: KvStore,
+  range: RangeOptions,
+  lost: ExportLosses,
+): ReturnType<typeof exportedEntries> {
+  try {
+    yield* loopInOneState(store, (state) => exportedEntries(state, range, lost));
+  } catch (error) {
+    if (!isStateLost(error)) throw error;
+    throw new CodedError(
+      'ENGINE_SNAPSHOT_LOST',
+      'the export is incomplete, because its snapshot is no longer available; ' +
+        'export again, or continue from the present state with --resume',
+      { cause: error },
+    );
+  }
+}
+
 /** Returns how many entries were written. */
 async function writeAll(
   context: CommandContext,
@@ -298,14 +318,13 @@ async function writeAll(
   let isCounterUnknown = false;
   try {
     const write = async (
-      store: EntrySource,
+      found: ReturnType<typeof exportedEntries>,
       total: number | undefined,
       counter: number,
       cut: readonly string[] | undefined,
     ): Promise<void> => {
       const target = openTarget();
       const mayAdd = isWithin(range, COUNTER_KEY) || options.begun?.lastKey !== undefined;
-      const found = exportedEntries(store, range, options.lost);
       const entries = cut === undefined ? found : withOrdinals(found, cut, options.begun?.lastMember);
       for await (const entry of withCounter(entries, counter, mayAdd)) {
         if (signal.aborted) break;
@@ -334,7 +353,12 @@ async function writeAll(
               () => foldersCutBy(store, options.range),
               () => undefined,
             );
-      await withValues(context, store, options, (all) => write(all, total, missing, cut));
+      // A directory is opened as of one moment.
+      const entriesOf = (all: EntrySource) =>
+        store instanceof SingleNodeEngine
+          ? exportedEntries(all, range, lost)
+          : entriesOfOneState(store, range, lost);
+      await withValues(context, store, options, (all) => write(entriesOf(all), total, missing, cut));
       // A server says it with its responses.
       lost.uncertainUpToVersion ??= store.supports.uncertainUpToVersion;
       if (engine !== undefined && isWhole && range.gt === undefined && !signal.aborted) {

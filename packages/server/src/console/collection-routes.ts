@@ -89,29 +89,30 @@ export function addCollectionRoutes(server: HttpServer, { dataFor, tasks }: Serv
     method: 'GET',
     url: '/console/documents',
     schema: { hide: true, querystring: PageQuery },
-    handler: async (request) => {
-      const { name, index: indexName, match, order, cursor } = request.query;
-      const data = dataFor(request);
-      const collection = new StoredCollection(name);
-      data.requireRange('read', { prefix: collection.prefix });
-      const store = new RequestStore(data, 'read');
-      const index = indexName === undefined ? undefined : await collection.index(store, indexName);
-      if (indexName !== undefined && index === undefined)
-        throw invalidRequest(
-          `the collection ${JSON.stringify(name)} has no index ${JSON.stringify(indexName)}; reload the page to see its indexes`,
-        );
-      const prefix =
-        match === undefined ? (index ?? collection).prefix : await collection.prefixFor(store, match, index);
-      if (prefix === undefined) return { items: [] };
-      return rangePage(data, { prefix, reverse: order === 'descending' }, cursor, async (key, entry) => {
-        if (index === undefined) return collection.decode(key, entry, ROW_BYTES_MAX);
-        const documentKey = Buffer.concat([collection.prefix, entry.value]);
-        // The document may have been deleted since the page of entries was read.
-        const document = await store.getEntry(documentKey);
-        const term = collection.termOf(index, key, entry.value);
-        return document && { ...collection.decode(documentKey, document, ROW_BYTES_MAX), term };
-      });
-    },
+    handler: async (request) =>
+      dataFor(request).inOneState(async (data) => {
+        const { name, index: indexName, match, order, cursor } = request.query;
+        const collection = new StoredCollection(name);
+        data.requireRange('read', { prefix: collection.prefix });
+        const store = new RequestStore(data, 'read');
+        const index = indexName === undefined ? undefined : await collection.index(store, indexName);
+        if (indexName !== undefined && index === undefined)
+          throw invalidRequest(
+            `the collection ${JSON.stringify(name)} has no index ${JSON.stringify(indexName)}; reload the page to see its indexes`,
+          );
+        const prefix =
+          match === undefined
+            ? (index ?? collection).prefix
+            : await collection.prefixFor(store, match, index);
+        if (prefix === undefined) return { items: [] };
+        return rangePage(data, { prefix, reverse: order === 'descending' }, cursor, async (key, entry) => {
+          if (index === undefined) return collection.decode(key, entry, ROW_BYTES_MAX);
+          const documentKey = Buffer.concat([collection.prefix, entry.value]);
+          const document = await store.getEntry(documentKey);
+          const term = collection.termOf(index, key, entry.value);
+          return document && { ...collection.decode(documentKey, document, ROW_BYTES_MAX), term };
+        });
+      }),
   });
 
   server.route({

@@ -40,7 +40,7 @@ export async function holdDurably(
         states.push(state);
         // A state in another process is certain to be taken only once a read has returned.
         const taken = whenReady(state && whenStateIsDurable(store), () => state?.has(ANY_KEY));
-        if (taken instanceof Promise) await taken;
+        if (taken instanceof Promise) await taken.catch(ignoreForbidden);
       }
     });
     return states;
@@ -48,6 +48,11 @@ export async function holdDurably(
     release();
     throw error;
   }
+}
+
+/** The served store may be a client whose token covers only some keys. Its state is taken all the same. */
+function ignoreForbidden(error: unknown): void {
+  if (errorCode(error) !== 'SERVER_FORBIDDEN') throw error;
 }
 
 export class DurableReads implements Reads {

@@ -5,7 +5,7 @@
  */
 import type { Awaitable, Commit, Entry, KvStore, RangeOptions, SingleInput } from '@htkv/engine';
 import { catchDamage } from '@htkv/engine/internal';
-import { firstForm } from '@htkv/store/internal';
+import { firstForm, whenReady } from '@htkv/store/internal';
 
 import { canHaveType, MEDIA_TYPES } from './system-keys.ts';
 
@@ -22,20 +22,38 @@ const decoder = new TextDecoder();
 export class MediaTypes {
   /** A read would ask other nodes, and damage is that of one replica. */
   readonly #isReplicated: boolean;
+  readonly #store: KvStore;
   readonly #records: KvStore;
+  /** See {@link at}. */
+  readonly #earlier: KvStore | undefined;
 
-  constructor(store: KvStore) {
+  constructor(store: KvStore, records: KvStore = store.system(MEDIA_TYPES), earlier?: KvStore) {
     this.#isReplicated = store.supports.replicated === true;
-    this.#records = store.system(MEDIA_TYPES);
+    this.#store = store;
+    this.#records = records;
+    this.#earlier = earlier;
+  }
+
+  get records(): KvStore {
+    return this.#records;
+  }
+
+  /**
+   * The types of a held state of the values. No state covers both, so these are states of {@link records} from just after and just
+   * before it. A type that was replaced in between is found in the earlier one.
+   */
+  at(later: KvStore, earlier: KvStore): MediaTypes {
+    return new MediaTypes(this.#store, later, earlier);
   }
 
   /** The type of the value that has `version`, or {@link REPLACED}. */
   of(key: Uint8Array, version: number): Awaitable<FoundType> {
     if (!canHaveType(key)) return undefined;
-    const record = this.#records.getEntry(key);
-    return record instanceof Promise
-      ? record.then((found) => typeIn(found, version))
-      : typeIn(record, version);
+    return whenReady(this.#records.getEntry(key), (record): Awaitable<FoundType> => {
+      const type = typeIn(record, version);
+      if (type !== REPLACED || this.#earlier === undefined) return type;
+      return whenReady(this.#earlier.getEntry(key), (earlier) => typeIn(earlier, version));
+    });
   }
 
   /**

@@ -137,14 +137,15 @@ export class UserData {
     return (await holdDurably(this.#reads, [this.#store]))[0];
   }
 
-  /** The same keys in a state from {@link holdState}, without their media types. */
-  at(state: HeldState): UserData {
+  /** The same keys in a state from {@link holdState}, with the media types of the same time, or none. */
+  at(state: KvStore, types?: MediaTypes): UserData {
     const keys = { hidden: this.#hidden, latestVersion: this.#latestVersion, counting: this.#counting };
-    return new UserData(
-      { ...keys, store: state, types: undefined, reads: HELD_READS },
-      this.#writer,
-      this.#permission,
-    );
+    return new UserData({ ...keys, store: state, types, reads: HELD_READS }, this.#writer, this.#permission);
+  }
+
+  /** The result of several reads of one state. `read` is called again if that is lost. */
+  inOneState<Result>(read: (data: UserData) => Promise<Result>): Promise<Result> {
+    return this.#inOneState(false, (state) => read(state === this.#store ? this : this.at(state)));
   }
 
   /** A watch from here on misses no change that a later read does not show. Undefined where there is no such position. */
@@ -249,10 +250,27 @@ export class UserData {
   }
 
   /**
-   * All entries of a range with their media types, each once it is on disk. Keys whose values are lost go to `lost`. `beforePage`
-   * may end them by throwing.
+   * All entries of a range in one state, with their media types. Keys whose values are lost go to `lost`. `beforePage` may end
+   * them by throwing. Throws `ENGINE_SNAPSHOT_LOST`.
    */
   async *entries(
+    range: RangeOptions,
+    beforePage: () => Promise<void>,
+    lost: LostValues,
+  ): AsyncGenerator<readonly [Uint8Array, TypedEntry], void, undefined> {
+    const records = this.#types?.records;
+    const states = await holdDurably(this.#reads, records ? [records, this.#store, records] : [this.#store]);
+    try {
+      const [earlier, state, later] = records ? states : [undefined, states[0]];
+      const data =
+        state === undefined ? this : this.at(state, later ? this.#types!.at(later, earlier!) : this.#types);
+      yield* data.#entries(range, beforePage, lost);
+    } finally {
+      for (const state of states) state?.release();
+    }
+  }
+
+  async *#entries(
     range: RangeOptions,
     beforePage: () => Promise<void>,
     lost: LostValues,

@@ -117,7 +117,7 @@ export function addTransferRoutes(
       tags: ['ranges'],
       summary: 'Export a range as a stream',
       description:
-        'The export is not a point-in-time snapshot. Namespaces are excluded, as the header ' +
+        'The export shows one state; if that is lost, the response is aborted. Namespaces are excluded, as the header ' +
         '`Htkv-Left-Out` indicates. If values are unreadable, a final record contains `error`, ' +
         '`code` and their `keys`, and the response is then aborted.',
       sends: ['Htkv-Sequence', 'Htkv-Left-Out', 'Htkv-Version-Counter'],

@@ -73,7 +73,9 @@ export function addTreeRoutes(server: HttpServer, { dataFor }: ServerContext): v
           ? undefined
           : await keyOfCursor('t', cursor, { prefix }, (part) => data.keyPage(part, CURSOR_SEARCH));
       const query = { prefix, separators: Buffer.from(separators), limit, from };
-      const { items, next } = await readTree((range, options) => data.keyPage(range, options), query);
+      const { items, next } = await data.inOneState((held) =>
+        readTree((range, options) => held.keyPage(range, options), query),
+      );
       data.hold(items.reduce((sum, { key }) => sum + key.length, 0));
       const piecesOf = ({ key, version }: TreeItem): string[] => {
         const written = encodingFor(encoding, key);

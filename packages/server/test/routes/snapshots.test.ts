@@ -6,7 +6,7 @@ import { until } from '@htkv/development/real-time';
 import { SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { serveStore } from '@htkv/server';
 import { BaseStore } from '@htkv/store';
-import { holdState, realTime, type HeldState } from '@htkv/store/internal';
+import { backendOf, holdState, inPages, realTime, type HeldState } from '@htkv/store/internal';
 import { expect, test, vi } from 'vitest';
 
 import { HeldSnapshots } from '../../src/data/held-snapshots.ts';
@@ -35,7 +35,7 @@ function clientOf(url: string | string[], before?: (line: string, url: string) =
   const lines: string[] = [];
   const store = new HttpStore(url, {
     fetch: async (target, init) => {
-      const { pathname, searchParams, href } = new URL(target as string);
+      const { pathname, searchParams, href } = new URL(target);
       const line = `${init?.method ?? 'GET'} /${pathname.split('/')[1]}${searchParams.has('snapshot') ? ' held' : ''}`;
       lines.push(line);
       return fetch((await before?.(line, href)) ?? href, init);
@@ -93,6 +93,59 @@ test('a snapshot belongs to its caller, and keeps the permissions and hidden key
   const keys = { keys: [Buffer.from(hidden!).toString('base64')], encoding: 'base64' };
   expect((await other.send(`POST /read?snapshot=${await take(other)}`, keys)).status).toBe(403);
   expect((await request(`${server.url}/snapshots`, { method: 'POST' })).status).toBe(401);
+});
+
+test('a snapshot belongs to its namespace, and ends with it', async () => {
+  await using server = await servedWithKeys();
+  const { admin } = server;
+  for (const name of ['a', 'b']) await admin.send(`PUT /ns/${name}`, {});
+  const id = await take(admin, '/ns/a');
+  await admin.send('PUT /ns/a/values/key', 'value');
+  expect((await admin.send(`GET /ns/a/count?snapshot=${id}`)).json).toEqual({ count: 0 });
+  await admin.send('DELETE /ns/a');
+  await admin.send('PUT /ns/a', {});
+  for (const base of ['', '/ns/a', '/ns/b'])
+    expect(await admin.send(`GET ${base}/count?snapshot=${id}`)).toMatchObject({ status: 410, json: LOST });
+});
+
+test('an export has the media types of its state, and is aborted if that is lost', async () => {
+  await using server = await served();
+  const { engine, url } = server;
+  const put = (type: string) =>
+    request(`${url}/values/z`, { method: 'PUT', body: type, headers: { 'content-type': type } });
+  await put('text/css');
+  // More than the buffers of a connection hold, so the export waits for its client.
+  for (let index = 0; index < 32; index += 1) await engine.put(`k${index}`, 'v'.repeat(2 ** 20));
+  const response = await fetch(`${url}/export`);
+  await put('text/csv');
+  const last = (await response.text()).trim().split('\n').at(-1)!;
+  expect(JSON.parse(last)).toMatchObject({ key: 'z', value: 'text/css', contentType: 'text/css' });
+  await until(() => engine.stats().openSnapshots === 0);
+
+  using hold = vi.spyOn(backendOf(engine), 'holdState');
+  const aborted = await fetch(`${url}/export`);
+  (hold.mock.results[0]!.value as HeldState).release();
+  await expect(aborted.text()).rejects.toThrow('terminated');
+  await until(() => engine.stats().openSnapshots === 0);
+});
+
+test('a long clear holds no snapshot, and work in pages continues after it has lost one', async () => {
+  await using server = await served();
+  await fill(server.engine, 'v'.repeat(5000));
+  let untilLoss = 2;
+  await using client = clientOf(server.url, async (line, url) => {
+    if (!line.endsWith('held') || (untilLoss -= 1) !== 0) return;
+    await request(`${server.url}/snapshots/${new URL(url).searchParams.get('snapshot')}`, {
+      method: 'DELETE',
+    });
+  });
+  const keys: string[] = [];
+  for await (const [key] of inPages({}, (page) => client.entries(page)))
+    keys.push(Buffer.from(key).toString());
+  expect([keys, untilLoss < 0]).toEqual([MANY, true]);
+  client.lines.length = 0;
+  expect(await client.clear()).toBe(MANY.length);
+  expect(client.lines).not.toContain('POST /snapshots');
 });
 
 test('the least recently used snapshot gives way, of its caller or of all, and an idle one is released', () => {

@@ -7,6 +7,7 @@ import { createServer, request as httpRequest } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Worker } from 'node:worker_threads';
 
+import { HttpStore } from '@htkv/client';
 import { IS_FULL_SCALE } from '@htkv/development/trials';
 import { SingleNodeEngine } from '@htkv/engine';
 import { runServer } from '@htkv/server';
@@ -196,4 +197,49 @@ test.runIf(IS_FULL_SCALE)('a port that another server has is refused', async () 
   const surroundings = { env, stdout: { write }, stderr: { write }, once: () => undefined };
   expect(await runServer([], surroundings, '1.2.3', program)).toBe(1);
   expect(said).toContain('EADDRINUSE');
+});
+
+test('any thread reads from a snapshot, and each request shows one state while other threads write', async () => {
+  const { url } = await started();
+  await using client = new HttpStore(url);
+  const keys = Array.from({ length: 2100 }, (_, index) => `k${String(index).padStart(4, '0')}`);
+  await client.putMany(keys.map((key) => [key, '100']));
+  const { id } = JSON.parse((await send(`${url}/snapshots`, 'POST')).text) as { id: string };
+  await client.put('later', '');
+  const counts = await many((index) => send(`${url}/count?${index % 2 === 0 ? 's' : '%73'}napshot=${id}`));
+  expect(new Set(counts.map(({ text }) => text))).toEqual(new Set(['{"count":2100}']));
+  const elsewhere = await many(() => fetch(`${url}/count?snapshot=${'x'.repeat(32)}`));
+  expect(new Set(elsewhere.map(({ status, headers }) => `${status} ${headers.get('connection')}`))).toEqual(
+    new Set(['421 close']),
+  );
+
+  let isReading = true;
+  const transfers = Promise.all(
+    [0, 1, 2].map(async () => {
+      for (let amount = 1; isReading; amount += 1) {
+        const commands = [
+          { type: 'set', key: keys[0], value: `${100 - amount}` },
+          { type: 'set', key: keys.at(-1), value: `${100 + amount}` },
+        ];
+        await send(`${url}/batch`, 'POST', JSON.stringify({ commands }), 'application/json');
+      }
+    }),
+  );
+  const totalOf = (values: readonly unknown[]): number =>
+    values.reduce((sum: number, value) => sum + Number(value), 0);
+  const totalIn = ({ text }: { text: string }): number =>
+    totalOf(Array.from(text.matchAll(/"value":"(-?\d+)"/g), ([, value]) => value));
+  const totals = new Set<number>();
+  try {
+    for (let round = 0; round < 8; round += 1) {
+      totals.add(totalIn(await send(`${url}/entries?prefix=k&limit=3000`)));
+      totals.add(totalIn(await send(`${url}/read`, 'POST', JSON.stringify({ keys }), 'application/json')));
+      totals.add(totalIn(await send(`${url}/export?prefix=k`)));
+      totals.add(totalOf((await client.getMany(keys)).map((value) => Buffer.from(value!).toString())));
+    }
+  } finally {
+    isReading = false;
+    await transfers;
+  }
+  expect(totals).toEqual(new Set([210_000]));
 });

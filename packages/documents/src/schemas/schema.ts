@@ -76,13 +76,8 @@ export function validatorOf(schema: Schema<unknown, unknown> | undefined): Valid
 function scoped(run: Run): Run {
   let isAsynchronous: boolean | undefined;
   return (value, canWait) => {
-    if (isAsynchronous === false || canWait === false) {
-      const result = run(value, canWait);
-      if (canWait === false || !isPromise(result)) return result;
-      result.then(undefined, () => undefined);
-      isAsynchronous = true;
-    }
-    const result = inSchemaScope(() => run(value, canWait));
+    if (canWait === false) return run(value, canWait);
+    const result = isAsynchronous === false ? run(value, canWait) : inSchemaScope(() => run(value, canWait));
     isAsynchronous ||= isPromise(result);
     return result;
   };

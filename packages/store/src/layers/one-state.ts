@@ -8,8 +8,8 @@ import type { HoldingRange, StoreRange } from '../read/ranges.ts';
 import { backendOf } from '../store/backend.ts';
 import type { HeldState } from '../store/held-state.ts';
 import type { KvStore } from '../store/kv-store.ts';
-import { PrefixedState } from '../views/prefixed-state.ts';
-import { isPrefixedView } from '../views/prefixed-store.ts';
+import { isPrefixedView, PrefixedStore } from '../views/prefixed-store.ts';
+import { ViewState } from './view-state.ts';
 
 /** Writers never cause a loss, so this many mean that no read will last. */
 const ATTEMPTS_MAX = 20;
@@ -20,7 +20,7 @@ const IDLE_MS = 1_800_000;
 export function holdState(store: KvStore): HeldState | undefined {
   if (!isPrefixedView(store)) return backendOf(store).holdState();
   const whole = holdState(store.whole.store);
-  return whole && new PrefixedState(whole, store.whole.keys);
+  return whole && new ViewState(new PrefixedStore(whole, store.whole.keys), whole);
 }
 
 /** Call it with {@link holdState}. Resolves when that state is on disk, and rejects as a lost state does if it never gets there. */

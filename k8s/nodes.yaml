@@ -7,7 +7,7 @@ spec:
   selector: { app: htkv }
   ports: [{ name: http, port: 8080 }]
 ---
-# Reaches each node, also one that is not ready: for local reads while the log is down.
+# Reaches each node, also one that is not ready: for its health checks while the log is down.
 apiVersion: v1
 kind: Service
 metadata:

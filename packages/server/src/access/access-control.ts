@@ -16,7 +16,7 @@ import { HttpFailure } from '../base/http-failure.ts';
 import type { ServedStore } from '../base/served-store.ts';
 import type { SharedCounts } from '../counts/shared-counts.ts';
 import { Caller, tokenNeeded, unauthenticated } from './caller.ts';
-import { requireContact } from './consistency.ts';
+import { reachForToken, requireContact } from './consistency.ts';
 import type { GuardedRequest } from './exchange.ts';
 import { isLocal, isOwnPage } from './request-source.ts';
 
@@ -76,7 +76,10 @@ export class AccessControl {
     this.#isClosed = true;
   }
 
-  /** Sets the caller of a request, or checks it again. Throws `SERVER_TOKEN` or `SERVER_FOREIGN_REQUEST`. */
+  /**
+   * Sets the caller of a request, at a node from the replica as it is. Throws `SERVER_TOKEN` or
+   * `SERVER_FOREIGN_REQUEST`.
+   */
   async identify(request: GuardedRequest): Promise<void> {
     const { exchange } = request;
     const { authorization } = exchange;
@@ -109,9 +112,15 @@ export class AccessControl {
 
   /**
    * Checks the token of a long request now, before it shows or writes more. `check` throws if the caller may
-   * not continue.
+   * not continue. A node first catches up with the log.
    */
   async recheck(request: FastifyRequest, check?: () => void): Promise<void> {
+    const { cluster } = this.#options;
+    if (cluster !== undefined) await reachForToken(cluster, request.exchange);
+    await this.#identifyAgain(request, check);
+  }
+
+  async #identifyAgain(request: FastifyRequest, check?: () => void): Promise<void> {
     try {
       await this.identify(request);
       check?.();
@@ -127,7 +136,8 @@ export class AccessControl {
     const checks = Array.from(this.#followed, async ([request, { check, fail }]) => {
       try {
         if (cluster !== undefined) requireContact(cluster, request);
-        await this.recheck(request, check);
+        // This only ends requests, so it needs no barrier.
+        await this.#identifyAgain(request, check);
       } catch (error) {
         if (this.#followed.delete(request)) fail(error);
       }

@@ -57,7 +57,7 @@ export async function awaitChange(
     );
     await delay(Math.max(1, leftMs), undefined, { signal: round.signal }).catch(() => undefined);
   }
-  await access.identify(request);
+  await access.recheck(request);
 }
 
 /** Reads a key's version and expiry. No value stays in memory while the request waits. */

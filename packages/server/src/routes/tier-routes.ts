@@ -73,11 +73,10 @@ export function addTierRoutes(server: HttpServer, { store, access }: ServerConte
     if (store.tier === undefined) throw notSupported('cold tier operations, because no bucket is configured');
     const { request, raw } = reply;
     // Keep checking the permission while the job runs, because the result may name keys.
-    access.follow(request, {
-      check: () => request.exchange.caller.requireRole('admin'),
-      fail: () => raw.destroy(),
-    });
-    const response = job(store.tier).then(
+    const check = (): void => request.exchange.caller.requireRole('admin');
+    access.follow(request, { check, fail: () => raw.destroy() });
+    const result = job(store.tier).finally(() => access.recheck(request, check));
+    const response = result.then(
       (body) => ({ status: 200, body }),
       (error: Error) => {
         const failure = failureOf(error);

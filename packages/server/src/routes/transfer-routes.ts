@@ -74,6 +74,7 @@ const Imported = Type.Object(
 const stream = Type.Unsafe<Readable>({});
 /** For generated clients, which know neither of the other types. */
 const BYTES = 'application/octet-stream';
+const RECHECK_BYTES = 1024 * 1024;
 const Entries = {
   description: 'A stream of entries.',
   content: {
@@ -254,6 +255,22 @@ function sendWhilePermitted<Reply extends FastifyReply>(
   return reply;
 }
 
+/** Calls `recheck` once for each mebibyte, because at a node it takes a round trip. */
+async function* rechecked(
+  chunks: Iterable<Uint8Array> | AsyncIterable<Uint8Array>,
+  recheck: () => Promise<void>,
+): AsyncGenerator<Uint8Array, void, undefined> {
+  let bytes = 0;
+  for await (const chunk of chunks) {
+    bytes += chunk.length;
+    if (bytes >= RECHECK_BYTES) {
+      await recheck();
+      bytes = 0;
+    }
+    yield chunk;
+  }
+}
+
 async function drain(chunks: AsyncIterator<Uint8Array>): Promise<void> {
   while ((await chunks.next()).done !== true);
 }
@@ -304,7 +321,10 @@ export function addBackupRoute(server: HttpServer, context: ServerContext): void
       const check = (): void => exchange.caller.requireRole('admin');
       return sendWhilePermitted(
         reply.type(BYTES),
-        Readable.from(snapshot, { objectMode: false }),
+        Readable.from(
+          rechecked(snapshot, () => access.recheck(reply.request, check)),
+          { objectMode: false },
+        ),
         access,
         check,
       );

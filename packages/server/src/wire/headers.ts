@@ -11,7 +11,7 @@ export const REQUEST_HEADERS = {
   'If-Range': 'Apply `Range` only if the value has this ETag.',
   'Last-Event-ID': 'The id of the last event that the client received.',
   'Htkv-Consistency':
-    '`linearizable` (default), or `local` to read possibly stale data from this node without waiting.',
+    '`linearizable` (default), or `local` to read possibly stale data from this node. Checking a token still needs the log.',
   Prefer: 'With `respond-async` an unconditional write may get 202 once it is queued at the node.',
   'Htkv-After': 'The `Htkv-Position` of an earlier response. The node catches up to it before responding.',
 } as const;

@@ -1,6 +1,7 @@
 /** Proves, with a node that is cut off from the log and comes back, what each request waits for and what it may be shown. */
 import { MemoryLog } from '@htkv/cluster/testing';
 import { until } from '@htkv/development/real-time';
+import { CodedError } from '@htkv/engine';
 import { expect, test, vi } from 'vitest';
 
 import type { ErrorResponse } from '../request.ts';
@@ -76,6 +77,11 @@ test('only a caller with a token learns the position, also from a failure', asyn
 
 test.for([
   ['GET /count', undefined, {}],
+  ['GET /count', undefined, LOCAL],
+  ['POST /read', { keys: ['k'] }, LOCAL],
+  ['GET /watch', undefined, LOCAL],
+  ['GET /metrics', undefined, {}],
+  ['GET /cluster', undefined, {}],
   ['PUT /values/k', 'v', LOCAL],
   ['GET /admin/users', undefined, LOCAL],
 ] as const)('a key that was revoked at another node is refused by %s', async ([line, body, more]) => {
@@ -88,13 +94,68 @@ test.for([
   expect((await behindBarrier(log, b, () => b.send(line, body, { ...headers, ...more }))).status).toBe(401);
 });
 
-test('a local read with a token needs no log', async () => {
-  const { log, a, b } = await servedPair();
-  const { headers } = await keyAt(a, 'read');
-  expect((await b.send('GET /count', undefined, headers)).status).toBe(200);
+test('without the log, a token is refused with 503, and health checks respond', async () => {
+  const log = new MemoryLog();
+  const { token, headers } = await keyAt(await servedNode(log, 'a'), 'read');
+  const b = await servedNode(log, 'b', { timeoutMs: 1000 });
   log.isolate('b');
-  expect((await b.send('GET /count', undefined, { ...headers, ...LOCAL })).status).toBe(200);
+  const responses = await Promise.all([
+    b.send('GET /count', undefined, { ...headers, ...LOCAL }),
+    b.send('GET /metrics', undefined, headers),
+    b.send(`GET /watch?access_token=${token}`, undefined, LOCAL),
+  ]);
+  for (const response of responses) {
+    expect(response).toMatchObject({ status: 503, json: { code: 'CLUSTER_UNAVAILABLE' } });
+    expect(response.text).toContain('cannot check the token');
+  }
+  expect((await b.send('GET /health/live', undefined, headers)).status).toBe(200);
 });
+
+test('an import stops at a node that has missed the revocation of its key', async () => {
+  const { log, a, b } = await servedPair();
+  const { keyId, headers } = await keyAt(a, 'write');
+  const { readable, writable } = new TransformStream<Uint8Array>();
+  const body = writable.getWriter();
+  const response = fetch(`${b.url}/import`, { method: 'POST', headers, body: readable, duplex: 'half' });
+  const line = (key: string, value: string): Uint8Array => Buffer.from(`${JSON.stringify({ key, value })}\n`);
+  await body.write(line('before', 'x'.repeat(2 ** 20)));
+  await until(() => a.cluster.has('before'));
+  await b.auth.settled();
+  await until(() => b.cluster.stats().waitingCommits === 0);
+  log.isolate('b');
+  await a.auth.revokeApiKey(keyId);
+  const { status } = await behindBarrier(log, b, async () => {
+    await body.write(line('after', ''));
+    await body.close();
+    return response;
+  });
+  expect([status, await b.cluster.has('after')]).toEqual([401, false]);
+});
+
+test.for(['/watch', '/values/k?wait=60', '/export', '/admin/backup'])(
+  '%s sends no more once the node cannot check the token',
+  async (path) => {
+    const value = 'secret';
+    const node = await servedNode(new MemoryLog(), 'a');
+    const { headers } = await keyAt(node, 'admin');
+    const waits = /watch|wait/.test(path);
+    if (!waits) await node.cluster.putMany(['j', 'k'].map((key) => [key, value.padStart(2 ** 20)]));
+    // The log is lost after the barrier that admits the request.
+    const reach = vi.spyOn(node.cluster, 'reach').mockResolvedValueOnce();
+    reach.mockRejectedValue(new CodedError('CLUSTER_UNAVAILABLE', 'cut off'));
+    const watch = vi.spyOn(node.cluster.local, 'watch');
+    const text = fetch(node.url + path, { headers: { ...headers, ...LOCAL } })
+      .then((response) => response.text())
+      .catch(() => 'aborted');
+    if (waits) {
+      await until(() => watch.mock.calls.length > 0);
+      await node.cluster.put('k', value);
+    }
+    expect(await text).toMatch(/CLUSTER_UNAVAILABLE|^aborted$/);
+    expect(await text).not.toContain(value);
+    reach.mockRestore();
+  },
+);
 
 test('the auth service of a lagging node misses no change that another node has made', async () => {
   const { log, a, b } = await servedPair();
@@ -202,4 +263,12 @@ test('after ten seconds of silence a node is not ready, and ends its watches exc
   expect(await watch.text()).toMatch(/event: error\ndata: .*CLUSTER_UNAVAILABLE/);
   await node.stop();
   expect(await local.text()).not.toContain('error');
+});
+
+test('after ten seconds of silence a node ends a local watch that has a token', async () => {
+  const node = await servedNode(new MemoryLog(), 'a');
+  const { headers } = await keyAt(node, 'read');
+  const watch = await fetch(`${node.url}/watch`, { headers: { ...headers, ...LOCAL } });
+  vi.spyOn(node.cluster, 'silenceMs', 'get').mockReturnValue(10_001);
+  expect(await watch.text()).toMatch(/event: error\ndata: .*CLUSTER_UNAVAILABLE/);
 });

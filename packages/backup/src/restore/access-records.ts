@@ -1,92 +1,90 @@
 /** Gives a store that is restored to an earlier time the users and API keys of a later state, so that no ended access returns. */
 import { Buffer } from 'node:buffer';
 import type { SingleNodeEngine } from '@htkv/engine';
-import { applyShipped } from '@htkv/engine/internal';
+import { applyShipped, type KeySpace } from '@htkv/engine/internal';
 import { CodedError, type Entry, type Mutation, type Tombstone } from '@htkv/state';
-import { AUTH_FOLDERS, AUTH_KEY_RANGES, AUTH_KEYS, Slices } from '@htkv/store/internal';
+import {
+  AUTH_FOLDERS,
+  AUTH_KEY_RANGES,
+  AUTH_KEYS,
+  NAMESPACE_KEYS,
+  Slices,
+  wholeOf,
+} from '@htkv/store/internal';
+
+import { backupFailure } from '../base/failure.ts';
 
 const WRITES_PER_STEP = 500;
 /** The record whose change revokes all API keys of a user. */
 const EPOCH = new RegExp(`^${AUTH_FOLDERS.apiKeyByUser}[^/]+$`);
 
-/** Keys are held as Latin-1 text, which keeps their bytes and their order. */
-const textOf = (key: Uint8Array): string =>
-  Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1');
-const bytesOf = (key: string): Uint8Array => Buffer.from(key, 'latin1');
+/** Keys are held as Latin-1 text, which keeps their bytes and their order, after a letter for their key space. */
+const [OWN, SYSTEM] = ['o', 's'];
+const textOf = (key: Uint8Array, isSystem: boolean): string =>
+  (isSystem ? SYSTEM : OWN) + Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1');
+const bytesOf = (key: string): Uint8Array => Buffer.from(key.slice(1), 'latin1');
 
 export class AccessRecords {
-  /** The prefixes of the views that have users; empty for the store itself. */
-  readonly #views: readonly string[];
-  /** Whether the restored store has users. */
-  readonly hadUsers: boolean;
+  /** The versions of the restored keys that have the form of a record, under any prefix. */
   readonly #restored: ReadonlyMap<string, number>;
   readonly #later = new Map<string, Entry>();
 
-  private constructor(views: readonly string[], restored: ReadonlyMap<string, number>, hadUsers: boolean) {
-    this.hadUsers = hadUsers;
-    this.#views = views;
+  private constructor(restored: ReadonlyMap<string, number>) {
     this.#restored = restored;
   }
 
   /** O(keys). */
   static async of(engine: SingleNodeEngine): Promise<AccessRecords> {
-    const [views, slices] = [new Set<string>(), Slices.ofLongWork()];
-    for (const key of engine.keys()) {
-      const text = textOf(key);
-      const view = text.slice(0, Math.max(0, text.lastIndexOf(AUTH_KEYS.users)));
-      if (text.includes(AUTH_KEYS.users) && engine.has(bytesOf(view + AUTH_KEYS.secret))) views.add(view);
-      if (slices.isOver) await slices.pause();
-    }
-    const hadUsers = views.size > 0;
-    // Its first user may come later, and a server that finds none needs no token.
-    if (!hadUsers) views.add('');
-    const restored = new Map<string, number>();
-    for (const view of views)
-      for (const { gte, lt } of AUTH_KEY_RANGES)
-        for (const [key, version] of engine.versions({ gte: bytesOf(view + gte), lt: bytesOf(view + lt) }))
-          restored.set(textOf(key), version);
-    return new AccessRecords([...views], restored, hadUsers);
+    const [restored, slices] = [new Map<string, number>(), Slices.ofLongWork()];
+    for (const isSystem of [false, true])
+      for (const [key, version] of spaceOf(engine, isSystem).versions()) {
+        const text = textOf(key, isSystem);
+        if (prefixesOf(text).length > 0) restored.set(text, version);
+        if (slices.isOver) await slices.pause();
+      }
+    return new AccessRecords(restored);
   }
 
   /** Whether the restored or the later state has had users. Otherwise their keys belong to the application. */
   get hasUsers(): boolean {
-    return this.hadUsers || this.#later.has(AUTH_KEYS.secret);
+    return this.#views().size > 0;
   }
 
   /** For the records of another later state. */
   blank(): AccessRecords {
-    return new AccessRecords(this.#views, this.#restored, this.hadUsers);
+    return new AccessRecords(this.#restored);
   }
 
   /** Takes the restored store for the later state. */
   seeRestored(engine: SingleNodeEngine): void {
+    const views = this.#views().add(OWN);
     for (const key of this.#restored.keys()) {
-      const entry = engine.getEntry(bytesOf(key));
-      if (entry !== undefined) this.see(bytesOf(key), entry);
+      const entry = isIn(views, key) ? spaceOf(engine, key[0] === SYSTEM).getEntry(bytesOf(key)) : undefined;
+      if (entry !== undefined) this.see(bytesOf(key), entry, key[0] === SYSTEM);
     }
   }
 
   /** Whether `other` lacks a user or API key that is valid here at `now`, or has changed one since. */
   async isEndedIn(other: AccessRecords, now: number): Promise<boolean> {
     const { isSameAccess } = await import('./same-access.ts');
-    const isAny = (key: string, test: (name: string) => boolean): boolean =>
-      this.#views.some((view) => key.startsWith(view) && test(key.slice(view.length)));
+    const views = this.#views();
     const isChanged = (own: Entry | undefined, later: Entry): boolean =>
       own === undefined || (later.timestamp >= own.timestamp && !isSameAccess(own.value, later.value));
     for (const [key, own] of this.#later) {
-      if ((own.expiresAt ?? Infinity) <= now || !isAny(key, isCredential)) continue;
+      if ((own.expiresAt ?? Infinity) <= now || !isIn(views, key, isCredential)) continue;
       const later = other.#later.get(key);
       if (later === undefined || isChanged(own, later)) return true;
     }
     return [...other.#later].some(
-      ([key, later]) => isAny(key, (name) => EPOCH.test(name)) && isChanged(this.#later.get(key), later),
+      ([key, later]) =>
+        isIn(views, key, (name) => EPOCH.test(name)) && isChanged(this.#later.get(key), later),
     );
   }
 
   /** Takes the records of the later state's snapshot, and then its writes. Their bytes are borrowed. */
-  see(key: Uint8Array, record: Entry | Tombstone | Mutation): void {
-    const text = textOf(key);
-    if (!this.#views.some((view) => text.startsWith(view) && isRecord(text.slice(view.length)))) return;
+  see(key: Uint8Array, record: Entry | Tombstone | Mutation, isSystem: boolean): void {
+    const text = textOf(key, isSystem);
+    if (prefixesOf(text).length === 0) return;
     if ('value' in record && record.value !== undefined)
       this.#later.set(text, { ...record, value: Uint8Array.from(record.value) });
     else this.#later.delete(text);
@@ -103,32 +101,80 @@ export class AccessRecords {
       applyShipped(engine, writes.slice(start, start + WRITES_PER_STEP));
   }
 
-  /** Throws `STORAGE_VALUE_OUTSIDE` if a change cannot be made. */
+  /** Throws `STORAGE_VALUE_OUTSIDE` or `BACKUP_UNSUPPORTED` if a change cannot be made. */
   get hasChanged(): boolean {
-    return this.hasUsers && this.#changes.length > 0;
+    return this.#changes.length > 0;
   }
 
-  get #changes(): (
-    | { type: 'delete'; key: Uint8Array }
-    | { type: 'set'; key: Uint8Array; value: Uint8Array }
-  )[] {
+  get #changes(): Change[] {
+    const views = this.#views();
     // The secret stays, because it shows a server that the store has had users.
     const removed = [...this.#restored.keys()].filter(
-      (key) => !this.#later.has(key) && !this.#views.some((view) => key === view + AUTH_KEYS.secret),
+      (key) => !this.#later.has(key) && isIn(views, key, (name) => name !== AUTH_KEYS.secret),
     );
-    const changed = [...this.#later].filter(([key, { version }]) => this.#restored.get(key) !== version);
+    const changed = [...this.#later].filter(
+      ([key, { version }]) => this.#restored.get(key) !== version && isIn(views, key),
+    );
     if (changed.some(([, { outside }]) => outside === true))
       throw new CodedError('STORAGE_VALUE_OUTSIDE', 'some of their records are in a cold tier');
+    // A namespace counts its keys, and gets another prefix when it is loaded.
+    if (removed.some(isInNamespace) || changed.some(([key]) => isInNamespace(key)))
+      throw backupFailure('BACKUP_UNSUPPORTED', 'those in a namespace have changed, and cannot be replaced');
     return [
-      ...removed.map((key) => ({ type: 'delete' as const, key: bytesOf(key) })),
-      ...changed.map(([key, { value, expiresAt }]) => ({
-        type: 'set' as const,
-        key: bytesOf(key),
+      ...removed.map((key): Change => ({ type: 'delete', ...targetOf(key) })),
+      ...changed.map(([key, { value, expiresAt }]): Change => ({
+        type: 'set',
+        ...targetOf(key),
         value,
         ...(expiresAt !== undefined && { expiresAt }),
       })),
     ];
   }
+
+  /** The prefixes that have users in either state. The first user may come later, and a server that finds none needs no token. */
+  #views(): Set<string> {
+    const views = new Set(this.#later.has(OWN + AUTH_KEYS.secret) ? [OWN] : []);
+    for (const records of [this.#restored, this.#later])
+      for (const key of records.keys()) {
+        // The namespace may not exist yet, and has no earlier access to end.
+        if (records === this.#later && isInNamespace(key)) continue;
+        for (const prefix of prefixesOf(key))
+          if (key.startsWith(AUTH_KEYS.users, prefix.length) && records.has(prefix + AUTH_KEYS.secret))
+            views.add(prefix);
+      }
+    return views;
+  }
+}
+
+type Change = { readonly key: Uint8Array; readonly system?: true } & (
+  | { readonly type: 'delete' }
+  | { readonly type: 'set'; readonly value: Uint8Array }
+);
+
+function spaceOf(engine: SingleNodeEngine, isSystem: boolean): Pick<KeySpace, 'versions' | 'getEntry'> {
+  return isSystem ? (wholeOf(engine.system(NAMESPACE_KEYS.system)).store as KeySpace) : engine;
+}
+
+function targetOf(key: string): Pick<Change, 'key' | 'system'> {
+  return { key: bytesOf(key), ...(key[0] === SYSTEM && { system: true }) };
+}
+
+/** The prefixes under which `key` would be a record. */
+function prefixesOf(key: string): string[] {
+  const prefixes: string[] = [];
+  for (let at = key.indexOf(AUTH_KEYS.prefix); at !== -1; at = key.indexOf(AUTH_KEYS.prefix, at + 1))
+    if (isRecord(key.slice(at))) prefixes.push(key.slice(0, at));
+  return prefixes;
+}
+
+/** Whether `key` is a record of one of `views`, and its name there passes `test`. */
+function isIn(views: ReadonlySet<string>, key: string, test?: (name: string) => boolean): boolean {
+  return prefixesOf(key).some((prefix) => views.has(prefix) && (test?.(key.slice(prefix.length)) ?? true));
+}
+
+/** A system key begins with the length of its name. */
+function isInNamespace(key: string): boolean {
+  return key[0] === SYSTEM && key.startsWith(NAMESPACE_KEYS.system, 2);
 }
 
 function isRecord(key: string): boolean {

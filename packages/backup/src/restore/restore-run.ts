@@ -271,8 +271,6 @@ class Restore {
     const isAtEnd = at >= restored.tip.time;
     if (restoreUsers || (successor === restored && isAtEnd)) return undefined;
     const access = await AccessRecords.of(engine);
-    if (successor === undefined && access.hadUsers)
-      throw usersUnknown(`the timelines ${catalog.conflicts.join(', ')} conflict`);
     const latest = successor ?? restored;
     try {
       if (latest === restored || (line === undefined && descendsFrom(catalog, latest, restored)))
@@ -288,12 +286,13 @@ class Restore {
             `the timeline ${latest.id} has removed or changed some of those of ${restored.id}, and may belong to another store`,
           );
       }
+      if (successor === undefined && access.hasUsers)
+        throw usersUnknown(`the timelines ${catalog.conflicts.join(', ')} conflict`);
       return access.hasChanged ? access : undefined;
     } catch (error) {
       const code = errorCode(error) ?? '';
       if (code === 'BACKUP_USERS_UNKNOWN' || !UNREADABLE.test(code)) throw error;
-      // A store without users must stay restorable up to any damage.
-      if (!access.hasUsers) return undefined;
+      // Even if none were seen: the unreadable part may have the first.
       throw usersUnknown((error as Error).message, error);
     }
   }
@@ -305,10 +304,11 @@ class Restore {
     if (path === undefined) throw objectMissing(missingStart(catalog, branch));
     const pieces = this.#piecesOf(path.snapshot);
     await restoreSnapshot(this.#chunksOf((await pieces.next()).value!, pieces), {
-      put: (key, record) => access.see(key, record),
+      put: (key, record) => access.see(key, record, false),
+      putSystem: (key, record) => access.see(key, record, true),
     });
     const apply: Apply = (writes) => {
-      for (const write of writes) if (write.system !== true) access.see(write.key, write);
+      for (const write of writes) access.see(write.key, write, write.system === true);
     };
     await this.#follow(path, apply, this.#replayFrom(path.snapshot.state));
   }

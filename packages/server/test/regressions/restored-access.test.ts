@@ -6,7 +6,8 @@ import { continuousBackup, listBackups, restoreBackup, restoreFile, type Restore
 import { ClusterStore, leaveCluster } from '@htkv/cluster';
 import { MemoryLog } from '@htkv/cluster/testing';
 import { systemTime, until } from '@htkv/development/real-time';
-import { CodedError, prefixed, SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { CodedError, errorCode, prefixed, SingleNodeEngine, type KvStore } from '@htkv/engine';
+import { StorageManager } from '@htkv/namespaces';
 import { MemoryObjects } from '@htkv/tiering/testing';
 import { expect, test } from 'vitest';
 
@@ -55,7 +56,7 @@ async function history(root: KvStore, store: Store) {
   return { from, at, accessIn };
 }
 
-test.for(['a store', 'a view', 'a cluster'])(
+test.for(['a store', 'a view', 'system keys', 'a cluster'])(
   'a point-in-time restore of %s keeps the latest users',
   async (kind) => {
     const isCluster = kind === 'a cluster';
@@ -70,7 +71,11 @@ test.for(['a store', 'a view', 'a cluster'])(
         })
       : open());
     const within = (store: SingleNodeEngine | ClusterStore): Store =>
-      kind === 'a view' ? prefixed(store as SingleNodeEngine, 'app/') : store;
+      kind === 'a view'
+        ? prefixed(store as SingleNodeEngine, 'app/')
+        : kind === 'system keys'
+          ? (store as SingleNodeEngine).system('app')
+          : store;
     const { from, at, accessIn } = await history(root, within(root));
     await using asked = await restored({ from, at, restoreUsers: true }, isCluster);
     expect(await accessIn(within(asked))).toEqual([true, true, true, true, false]);
@@ -108,6 +113,87 @@ test.for([true, false])(
     expect(await createArgon2AesGcmAuth(engine, KEY).verifyPassword('ada', NEW)).toBe(hasUser);
   },
 );
+
+/** A time after all writes so far, and before all later ones. */
+async function pointIn(backup: { flush(): Promise<unknown> }): Promise<number> {
+  await backup.flush();
+  const at = systemTime();
+  await until(() => systemTime() > at + 1);
+  return at;
+}
+
+test.for([true, false])(
+  'a view gets its first user from a later time, beside other users: %s',
+  async (hasOthers) => {
+    const from = new MemoryObjects();
+    await using first = await open();
+    const backup = await continuousBackup(first, { to: from });
+    if (hasOthers) await createArgon2AesGcmAuth(prefixed(first, 'a/'), KEY).createUser('bob', OLD);
+    // The application's keys, which only resemble those of a view `o`.
+    await first.put('oauth/secret', 'early');
+    const at = await pointIn(backup);
+    await first.putMany(['oauth/secret', 'oauth/attempts/1'].map((key) => [key, 'later']));
+    const views = (engine: SingleNodeEngine): Store[] => [
+      engine,
+      prefixed(engine, 'b/auth/'),
+      engine.system('app'),
+    ];
+    for (const view of views(first)) await createArgon2AesGcmAuth(view, KEY).createUser('ada', NEW);
+    await backup.close();
+    await using engine = await restored({ from, at });
+    for (const view of views(engine)) {
+      const auth = createArgon2AesGcmAuth(view, KEY);
+      expect(await auth.verifyPassword('ada', NEW)).toBe(true);
+      await auth.settled();
+    }
+    expect([Buffer.from(engine.get('oauth/secret')!).toString(), engine.has('oauth/attempts/1')]).toEqual([
+      'early',
+      false,
+    ]);
+  },
+);
+
+test.for(['kept', 'deleted', 'deleted with the namespace'])(
+  'users that were copied into a namespace, and then %s, are not revived',
+  async (fate) => {
+    const from = new MemoryObjects();
+    await using source = await open();
+    await createArgon2AesGcmAuth(source, KEY).createUser('ada', OLD);
+    await using first = await open();
+    const backup = await continuousBackup(first, { to: from });
+    await using manager = await StorageManager.open({ store: first });
+    const { store } = await manager.createNamespace('shop');
+    await store.putMany(source.entries().toArray());
+    const at = await pointIn(backup);
+    await store.put('order', 'later');
+    if (fate === 'deleted') await store.clear({ prefix: 'auth/user/' });
+    else if (fate !== 'kept') await manager.deleteNamespace('shop');
+    await backup.close();
+    const restore = (restoreUsers: boolean): Promise<unknown> =>
+      restoreBackup({ from, at, restoreUsers, dataDir: freshDirectory() }).then(() => 'restored', errorCode);
+    expect([await restore(false), await restore(true)]).toEqual([
+      fate === 'kept' ? 'restored' : 'BACKUP_USERS_UNKNOWN',
+      'restored',
+    ]);
+  },
+);
+
+test('a time before the first user is refused if the later part of the backup is unreadable', async () => {
+  const from = new MemoryObjects();
+  await using first = await open();
+  const backup = await continuousBackup(first, { to: from });
+  await first.put('order', 'early');
+  const at = await pointIn(backup);
+  await first.put('order', 'later');
+  await backup.flush();
+  const earlier = new Set(from.objects.keys());
+  await createArgon2AesGcmAuth(first, KEY).createUser('ada', NEW);
+  await backup.close();
+  for (const [name, bytes] of from.objects) if (!earlier.has(name)) bytes.fill(0, 20, 30);
+  await expect(restored({ from, at })).rejects.toMatchObject({ code: 'BACKUP_USERS_UNKNOWN' });
+  await using asked = await restored({ from, at, restoreUsers: true });
+  expect(asked.size).toBe(1);
+});
 
 test('an earlier timeline gets the users of its successor, and is refused if those are unknown', async () => {
   await using first = await open();

@@ -75,7 +75,10 @@ export function addTierRoutes(server: HttpServer, { store, access }: ServerConte
     // Keep checking the permission while the job runs, because the result may name keys.
     const check = (): void => request.exchange.caller.requireRole('admin');
     access.follow(request, { check, fail: () => raw.destroy() });
-    const result = job(store.tier).finally(() => access.recheck(request, check));
+    const result = job(store.tier).then(async (body) => {
+      await access.recheck(request, check);
+      return body;
+    });
     const response = result.then(
       (body) => ({ status: 200, body }),
       (error: Error) => {

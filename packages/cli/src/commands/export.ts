@@ -5,7 +5,13 @@ import type { Command } from 'commander';
 import { SingleNodeEngine, type Entry, type KvStore, type RangeOptions } from '@htkv/engine';
 import { catchDamage, keysOutOfOrder } from '@htkv/engine/internal';
 import { NO_BUCKET } from '@htkv/tiering/internal';
-import { COUNTER_KEY, entriesPastLoss, withCounter, type EntrySource } from '@htkv/transfer/internal';
+import {
+  COUNTER_KEY,
+  entriesPastLoss,
+  withCounter,
+  withEnd,
+  type EntrySource,
+} from '@htkv/transfer/internal';
 
 import { findBucket, withBucket } from '../arguments/bucket.ts';
 import { addBoundOptions, isWithin, rangeOf, type BoundOptions } from '../arguments/range-options.ts';
@@ -307,7 +313,8 @@ async function writeAll(
       const mayAdd = isWithin(range, COUNTER_KEY) || options.begun?.lastKey !== undefined;
       const found = exportedEntries(store, range, options.lost);
       const entries = cut === undefined ? found : withOrdinals(found, cut, options.begun?.lastMember);
-      for await (const entry of withCounter(entries, counter, mayAdd)) {
+      const isBegun = options.begun?.lacksEnd;
+      for await (const entry of withEnd(withCounter(entries, counter, mayAdd), { isBegun })) {
         if (signal.aborted) break;
         if (written > 0 && encoder.between !== undefined) await target.write(encoder.between);
         await target.write(encoder.encode(entry));

@@ -20,6 +20,8 @@ export interface BegunFile {
   readonly lastMember?: TransferEntry | undefined;
   /** The highest version that the file knows of. */
   readonly counter: number;
+  /** Whether it has the first entry of an export, but not the last. */
+  readonly lacksEnd?: boolean;
   /** The last entries. */
   readonly last: readonly TransferEntry[];
 }
@@ -48,8 +50,10 @@ export async function readBegunFile(
 ): Promise<BegunFile> {
   let begun: BegunFile = { entries: 0, bytes: 0, lastKey: undefined, counter: 0, last: [] };
   const last: TransferEntry[] = [];
+  let lacksEnd = false;
   try {
     for await (const { entry, end } of read(createReadStream(path))) {
+      if (entry.endOfExport !== undefined) lacksEnd = !entry.endOfExport;
       const { lastKey, entries } = begun;
       const counter = Math.max(begun.counter, counterIn(entry));
       if (entry.isLeftOut === true) {
@@ -81,5 +85,5 @@ export async function readBegunFile(
     if (error instanceof CodedError) throw error;
     if (errorCode(error) !== 'ENOENT') throw inputFailure(`cannot read ${path}`, error);
   }
-  return begun;
+  return { ...begun, lacksEnd };
 }

@@ -15,8 +15,8 @@ import { malformedInput } from '../terminal/failure.ts';
 import type { WrittenEntry } from './begun-file.ts';
 import { OPTION_NAMES } from './option-names.ts';
 
-/** How an entry begins: a map of four to eight members, the first of which is `key`. */
-const ENTRY_STARTS = ['\u00a4ckey', '\u00a5ckey', '\u00a6ckey', '\u00a7ckey', '\u00a8ckey'];
+/** How an entry begins: a map of four to nine members, the first of which is `key`. */
+const ENTRY_STARTS = ['\u00a4ckey', '\u00a5ckey', '\u00a6ckey', '\u00a7ckey', '\u00a8ckey', '\u00a9ckey'];
 const ENTRY_START_BYTES = 5;
 
 export const cborCodec: CborCodec = new Encoder(CBOR_FORM);

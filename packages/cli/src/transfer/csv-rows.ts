@@ -10,14 +10,32 @@ import { jsonEntry } from '../print/json-entry.ts';
 const YEAR_10000 = Date.UTC(10_000, 0);
 
 /** Without the byte-order mark, Excel takes the text for another encoding. */
-export const CSV_HEADER = '\uFEFFkey,value,encoding,expiresAt\r\n';
+const HEADER = '\uFEFFkey,value,encoding,expiresAt';
 
-export function encodeCsvRow({ key, value, expiresAt }: TransferEntry): string {
+/** The column `endOfExport` announces a last row, so the header waits for the first entry, and lacks it if there is none. */
+export class CsvEncoder {
+  readonly lacksVersions = true;
+  #hasRows = false;
+
+  get end(): string {
+    return this.#hasRows ? '' : `${HEADER}\r\n`;
+  }
+
+  encode(entry: TransferEntry): string {
+    const header = this.#hasRows ? '' : `${HEADER},endOfExport\r\n`;
+    // An only entry has no mark.
+    const isLast = entry.endOfExport ?? !this.#hasRows;
+    this.#hasRows = true;
+    return `${header}${cellsOf(entry)},${isLast ? 'true' : ''}\r\n`;
+  }
+}
+
+function cellsOf({ key, value, expiresAt }: TransferEntry): string {
   const plain = jsonEntry(key, value, 'utf8');
   const isUnsafe = hasInnerFormula(plain.key) || hasInnerFormula(plain.value ?? '');
   const entry = isUnsafe ? jsonEntry(key, value, 'base64') : plain;
   const expiry = expiresAt === undefined ? '' : dateOf(expiresAt);
-  return `${firstCellOf(entry.key)},${cellOf(entry.value ?? '')},${entry.encoding},${expiry}\r\n`;
+  return `${firstCellOf(entry.key)},${cellOf(entry.value ?? '')},${entry.encoding},${expiry}`;
 }
 
 /** A date, which spreadsheets do not round; milliseconds after the year 9999, for which they have none. */

@@ -3,6 +3,7 @@ import { Buffer } from 'node:buffer';
 
 import {
   counterMembersOf,
+  endMemberOf,
   entryFrom,
   jsonEntryPieces,
   located,
@@ -23,26 +24,31 @@ const TEXT_STARTS = ['{"key":"', ',"value":"', ',"encoding":"'];
 /** What comes after them, with 0 for each number. */
 const ENDS = ['', ',"expiresAt":0'].flatMap((expiry) =>
   ['', ',"versionCounter":0'].flatMap((counter) =>
-    ['', ',"ordinal":0', ',"ordinal":0,"total":0'].map(
-      (position) => `,"version":0,"timestamp":0${expiry}${counter}${position}}`,
+    ['', ',"ordinal":0', ',"ordinal":0,"total":0'].flatMap((position) =>
+      ['', ',"endOfExport":false', ',"endOfExport":true'].map(
+        (end) => `,"version":0,"timestamp":0${expiry}${counter}${position}${end}}`,
+      ),
     ),
   ),
 );
 
 export function encodeJsonLine(entry: TransferEntry): string {
-  const { key, value, version, timestamp, expiresAt, versionCounter, ordinal, total, outside } = entry;
+  const { key, value, version, timestamp, expiresAt, endOfExport, outside } = entry;
   if (outside === true) {
     const { objectId, offset, valueBytes } = decodePlace(value);
     const place = { object: objectId, offset, bytes: valueBytes };
-    return jsonLine({ ...jsonEntry(key, undefined, 'utf8'), place, version, timestamp, expiresAt });
+    return jsonLine({
+      ...jsonEntry(key, undefined, 'utf8'),
+      place,
+      version,
+      timestamp,
+      expiresAt,
+      endOfExport,
+    });
   }
   const encoding = encodingFor(key, value, 'utf8');
   let line = '';
-  for (const piece of jsonEntryPieces(
-    { key, value, version, timestamp, expiresAt, versionCounter, ordinal, total },
-    encoding,
-    jsonText,
-  ))
+  for (const piece of jsonEntryPieces({ ...entry, contentType: undefined }, encoding, jsonText))
     line += piece;
   return `${line}\n`;
 }
@@ -67,7 +73,15 @@ export async function* readWrittenLines(
       () => location,
       () => entryFrom(members, OPTION_NAMES),
     );
-    yield { entry: { ...entry, ...counterMembersOf(members, entry.key), ...ordinalMembersOf(members) }, end };
+    yield {
+      entry: {
+        ...entry,
+        ...counterMembersOf(members, entry.key),
+        ...ordinalMembersOf(members),
+        ...endMemberOf(members),
+      },
+      end,
+    };
   }
 }
 

@@ -40,8 +40,8 @@ export async function encoderOf(format: ExportFormat): Promise<EntryEncoder> {
     return { encode: encodeCborEntry, readWritten: readWrittenCbor };
   }
   if (format === 'csv') {
-    const { CSV_HEADER, encodeCsvRow } = await import('./csv-rows.ts');
-    return { start: CSV_HEADER, encode: encodeCsvRow, lacksVersions: true };
+    const { CsvEncoder } = await import('./csv-rows.ts');
+    return new CsvEncoder();
   }
   const { encodeJsonLine, readWrittenLines } = await import('./json-lines.ts');
   if (format === 'jsonl') return { encode: encodeJsonLine, readWritten: readWrittenLines };

@@ -74,9 +74,9 @@ test('an export for a spreadsheet keeps formulas as text, and comes back as it w
   const file = join(freshDirectory(), 'x.csv.gz');
   expect(await runCommand(['export', '-d', dataDir, '-o', file])).toMatchObject({ code: 0 });
   const { stdout } = await runCommand(['export', '-d', dataDir, '-f', 'csv']);
-  expect(stdout).toMatch(/^\uFEFFkey,value,encoding,expiresAt\r\n/);
-  expect(stdout).toContain("\r\nk0,'=1+1,utf8,\r\n");
-  expect(stdout).toContain('\r\nk2,-5,utf8,\r\n');
+  expect(stdout).toMatch(/^\uFEFFkey,value,encoding,expiresAt,endOfExport\r\n/);
+  expect(stdout).toContain("\r\nk0,'=1+1,utf8,,\r\n");
+  expect(stdout).toContain('\r\nk2,-5,utf8,,\r\n');
   const copy = join(freshDirectory(), 'copy');
   expect(await runCommand(['import', '-d', copy, file])).toMatchObject({
     code: 0,

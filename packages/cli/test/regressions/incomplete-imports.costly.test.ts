@@ -29,8 +29,13 @@ async function newSource(): Promise<string> {
   return dataDir;
 }
 
+/** Without the marks that would refuse a missing last line first. */
 async function exported(dataDir: string, ...words: string[]): Promise<string[]> {
-  return (await run(dataDir, ['export', ...words])).stdout.trimEnd().split('\n');
+  const { stdout } = await run(dataDir, ['export', ...words]);
+  return stdout
+    .replaceAll(/,"endOfExport":\w+/g, '')
+    .trimEnd()
+    .split('\n');
 }
 
 test.for(['collections/users/', 'collections/notes/', 'collections/sparse/', 'queues/mails/'])(

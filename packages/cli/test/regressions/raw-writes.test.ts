@@ -102,7 +102,7 @@ test('a part of a collection or queue is left out, and a whole one can be contin
     expect(await output(target, 'count')).toBe('0\n');
   }
   const [target, all] = [freshDirectory(), await output(dataDir, 'export')];
-  await output(target, 'import --raw', all.split('\n').slice(0, 3).join('\n'));
+  await output(target, 'import --raw --allow-loss', all.split('\n').slice(0, 3).join('\n'));
   await output(target, 'import --skip 3', all);
   expect(await output(target, 'keys')).toBe(await output(dataDir, 'keys'));
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { expect, test } from 'vitest';
 
-import { encodeCsvRow } from '../../src/transfer/csv-rows.ts';
+import { CsvEncoder } from '../../src/transfer/csv-rows.ts';
 import { runCommand } from '../captured-io.ts';
 import { storeOf } from '../store-of.ts';
 
@@ -26,7 +26,7 @@ const TEXTS = [
 ];
 
 const rowOf = (key: string, value: string): string =>
-  encodeCsvRow({ key: Buffer.from(key), value: Buffer.from(value) });
+  new CsvEncoder().encode({ key: Buffer.from(key), value: Buffer.from(value) });
 
 /** As spreadsheets read: a quote counts only at the start of a cell, and text after the closing one belongs to the cell. */
 function formulasIn(table: string, separators: string): string[] {

@@ -1,7 +1,7 @@
 /** Entries as `htkvctl export` writes them: lines of JSON, or a sequence of CBOR maps (RFC 8742). */
 import { Buffer } from 'node:buffer';
 
-import { cborPieces, jsonEntryPieces, textOfBytes } from '@htkv/transfer/internal';
+import { cborPieces, jsonEntryPieces, textOfBytes, withEnd } from '@htkv/transfer/internal';
 import { errorCode } from '@htkv/engine';
 import type { LostValues, TransferEntry } from '@htkv/transfer/internal';
 
@@ -17,6 +17,8 @@ export const MEDIA_TYPES: Readonly<Record<TransferFormat, string>> = {
 
 /** Written at a time, so that small entries do not take a packet each. */
 const PIECE_BYTES = 64 * 1024;
+/** The memory of a request is accounted for one page at a time. */
+const HELD_BYTES_MAX = 1024 * 1024;
 const UNCERTAIN = {
   error:
     'the store is damaged and has lost some writes, so any exported entry may be outdated, and some may ' +
@@ -34,7 +36,7 @@ export async function* writtenEntries(
 ): AsyncGenerator<Uint8Array, void, undefined> {
   let pieces: Uint8Array[] = [];
   let bytes = 0;
-  for await (const entry of entries) {
+  for await (const entry of withEnd(entries, { heldBytesMax: HELD_BYTES_MAX })) {
     for (const piece of format === 'jsonl' ? linePieces(entry) : cborPieces(cbor, entry)) {
       // A long value is not copied.
       const isLong = piece.length >= PIECE_BYTES;

@@ -28,7 +28,8 @@ test('an export is imported only whole, and where its collection is absent', asy
   expect(await users.verify()).toEqual([]);
   await db.store.clear({ prefix: 'collections/users/' });
   const withoutDocument = exported.trimEnd().split('\n').slice(0, -1).join('\n');
-  expect(await post(withoutDocument)).toEqual([
+  expect(await post(withoutDocument)).toEqual([400, expect.stringContaining('may be truncated')]);
+  expect(await post(withoutDocument.replace(',"endOfExport":false', ''))).toEqual([
     400,
     expect.stringContaining('only a part of collections/users/'),
   ]);

@@ -53,6 +53,8 @@ export class ImportNotes {
   readonly ordinals: Ordinals = new Ordinals();
   readonly #lossOption: string | undefined;
   #reading: string | undefined;
+  /** A count, because exports may have been concatenated or sorted. */
+  #unendedExports = 0;
   readonly #counts = new Map<string, number>();
 
   /** With `lossOption`, a loss is refused, and the error names that option as the way to accept it. */
@@ -78,6 +80,21 @@ export class ImportNotes {
   addLoss(what: string, problem: string): void {
     if (this.#lossOption === undefined) return this.add(what);
     throw new MalformedFile(`${problem}; to accept this loss, pass ${this.#lossOption}`);
+  }
+
+  /** Records that the input has the start or the end of an export. */
+  countExport(part: 'start' | 'end'): void {
+    this.#unendedExports += part === 'start' ? 1 : -1;
+  }
+
+  /** At the end of the input: an export without its end is a loss. */
+  requireExportEnd(): void {
+    if (this.#unendedExports <= 0) return;
+    this.#unendedExports = 0;
+    this.addLoss(
+      'inputs that lack the end of an export',
+      'the export lacks its last entry, so it may be truncated; import the complete file, or if you removed entries on purpose, remove endOfExport too',
+    );
   }
 
   /** Counts an entry of which a member or column is dropped. That is a loss unless it is empty, or the user has chosen another. */

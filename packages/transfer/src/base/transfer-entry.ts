@@ -24,6 +24,8 @@ export interface TransferEntry {
   readonly ordinal?: number | undefined;
   /** The number of those entries. Only the last has it, and only if the export has all of them. */
   readonly total?: number | undefined;
+  /** False in the first of several entries of an export, and true in the last. */
+  readonly endOfExport?: boolean | undefined;
   /** The media type of the value, which a server keeps. */
   readonly contentType?: string | undefined;
   /** The value is offloaded to object storage, and `value` is its tier pointer. */
@@ -48,6 +50,12 @@ const SECONDS_MAX = 100_000_000_000;
 
 export function isObject(value: unknown): value is Members {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** The members that an export writes after the key and the value, in their order. */
+export function attributesOf(entry: TransferEntry): Members {
+  const { version, timestamp, expiresAt, contentType, versionCounter, ordinal, total, endOfExport } = entry;
+  return { version, timestamp, expiresAt, contentType, versionCounter, ordinal, total, endOfExport };
 }
 
 /** The entry of an object in the form that `export` writes. Throws {@link EntryFault}. */
@@ -93,6 +101,11 @@ export function ordinalMembersOf({
 }: Members): Pick<TransferEntry, 'ordinal' | 'total'> | undefined {
   if (version === undefined || !Number.isSafeInteger(ordinal)) return undefined;
   return { ordinal: ordinal as number, total: Number.isSafeInteger(total) ? (total as number) : undefined };
+}
+
+/** The member `endOfExport`, if it is that of an export. */
+export function endMemberOf({ endOfExport }: Members): Pick<TransferEntry, 'endOfExport'> | undefined {
+  return typeof endOfExport === 'boolean' ? { endOfExport } : undefined;
 }
 
 /** Throws {@link EntryFault} for a key or a value that no store takes. */

@@ -1,6 +1,6 @@
 /** Writes an entry as a CBOR map, for the exports of the command line and of the server. */
 import type { CborCodec } from './cbor-entries.ts';
-import type { TransferEntry } from '../base/transfer-entry.ts';
+import { attributesOf, type TransferEntry } from '../base/transfer-entry.ts';
 
 /** The options of `cbor-x` for plain maps and byte strings, which any CBOR tool reads. */
 export const CBOR_FORM = {
@@ -20,16 +20,8 @@ export function cborPieces(
   codec: CborCodec,
   entry: Omit<TransferEntry, 'outside'> & { readonly contentType?: string | undefined },
 ): Uint8Array[] {
-  const { key, value, version, timestamp, expiresAt, contentType, versionCounter, ordinal, total } = entry;
-  const rest = Object.entries({
-    version,
-    timestamp,
-    expiresAt,
-    contentType,
-    versionCounter,
-    ordinal,
-    total,
-  }).filter(([, each]) => each !== undefined);
+  const { key, value } = entry;
+  const rest = Object.entries(attributesOf(entry)).filter(([, each]) => each !== undefined);
   if (value.length < LONG_BYTES) return [codec.encode({ key, value, ...Object.fromEntries(rest) })];
   // The encoder would copy the value, and keep a buffer of its size.
   const header = Uint8Array.of(CBOR_BYTES_32, 0, 0, 0, 0);

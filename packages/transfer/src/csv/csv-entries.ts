@@ -25,7 +25,10 @@ const SEPARATORS = [',', ';', '\t', '|'];
 const HEADER_ROWS_MAX = 20;
 /** The member names of an entry, by column title in lower case and without separators between words. */
 const NAMES: ReadonlyMap<string, string> = new Map(
-  ['key', 'value', 'encoding', 'version', 'timestamp', 'expiresAt'].map((name) => [name.toLowerCase(), name]),
+  ['key', 'value', 'encoding', 'version', 'timestamp', 'expiresAt', 'endOfExport'].map((name) => [
+    name.toLowerCase(),
+    name,
+  ]),
 );
 /** A cell of an empty row, or the end of a block of code from which the text was copied. */
 const NOTHING = /^\s*(?:`{3})?\s*$/;
@@ -104,7 +107,12 @@ export class CsvEntries implements EntryParser {
 
   end(entries: TransferEntry[]): void {
     this.#text += this.#decoded();
-    this.#parse(entries, false);
+    // The last row may be cut anywhere and still be valid, so it is held back from a truncated export.
+    this.#parse(entries, true);
+    const last: TransferEntry[] = [];
+    this.#parse(last, false);
+    this.#notes.requireExportEnd();
+    entries.push(...last);
     if (this.#row !== this.#header?.rows) return;
     const advice = this.#notes.optionNames.lineBreakAdvice;
     this.#notes.readAs(`CSV with a header but no rows${advice === undefined ? '' : `; ${advice}`}`);
@@ -133,6 +141,7 @@ export class CsvEntries implements EntryParser {
     const location = (): string => `row ${this.#row}`;
     for (const cells of rows) {
       this.#row += 1;
+      if (this.#row === header.rows && header.names.includes('endOfExport')) this.#notes.countExport('start');
       if (this.#row === header.rows || (cells.length === 1 && cells[0]!.trim() === '')) continue;
       if (this.#row < header.rows) this.#notes.add('rows above the header skipped');
       else if (cells.every((cell) => NOTHING.test(cell))) this.#notes.add('rows without content skipped');
@@ -239,6 +248,8 @@ function typed(cells: Readonly<Record<string, string>>, isOwn: boolean, options:
     if (text === undefined || name === options.key || name === options.value) continue;
     members[name] = text === '' ? undefined : DIGITS.test(text) ? Number(text) : text;
   }
+  // Spreadsheets translate the word.
+  if ('endOfExport' in cells) members['endOfExport'] = cells['endOfExport'].trim() === '' ? undefined : true;
   if (!isOwn) return 'encoding' in cells ? { ...members, encoding: undefined } : members;
   for (const name of ['key', 'value']) if (name in cells) members[name] = textOfCell(cells[name]!);
   return members;

@@ -60,6 +60,7 @@ export async function* readEntryFile(
     }
     yield entries;
   }
+  notes.requireExportEnd();
 }
 
 /** The decoder of an encoding such as `windows-1252`; `undefined` if there is none of that name. */

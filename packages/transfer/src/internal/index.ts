@@ -7,6 +7,7 @@ export {
   checkedEntry,
   COUNTER_KEY,
   counterMembersOf,
+  endMemberOf,
   entryFrom,
   ordinalMembersOf,
 } from '../base/transfer-entry.ts';
@@ -16,6 +17,7 @@ export type { CborCodec } from '../cbor/cbor-entries.ts';
 export { CBOR_FORM, cborPieces } from '../cbor/cbor-writer.ts';
 export { counterEntry, counterIn, counterOf, raiseCounter, withCounter } from '../counter/version-counter.ts';
 export { cellOf, firstCellOf, hasInnerFormula } from '../csv/csv-cells.ts';
+export { withEnd } from '../file/export-end.ts';
 export { partsOfManifest, readRedisParts, REDIS_MANIFEST } from '../file/redis-parts.ts';
 export { decoderOf, readEntryFile } from '../file/entry-file.ts';
 export type { EntryFileOptions } from '../file/entry-file.ts';

@@ -4,7 +4,7 @@
  */
 import { Buffer } from 'node:buffer';
 
-import type { ByteEncoding, TransferEntry } from '../base/transfer-entry.ts';
+import { attributesOf, type ByteEncoding, type TransferEntry } from '../base/transfer-entry.ts';
 
 /** Makes JSON without a line end. A program that writes to terminals escapes more than {@link jsonLine} does. */
 type ToJson = (value: object | string) => string;
@@ -25,12 +25,12 @@ export function jsonLine(value: unknown): string {
 
 /** An entry with its key and value in `encoding`, without a line feed. */
 export function jsonEntryPieces(
-  { key, value, version, timestamp, expiresAt, contentType, versionCounter, ordinal, total }: TransferEntry,
+  entry: TransferEntry,
   encoding: ByteEncoding,
   toJson: ToJson = jsonLine,
 ): Iterable<string> {
-  const others = { encoding, version, timestamp, expiresAt, contentType, versionCounter, ordinal, total };
-  return objectPieces(textOfBytes(key, encoding), value, encoding, others, toJson);
+  const others = { encoding, ...attributesOf(entry) };
+  return objectPieces(textOfBytes(entry.key, encoding), entry.value, encoding, others, toJson);
 }
 
 /** The object `{ key, value, ...others }`, where `value` is bytes in `encoding`. `others` is not empty. */

@@ -12,6 +12,7 @@ import {
   checkedEntry,
   counterMembersOf,
   ordinalMembersOf,
+  endMemberOf,
   entryFrom,
   expiryOf,
   stampsOf,
@@ -86,6 +87,8 @@ export class RecordEntries {
   /** The entry of a record. Throws {@link EntryFault}. */
   entryOf(record: FileRecord): TransferEntry {
     const { members } = record;
+    const end = endMemberOf(members);
+    if (end !== undefined) this.#notes.countExport(end.endOfExport === true ? 'end' : 'start');
     const keyName = nameIn(members, this.#options.key ?? 'key');
     if (
       keyName === undefined &&
@@ -122,6 +125,7 @@ export class RecordEntries {
     const position = managedFolderOf(entry.key) === undefined ? undefined : ordinalMembersOf(members);
     for (const name in members) {
       if (position !== undefined && (name === 'ordinal' || name === 'total')) continue;
+      if (name === 'endOfExport' && (end !== undefined || members[name] === undefined)) continue;
       const isType = name === 'contentType' && contentType !== undefined;
       const isCounter = name === 'versionCounter' && counter !== undefined;
       const isUsed = name === keyName || name === valueName || ATTRIBUTES.has(name) || isType || isCounter;
@@ -135,6 +139,7 @@ export class RecordEntries {
       contentType,
       ...counter,
       ...position,
+      ...end,
     };
     return otherExpiry === undefined ? stamped : this.guessed({ ...stamped, expiresAt: otherExpiry });
   }

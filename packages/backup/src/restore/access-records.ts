@@ -1,16 +1,9 @@
 /** Gives a store that is restored to an earlier time the users and API keys of a later state, so that no ended access returns. */
 import { Buffer } from 'node:buffer';
 import type { SingleNodeEngine } from '@htkv/engine';
-import { applyShipped, type KeySpace } from '@htkv/engine/internal';
+import { applyShipped, systemKeysOf, type KeySpace } from '@htkv/engine/internal';
 import { CodedError, type Entry, type Mutation, type Tombstone } from '@htkv/state';
-import {
-  AUTH_FOLDERS,
-  AUTH_KEY_RANGES,
-  AUTH_KEYS,
-  NAMESPACE_KEYS,
-  Slices,
-  wholeOf,
-} from '@htkv/store/internal';
+import { AUTH_FOLDERS, AUTH_KEY_RANGES, AUTH_KEYS, NAMESPACE_KEYS, Slices } from '@htkv/store/internal';
 
 import { backupFailure } from '../base/failure.ts';
 
@@ -152,7 +145,7 @@ type Change = { readonly key: Uint8Array; readonly system?: true } & (
 );
 
 function spaceOf(engine: SingleNodeEngine, isSystem: boolean): Pick<KeySpace, 'versions' | 'getEntry'> {
-  return isSystem ? (wholeOf(engine.system(NAMESPACE_KEYS.system)).store as KeySpace) : engine;
+  return isSystem ? systemKeysOf(engine) : engine;
 }
 
 function targetOf(key: string): Pick<Change, 'key' | 'system'> {

@@ -195,6 +195,28 @@ test('a time before the first user is refused if the later part of the backup is
   expect(asked.size).toBe(1);
 });
 
+test('a time before the first user is refused if the timelines that continue it conflict', async () => {
+  const from = new MemoryObjects();
+  // Without claims, two stores can ship side by side.
+  const list = from.list.bind(from);
+  from.list = async (...all) => (await list(...all)).filter(([name]) => !name.startsWith('shipping-'));
+  await using first = await open();
+  const backup = await continuousBackup(first, { to: from });
+  const at = await pointIn(backup);
+  const { userId } = await createArgon2AesGcmAuth(first, KEY).createUser('ada', OLD);
+  await backup.close();
+  await using one = await restored({ from });
+  await using other = await restored({ from });
+  for (const engine of [one, other]) {
+    await using _ = await continuousBackup(engine, { to: from, onFailure: () => undefined });
+    await createArgon2AesGcmAuth(engine, KEY).deleteUser(userId);
+  }
+  await expect(restored({ from, at })).rejects.toMatchObject({
+    code: 'BACKUP_USERS_UNKNOWN',
+    message: expect.stringContaining('conflict') as string,
+  });
+});
+
 test('an earlier timeline gets the users of its successor, and is refused if those are unknown', async () => {
   await using first = await open();
   const { from, at, accessIn } = await history(first, first);

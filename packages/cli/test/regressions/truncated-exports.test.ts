@@ -74,7 +74,7 @@ test.for(['jsonl', 'cbor'])('a resumed %s export gets its end, also without furt
   for (const isRestDeleted of [false, true]) {
     const dataDir = await storeWith(['a', 'b', 'c']);
     const file = join(freshDirectory(), 'export');
-    writeFileSync(file, (await exportOf(dataDir, format)).subarray(0, -4));
+    writeFileSync(file, (await exportOf(dataDir, format)).subarray(0, format === 'cbor' ? -1 : -4));
     if (isRestDeleted) await runCommand(['delete', '-d', dataDir, 'c']);
     for (let round = 0; round < 2; round += 1) {
       const resumed = await runCommand(['export', '-d', dataDir, '-f', format, '-o', file, '--resume']);

@@ -8,6 +8,7 @@ import {
   type EngineView,
   type SingleNodeEngine,
 } from '@htkv/engine';
+import { backendOf, holdState } from '@htkv/store/internal';
 import { expect, expectTypeOf, test, vi } from 'vitest';
 
 import { codeOf, trialEngine, warningsOfTest } from './trial-engine.ts';
@@ -236,7 +237,9 @@ test('a query reads what it returns', async () => {
   await filled(engine, 2_000);
   const people = await indexed(usersIn(engine), { day: DAY });
   await people.ready();
-  const reads = vi.spyOn(engine, 'getMany');
+  const state = holdState(engine)!;
+  vi.spyOn(backendOf(engine), 'holdState').mockReturnValueOnce(state);
+  const reads = vi.spyOn(state, 'getMany');
   expect(await people.by.day.values({ gte: [5], limit: 3 }).toArray()).toHaveLength(3);
   expect(reads.mock.calls.map(([keys]) => [...keys].length)).toEqual([1 + 3]);
 });

@@ -1,9 +1,9 @@
-/** A stream of changes with each change converted as it is read. One that is converted to `undefined` is skipped. */
+/** A stream of changes with each change converted as it is read. */
 import type { ChangeStream } from './change.ts';
 
 export class MappedWatch<Source, Item, Place> implements ChangeStream<Item, Place> {
   readonly #watch: ChangeStream<Source, Place>;
-  readonly #convert: (change: Source) => Item | undefined;
+  readonly #convert: (change: Source) => Item;
   #checked: Promise<void> | undefined;
   /** The position before a batch that could not be converted, so that resuming skips none of its changes. */
   #heldAt: Place | undefined;
@@ -11,7 +11,7 @@ export class MappedWatch<Source, Item, Place> implements ChangeStream<Item, Plac
   /** Reads wait for `checked`. If that rejects, the watch ends, and one read rejects. */
   constructor(
     watch: ChangeStream<Source, Place>,
-    convert: (change: Source) => Item | undefined,
+    convert: (change: Source) => Item,
     checked?: Promise<void>,
   ) {
     this.#checked = checked;
@@ -26,12 +26,9 @@ export class MappedWatch<Source, Item, Place> implements ChangeStream<Item, Plac
 
   async next(): Promise<IteratorResult<Item, undefined>> {
     if (this.#checked !== undefined) await this.#afterCheck();
-    for (;;) {
-      const next = await this.#watch.next();
-      if (next.done === true) return next;
-      const value = this.#orEnd(() => this.#convert(next.value));
-      if (value !== undefined) return { done: false, value };
-    }
+    const next = await this.#watch.next();
+    if (next.done === true) return next;
+    return { done: false, value: this.#orEnd(() => this.#convert(next.value)) };
   }
 
   return(): Promise<IteratorReturnResult<undefined>> {
@@ -43,15 +40,13 @@ export class MappedWatch<Source, Item, Place> implements ChangeStream<Item, Plac
     const iterator: AsyncIterableIterator<readonly Item[], undefined> = {
       next: async () => {
         if (this.#checked !== undefined) await this.#afterCheck();
-        for (;;) {
-          const before = this.#watch.position;
-          const next = await batches.next();
-          if (next.done === true) return next;
-          this.#heldAt = before;
-          const value = this.#orEnd(() => next.value.map(this.#convert)).filter((item) => item !== undefined);
-          this.#heldAt = undefined;
-          if (value.length > 0 || next.value.length === 0) return { done: false, value };
-        }
+        const before = this.#watch.position;
+        const next = await batches.next();
+        if (next.done === true) return next;
+        this.#heldAt = before;
+        const value = this.#orEnd(() => next.value.map(this.#convert));
+        this.#heldAt = undefined;
+        return { done: false, value };
       },
       return: () => this.return(),
       [Symbol.asyncIterator]: () => iterator,

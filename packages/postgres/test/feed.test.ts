@@ -1,7 +1,7 @@
 /** The watches of a process, which share one feed. */
 import { randomOf } from '@htkv/development/damage';
 import { HAS_POSTGRES } from '@htkv/development/postgres-server';
-import { until } from '@htkv/development/real-time';
+import { systemTime, until } from '@htkv/development/real-time';
 import { text } from '@htkv/development/text';
 import { forSeeds } from '@htkv/development/trials';
 import type { Position, WatchOptions } from '@htkv/store';
@@ -137,5 +137,15 @@ describe.runIf(HAS_POSTGRES)('in PostgreSQL', () => {
       undefined,
       false,
     ]);
+  });
+
+  test('a resumed watch reports more expired entries than fit in one reply', async () => {
+    const store = await (await newPlace()).openStore();
+    const keys = Array.from({ length: 10_001 }, (_, index) => String(index));
+    const expiresAt = systemTime() - 1000;
+    const { sequence } = await store.commit(keys.map((key) => ({ type: 'set', key, value: '', expiresAt })));
+    await using watch = store.watch({ since: `${sequence}@${expiresAt}`, expiry: true });
+    const { value } = await watch.batches().next();
+    expect(value!.map(({ key }) => text(key)).toSorted()).toEqual(keys.toSorted());
   });
 });

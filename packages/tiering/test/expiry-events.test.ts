@@ -83,21 +83,22 @@ test.each(Object.entries(KINDS))('on %s, every key has the events of a model', a
   });
 });
 
-test('a resumed watch reports what was set after its position, and what is still there', async () => {
+test('a resumed watch reports what was set after its position, what has expired, and what is still there', async () => {
   let now = 1000;
   const trial = new TrialTier({ clock: () => now });
   const { engine } = trial;
   await engine.put('missed', 'v', { ttl: 5 });
   await engine.put('still there', 'v', { ttl: 20 });
   const since = engine.latestSequence();
-  await engine.put('later', 'v', { ttl: 5 });
+  await engine.put('later', 'v', { ttl: 6 });
   now += 10;
   const watch = encoded(engine, { key: 'text' }).watch({ since, expiry: true });
   now += 10;
   const next = async (): Promise<unknown> => (await watch.next()).value;
-  expect([await next(), await next(), await next()]).toMatchObject([
+  expect([await next(), await next(), await next(), await next()]).toMatchObject([
     { type: 'set', key: 'later' },
-    { type: 'expire', key: 'later', sequence: 3, version: 3, timestamp: 1005 },
+    { type: 'expire', key: 'missed' },
+    { type: 'expire', key: 'later', sequence: '3@1020', version: 3, timestamp: 1006 },
     { type: 'expire', key: 'still there' },
   ]);
   expect(() => engine.watch({ expiry: 'yes' as never })).toThrow(

@@ -5,7 +5,15 @@
 import { setTimeout as delay } from 'node:timers/promises';
 
 import { InvalidArgumentError, type Command } from 'commander';
-import type { Expiries } from '@htkv/store/internal';
+import { expirySnapshotOf } from '@htkv/engine/internal';
+import {
+  clockOf,
+  Expiries,
+  expiryStartOf,
+  positionOf,
+  sequenceOf,
+  snapshotHeads,
+} from '@htkv/store/internal';
 import type { Change, ChangeFilter, ExpireChange, Position, SingleNodeEngine } from '@htkv/engine';
 
 import { keyArgument } from '../arguments/key-argument.ts';
@@ -33,7 +41,7 @@ import { interruptible, untilInterrupted } from '../terminal/interruption.ts';
 
 interface WatchCommandOptions extends EncodingOptions, JsonOption, BoundOptions {
   readonly key?: string;
-  readonly since?: number | typeof OLDEST;
+  readonly since?: Position;
   readonly once?: boolean;
   readonly expiry?: boolean;
   readonly limit?: number;
@@ -44,9 +52,11 @@ interface WatchCommandOptions extends EncodingOptions, JsonOption, BoundOptions 
 interface Progress {
   /** The last sequence that was handled; undefined before the first poll. */
   since: number | undefined;
+  /** Where to continue, once anything was handled. */
+  position: Position | undefined;
   left: number;
   /** With `--expiry`, from the first poll on. */
-  expiries?: Expiries<number>;
+  expiries?: Expiries;
 }
 
 /** Stands for the oldest sequence that compaction has left. */
@@ -101,16 +111,20 @@ async function watch(
 ): Promise<void> {
   const encoding = encodingOf(options);
   const filter = filterOf(options, encoding);
+  const given = options.since === OLDEST ? undefined : options.since;
   const progress: Progress = {
-    since: options.since === OLDEST ? undefined : options.since,
+    since: given === undefined ? undefined : Number(sequenceOf(given)),
+    position: given,
     left: options.limit ?? Number.POSITIVE_INFINITY,
   };
   while (!signal.aborted) {
     const settledTime = Date.now() - WRITE_DELAY_MS;
     await readStore(dataDir, async (engine) => {
-      if (options.expiry === true) progress.expiries ??= await expiriesOf(engine, filter);
       progress.since ??=
         options.since === OLDEST ? engine.commitLog.oldestSequence - 1 : engine.latestSequence();
+      if (options.expiry === true)
+        progress.expiries ??= await expiriesOf(engine, filter, options.since, progress.since);
+      progress.position ??= progress.expiries?.positionAt(progress.since) ?? progress.since;
       await printChanges(
         context,
         engine,
@@ -123,7 +137,7 @@ async function watch(
     // An interruption ends both the wait and the loop.
     await delay(options.interval, undefined, { signal }).catch(() => undefined);
   }
-  await say(context, `continue with: --since ${progress.since ?? 0}`);
+  await say(context, `continue with: --since ${progress.position ?? 0}`);
 }
 
 /** Prints changes as the server or PostgreSQL reports them, which is once they are on disk. */
@@ -141,7 +155,7 @@ async function watchRemote(
     const changes = store.watch({
       ...filter,
       expiry: options.expiry,
-      since: typeof options.since === 'number' ? options.since : undefined,
+      since: options.since,
     });
     const stop = (): void => void changes.return();
     signal.addEventListener('abort', stop);
@@ -178,10 +192,11 @@ async function printChanges(
   if (since > last)
     throw usage(`--since must be at most ${last}, the latest sequence number, received ${since}`);
   const changes = engine.commitLog.read({ ...filter, from: since + 1, limit: left });
-  const print = async (items: readonly (Change | ExpireChange)[]): Promise<void> => {
+  const print = async (items: readonly (Change<Position> | ExpireChange)[]): Promise<void> => {
     for (const item of items.slice(0, progress.left)) {
       await printChange(context, item, encoding, isJson);
-      progress.since = item.sequence;
+      progress.position = item.sequence;
+      progress.since = Number(sequenceOf(item.sequence));
       progress.left -= 1;
     }
   };
@@ -190,15 +205,22 @@ async function printChanges(
     if (signal.aborted || progress.left === 0) return;
   }
   progress.since = Math.max(since, changes.position);
+  progress.position = expiries?.positionAt(progress.since) ?? progress.since;
   await print(expiries?.takeExpired(settledTime, progress.since) ?? []);
 }
 
 async function expiriesOf(
   engine: SingleNodeEngine,
   { key, ...range }: ChangeFilter,
-): Promise<Expiries<number>> {
-  const expiries = new (await import('@htkv/store/internal')).Expiries<number>();
-  for (const header of engine.heads(key === undefined ? range : { gte: key, lte: key })) expiries.add(header);
+  since: Position | undefined,
+  sequence: number,
+): Promise<Expiries> {
+  const start = expiryStartOf(since);
+  const expiries = new Expiries(start, clockOf(engine)());
+  const parts = [{ snapshot: expirySnapshotOf(engine, start, sequence) }];
+  for await (const head of snapshotHeads(parts, key === undefined ? range : { gte: key, lte: key }))
+    expiries.add(head);
+  expiries.endScan();
   return expiries;
 }
 
@@ -230,8 +252,8 @@ function filterOf(options: WatchCommandOptions, encoding: ByteEncoding): ChangeF
   return { key: keyArgument(options.key, encoding, 'KEY') };
 }
 
-function sinceWord(text: string): number | typeof OLDEST {
+function sinceWord(text: string): Position {
   if (text === OLDEST) return OLDEST;
-  if (/^\d+$/.test(text) && Number.isSafeInteger(Number(text))) return Number(text);
+  if (Number.isSafeInteger(sequenceOf(text))) return positionOf(text);
   throw new InvalidArgumentError(`It must be a sequence number or ${OLDEST}.`);
 }

@@ -2,6 +2,7 @@
 import { EventEmitter } from 'node:events';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { systemTime } from '@htkv/development/real-time';
 import { SingleNodeEngine } from '@htkv/engine';
 import { openShared, type SharedStore } from '@htkv/shared-store';
 import { expect, test, vi } from 'vitest';
@@ -110,10 +111,23 @@ test('watch --expiry prints an entry that has expired, before its next write, an
   await engine.put('b', '2');
   const { stdout } = await runCommand(['watch', '-d', dataDir, '--since', '0', '--once', '--expiry']);
   expect(stdout.split('\n').slice(3)).toEqual([
-    '4\tset\ta\t2',
-    '4\texpire\tb',
-    '5\tset\tb\t2',
-    '5\texpire\tc',
+    '4@1010\tset\ta\t2',
+    '4@1010\texpire\tb',
+    '5@1010\tset\tb\t2',
+    '5@never\texpire\tc',
     '',
   ]);
+});
+
+test('watch --expiry continues with the expirations after its position, or fails', async () => {
+  const dataDir = freshDirectory();
+  await using engine = await SingleNodeEngine.open({ dataDir });
+  const expiresAt = systemTime() - 10_000;
+  await engine.put('a', '1', { expiresAt });
+  await engine.put('b', '1', { expiresAt: expiresAt + 1 });
+  const watch = ['watch', '-d', dataDir, '--once', '--expiry', '--since'];
+  const first = await runCommand([...watch, '0', '--limit', '3']);
+  expect(first.stderr).toContain(`--since 2@${expiresAt + 1}`);
+  expect((await runCommand([...watch, `2@${expiresAt + 1}`])).stdout).toBe('2@never\texpire\tb\n');
+  expect((await runCommand([...watch, '2@1000'])).stderr).toContain('the store no longer has them');
 });

@@ -7,6 +7,7 @@ import {
   BufferedStream,
   LinkedAbort,
   positionOf,
+  sequenceOf,
   untilAborted,
   type EmptyPosition,
   type WatchStart,
@@ -134,7 +135,8 @@ export class HttpWatch extends BufferedStream<Item, Position> {
             continue;
           }
           since = positionOf(block.id);
-          if (typeof since === 'number') this.#connection.notePosition(since);
+          const sequence = sequenceOf(since);
+          if (typeof sequence === 'number') this.#connection.notePosition(sequence);
           hasBegun = true;
           this.#begin(since);
           if (items.length > 0) yield { items, position: since };

@@ -39,6 +39,7 @@ import {
   NOT_JSON,
   optionsOf,
   PrefixedStore,
+  sequenceOf,
   PLAIN_BACKEND,
   skipKeys,
   wholeOf,
@@ -225,7 +226,10 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
   watch(options?: WatchOptions<Position>): ExpiryWatch<Position> {
     const { node } = this.#context.running;
     node.requireOpen();
-    return new ClusterWatch(this.#keys.watch(options), Number(options?.since ?? node.replica.mark.position));
+    return new ClusterWatch(
+      this.#keys.watch(options),
+      Number(sequenceOf(options?.since) ?? node.replica.mark.position),
+    );
   }
 
   override system(name: string): KvStore {

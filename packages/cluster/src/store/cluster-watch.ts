@@ -3,7 +3,7 @@
  * writes. A replica's writes are already committed in the log, so the position at which its watch starts holds on every node.
  */
 import type { Change, ExpireChange, ExpiryWatch, Position } from '@htkv/engine';
-import { MappedWatch } from '@htkv/store/internal';
+import { expiryStartOf, MappedWatch, sequenceOf, withExpiry } from '@htkv/store/internal';
 
 type Item = Change<Position> | ExpireChange<Position>;
 
@@ -13,11 +13,17 @@ export class ClusterWatch extends MappedWatch<Item, Item, Position> {
   /** `watch` is the replica's, and reports the writes after `start`. */
   constructor(watch: ExpiryWatch<Position>, start: number) {
     // An expiry has the position of its watch as its sequence.
-    super(watch, (change) => (Number(change.sequence) < start ? { ...change, sequence: start } : change));
+    super(watch, (change) =>
+      change.type === 'expire' ? { ...change, sequence: atLeast(start, change.sequence) } : change,
+    );
     this.#start = start;
   }
 
   override get position(): Position {
-    return Math.max(this.#start, Number(super.position));
+    return atLeast(this.#start, super.position);
   }
+}
+
+function atLeast(start: number, position: Position): Position {
+  return Number(sequenceOf(position)) < start ? withExpiry(start, expiryStartOf(position)) : position;
 }

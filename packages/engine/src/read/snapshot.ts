@@ -19,10 +19,13 @@ export class Snapshot extends Reader implements KvSnapshot {
   readonly #stored: StoreSnapshot;
   #size: number | undefined;
 
-  /** Without `leaks` the caller must dispose it: not registering it saves a tenth of a small transaction. */
-  constructor(context: ReadContext, leaks?: LeakedSnapshots) {
+  /**
+   * Without `leaks` the caller must dispose it: not registering it saves a tenth of a small transaction. With an earlier
+   * `time`, it also shows the entries that have expired since, unless they were removed.
+   */
+  constructor(context: ReadContext, leaks?: LeakedSnapshots, time?: number) {
     context.lifetime.requireOpen();
-    const stored = context.keys.snapshot(context.clock.now());
+    const stored = context.keys.snapshot(time ?? context.clock.now());
     const source = new EntrySource(context, stored);
     super(source);
     this.#source = source;

@@ -12,7 +12,13 @@ import type {
   RangeOptions,
   SourceOptions,
 } from '@htkv/store';
-import { boundsOf, ExpiringSource, foreignPosition, type ExpiringStore } from '@htkv/store/internal';
+import {
+  boundsOf,
+  ExpiringSource,
+  expiryStartOf,
+  foreignPosition,
+  type ExpiringStore,
+} from '@htkv/store/internal';
 
 import type { Environment } from '../base/environment.ts';
 import { checkRead, checkSource, checkWatch, isForeign, type FeedOptions } from './feed-options.ts';
@@ -52,7 +58,10 @@ export class ChangeFeeds implements CommitLog {
   }
 
   /** `expiring` is only called with the option `expiry`. */
-  watch(options: Partial<ExpiryWatchOptions>, expiring: (range: RangeOptions) => ExpiringStore): ExpiryWatch {
+  watch(
+    options: Partial<ExpiryWatchOptions>,
+    expiring: (range: RangeOptions, sequence: number) => ExpiringStore,
+  ): ExpiryWatch {
     this.#lifetime.requireOpen();
     const checked = { ...checkWatch(options), space: this.#space };
     const { since } = checked;
@@ -61,7 +70,8 @@ export class ChangeFeeds implements CommitLog {
     if (options.expiry !== true) return this.#stream<Change>(checked);
     const { keys } = checked;
     const changes = new LogSource<Change>(this.#sources, this.#feed.open(checked), keys);
-    const source = new ExpiringSource(changes, expiring(keys === undefined ? {} : boundsOf(keys)));
+    const store = expiring(keys === undefined ? {} : boundsOf(keys), changes.position);
+    const source = new ExpiringSource(changes, store, expiryStartOf(options.since));
     changes.holdIfCurrent();
     return new SourceStream(source, checked, this.#environment);
   }

@@ -1,7 +1,13 @@
 /** Checks the options of watches and of the commit log, and translates them for the log. */
 import { ArgumentRangeError, ArgumentTypeError, checkTimestamp } from '@htkv/state/internal';
 import type { ChangeQuery, FeedBounds, KeyRange } from '@htkv/storage/internal';
-import { checkKnownOptions, type CommitLogOptions, type SourceOptions, type WatchOptions } from '@htkv/store';
+import {
+  checkKnownOptions,
+  type CommitLogOptions,
+  type Position,
+  type SourceOptions,
+  type WatchOptions,
+} from '@htkv/store';
 import {
   BOUND_NAMES,
   checkFilter,
@@ -9,7 +15,7 @@ import {
   checkRange,
   foreignPosition,
   isShardPosition,
-  positionOf,
+  sequenceOf,
   shown,
 } from '@htkv/store/internal';
 
@@ -30,10 +36,10 @@ export interface FeedOptions {
 const READ_NAMES = ['key', ...BOUND_NAMES, 'from', 'limit', 'signal', 'system'];
 
 /** Throws a `TypeError` or `RangeError`. `since` may still be the position of another store. */
-export function checkWatch(options: WatchOptions): FeedOptions {
+export function checkWatch(options: WatchOptions<Position>): FeedOptions {
   const keys = checkFollow(options);
   const { signal, persistent } = options;
-  const since = positionOf(options.since);
+  const since = sequenceOf(options.since) as number | undefined;
   if (since !== undefined && !isShardPosition(since)) checkTimestamp(since, 'since');
   return {
     since,

@@ -6,15 +6,20 @@ import {
   Expiries,
   foreignPosition,
   isShardPosition,
-  positionOf,
+  expiryStartOf,
   realTime,
+  sequenceOf,
   shown,
   TIMER_MS_MAX,
+  withExpiry,
   type EmptyPosition,
   type KeyHead,
+  type RemoteClock,
 } from '@htkv/store/internal';
 
 import { entryOf, keyOf, type Row, type Span } from '../base/wire.ts';
+import type { Routines } from '../connection/routines.ts';
+import { expiredEntries } from './expired-entries.ts';
 import type { Feed, Reader } from './feed.ts';
 
 type AnyChange = Change<Position> | ExpireChange<Position>;
@@ -27,6 +32,8 @@ export interface Settled {
 
 /** What the watches of all handles of a store share. */
 export interface WatchedStore {
+  readonly routines: Routines;
+  readonly clock: RemoteClock;
   readonly feed: Feed;
   readonly emptyPosition: EmptyPosition;
   now(): number;
@@ -47,34 +54,42 @@ export interface WatchSource {
 export class PostgresWatch extends BufferedStream<AnyChange, Position> {
   readonly #source: WatchSource;
   readonly #options: Partial<ExpiryWatchOptions<Position>>;
-  readonly #start: Promise<number>;
+  /** Resolves with the position at which it begins. */
+  readonly #start: Promise<Position>;
+  /** Resolves once it can follow changes. The scan does not wait for a reader, because expired entries are kept only briefly. */
+  readonly #ready: Promise<void>;
   readonly #noteEmpty: () => void;
   readonly #reader: { -readonly [Name in keyof Reader]: Reader[Name] };
   #hasStarted = false;
   #hasEnded = false;
   #closeFeed: (() => void) | undefined;
-  #expiries: Expiries<Position> | undefined;
+  #expiries: Expiries | undefined;
   #settled: Settled | undefined;
   /** The wait of `fill`. */
   #wait: PromiseWithResolvers<void> | undefined;
 
   constructor(source: WatchSource, options: Partial<ExpiryWatchOptions<Position>>) {
     const { signal } = options;
-    const since = positionOf(options.since);
+    const since = sequenceOf(options.since);
     const isSequence = Number.isSafeInteger(since) && (since as number) >= 0;
     if (since !== undefined && since !== '' && !isSequence && !isShardPosition(since))
       throw new ArgumentTypeError(`since must be a non-negative integer, received ${shown(since)}`);
-    super(since ?? '');
+    const given = withExpiry(since ?? '', options.expiry === true ? expiryStartOf(options.since) : 'none');
+    super(given);
     this.#source = source;
     this.#options = options;
     const { store, span, siblings } = source;
-    if (since === undefined) this.#start = store.startWatch();
-    else if (since === '') this.#start = store.emptyPosition.resolve() as Promise<number>;
+    if (since === undefined) this.#start = this.#startNow();
+    else if (since === '') this.#start = store.emptyPosition.resolve();
     else
       this.#start =
-        typeof since === 'number' ? Promise.resolve(since) : Promise.reject(foreignPosition(since));
+        typeof since === 'number' ? Promise.resolve(given) : Promise.reject(foreignPosition(since));
     const start = this.#start.then(
-      (position) => (this.buffer([], (this.#reader.since = position)), position),
+      (position) => {
+        this.#reader.since = sequenceOf(position) as number;
+        this.buffer([], options.expiry === true ? position : this.#reader.since);
+        return position;
+      },
       () => undefined,
     );
     this.#noteEmpty = store.emptyPosition.register(start);
@@ -85,6 +100,9 @@ export class PostgresWatch extends BufferedStream<AnyChange, Position> {
       advance: (rows, reached) => this.#advance(rows, reached),
       fail: (error) => this.#wait?.reject(error),
     };
+    this.#ready = this.#begin();
+    // The first reader of a change gets the error.
+    this.#ready.catch(() => undefined);
     if (signal?.aborted === true) return;
     this.#closeFeed = store.feed.open();
     siblings.add(this);
@@ -103,7 +121,7 @@ export class PostgresWatch extends BufferedStream<AnyChange, Position> {
   protected async fill(): Promise<boolean> {
     try {
       while (this.isLive && !this.hasBuffered) {
-        if (!this.#hasStarted) await this.#whileLive(this.#begin());
+        if (!this.#hasStarted) await this.#whileLive(this.#ready);
         else if (this.#untilExpiryMs() <= 0) await this.#whileLive(this.#settle());
         else await this.#waitForChanges();
       }
@@ -135,16 +153,30 @@ export class PostgresWatch extends BufferedStream<AnyChange, Position> {
     return promise;
   }
 
+  async #startNow(): Promise<Position> {
+    const { store } = this.#source;
+    const sequence = await store.startWatch();
+    return this.#options.expiry === true ? withExpiry(sequence, store.clock.earliest() + 1) : sequence;
+  }
+
   async #begin(): Promise<void> {
-    await this.#start;
-    if (this.#options.expiry === true) {
-      this.#expiries = new Expiries();
-      for await (const entry of this.#source.existing()) {
+    const position = await this.#start;
+    if (this.#options.expiry === true && this.isLive)
+      await this.#scan(expiryStartOf(position) as number | 'kept');
+    this.#hasStarted = true;
+  }
+
+  async #scan(start: number | 'kept'): Promise<void> {
+    const { store, span, existing } = this.#source;
+    const expiries = (this.#expiries = new Expiries(start, store.now()));
+    // An entry that expires during the first scan is in the second.
+    for (const scan of [existing(), expiredEntries(store.routines, span, start, this.#reader.since)]) {
+      for await (const entry of scan) {
         if (!this.isLive) return;
-        this.#expiries.add(entry);
+        expiries.add(entry);
       }
     }
-    this.#hasStarted = true;
+    expiries.endScan();
   }
 
   /** Infinite while an expiry waits for the changes before it. */
@@ -184,7 +216,7 @@ export class PostgresWatch extends BufferedStream<AnyChange, Position> {
     }
     reader.since = reached;
     reader.isConfirmed = true;
-    this.buffer(items, reached);
+    this.buffer(items, expiries?.positionAt(reached) ?? reached);
     if (items.length === 0 && !isSettled) return true;
     this.#wait?.resolve();
     return false;

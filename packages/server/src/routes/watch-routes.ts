@@ -1,5 +1,5 @@
 /** `/watch`: changes as server-sent events, each once and in order, over reconnects too. */
-import { positionOf } from '@htkv/store/internal';
+import { positionOf, sequenceOf } from '@htkv/store/internal';
 import { Type } from 'typebox';
 
 import { HttpFailure } from '../base/http-failure.ts';
@@ -45,7 +45,7 @@ export function addWatchRoutes(
       summary: 'Follow changes',
       description:
         'Streams `set`, `delete` and optionally `expire` as server-sent events. The event ' +
-        'data is the entry, and the event id is its sequence number.',
+        'data is the entry, and the event id is its position.',
       heeds: ['Last-Event-ID'],
       querystring: WatchQuery,
       response: { 200: Events, '4xx': FailureSchema },
@@ -68,7 +68,7 @@ export function addWatchRoutes(
       check();
       exchange.onEnd(watches.takeFor(exchange));
       // The id may be from a node that is ahead of this one.
-      if (cluster !== undefined && Number(position) > cluster.position) await cluster.reach();
+      if (cluster !== undefined && Number(sequenceOf(position)) > cluster.position) await cluster.reach();
       const events = await ChangeEvents.open(
         data.watch({
           ...filter,

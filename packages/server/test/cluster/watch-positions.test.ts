@@ -1,5 +1,6 @@
 /** A watch's position never goes back, although a node applies writes before it syncs them. */
 import { HttpStore } from '@htkv/client';
+import { sequenceOf } from '@htkv/store/internal';
 import { expect, onTestFinished, test } from 'vitest';
 
 import { served } from '../served.ts';
@@ -31,10 +32,10 @@ test('in a node, its local view and its system keys', async () => {
       const watch = store.watch(options);
       const next = watch.next();
       await new Promise(setImmediate);
-      expect(watch.position).toBeGreaterThanOrEqual(since);
+      expect(sequenceOf(watch.position)).toBeGreaterThanOrEqual(since);
       await watch.return();
       await next;
-      expect(watch.position).toBeGreaterThanOrEqual(since);
+      expect(sequenceOf(watch.position)).toBeGreaterThanOrEqual(since);
     }
 });
 

@@ -5,22 +5,13 @@ import { freshDirectory } from '@htkv/development/fresh-directory';
 import { systemTime, until } from '@htkv/development/real-time';
 import { open, type Database } from '@htkv/open';
 import { clockOf } from '@htkv/store/internal';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 import { handlesAt, LOCAL_LOCATIONS } from '../locations.ts';
+import { settableClock } from '../settable-clock.ts';
 
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
-
-/** Returns a function that sets how far the system's clock is ahead. */
-function settableClock(): (aheadMs: number) => void {
-  const { now } = Date;
-  const [start, beganAt] = [Math.max(systemTime(), Date.UTC(2027, 0)), now()];
-  let offsetMs = start - beganAt;
-  const spy = vi.spyOn(Date, 'now').mockImplementation(() => now() + offsetMs);
-  onTestFinished(() => spy.mockRestore());
-  return (aheadMs) => void (offsetMs = start - beganAt + aheadMs);
-}
 
 /** Writes entries, and lets a wrong clock expire one of them within the grace period, and another before it. */
 async function writeAndJump(db: Database, setClock: (aheadMs: number) => void): Promise<void> {

@@ -1,17 +1,25 @@
 /** What a watch needs of all shards to report expiry. */
-import type { RangeOptions } from '@htkv/engine';
-import { runAtOnce, snapshotHeads, wait, type ExpiringStore } from '@htkv/store/internal';
+import type { Position, RangeOptions } from '@htkv/engine';
+import { expirySnapshotOf } from '@htkv/engine/internal';
+import { runAtOnce, snapshotHeads, wait, type ExpiringStore, type ExpiryStart } from '@htkv/store/internal';
 
 import type { ShardGroup } from './shard-group.ts';
 
-/** Holds snapshots until `existing` is iterated. */
-export function expiringShards(group: ShardGroup, range: RangeOptions): ExpiringStore {
-  const take = (): Parameters<typeof snapshotHeads>[0] =>
-    group.all.map(({ engine, location }) => ({ snapshot: engine.snapshot(), keys: location.keys }));
+/** `sequences` are those of the watch in each shard. */
+export function expiringShards(
+  group: ShardGroup,
+  range: RangeOptions,
+  sequences: readonly Position[],
+): ExpiringStore {
+  const take = (start: ExpiryStart): Parameters<typeof snapshotHeads>[0] =>
+    group.all.map(({ engine, location }, index) => ({
+      snapshot: expirySnapshotOf(engine, start, Number(sequences[index] ?? 0)),
+      keys: location.keys,
+    }));
   const now = (): number => Math.min(...group.all.map((shard) => shard.now()));
   return {
     // Between two batches, so that a key that moves is in exactly one snapshot.
-    existing: snapshotHeads(runAtOnce(group.still(() => wait(take()))), range),
+    existing: (start) => snapshotHeads(runAtOnce(group.still(() => wait(take(start)))), range),
     now,
     settle: async () => {
       const time = now();

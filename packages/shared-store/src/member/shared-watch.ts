@@ -1,6 +1,6 @@
 /** A watch of a shared store. Its position and the entries that will expire are kept here, so the next owner continues it. */
 import type { Change, ChangeFilter, ExpireChange, ExpiryWatchOptions, Position } from '@htkv/store';
-import { BufferedStream, Expiries, positionOf } from '@htkv/store/internal';
+import { BufferedStream, clockOf, Expiries, expiryStartOf, sequenceOf } from '@htkv/store/internal';
 
 import type { Membership } from './membership.ts';
 import { clientClosed, type WatchReply, type WatchStep } from '../protocol/requests.ts';
@@ -11,7 +11,7 @@ export class SharedWatch extends BufferedStream<Change<Position> | ExpireChange<
   readonly #membership: Membership;
   readonly #isSystem: boolean;
   readonly #signal: AbortSignal | undefined;
-  readonly #expiries: Expiries<Position> | undefined;
+  readonly #expiries: Expiries | undefined;
   readonly #onEmptyPosition: () => void;
   #step: WatchStep;
   /** The reply that says where the watch begins, until it is used. */
@@ -27,13 +27,19 @@ export class SharedWatch extends BufferedStream<Change<Position> | ExpireChange<
     options: Partial<ExpiryWatchOptions<Position>>,
   ) {
     const { signal, persistent = true, expiry = false } = options;
-    const since = positionOf(options.since);
+    const since = sequenceOf(options.since);
+    const engine = membership.lastLink?.engine;
+    // A guest has no position before the first reply, and so does not use the time.
+    const expiries = expiry
+      ? new Expiries(expiryStartOf(options.since), engine === undefined ? 0 : clockOf(engine)())
+      : undefined;
     // An engine's own watch also reports the durable sequence at first.
-    super(since ?? membership.lastLink?.engine?.commitLog.durableSequence ?? '');
+    const sequence = since ?? engine?.commitLog.durableSequence ?? '';
+    super(sequence === '' ? '' : (expiries?.positionAt(sequence) ?? sequence));
     this.#membership = membership;
     this.#isSystem = isSystem;
     this.#signal = signal;
-    this.#expiries = expiry ? new Expiries() : undefined;
+    this.#expiries = expiries;
     // The engine checks the position.
     this.#step = {
       type: 'watch',
@@ -43,9 +49,12 @@ export class SharedWatch extends BufferedStream<Change<Position> | ExpireChange<
       persistent,
       dueAt: Number.POSITIVE_INFINITY,
     };
-    this.#first = since === '' ? this.#startAtEmptyPosition() : this.#start();
+    this.#first = since === '' ? this.#startAtEmptyPosition() : this.#start(options.since);
     const start = this.#first.then(
-      ({ position }) => {
+      ({ position: first, heads = [] }) => {
+        for (const head of heads) expiries?.add(head);
+        expiries?.endScan();
+        const position = expiries?.positionAt(first) ?? first;
         this.buffer([], position);
         return position;
       },
@@ -92,16 +101,19 @@ export class SharedWatch extends BufferedStream<Change<Position> | ExpireChange<
     this.#hasEnded = true;
   }
 
-  #start(): Promise<WatchReply> {
-    return this.#ask({ ...this.#step, first: this.#expiries === undefined ? 'position' : 'heads' });
+  #start(since: Position | undefined): Promise<WatchReply> {
+    return this.#ask({
+      ...this.#step,
+      first: this.#expiries === undefined ? 'position' : expiryStartOf(since),
+    });
   }
 
   async #startAtEmptyPosition(): Promise<WatchReply> {
-    const since = (await this.#membership.emptyPosition.resolve()) as number;
+    const since = await this.#membership.emptyPosition.resolve();
     // The owner would keep a watch that starts after its release.
     if (!this.isLive) throw clientClosed();
-    this.#step = { ...this.#step, since };
-    return this.#start();
+    this.#step = { ...this.#step, since: sequenceOf(since) as number };
+    return this.#start(since);
   }
 
   #release(): void {
@@ -112,12 +124,11 @@ export class SharedWatch extends BufferedStream<Change<Position> | ExpireChange<
     this.#wake?.();
   }
 
-  #take({ changes, position, now, settledTime, heads = [] }: WatchReply): void {
+  #take({ changes, position, now, settledTime }: WatchReply): void {
     const expiries = this.#expiries;
-    for (const head of heads) expiries?.add(head);
     const items = expiries?.follow(changes, this.#step.since ?? position, now) ?? changes;
     const expired = settledTime === undefined ? [] : expiries!.takeExpired(settledTime, position);
-    this.buffer([...items, ...expired], position);
+    this.buffer([...items, ...expired], expiries?.positionAt(position) ?? position);
     this.#step = { ...this.#step, since: position, dueAt: expiries?.next ?? Number.POSITIVE_INFINITY };
   }
 

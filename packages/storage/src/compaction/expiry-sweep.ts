@@ -107,6 +107,7 @@ export function replaceExpired(
 ): void {
   const bytes = recordBytes(header.keyBytes, 0, false, false);
   log.reserveOne(bytes);
+  noteRemoved(control, header);
   writer.findAt(address, key, header.system);
   const deletion: RecordHead = {
     ...header,
@@ -120,4 +121,9 @@ export function replaceExpired(
   };
   writer.rewrite(deletion, undefined, control.get(Field.lastSequence));
   control.set(Field.bytesRelocated, control.get(Field.bytesRelocated) + bytes);
+}
+
+/** Must precede the removal of an expired entry, which a resumed watch then cannot report. */
+export function noteRemoved(control: LogContext['control'], { expiresAt = 0 }: RecordHead): void {
+  if (expiresAt > control.get(Field.removedExpiry)) control.set(Field.removedExpiry, expiresAt);
 }

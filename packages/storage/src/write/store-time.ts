@@ -31,15 +31,36 @@ export class StoreTime {
    * Throws `STORAGE_NOT_OPENER`, and what committing throws.
    */
   reset(now: number): void {
-    const { isAttached, clock, catalog, guard, session } = this.#context;
+    const { isAttached, clock, catalog, control, guard, session } = this.#context;
     if (isAttached) {
       throw new CodedError('STORAGE_NOT_OPENER', 'only the thread that opened the store can reset the clock');
     }
     session.run(() => {
       guard.commit(true);
+      const before = Math.max(
+        clock.highWater,
+        control.get(Field.removedExpiry),
+        control.get(Field.timeBeforeReset),
+      );
+      control.stage(Field.timeBeforeReset, before);
+      control.stage(Field.resetSequence, control.get(Field.lastSequence));
+      control.set(Field.removedExpiry, 0);
       clock.reset(now);
       guard.attempt(() => catalog.publish(guard.isClean));
     });
+  }
+
+  /**
+   * The time up to which expired entries may have been removed, for a watch that is at `sequence`. Earlier processes are assumed to
+   * have kept them for the same grace period. Takes no lock.
+   */
+  removedBy(now: number, sequence: number): number {
+    const fields = this.#context.control.copy();
+    return Math.max(
+      now - this.#context.identity.compaction.tombstoneGraceMs,
+      fields[Field.removedExpiry]!,
+      sequence <= fields[Field.resetSequence]! ? fields[Field.timeBeforeReset]! : 0,
+    );
   }
 
   /** Returns a function that does a step of {@link restampTombstones}, and returns true after the last one. */

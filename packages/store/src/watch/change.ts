@@ -1,7 +1,8 @@
 /**
  * The changes of an engine as watches and the commit log return them. `At` is the type of positions in the commit order:
- * numbers for an engine.
+ * numbers for an engine, except in a watch with `expiry`.
  */
+import type { Position } from '../base/commit.ts';
 import type { BytesLike } from '../input/key-bytes.ts';
 
 interface ChangeOfKey {
@@ -28,9 +29,9 @@ export interface DeleteChange extends ChangeOfKey {
 }
 
 /** Reports that an entry has expired. Expiry writes nothing, so only a watch with `expiry` reports it. */
-export interface ExpireChange<At = number> {
+export interface ExpireChange<At = Position> {
   readonly type: 'expire';
-  /** The position of the watch at that point. Several changes may share a position. */
+  /** The position of the watch at that point; pass it as `since` to continue after this change. */
   readonly sequence: At;
   /** Owned by the caller. */
   readonly key: Uint8Array;
@@ -77,10 +78,10 @@ export interface WatchOptions<At = number> extends ChangeFilter {
   readonly persistent?: boolean | undefined;
 }
 
-export interface ExpiryWatchOptions<At = number> extends WatchOptions<At> {
+export interface ExpiryWatchOptions<At = Position> extends WatchOptions<At> {
   /**
    * Also report entries that expire. The watch first scans its range, and keeps keys that have an expiry time
-   * in memory.
+   * in memory. Its positions are strings, which also tell which expirations it has reported.
    */
   readonly expiry: boolean | undefined;
 }
@@ -125,7 +126,7 @@ export interface ChangeStream<Item, At = number> extends AsyncDisposable {
 export type Watch = ChangeStream<Change>;
 
 /** A watch that also reports entries that expire. */
-export type ExpiryWatch<At = number> = ChangeStream<Change<At> | ExpireChange<At>, At>;
+export type ExpiryWatch<At = Position> = ChangeStream<Change<At> | ExpireChange<At>, At>;
 
 /** An engine's change history, starting at the oldest change that compaction has not removed. */
 export interface CommitLog {

@@ -14,7 +14,7 @@ test.for([0, 1, 2])('expiry is reported within a second, after %d failed syncs',
   const source = new ExpiringSource(
     { read: () => [], listen: () => () => undefined, position: 0, news: 0, isAtEnd: true, isOpen: true },
     {
-      existing: existing(),
+      existing,
       now: () => now,
       async settle() {
         attempts += 1;
@@ -22,6 +22,7 @@ test.for([0, 1, 2])('expiry is reported within a second, after %d failed syncs',
         return now;
       },
     },
+    'none',
   );
 
   const delays: number[] = [];

@@ -17,9 +17,9 @@ const MESSAGES: Readonly<Record<string, string>> = {
 export async function openEngine(dataDir: string, options: OpenOptions): Promise<SingleNodeEngine> {
   const { createIfMissing, errorIfExists } = options;
   // Imported on demand: a database over a remote store needs no engine.
-  const { SingleNodeEngine } = await import('@htkv/engine');
+  const { openLocation } = await import('@htkv/engine/internal');
   try {
-    return await SingleNodeEngine.open({ dataDir, createIfMissing, errorIfExists });
+    return await openLocation({ dataDir, createIfMissing, errorIfExists });
   } catch (error) {
     const code = errorCode(error) ?? '';
     if (code === 'STORAGE_LOCKED') {

@@ -1,7 +1,8 @@
 /**
  * `#htkv-open-directory` under the condition `node`: the only module of the driver that imports the engine.
  */
-import { CodedError, SingleNodeEngine } from '@htkv/engine';
+import { CodedError } from '@htkv/engine';
+import { openLocation } from '@htkv/engine/internal';
 import type { KvStore } from '@htkv/store';
 
 /** The engine's own advice names options that the driver does not have. */
@@ -14,7 +15,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
 
 export async function openDirectory(dataDir: string): Promise<KvStore> {
   try {
-    return await SingleNodeEngine.open({ dataDir });
+    return await openLocation({ dataDir });
   } catch (error) {
     if (!(error instanceof CodedError)) throw error;
     const remedy = REMEDIES[error.code];

@@ -2,8 +2,8 @@
  * Opens a store for the duration of a command. The store is always closed, and a write only counts as done if closing
  * succeeds, too.
  */
-import { SingleNodeEngine, type StoreConfig } from '@htkv/engine';
-import { isMissingFile } from '@htkv/engine/internal';
+import type { SingleNodeEngine, StoreConfig } from '@htkv/engine';
+import { isMissingFile, openWithOrigin } from '@htkv/engine/internal';
 
 import { toleratesDamage } from './damage-tolerance.ts';
 
@@ -56,7 +56,7 @@ async function withEngine<Result>(
   config: StoreConfig,
   use: (engine: SingleNodeEngine) => Result | Promise<Result>,
 ): Promise<Result> {
-  const engine = await SingleNodeEngine.open({ ...config, tolerateDamage: toleratesDamage() });
+  const engine = await openWithOrigin({ ...config, tolerateDamage: toleratesDamage() });
   try {
     return await use(engine);
   } finally {

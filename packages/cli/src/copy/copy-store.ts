@@ -13,10 +13,11 @@ import { nameOf } from '../context/store-location.ts';
 import { storeIdOf } from '../store/store-id.ts';
 import { reportedCode, usage } from '../terminal/failure.ts';
 import { cannotCopy, sourceChanged, sourceOpen, storesDiffer, targetUnusable } from './copy-failures.ts';
+import { skipPositions } from '../store/skip-positions.ts';
 import { CopyRun, hasReached, type Comparison } from './copy-run.ts';
 import { withSource, type CopySource, type SourceView } from './copy-source.ts';
 import { readState, START, type CopyState } from './copy-state.ts';
-import { CopyTarget, skipPositions, withTarget } from './copy-target.ts';
+import { CopyTarget, withTarget } from './copy-target.ts';
 import { seal, unseal } from './seal.ts';
 
 export interface CopyRequest {

@@ -1,7 +1,6 @@
 /** Writes to the target of a copy in large commits, each with the state of the copy. One is in flight while the next is gathered. */
 import { SingleNodeEngine, type Entry, type KvStore, type SingleInput } from '@htkv/engine';
-import { skipAhead } from '@htkv/engine/internal';
-import { COPY_KEYS, countersAfter, FOR_COPY } from '@htkv/store/internal';
+import { COPY_KEYS, FOR_COPY } from '@htkv/store/internal';
 
 import { withPostgres, type PostgresLocation } from '../context/postgres-location.ts';
 import { BATCH_BYTES, BATCH_ENTRIES } from '../transfer/import-entries.ts';
@@ -36,15 +35,6 @@ export async function withTarget<Result>(
   } finally {
     await engine.close();
   }
-}
-
-/**
- * Lets a new directory continue far above the source's `sequence`, as a restored one does, so that it refuses the source's positions.
- * Those of PostgreSQL follow the clock, and stay far ahead anyway.
- */
-export function skipPositions(target: SingleNodeEngine, sequence: number): Promise<void> {
-  const now = Date.now();
-  return skipAhead(target, countersAfter([{ sequence, version: 0 }], now, now).sequence, 0);
 }
 
 export class CopyTarget {

@@ -10,7 +10,7 @@ export interface LogRecord {
 
 /** The settings of a log, fixed by the node that creates it. */
 export interface LogSettings {
-  /** A random id that distinguishes this log from a later one with the same name. */
+  /** A random id that distinguishes this log from a later one with the same name. It may end in an origin; see `origin.ts`. */
   readonly id: string;
   readonly copies: number;
   /**

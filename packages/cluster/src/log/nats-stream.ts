@@ -46,7 +46,7 @@ export function stateOfStream(cluster: string, { config, state }: StreamInfo): L
   const { id = '', copies = '', founder = '' } = config.metadata ?? {};
   const prefix = subjectPrefix(cluster, id);
   const demands = {
-    'the id and copies metadata': /^\w+$/.test(id) && /^[1-9]$/.test(copies),
+    'the id and copies metadata': /^\w+(?:-\d+)?$/.test(id) && /^[1-9]$/.test(copies),
     'only its original subject and no sources':
       config.subjects?.join() === `${prefix}.log` && (config.sources ?? []).length === 0,
     'its original republish setting':

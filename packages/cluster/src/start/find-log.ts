@@ -1,10 +1,11 @@
 /** Finds or creates the log, and checks that this directory and this name may join it. */
 import type { SingleNodeEngine } from '@htkv/engine';
-import { systemKeysOf, type KeySpace } from '@htkv/engine/internal';
+import { skipAhead, systemKeysOf, type KeySpace } from '@htkv/engine/internal';
 import { SHARD_KEYS, TIER_KEYS } from '@htkv/store/internal';
 
 import { clusterFailure, LogWentBack } from '../base/failure.ts';
 import type { Log, LogState } from '../log/log.ts';
+import { originOf, withOrigin } from '../log/origin.ts';
 import { VERSION_MAX } from '../replica/check-commit.ts';
 import type { Replica } from '../replica/replica.ts';
 import { headerPages } from '../shards/header-pages.ts';
@@ -23,7 +24,7 @@ export async function findLog(startup: Startup, log: Log, replica: Replica | und
   const { name, node, create, copies = COPIES } = options;
   const ownId =
     replica?.hasMark === true ? replica.mark.id : replica === undefined ? directory.logId : undefined;
-  const isPlain = replica?.hasMark === false && replica.engine.latestSequence() > 0;
+  const isPlain = replica?.hasMark === false && replica.engine.latestVersion() > 0;
   if (isPlain) await checkPlainStore(startup, replica.engine);
   // The founder includes the store's position, so that a store which was written to after a failed start is
   // not taken for the same.
@@ -37,7 +38,8 @@ export async function findLog(startup: Startup, log: Log, replica: Replica | und
         `the log of ${name} is missing; if it is lost, or this directory is a restored backup, stop the node and run \`htkvctl cluster leave\` on the directory`,
       );
     if (create !== undefined && (isPlain || !create.fromData)) {
-      const settings = { id: randomId(environment), copies, founder, bytesMax: create.logBytes };
+      const id = isPlain ? randomId(environment) : withOrigin(randomId(environment));
+      const settings = { id, copies, founder, bytesMax: create.logBytes };
       await tasks.unlessStopped(log.create(settings, create.logReplicas));
       found = await tasks.unlessStopped(log.state());
     }
@@ -80,8 +82,16 @@ export async function findLog(startup: Startup, log: Log, replica: Replica | und
   log.bind(state.id);
   await claimName(startup, log);
   if (isPlain) await replica.begin(state.id, 1);
-  else if (replica?.hasMark === false && state.first === 1) await replica.begin(state.id, 0);
+  else if (replica?.hasMark === false && state.first === 1) await beginEmpty(replica, state.id);
   return state;
+}
+
+/** An unused directory that is past the origin stays without a mark, and is filled from another node. */
+async function beginEmpty(replica: Replica, id: string): Promise<void> {
+  const origin = originOf(id);
+  if (replica.engine.latestSequence() > origin) return;
+  if (origin > 0) await skipAhead(replica.engine, origin, 0);
+  await replica.begin(id, 0);
 }
 
 /** Refuses to start beside a process that responds under this name. One that does not respond is fenced by the first entry. */

@@ -39,6 +39,8 @@ import {
   NOT_JSON,
   optionsOf,
   PrefixedStore,
+  WATCH_NAMES,
+  withInherited,
   sequenceOf,
   PLAIN_BACKEND,
   skipKeys,
@@ -51,6 +53,7 @@ import {
 
 import { clusterFailure } from '../base/failure.ts';
 import { refusalUnder } from '../peers/protocol.ts';
+import { originOf } from '../log/origin.ts';
 import { checkRequestId, encodeCommit } from '../replica/check-commit.ts';
 import { KEYS_PER_CHECK } from '../shards/repairer.ts';
 import type { RunningNode } from '../start/running-node.ts';
@@ -226,10 +229,13 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
   watch(options?: WatchOptions<Position>): ExpiryWatch<Position> {
     const { node } = this.#context.running;
     node.requireOpen();
-    return new ClusterWatch(
-      this.#keys.watch(options),
-      Number(sequenceOf(options?.since) ?? node.replica.mark.position),
-    );
+    const { id, position } = node.replica.mark;
+    // Position 0 precedes the first write.
+    const own =
+      sequenceOf(options?.since) === 0
+        ? { ...withInherited(options!, WATCH_NAMES), since: originOf(id) }
+        : options;
+    return new ClusterWatch(this.#keys.watch(own), Number(sequenceOf(own?.since) ?? position));
   }
 
   override system(name: string): KvStore {

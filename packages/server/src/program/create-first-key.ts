@@ -58,9 +58,9 @@ async function createInCluster(
 async function hasData(dataDir: string): Promise<boolean> {
   try {
     const engine = await SingleNodeEngine.open({ dataDir, readOnly: true, createIfMissing: false });
-    const sequence = engine.latestSequence();
+    const version = engine.latestVersion();
     await engine.close();
-    return sequence > 0;
+    return version > 0;
   } catch (error) {
     if (errorCode(error) === 'STORAGE_NOT_FOUND') return false;
     throw error;

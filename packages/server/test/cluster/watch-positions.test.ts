@@ -71,6 +71,21 @@ test('a client that gets an earlier position from a server resumes there', async
   expect([await again.promise, watch.position]).toEqual(['3', 3]);
 });
 
+test("every node refuses another cluster's position, and begins with the first write at 0", async () => {
+  const [old, { a, b }] = [await servedPair(), await servedPair()];
+  const { sequence } = await old.a.cluster.commit([{ type: 'set', key: 'old', value: '' }]);
+  for (const key of ['first', 'second', 'third']) await a.cluster.put(key, '');
+  for (const { url } of [a, b]) {
+    await using client = new HttpStore(url);
+    for (const since of [sequence, 1])
+      await expect(client.watch({ since }).next()).rejects.toMatchObject({
+        code: 'ENGINE_SEQUENCE_COMPACTED',
+      });
+    await using watch = client.watch({ since: 0 });
+    expect(new TextDecoder().decode((await watch.next()).value!.key)).toBe('first');
+  }
+});
+
 test('a single engine still reports only what a crash cannot undo', async () => {
   const server = await served({}, UNSYNCED);
   onTestFinished(async () => server[Symbol.asyncDispose]());

@@ -300,7 +300,7 @@ test("a log server's clock that is ahead makes entries expire early, alike on al
     await expectSame(...stores);
   }));
 
-test('a time that stands still is reported, and is reset alike on nodes that have compacted and have not', () =>
+test('a corrected clock is followed, alike on nodes that have compacted, have a snapshot or were away', () =>
   simulate(async (cluster) => {
     const { time, log } = cluster;
     const YEAR_MS = 365 * 86_400_000;
@@ -311,18 +311,18 @@ test('a time that stands still is reported, and is reset alike on nodes that hav
     log.clockAheadMs = YEAR_MS;
     await b.put('ahead', 'v');
     await b.replica.runCompactionNow({ whole: true });
+    await Promise.all([a.reach(), c.reach()]);
+    const [snapshot, backup] = [a.replica.snapshot(), await a.takeSnapshot()];
+    log.isolate('c');
     log.clockAheadMs = 0;
     await time.sleep(3_000);
-    expect(a.stats().clockAheadMs / YEAR_MS).toBeCloseTo(1);
-    expect(cluster.warnings).toEqual(ABC.map(() => expect.stringContaining('reset-clock')));
-
-    log.isolate('c');
-    await expect(a.resetClock()).rejects.toMatchObject({ code: 'CLUSTER_CONFIG' });
+    expect(a.stats().clockAheadMs).toBe(0);
+    expect(cluster.warnings).toContainEqual(expect.stringContaining('has been set back'));
+    const disposed = { code: 'ENGINE_SNAPSHOT_DISPOSED' };
+    expect(() => snapshot.get('ahead')).toThrow(expect.objectContaining(disposed));
+    await expect(backup[Symbol.asyncIterator]().next()).rejects.toMatchObject(disposed);
+    backup[Symbol.dispose]();
     log.rejoin('c');
-    await c.reach();
-    c.replica.snapshot();
-    expect((await a.resetClock()) / YEAR_MS).toBeCloseTo(1);
-    expect(await c.ended).toMatchObject({ code: 'CLUSTER_BEHIND' });
     expect([await b.resetClock(), await a.has('expired')]).toEqual([0, false]);
     // Only a tombstone that still counted would refuse these.
     for (const key of ['expired', 'deleted'])
@@ -332,10 +332,24 @@ test('a time that stands still is reported, and is reset alike on nodes that hav
     await time.sleep(2_000);
     for (const { replica } of [a, b]) await replica.runCompactionNow({ whole: true });
     cluster.host('b').crash('power');
-    const stores = [a, await cluster.open('b'), await cluster.open('c'), await cluster.open('d')];
+    const stores = [a, await cluster.open('b'), c, await cluster.open('d')];
     for (const store of stores) expect(await store.hasMany(['lock', 'session'])).toEqual([false, true]);
     await expectSame(...stores);
   }));
+
+test.for([
+  ['a small step', 5_000],
+  ['an obviously wrong clock', 10 * 365 * 86_400_000],
+] as const)('the time stands still after %s, unless it is reset', ([, backMs]) =>
+  simulate(async (cluster) => {
+    const a = await cluster.open('a');
+    cluster.log.clockAheadMs = -backMs;
+    await cluster.time.sleep(3_000);
+    expect(await a.resetClock()).toBeGreaterThan(backMs - 4_000);
+    await a.reach();
+    expect(a.stats().clockAheadMs).toBe(0);
+  }),
+);
 
 test.for([false, true])(
   'an empty node serves nothing from a log that has lost all records; written to: %s',

@@ -81,6 +81,8 @@ export class Replica {
   aheadMs = 0;
   /** Called when an entry or a barrier has moved the mark. */
   onMark: ((before: Mark, mark: Mark) => void) | undefined;
+  /** Called when a reset of the clock has disposed all snapshots. */
+  onRewind: (() => void) | undefined;
   /** Called with each batch of an entry, after it is applied. */
   readonly onBatch: Set<(batch: BatchCommand) => void> = new Set();
   /** Set once the nodes agree that these keys of the next record are lost. */
@@ -190,13 +192,8 @@ export class Replica {
   }
 
   #rewind(): void {
-    if (this.engine.stats().openSnapshots > 0)
-      throw clusterFailure(
-        'CLUSTER_BEHIND',
-        "it could not apply the cluster's clock reset, because a snapshot or backup was open; " +
-          'restart the node',
-      );
     rewindTime(this.engine, this.time, GRACE_MS);
+    this.onRewind?.();
   }
 
   #isNew(index: number, { node, epoch, serial, commits }: WriterEntry): boolean {

@@ -46,6 +46,7 @@ export class Pins {
       }
       return encodeJson({ node: name, index: replica.index } satisfies PinResponse);
     });
+    replica.onRewind = () => this.#pins.clear();
     tasks.every(RENEWAL_MS, 'releasing pins', () => this.#release((_, { until }) => until <= tasks.now()));
   }
 

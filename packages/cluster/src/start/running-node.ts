@@ -5,7 +5,7 @@ import { errorCode } from '@htkv/state';
 import type { ClusterEnvironment } from '../base/environment.ts';
 import { ClusterNode } from '../node/cluster-node.ts';
 import { useLeasesWhenAllowed } from '../peers/lease-switch.ts';
-import { watchClock } from '../peers/log-clock.ts';
+import { followClock } from '../peers/log-clock.ts';
 import { Members } from '../peers/members.ts';
 import { Monitor } from '../peers/monitor.ts';
 import { serveRollCall, type ReportDetails } from '../peers/roll-call.ts';
@@ -157,7 +157,7 @@ export class RunningNode {
       );
     node.tasks.throwIfStopped();
     this.trimmer.checkCopies();
-    watchClock(node);
+    followClock(node);
     if (readLeases === true) useLeasesWhenAllowed(node, members, member);
     node.tasks.every(REPAIR_MS, 'repairing damage', () => this.repairer.run());
     node.tasks.every(MONITOR_MS, 'polling the other nodes', () =>

@@ -3,8 +3,15 @@
  * records are read on demand, while other threads write.
  */
 import { CodedError, type RecordSource, type SnapshotPosition, type SnapshotRecord } from '@htkv/state';
-import { StoreCensus, type KeyReads, type LogStore, type StoredEntry } from '@htkv/storage/internal';
+import {
+  StoreCensus,
+  type KeyReads,
+  type LogStore,
+  type StoredEntry,
+  type StoreSnapshot,
+} from '@htkv/storage/internal';
 
+import { snapshotDisposed } from '../base/failure.ts';
 import { withSkipHint, type SkipList } from './skipped-keys.ts';
 import { storedRecords } from './stored-records.ts';
 
@@ -47,8 +54,13 @@ export function viewNow(store: LogStore, now: number, requireOpen: () => void): 
     snapshot.requireWhole();
     return keys;
   };
+  /** A replica releases its snapshots when its time is set back. */
+  const held = (): StoreSnapshot => {
+    if (snapshot.isReleased) throw snapshotDisposed();
+    return snapshot;
+  };
   const systemEntry = (key: Uint8Array): StoredEntry | undefined =>
-    checked(store.system.view.entry(key, snapshot.sequence));
+    checked(store.system.view.entry(key, held().sequence));
   const progress = { done: 0, total: userCount.stored };
   function* recordsOf(
     system: true | undefined,
@@ -69,9 +81,9 @@ export function viewNow(store: LogStore, now: number, requireOpen: () => void): 
         collectKeys: (...query) => checked(keys.collectKeys(...query)),
         read: (key) => {
           requireOpen();
-          return system === true ? systemEntry(key) : snapshot.entry(key);
+          return system === true ? systemEntry(key) : held().entry(key);
         },
-        head: (key) => (system === true ? store.system.view : store.view).head(key, snapshot.sequence),
+        head: (key) => (system === true ? store.system.view : store.view).head(key, held().sequence),
         isDeleted: (key) => census.isDeleted(key, system),
         expected,
         takenAt: now,
@@ -79,6 +91,7 @@ export function viewNow(store: LogStore, now: number, requireOpen: () => void): 
       },
       skips && ((key) => skips.add(key, system)),
     );
+    held();
     if (missing === 0) return;
     const what = `${expected.live} ${system === true ? 'system keys' : 'keys'}`;
     // If the ordered index is at fault, the next snapshot is whole.

@@ -1,6 +1,5 @@
 /** `/cluster`: the nodes of the cluster that the server belongs to. */
 import type { ClusterStore } from '@htkv/cluster';
-import { errorCode } from '@htkv/engine';
 import { Type } from 'typebox';
 
 import { HttpFailure } from '../base/http-failure.ts';
@@ -52,21 +51,14 @@ export function addClusterRoutes(server: HttpServer, cluster: ClusterStore): voi
       operationId: 'resetClusterClock',
       tags,
       summary: "Reset cluster time to the log's clock",
-      description: 'Use after correcting a log server clock that was ahead. All members must be running.',
+      description: 'The nodes do this by themselves if the difference exceeds ten seconds.',
       needs: 'admin',
       response: {
         200: Type.Object({ setBackMs: Type.Integer() }, { title: 'ClockReset' }),
         '4xx': FailureSchema,
       },
     },
-    handler: async () => {
-      try {
-        return { setBackMs: await cluster.resetClock() };
-      } catch (error) {
-        if (errorCode(error) !== 'CLUSTER_CONFIG') throw error;
-        throw new HttpFailure(409, 'CLUSTER_CONFIG', (error as Error).message);
-      }
-    },
+    handler: async () => ({ setBackMs: await cluster.resetClock() }),
   });
 
   server.route({

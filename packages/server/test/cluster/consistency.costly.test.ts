@@ -52,7 +52,7 @@ test('headers that mean nothing, and a position of another cluster, are refused'
   for (const [headers, code] of [
     [{ 'htkv-consistency': 'eventual' }, 'SERVER_REQUEST_INVALID'],
     [{ ...LOCAL, 'htkv-after': '-1' }, 'SERVER_REQUEST_INVALID'],
-    [{ ...LOCAL, 'htkv-after': '999999' }, 'VALIDATION_RANGE'],
+    [{ ...LOCAL, 'htkv-after': '9999999999' }, 'VALIDATION_RANGE'],
   ] as const) {
     const answer = await node.send('PUT /values/k', 'v', headers);
     expect(answer).toMatchObject({ status: 400, json: { code } });
@@ -66,7 +66,7 @@ test('only a caller with a token learns the position, also from a failure', asyn
   expect(positionOf(await node.send('GET /values/none', undefined, headers))).toMatch(/^\d+$/);
   for (const [after, status] of [
     ['1', 401],
-    ['999999', 401],
+    ['9999999999', 401],
     ['-1', 400],
   ] as const) {
     const answer = await node.send('GET /count', undefined, { ...LOCAL, 'htkv-after': after });

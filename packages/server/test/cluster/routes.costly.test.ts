@@ -178,16 +178,15 @@ test('a time that is ahead shows, and an administrator resets it', async () => {
   const log = new MemoryLog();
   const a = await servedNode(log, 'a');
   const [admin, writer] = [await keyAt(a, 'admin'), await keyAt(a, 'write')];
-  log.clockAheadMs = 3_600_000;
-  await a.cluster.reach();
-  log.clockAheadMs = 0;
+  // The nodes do not follow a clock that is obviously wrong.
+  log.clockAheadMs = Date.UTC(2020, 0) - systemTime();
   await a.cluster.reach();
   expect((await a.send('GET /health')).json).toMatchObject({
     status: 'degraded',
     clockAheadMs: expect.any(Number),
   });
   expect((await a.send('GET /metrics', undefined, admin.headers)).text).toMatch(
-    /^htkv_clock_ahead_seconds 3\d{3}/m,
+    /^htkv_clock_ahead_seconds \d{9}/m,
   );
   expect((await a.send('POST /cluster/reset-clock', undefined, writer.headers)).status).toBe(403);
   const { json } = await a.send('POST /cluster/reset-clock', undefined, admin.headers);

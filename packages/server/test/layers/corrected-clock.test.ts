@@ -7,6 +7,7 @@ import { open, type Database } from '@htkv/open';
 import { clockOf } from '@htkv/store/internal';
 import { expect, test, vi } from 'vitest';
 
+import { servedPair } from '../cluster/served-cluster.ts';
 import { handlesAt, LOCAL_LOCATIONS } from '../locations.ts';
 import { settableClock } from '../settable-clock.ts';
 
@@ -42,6 +43,17 @@ test.for(LOCAL_LOCATIONS)('in %s, a ttl elapses after the clock was corrected', 
   await writeAndJump(db, setClock);
   setClock(0);
   await until(() => isCorrected(db));
+  await expectCorrected(db, setClock);
+});
+
+test('in a cluster, a ttl elapses after the clock was corrected', async () => {
+  const setClock = settableClock();
+  const { a, b } = await servedPair({ onWarning: () => undefined });
+  await using db = await open(b.url);
+  await writeAndJump(db, setClock);
+  setClock(0);
+  await until(async () => (await a.cluster.reach(), a.cluster.stats().clockAheadMs < HOUR));
+  await db.store.commit([]);
   await expectCorrected(db, setClock);
 });
 

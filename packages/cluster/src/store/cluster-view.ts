@@ -39,6 +39,9 @@ import {
   NOT_JSON,
   optionsOf,
   PrefixedStore,
+  WATCH_NAMES,
+  withInherited,
+  sequenceOf,
   PLAIN_BACKEND,
   skipKeys,
   stateLost,
@@ -51,6 +54,7 @@ import {
 
 import { clusterFailure } from '../base/failure.ts';
 import { refusalUnder } from '../peers/protocol.ts';
+import { originOf } from '../log/origin.ts';
 import { checkRequestId, encodeCommit } from '../replica/check-commit.ts';
 import { KEYS_PER_CHECK } from '../shards/repairer.ts';
 import type { RunningNode } from '../start/running-node.ts';
@@ -232,7 +236,13 @@ export class ClusterView extends BaseStore implements ClusterKvStore {
   watch(options?: WatchOptions<Position>): ExpiryWatch<Position> {
     const { node } = this.#context.running;
     node.requireOpen();
-    return new ClusterWatch(this.#keys.watch(options), Number(options?.since ?? node.replica.mark.position));
+    const { id, position } = node.replica.mark;
+    // Position 0 precedes the first write.
+    const own =
+      sequenceOf(options?.since) === 0
+        ? { ...withInherited(options!, WATCH_NAMES), since: originOf(id) }
+        : options;
+    return new ClusterWatch(this.#keys.watch(own), Number(sequenceOf(own?.since) ?? position));
   }
 
   override system(name: string): KvStore {

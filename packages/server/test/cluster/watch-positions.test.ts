@@ -1,5 +1,6 @@
 /** A watch's position never goes back, although a node applies writes before it syncs them. */
 import { HttpStore } from '@htkv/client';
+import { sequenceOf } from '@htkv/store/internal';
 import { expect, onTestFinished, test } from 'vitest';
 
 import { served } from '../served.ts';
@@ -31,10 +32,10 @@ test('in a node, its local view and its system keys', async () => {
       const watch = store.watch(options);
       const next = watch.next();
       await new Promise(setImmediate);
-      expect(watch.position).toBeGreaterThanOrEqual(since);
+      expect(sequenceOf(watch.position)).toBeGreaterThanOrEqual(since);
       await watch.return();
       await next;
-      expect(watch.position).toBeGreaterThanOrEqual(since);
+      expect(sequenceOf(watch.position)).toBeGreaterThanOrEqual(since);
     }
 });
 
@@ -68,6 +69,21 @@ test('a client that gets an earlier position from a server resumes there', async
   await using client = new HttpStore('http://127.0.0.1:8080', { fetch: respond });
   await using watch = client.watch({ since: 7 });
   expect([await again.promise, watch.position]).toEqual(['3', 3]);
+});
+
+test("every node refuses another cluster's position, and begins with the first write at 0", async () => {
+  const [old, { a, b }] = [await servedPair(), await servedPair()];
+  const { sequence } = await old.a.cluster.commit([{ type: 'set', key: 'old', value: '' }]);
+  for (const key of ['first', 'second', 'third']) await a.cluster.put(key, '');
+  for (const { url } of [a, b]) {
+    await using client = new HttpStore(url);
+    for (const since of [sequence, 1])
+      await expect(client.watch({ since }).next()).rejects.toMatchObject({
+        code: 'ENGINE_SEQUENCE_COMPACTED',
+      });
+    await using watch = client.watch({ since: 0 });
+    expect(new TextDecoder().decode((await watch.next()).value!.key)).toBe('first');
+  }
 });
 
 test('a single engine still reports only what a crash cannot undo', async () => {

@@ -20,7 +20,7 @@ import type {
   WatchOptions,
 } from '@htkv/engine';
 import { errorCode } from '@htkv/engine';
-import { isDamage } from '@htkv/engine/internal';
+import { isDamage, isEngine } from '@htkv/engine/internal';
 import {
   backendOf,
   checkRange,
@@ -302,7 +302,8 @@ export class UserData {
   count(range: RangeOptions): Promise<number> {
     this.requireRange('read', range);
     const parts = this.#hidden.partsOf(range);
-    return this.#inOneState(parts.length === 1, async (state) => {
+    const isStable = parts.length === 1 && (isEngine(this.#store) || backendOf(this.#store).hasStableReads);
+    return this.#inOneState(isStable, async (state) => {
       const counts = parts.map((part) => countInSlices(state, part));
       return (await Promise.all(counts)).reduce((sum, count) => sum + count, 0);
     });
@@ -437,10 +438,9 @@ export class UserData {
     return entry;
   }
 
-  /** `isOneCall` if `read` makes a single call, for which a store in another process may need no snapshot. */
-  #inOneState<Result>(isOneCall: boolean, read: (state: KvStore) => Promise<Result>): Promise<Result> {
+  /** `isStable` if `read` makes a single call that shows one state by itself, which saves a snapshot. */
+  #inOneState<Result>(isStable: boolean, read: (state: KvStore) => Promise<Result>): Promise<Result> {
     const store = this.#store;
-    const isStable = isOneCall && backendOf(store).hasStableReads;
     return this.#reads.read(() => (isStable ? read(store) : readInOneState(store, read)));
   }
 
@@ -454,7 +454,8 @@ export class UserData {
     this.requireRange('read', range);
     const parts = this.#hidden.partsOf(range);
     if (range.reverse === true) parts.reverse();
-    return this.#inOneState(parts.length === 1 && offset === 0, async (state) => {
+    const isStable = parts.length === 1 && offset === 0 && backendOf(this.#store).hasStableReads;
+    return this.#inOneState(isStable, async (state) => {
       const items: Item[] = [];
       let bytes = 0;
       let isFull = false;

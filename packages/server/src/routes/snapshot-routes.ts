@@ -1,6 +1,7 @@
 /** `/snapshots`: one state of the store for a read of several requests. */
 import { Type } from 'typebox';
 
+import { requireDeclaredParts } from '../access/declared-parts.ts';
 import { namespaceOf, type GuardedRequest } from '../access/exchange.ts';
 import { HttpFailure, notSupported } from '../base/http-failure.ts';
 import type { ServerContext } from '../context/server-context.ts';
@@ -13,11 +14,16 @@ export const SnapshotParameter: Type.TOptional<Type.TString> = Type.Optional(
   Type.String({ description: 'The `id` from `POST /snapshots`. Default: read the present state.' }),
 );
 
-const NoParameters = Type.Object({}, { additionalProperties: false });
 const Snapshot = Type.Object({ id: Type.String(), sequence: SequenceSchema }, { title: 'Snapshot' });
 const tags = ['ranges'];
 
 export function addSnapshotRoutes(server: HttpServer, { dataFor, snapshots }: ServerContext): void {
+  // They count as reads, but ignore no part of a request either.
+  server.addHook('onRoute', (route) => {
+    const checkHeaders = requireDeclaredParts(route);
+    route.preHandler = async (request) => checkHeaders(request);
+  });
+
   server.route({
     method: 'POST',
     url: '/snapshots',
@@ -29,7 +35,6 @@ export function addSnapshotRoutes(server: HttpServer, { dataFor, snapshots }: Se
         'Pass the `id` as `snapshot` to `/entries`, `/count` and `/read`. ' +
         'The server may release a snapshot after a minute without a request.',
       needs: 'read',
-      querystring: NoParameters,
       response: { 201: Snapshot, '4xx': FailureSchema },
     },
     handler: async (request, reply) => {
@@ -56,7 +61,6 @@ export function addSnapshotRoutes(server: HttpServer, { dataFor, snapshots }: Se
       summary: 'Release a snapshot',
       needs: 'read',
       params: Type.Object({ id: Type.String() }),
-      querystring: NoParameters,
       response: { 204: NoBody, '4xx': FailureSchema },
     },
     handler: async (request, reply) => {

@@ -82,7 +82,7 @@ export class CallOrder {
   readonly #lines = new Map<string, Line>();
   /** In the order of their calls. Each has a line of its own, which the later ones that overlap it join. */
   readonly #clears = new Map<Call, Span & { readonly line: Line }>();
-  #applied: Promise<unknown> | undefined;
+  #isApplied = false;
 
   static of(root: KvStore, prefix: Uint8Array): CallOrder {
     const known = orders.get(root) ?? new Map<string, CallOrder>();
@@ -114,10 +114,9 @@ export class CallOrder {
     return line !== undefined && line.writes > 0 && (!isQueued || line.last!.kind === 'queued');
   }
 
-  /** Says that a call has taken effect. Only its result is pending, so later calls need not wait for it. */
-  applied<Result>(call: Promise<Result>): Promise<Result> {
-    this.#applied = call;
-    return call;
+  /** Says that the call which is starting has taken effect. Only its result is pending, so later calls need not wait for it. */
+  noteApplied(): void {
+    this.#isApplied = true;
   }
 
   /** Calls `start` once the earlier calls on `keys` have ended, and `gate` has settled. It throws if `start` does so at once. */
@@ -129,10 +128,9 @@ export class CallOrder {
   ): Promise<Result> {
     if (gate !== undefined || (!this.isIdle && this.#hasAny(keys)))
       return this.#wait(this.#join(kind, this.#isOrdered ? keys : []), start, gate);
+    this.#isApplied = false;
     const started = start();
-    return this.#isApplied(started) || !this.#isOrdered
-      ? started
-      : this.#untilEnd(this.#join(kind, keys), started);
+    return this.#takeApplied() || !this.#isOrdered ? started : this.#untilEnd(this.#join(kind, keys), started);
   }
 
   /** {@link run} for a call that may delete any key of a range. */
@@ -172,9 +170,10 @@ export class CallOrder {
     return keys.some(({ key }) => this.has(key));
   }
 
-  #isApplied(started: Promise<unknown>): boolean {
-    const isApplied = started === this.#applied;
-    this.#applied = undefined;
+  /** A call that a callback makes must not speak for the one that runs the callback. */
+  #takeApplied(): boolean {
+    const isApplied = this.#isApplied;
+    this.#isApplied = false;
     return isApplied;
   }
 
@@ -236,11 +235,13 @@ export class CallOrder {
   #start<Result>(call: Call, start: () => Promise<Result>): Promise<Result> {
     let started: Promise<Result>;
     try {
+      this.#isApplied = false;
       started = start();
     } catch (error) {
-      started = this.applied(rejectedWith(error));
+      started = rejectedWith(error);
+      this.noteApplied();
     }
-    if (!this.#isApplied(started)) return this.#untilEnd(call, started);
+    if (!this.#takeApplied()) return this.#untilEnd(call, started);
     this.#end(call, undefined);
     return started;
   }

@@ -164,7 +164,7 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
     const mayBeNew = documents.length > 1 && this.layout.hasCatalog;
     const local = mayBeNew ? this.writes.localFor(documents) : undefined;
     const added = local && this.#newBatches.add(local, documents, expiresAt, durability, result);
-    if (added !== undefined) return this.layout.order.applied(added);
+    if (added !== undefined) return added;
     const writes = documents.map((document) => this.#writeOf(document, expiresAt));
     return (
       this.writes.commitLocally(writes, durability, result) ??
@@ -186,7 +186,7 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
     const documents = [document];
     const local = this.writes.localFor(documents);
     const added = local && this.#new.add(local, documents, expiresAt, durability, id);
-    if (added !== undefined) return this.layout.order.applied(added);
+    if (added !== undefined) return added;
     const writes = [this.#writeOf(document, expiresAt, IF_ABSENT)];
     return (
       this.writes.commitLocally(writes, durability, id) ??

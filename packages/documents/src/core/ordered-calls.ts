@@ -48,7 +48,8 @@ export class OrderedCalls {
     const start = (): Promise<Result> => {
       const isLocal = this.#isLocal;
       const reading = Promise.resolve(read());
-      return isLocal ? order.applied(reading) : reading;
+      if (isLocal) order.noteApplied();
+      return reading;
     };
     return order.run('read', keys.map(keyed), start);
   }
@@ -123,7 +124,9 @@ export class OrderedCalls {
       if (found === undefined) return limited as Promise<never>;
       if (found.length === likely.length && found.every(({ key }, at) => equalBytes(key, likely[at]!.key)))
         return write(found);
-      return order.applied(this.write(found, () => write(found)));
+      const moved = this.write(found, () => write(found));
+      order.noteApplied();
+      return moved;
     };
     return order.run(
       'write',

@@ -217,8 +217,10 @@ export class DocumentWrites {
     const basis = { stamp: layout.hasCatalog ? stamp : (readAt ?? stamp), reads: undefined, context };
     const done = commitLocally(layout.root, commands, durability, basis, result);
     const value = writes[writes.length - 1]?.after?.value;
-    if (done !== undefined && value !== undefined) recycle(value);
-    return done && layout.order.applied(done);
+    if (done === undefined) return undefined;
+    layout.order.noteApplied();
+    if (value !== undefined) recycle(value);
+    return done;
   }
 
   /**
@@ -237,7 +239,7 @@ export class DocumentWrites {
     const prefixed = keys.commitOptions(options);
     return hasCatalog
       ? this.#commitIndexed(writes, commands, prefixed, kind)
-      : root.commit(commands, prefixed);
+      : this.#send(() => root.commit(commands, prefixed));
   }
 
   /** The `put` of a plain value, which a server's client sends without the overhead of a commit. It may throw. */
@@ -245,9 +247,19 @@ export class DocumentWrites {
     const layout = this.#layout;
     const command = setCommand(this, layout.documentKey(key), value, options);
     const done = commitLocally(layout.root, [command], options.durability);
-    if (done === undefined) return layout.root.put(command.key, value, options).then(() => undefined);
+    if (done === undefined) return this.#send(() => layout.root.put(command.key, value, options)).then(() => undefined);
+    layout.order.noteApplied();
     recycle(value);
-    return layout.order.applied(done);
+    return done;
+  }
+
+  /** A local store may apply a write in its call. */
+  #send<Result>(write: () => Promise<Result>): Promise<Result> {
+    const local = this.#layout.backend.local();
+    const stamp = local?.stamp;
+    const sent = write();
+    if (local?.stamp !== stamp) this.#layout.order.noteApplied();
+    return sent;
   }
 
   async #commitIndexed(
@@ -302,7 +314,7 @@ export class DocumentWrites {
           return contender === undefined ? send() : contender.commit(whole, send);
         };
         const stamp = local?.stamp;
-        const committing = submit(whole, conditions);
+        const committing = this.#send(() => submit(whole, conditions));
         if (endTurn !== undefined && local?.stamp !== stamp) {
           // It is applied. Callers that came straight back would keep the queue from emptying, and all writes off the direct path.
           contender?.end();

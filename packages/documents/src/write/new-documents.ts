@@ -57,6 +57,7 @@ export class NewDocuments {
     try {
       const done = commands && commitLocally(layout.root, commands, durability, basis, result);
       if (done !== undefined) {
+        layout.order.noteApplied();
         recycle(last.value);
         return done;
       }

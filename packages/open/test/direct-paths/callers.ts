@@ -1,5 +1,6 @@
 /** Concurrent callers that run one step at a time, and the time that they see. Nothing in their order depends on the machine. */
 import type { Random } from '@htkv/development/damage';
+import { CallOrder } from '@htkv/documents/internal';
 import { KeyQueues, realTime, Reservations } from '@htkv/store/internal';
 import { vi } from 'vitest';
 
@@ -48,6 +49,8 @@ export class Callers implements Disposable {
     this.#pauseAfter(KeyQueues.prototype, 'join');
     this.#pauseAfter(Reservations.prototype, 'reserve');
     this.#pauseAfter(Reservations.prototype, 'admit');
+    this.#pauseBeforeStart('run', 2);
+    this.#pauseBeforeStart('clear', 1);
   }
 
   get paused(): number {
@@ -140,6 +143,24 @@ export class Callers implements Disposable {
 
   #pause(ticket: number): Promise<void> {
     return new Promise((resume) => void this.#paused.push({ ticket, resume }));
+  }
+
+  /** The same for a call that has waited for earlier ones of its key. Its argument `at` starts it. */
+  #pauseBeforeStart(name: 'run' | 'clear', at: number): void {
+    const methods = CallOrder.prototype as unknown as Record<string, (...given: unknown[]) => Promise<unknown>>;
+    const original = methods[name]!;
+    const pausing = (start: () => Promise<unknown>): (() => Promise<unknown>) => {
+      const [ticket, step] = [(this.#tickets += 1), this.#step];
+      const begin = (): Promise<unknown> => {
+        this.#waiting -= 1;
+        return start();
+      };
+      this.#waiting += 1;
+      return () => (this.#step === step ? begin() : this.#pause(ticket).then(begin));
+    };
+    vi.spyOn(methods, name).mockImplementation(function (this: unknown, ...given) {
+      return original.apply(this, given.with(at, pausing(given[at] as () => Promise<unknown>)));
+    });
   }
 
   /** Callers that are woken together would race, and the shorter path would win. So they pause first. */

@@ -115,13 +115,12 @@ function engineOf({ store }: Database): SingleNodeEngine {
 
 /**
  * With a local store, a write of a reserved key is decided after its wait, and without one before. Another caller may then win.
- * And only without one does an update queue behind another of its key, which is paused here after its wait.
+ * And only without one does a call queue behind another of its key, which is paused here after its wait.
  */
 function hideWhileWaiting({ store }: Database, local: LocalStore, callers: Callers): void {
-  const mayQueue = (): boolean => callers.areWaiting && callers.starting?.startsWith('update') === true;
   const backend = backendOf(store);
   const free = backend.local.bind(backend);
-  backend.local = () => (local.reservations!.isIdle && !mayQueue() ? free() : undefined);
+  backend.local = () => (local.reservations!.isIdle && !callers.areWaiting ? free() : undefined);
 }
 
 function turnOff(
@@ -150,6 +149,8 @@ async function takeStep(random: Random, stage: Stage): Promise<void> {
   else if (kind < 16) void start(pausingCalls(callers, hasRaces), random, stage);
   else if (kind < 17) callers.pass(random.pick([1, 60, 300, 600]));
   else if (kind < 18) void start(SEARCHING_WRITES, random, stage);
+  // A read of the same handle may wait for a write that pauses.
+  else if (kind < 21 && guest === undefined) void start(READS, random, stage);
   else if (kind < 21) for (let count = 0; count < 3; count += 1) await start(READS, random, stage, guest);
   else if (kind < 22) await writeDurably(random, stage);
   else if (kind < 25)
@@ -199,7 +200,7 @@ function durableWrites({ db, users }: Scene): (() => Promise<unknown>)[] {
 async function writeDurably(random: Random, { callers, scene, engine }: Stage): Promise<void> {
   const write = random.pick(durableWrites(scene));
   // A caller that pauses could hold it back.
-  if (callers.paused > 0) return;
+  if (callers.paused > 0 || callers.areWaiting) return;
   await callers.start('write durably', async () => [
     await write(),
     engine.parts.store.progress.writtenSequence === engine.latestSequence(),

@@ -1,4 +1,6 @@
 /** Rules 3 to 6. */
+import { setImmediate } from 'node:timers/promises';
+
 import { until } from '@htkv/development/real-time';
 import { errorCode } from '@htkv/store';
 import { clockOf } from '@htkv/store/internal';
@@ -32,7 +34,10 @@ export const killAfterRead: Round = async ({ place, random, values, fresh }) => 
   const [value, writer, isQuery] = [fresh(), random.pick([db, other]), random.below(2) === 0];
   const read = async (): Promise<unknown> => (isQuery ? (await db.page({ gte: 'k0', lte: 'k0' })).items[0] : db.get('k0'));
   const writing = writer.put('k0', value);
-  for (let seen = await read(); seen !== value; seen = await read()) expect(seen).toEqual(values.get('k0'));
+  for (let seen = await read(); seen !== value; seen = await read()) {
+    expect(seen).toEqual(values.get('k0'));
+    await setImmediate();
+  }
   await place.kill();
   await writing;
   values.set('k0', value);

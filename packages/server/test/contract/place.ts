@@ -3,7 +3,7 @@ import { cpSync, lstatSync } from 'node:fs';
 
 import { freshDirectory } from '@htkv/development/fresh-directory';
 import { startPostgres } from '@htkv/development/postgres-server';
-import { SingleNodeEngine } from '@htkv/engine';
+import { openLocation } from '@htkv/engine/internal';
 import { open, type Database, type OpenOptions } from '@htkv/open';
 import { serveStore } from '@htkv/server';
 
@@ -58,7 +58,7 @@ async function inDirectory(isOwner: boolean): Promise<Place> {
 async function onServer(): Promise<Place> {
   let dataDir = freshDirectory();
   const start = async (port: number) => {
-    const engine = await SingleNodeEngine.open({ dataDir, ...SMALL });
+    const engine = await openLocation({ dataDir, ...SMALL });
     const server = await serveStore({ port, logLevel: 'silent', store: engine });
     return { url: server.url, stop: () => server.close().then(() => engine.close()) };
   };

@@ -1,11 +1,9 @@
-/** In every location, a loop yields what a cursor over the current state would, whatever its thread writes meanwhile. */
-import { until } from '@htkv/development/real-time';
+/** In every location, a loop yields the state of its start, whatever is written or expires meanwhile. */
 import { forSeeds, numberOf } from '@htkv/development/trials';
 import { collection } from '@htkv/documents';
-import { StorageManager, type Namespace } from '@htkv/namespaces';
+import { StorageManager } from '@htkv/namespaces';
 import type { Database, DatabaseTransaction } from '@htkv/open';
-import { encodings } from '@htkv/engine';
-import { backendOf } from '@htkv/store/internal';
+import { backendOf, releaseIdleLoops } from '@htkv/store/internal';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 
 import { handlesAt, LOCATIONS } from '../locations.ts';
@@ -84,173 +82,82 @@ function stoppedClock(): (ms: number) => number {
   return (ms) => vi.advanceTimersByTime(ms).getMockedSystemTime()!.getTime();
 }
 
-/** The key of a document in `db.store`. */
-function storedKey(collection: string, id: number): Uint8Array {
-  return Buffer.concat([
-    Buffer.from(`collections/${collection}/d/`),
-    encodings.tuple.encode([id]) as Uint8Array,
-  ]);
+/** What a loop over `all` yields. */
+function resultsOf(name: string, all: readonly Item[], { reverse, limit }: Range): unknown[] {
+  const { termsOf, shown, repeats = false } = LOOPS[name]!;
+  const places = all
+    .flatMap((item) => termsOf(item).map((term) => ({ item, term, at: 100 * term + item.id })))
+    .toSorted((one, other) => (one.at - other.at) * (reverse ? -1 : 1));
+  const nameOf = ({ item, term }: (typeof places)[number]): string =>
+    name === 'terms' ? `${term}` : repeats ? `${item.id} ${term}` : `${item.id}`;
+  return [...Map.groupBy(places, nameOf).values()].slice(0, limit).map(([first]) => shown(first!.item, first!.term));
 }
 
-/** Runs one loop with random writes, and compares each result with the model's. */
-async function compare(
-  handles: readonly Database[],
-  name: string,
-  isJoined: boolean,
-  seed: string,
-  pass: (ms: number) => number,
-): Promise<void> {
+/** Runs one loop with random writes. In a transaction, some of its documents are that transaction's own. */
+async function compare(handles: readonly Database[], name: string, isJoined: boolean, seed: string): Promise<void> {
   let draws = 0;
   const below = (count: number): number => numberOf(`${seed} ${name} ${isJoined} ${(draws += 1)}`) % count;
-  const draw = (id: number): Item => ({
-    id,
-    rank: below(IDS),
-    tags: [below(8), 8 + below(8)],
-    revision: draws,
-  });
-  const { start, termsOf, shown, repeats = false } = LOOPS[name]!;
+  const draw = (id: number): Item => ({ id, rank: below(IDS), tags: [below(8), 8 + below(8)], revision: draws });
   const [db, isPlain] = [handles[0]!, name === 'plain'];
-  // The raw writes of the last comparison have left entries for which opening would reject.
-  await db.store.clear();
   const collections = await Promise.all(handles.map((handle) => itemsOf(handle, 'items')));
-  const model = new Map(Array.from({ length: IDS }, (_, id) => [2 * id, draw(2 * id)]));
-  await db.store.clear();
-  const scratch = await db.collection('scratch', { key: idOf });
-  await (isPlain ? db.putMany(model) : collections[0]!.putMany(model.values()));
-  const expiries = new Map<number, number>();
-  for (const [id, item] of model) {
-    if (isJoined || below(3) > 0) continue;
-    const expiresAt = pass(0) + MINUTE * (1 + below(4));
-    expiries.set(id, expiresAt);
-    await (isPlain ? db.put(id, item, { expiresAt }) : collections[0]!.put(item, { expiresAt }));
-  }
-
+  await (isPlain ? db : collections[0]!).clear();
+  const all = Array.from({ length: IDS }, (_, id) => draw(2 * id));
+  const putMany = (values: Values, items: Queries, some: readonly Item[]): Promise<unknown> =>
+    isPlain ? values.putMany(some.map((item) => [item.id, item])) : items.putMany(some);
+  const write = (values: Values, items: Queries): Promise<unknown> => {
+    const [id, kind] = [below(2 * IDS), below(4)];
+    if (kind === 0) return (isPlain ? values : items).delete(id);
+    if (kind === 1) return (isPlain ? values : items).clear({ gte: id, lte: id + 2 });
+    return putMany(values, items, [id, id + 1, id + 2].map(draw));
+  };
   const range = { reverse: below(2) === 0, limit: below(3) === 0 ? 10 : undefined };
-  const nameOf = (id: number, term: number): string => (repeats ? `${id} ${term}` : `${id}`);
-  const pending = new Set(
-    [...model.values()].flatMap((item) => termsOf(item).map((term) => nameOf(item.id, term))),
-  );
-  let [cursor, left] = [-Infinity, range.limit ?? Infinity];
-  const next = (): unknown => {
-    const [first] = [...model.values()]
-      .flatMap((item) => termsOf(item).map((term) => ({ item, term })))
-      .map((each) => ({
-        ...each,
-        at: (100 * each.term + (name === 'terms' ? 0 : each.item.id)) * (range.reverse ? -1 : 1),
-      }))
-      .filter(({ item, term, at }) => at > cursor && pending.has(nameOf(item.id, term)))
-      .toSorted((one, other) => one.at - other.at);
-    if (first === undefined || left === 0) return undefined;
-    [cursor, left] = [first.at, left - 1];
-    pending.delete(nameOf(first.item.id, first.term));
-    return shown(first.item, first.term);
-  };
-
-  const forget = (id: number): void => {
-    model.delete(id);
-    expiries.delete(id);
-    // A plain value that is stored again counts as added.
-    if (isPlain) pending.delete(`${id}`);
-  };
-  const writeOne = async (values: Values, items: Queries, id: number): Promise<unknown> => {
-    const [item, kind] = [draw(id), below(3)];
-    if (kind === 0 || (isJoined && !model.has(id))) {
-      forget(id);
-      return (isPlain ? values : items).delete(id);
-    }
-    const updates = kind === 1 && model.has(id);
-    model.set(id, item);
-    if (updates) return isPlain ? values.update(id, () => item) : items.update(id, () => item);
-    expiries.delete(id);
-    return isPlain ? values.put(id, item) : items.put(item);
-  };
-  /** A document that is stored after this counts as added. */
-  const lose = (id: number): void => {
-    forget(id);
-    for (let term = 0; term < IDS; term += 1) pending.delete(nameOf(id, term));
-  };
-  const letTimePass = (): void => {
-    const now = pass(MINUTE);
-    for (const [id, expiresAt] of expiries) if (expiresAt <= now) lose(id);
-  };
-  /** These writes keep no index, so they change no terms, and leave entries that only their documents show to be stale. */
-  const writeBytes = async ({ store }: Database, id: number): Promise<unknown> => {
-    const [key, item, kind] = [storedKey(isPlain ? 'htkv.values' : 'items', id), model.get(id), below(5)];
-    if (kind < 2 && (item !== undefined || isPlain)) {
-      const changed = { ...(item ?? draw(id)), revision: -draws };
-      await scratch.put(changed);
-      const value = (await store.get(storedKey('scratch', id)))!;
-      model.set(id, changed);
-      const options = { expiresAt: expiries.get(id) };
-      return kind === 0
-        ? store.put(key, value, options)
-        : store.transaction((tx) => tx.put(key, value, options));
-    }
-    if (name === 'terms') return undefined;
-    lose(id);
-    if (kind === 2) return store.consume(key);
-    return kind === 3 ? store.delete(key) : store.clear({ gte: key, lte: key });
-  };
-  const write = async (id: number): Promise<unknown> => {
-    const handle = below(2);
-    const [values, items, kind] = [handles[handle]!, collections[handle]!, below(9)];
-    if (kind === 8) return letTimePass();
-    if (kind > 5) return writeBytes(values, id);
-    if (kind > 2) return writeOne(values, items, id);
-    if (kind === 2) return values.transaction((tx) => writeOne(tx, items.in(tx), id));
-    const ids = [id, id + 1, id + 2];
-    if (kind === 1) {
-      for (const each of ids) forget(each);
-      return (isPlain ? values : items).clear({ gte: id, lte: id + 2 });
-    }
-    const many = ids.map(draw);
-    for (const item of many) {
-      model.set(item.id, item);
-      expiries.delete(item.id);
-    }
-    return isPlain ? values.putMany(many.map((item) => [item.id, item])) : items.putMany(many);
-  };
-
   const run = async (values: Values, items: Queries): Promise<void> => {
-    for await (const result of start(items, range, values)) {
-      expect(result, name).toEqual(next());
-      if (below(2) === 0) continue;
-      await (isJoined ? writeOne(values, items, 2 * below(IDS)) : write(below(2 * IDS)));
+    await putMany(values, items, all.slice(IDS / 2));
+    const results: unknown[] = [];
+    for await (const result of LOOPS[name]!.start(items, range, values)) {
+      const handle = below(2);
+      results.push(result);
+      await (isJoined ? write(values, items) : write(handles[handle]!, collections[handle]!));
     }
-    expect(next(), name).toBeUndefined();
+    expect(results, name).toEqual(resultsOf(name, all, range));
   };
+  await putMany(db, collections[0]!, all.slice(0, IDS / 2));
   await (isJoined ? db.transaction((tx) => run(tx, collections[0]!.in(tx))) : run(db, collections[0]!));
+}
+
+/** More than one reply has. */
+const MANY = Array.from({ length: 1_100 }, (_, id) => itemAt(id));
+
+async function restOf(loop: AsyncIterator<unknown>): Promise<number> {
+  let count = 0;
+  while ((await loop.next()).done !== true) count += 1;
+  return count;
 }
 
 describe.for(LOCATIONS)('in %s', (location) => {
   test('loops agree with the model', async () => {
-    // The clock of PostgreSQL cannot be set, so nothing expires there.
-    const pass = location === 'PostgreSQL' ? () => 4e12 : stoppedClock();
     const handles = await handlesAt(location);
     await forSeeds('loops that write', 1, async (seed) => {
-      for (const name of Object.keys(LOOPS)) await compare(handles, name, false, seed, pass);
+      for (const name of Object.keys(LOOPS)) await compare(handles, name, false, seed);
       // A transaction's own writes take the same path in every location.
       for (const name of location === 'memory' ? Object.keys(LOOPS) : ['plain', 'ranks'])
-        await compare(handles, name, true, seed, pass);
+        await compare(handles, name, true, seed);
     });
   });
 
-  test('a loop yields nothing that has expired', async () => {
+  test('a loop yields what expires after its start', async () => {
     const pass = location === 'PostgreSQL' ? undefined : stoppedClock();
     const [db] = await handlesAt(location);
     const items = await itemsOf(db, 'items');
-    const hasExpired = async (): Promise<boolean> => !(await db.has(3)) && !(await items.has(3));
-    for (const [name, { start, shown }] of Object.entries(LOOPS)) {
-      for (const id of [0, 1, 2, 3]) {
-        const expiry = pass === undefined ? { ttl: 50 } : { expiresAt: pass(0) + MINUTE };
-        const options = id % 2 === 0 ? {} : expiry;
-        await Promise.all([items.put(itemAt(id), options), db.put(id, itemAt(id), options)]);
-      }
-      const results: unknown[] = [];
-      for await (const result of start(items, { reverse: false, limit: undefined }, db))
-        if (results.push(result) === 1) await (pass?.(MINUTE) ?? until(hasExpired));
-      expect(results, name).toEqual([0, 2].map((id) => shown(itemAt(id), id)));
-    }
+    await items.putMany(MANY);
+    const loops = [items.keys(), items.by.rank.values(), items.by.tag.terms()].map((query) => query[Symbol.asyncIterator]());
+    // The clock of PostgreSQL cannot be set.
+    if (pass !== undefined) await items.put(MANY.at(-1)!, { expiresAt: pass(0) + MINUTE });
+    for (const loop of loops) await loop.next();
+    if (pass === undefined) await items.put(MANY.at(-1)!, { ttl: 0 });
+    pass?.(2 * MINUTE);
+    expect(await items.count()).toBe(MANY.length - 1);
+    expect(await Promise.all(loops.map(restOf))).toEqual(loops.map(() => MANY.length - 1));
   });
 
   test('a loop ends as soon as it is aborted', async () => {
@@ -267,127 +174,71 @@ describe.for(LOCATIONS)('in %s', (location) => {
     }
   });
 
-  test('a loop skips the values that are added ahead of it', async () => {
+  test('200 open loops, each of another state, delay neither each other nor writes', async () => {
     const [db, other] = await handlesAt(location);
-    await db.putMany([0, 4].map((id) => [id, id]));
-    const value = (await db.store.get(storedKey('htkv.values', 0)))!;
-    const keys: unknown[] = [];
-    for await (const [key] of db.entries()) {
-      if (keys.push(key) > 1) continue;
-      await db.put(1, 1);
-      await other.store.put(storedKey('htkv.values', 2), value);
-      await db.store.putMany([[storedKey('htkv.values', 3), value]]);
+    const [items, written] = [await itemsOf(db, 'items'), await itemsOf(other, 'items')];
+    await items.putMany(MANY.slice(0, 150));
+    const loops: AsyncIterator<unknown>[] = [];
+    for (let id = 150; id < 350; id += 1) {
+      loops.push(items.by.rank.keys()[Symbol.asyncIterator]());
+      await loops.at(-1)!.next();
+      await written.put(itemAt(id));
     }
-    expect(keys).toEqual([0, 4]);
+    const chosen = [0, 1, 100, 199];
+    expect(await Promise.all(chosen.map((at) => restOf(loops[at]!)))).toEqual(chosen.map((at) => 149 + at));
+    for (const loop of loops) await loop.return?.();
   });
 
-  test('a loop over an index forgets the entries that it has confirmed for a deleted document', async () => {
-    const [db, other] = await handlesAt(location);
-    const items = await itemsOf(db, 'items');
-    await items.put({ ...itemAt(0), tags: Array.from({ length: 40 }, (_, tag) => tag) });
-    let count = 0;
-    for await (const id of items.by.tag.keys({ distinct: false }))
-      if ((count += 1) === 16) await other.store.delete(storedKey('items', id));
-    expect(count).toBe(16);
-  });
-
-  test('a loop sees a write that began before it', async () => {
+  test('a loop that has been idle for long loses its state, and says how to continue', async () => {
     const [db] = await handlesAt(location);
     const items = await itemsOf(db, 'items');
-    for (const name of ['plain', 'keys', 'ranks']) {
-      await Promise.all([
-        items.putMany([0, 1, 2].map(itemAt)),
-        db.putMany([0, 1, 2].map((id) => [id, itemAt(id)])),
-      ]);
-      const [written, mayCommit] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-      const committed = db.transaction(async (tx) => {
-        await Promise.all([tx.delete(1), items.in(tx).delete(1)]);
-        written.resolve();
-        await mayCommit.promise;
-      });
-      await written.promise;
-      const [{ start, shown }, results] = [LOOPS[name]!, [] as unknown[]];
-      for await (const result of start(items, { reverse: false, limit: undefined }, db)) {
-        results.push(result);
-        mayCommit.resolve();
-        await committed;
+    await items.putMany(MANY);
+    for (const query of [items.values(), items.by.rank.values()]) {
+      const [slow, idle] = [query[Symbol.asyncIterator](), query[Symbol.asyncIterator]()];
+      await idle.next();
+      for (let period = 0; period < 3; period += 1) {
+        await slow.next();
+        await slow.next();
+        releaseIdleLoops();
       }
-      expect(results).toEqual([0, 2].map((id) => shown(itemAt(id), 0)));
+      expect(await restOf(slow)).toBe(MANY.length - 6);
+      // A state of PostgreSQL holds nothing.
+      if (location === 'PostgreSQL') expect(await restOf(idle)).toBe(MANY.length - 1);
+      else
+        await expect(restOf(idle)).rejects.toMatchObject({
+          code: 'ENGINE_SNAPSHOT_LOST',
+          message: expect.stringContaining('page()'),
+        });
     }
   });
 });
 
 describe.for(['a guest', 'a server'] as const)('in %s', (location) => {
-  test('the writes of a loop and of a busy thread cost it no reads', async () => {
-    const pass = stoppedClock();
-    const [db, other] = await handlesAt(location);
-    const [items, all] = [await itemsOf(db, 'items'), Array.from({ length: 40 }, (_, id) => itemAt(id))];
-    await items.putMany(all, { ttl: 1000 * MINUTE });
-    const reads = (['fullEntries', 'keys', 'getMany'] as const).map((name) => vi.spyOn(db.store, name));
-    // A server reads index entries and their documents in one request.
-    const isLinked = location === 'a server';
-    if (isLinked) reads.push(vi.spyOn(backendOf(db.store) as never, 'linksAnd'));
-    onTestFinished(() => reads.forEach((spy) => spy.mockRestore()));
+  test('the writes of a loop cost it no reads', async () => {
+    const [db] = await handlesAt(location);
+    const items = await itemsOf(db, 'items');
+    await items.putMany(MANY.slice(0, 40));
+    const backend = backendOf(db.store);
+    const reads = [vi.spyOn(db.store, 'fullEntries'), vi.spyOn(db.store, 'keys'), vi.spyOn(backend, 'linksAnd'), vi.spyOn(backend, 'holdState')];
     const counts: number[] = [];
     for (const query of [items.keys(), items.values(), items.by.rank.values()]) {
-      for await (const result of query) {
-        const item = typeof result === 'number' ? itemAt(result) : result;
-        pass(MINUTE);
-        await Promise.all([items.put({ ...item, revision: 1 }), other.put('visits', item.id)]);
-      }
-      counts.push(reads.flatMap(({ mock }) => mock.calls.splice(0)).length);
+      for await (const result of query) await items.put({ ...itemAt(typeof result === 'number' ? result : result.id), revision: 1 });
+      counts.push(reads.flatMap(({ mock }): unknown[] => mock.calls.splice(0)).length);
     }
-    expect(counts).toEqual([3, 1, isLinked ? 2 : 4]);
-  });
-
-  test('a slow loop over keys stops reading values after a large one, and still notices expiry', async () => {
-    const pass = stoppedClock();
-    const [db] = await handlesAt(location);
-    const ids = Array.from({ length: 40 }, (_, id) => id);
-    for (const id of ids) await db.put(id, new Uint8Array(20_000), id === 30 ? { ttl: 29.5 * MINUTE } : {});
-    const [read, keys] = [vi.spyOn(db.store, 'fullEntries'), [] as unknown[]];
-    for await (const key of db.keys()) {
-      keys.push(key);
-      pass(MINUTE);
-    }
-    expect(keys).toEqual(ids.toSpliced(30, 1));
-    expect(read.mock.calls.map(([range]) => range?.limit)).toEqual([16]);
+    expect(counts).toEqual([1, 1, 1]);
   });
 });
 
-describe.for(['memory', 'a guest'] as const)('over a namespace in %s', (location) => {
-  type Deletion = (space: Namespace, key: Uint8Array, storage: StorageManager) => Promise<unknown>;
-  const DELETIONS: Readonly<Record<string, Deletion>> = {
-    commit: ({ store }, key) => store.commit([{ type: 'delete', key }], { conditions: [{ key: 'none' }] }),
-    delete: (space, key) => space.delete(key),
-    batch: (space, key) => space.consumeMultiple([key], 'allOrNothing'),
-    namespace: ({ name }, _, storage) => storage.deleteNamespace(name),
-  };
-
-  test.for(Object.keys(DELETIONS))('a loop sees the deletion by %s', async (route) => {
-    const [db] = await handlesAt(location);
-    const storage = await StorageManager.open({ store: db.store });
-    onTestFinished(() => storage.close());
-    for (const name of ['values', 'ranks']) {
-      const space = await storage.createNamespace(name);
-      const items = await collection(space.store, 'items', { key: idOf, indexes: { rank: idOf } });
-      await items.putMany([0, 1, 2].map(itemAt));
-      const loop = (name === 'ranks' ? items.by.rank : items).values()[Symbol.asyncIterator]();
-      await loop.next();
-      await DELETIONS[route]!(space, storedKey('items', 1), storage);
-      if (route === 'namespace')
-        await expect(loop.next()).rejects.toMatchObject({ code: 'NAMESPACES_NOT_FOUND' });
-      else expect((await loop.next()).value).toEqual(itemAt(2));
-    }
-  });
-});
-
-test('a loop that changes only what it has passed reads nothing twice', async () => {
-  const [db] = await handlesAt('a guest');
-  const items = await itemsOf(db, 'items');
-  await items.putMany(Array.from({ length: 10 }, (_, id) => ({ ...itemAt(id), tags: [id, 20 + id] })));
-  const read = vi.spyOn(db.store, 'fullEntries');
-  for (const query of [items.values(), items.by.rank.values(), items.by.tag.values({ limit: 100 })])
-    for await (const item of query) await items.put({ ...item, rank: item.rank + 3 });
-  expect(read).toHaveBeenCalledTimes(3);
+test.for(['memory', 'a guest'] as const)('over a namespace in %s, a loop yields the state of its start', async (location) => {
+  const [db] = await handlesAt(location);
+  const storage = await StorageManager.open({ store: db.store });
+  onTestFinished(() => storage.close());
+  const items = await collection((await storage.createNamespace('one')).store, 'items', { key: idOf, indexes: { rank: idOf } });
+  for (const query of [items.values(), items.by.rank.values()]) {
+    await items.putMany(MANY);
+    const loop = query[Symbol.asyncIterator]();
+    await loop.next();
+    await items.clear();
+    expect(await restOf(loop)).toBe(MANY.length - 1);
+  }
 });

@@ -3,6 +3,7 @@ import { rejectionOf, resultOf } from '@htkv/development/results';
 import type { SingleInput } from '@htkv/engine';
 import { ShardedStore } from '@htkv/sharding';
 import { SeededRandom } from '@htkv/storage/testing';
+import { holdState } from '@htkv/store/internal';
 import { expect, test } from 'vitest';
 
 import { Machine } from '../crash/machine.ts';
@@ -50,7 +51,9 @@ test('reads show the part that a shard lacks', async () => {
     expect([await store.has(deleted), await store.count()]).toEqual([false, 4]);
     expect(text.decode((await store.system('notes').values().toArray())[0])).toBe('note');
     using snapshot = store.snapshot();
-    for (const source of [store, snapshot]) {
+    await using state = holdState(store)!;
+    expect([await state.hasMany([deleted, added]), await state.count()]).toEqual([[false, true], 4]);
+    for (const source of [store, snapshot, state]) {
       const keys = await source.keys({ prefix: second, reverse: true, limit: 2 }).toArray();
       expect(keys.map((key) => text.decode(key))).toEqual([kept, added]);
     }

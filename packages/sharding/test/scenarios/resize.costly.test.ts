@@ -2,6 +2,7 @@
 import type { SingleNodeEngine } from '@htkv/engine';
 import { DistantStore } from '@htkv/engine/testing';
 import { ShardedStore } from '@htkv/sharding';
+import { holdState } from '@htkv/store/internal';
 import { expect, test } from 'vitest';
 
 import { enginesOf, opener } from '../engines-of.ts';
@@ -45,6 +46,9 @@ test('no key is missed while the store grows and shrinks, and no write is lost',
         expect((await store.keys().toArray()).length).toBe(model.size);
         using view = store.snapshot();
         expect(view.size).toBe(model.size);
+        await using state = holdState(store)!;
+        expect(await state.hasMany(KEYS)).toEqual(KEYS.map((each) => model.has(each)));
+        expect(await state.count()).toBe(model.size);
       }
     }
     await resizing;

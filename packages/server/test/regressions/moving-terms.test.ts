@@ -190,7 +190,8 @@ test('a value that is replaced while it is read keeps a media type', async () =>
   expect([await response.text(), response.headers.get('content-type')]).toEqual(['html', 'text/html']);
   await put('plain');
   replaceAtNextRead('css');
-  expect((await request(`${url}/export`)).text).toContain('"contentType":"text/css"');
+  const exported: unknown = JSON.parse((await request(`${url}/export`)).text);
+  expect(exported).toMatchObject({ value: 'plain', contentType: 'text/plain' });
 });
 
 test('a dead job that is discarded while it is listed is left out, and the page stays full', async () => {

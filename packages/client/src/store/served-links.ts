@@ -1,6 +1,6 @@
 /** Index entries with their documents, as the server reads them in one request. */
 import { CodedError, type RangeOptions } from '@htkv/store';
-import { checkRange, whenGathered, type Link, type LinksAndValue } from '@htkv/store/internal';
+import { checkRange, whenGathered, type LinksAndValue } from '@htkv/store/internal';
 
 import type { AnswerCheck, Connection } from '../connection/connection.ts';
 import {
@@ -16,12 +16,11 @@ import {
 interface JsonLink {
   readonly entry: JsonEntry;
   readonly target: JsonEntry | null;
-  readonly confirmed: boolean;
 }
 
 interface LinksReply {
   readonly links: readonly JsonLink[];
-  readonly entry?: JsonEntry | null;
+  readonly entry: JsonEntry | null;
 }
 
 export class ServedLinks {
@@ -33,22 +32,11 @@ export class ServedLinks {
     this.#connection = connection;
   }
 
-  /** Undefined if the request is refused: a proxy may not know the route, and the ordinary reads have wider limits. */
-  async read(range: RangeOptions, prefix: Uint8Array): Promise<Link[] | undefined> {
-    try {
-      return (await this.#ask(bodyOf(range, prefix), range.signal))[0];
-    } catch (error) {
-      if (isRefusal(error)) return undefined;
-      throw error;
-    }
-  }
-
-  /** Also undefined if the ordinary reads take no more requests. */
-  async readWith(
-    range: RangeOptions,
-    prefix: Uint8Array,
-    key: Uint8Array,
-  ): Promise<LinksAndValue | undefined> {
+  /**
+   * Undefined if the ordinary reads take no more requests, or if the request is refused: a proxy may not know the route, and the
+   * ordinary reads have wider limits.
+   */
+  async read(range: RangeOptions, prefix: Uint8Array, key: Uint8Array): Promise<LinksAndValue | undefined> {
     const { features, url } = this.#connection;
     const body = { ...bodyOf(range, prefix), key: toBase64(key), targetKeys: false };
     if (features.has(url, 'link-key') === false) return undefined;
@@ -80,15 +68,12 @@ export class ServedLinks {
 
   async #ask(body: object, signal: AbortSignal | undefined): Promise<LinksAndValue> {
     const isAnswer: AnswerCheck = ({ links, entry }) =>
-      Array.isArray(links) &&
-      links.every(isLink) &&
-      (!('key' in body) || entry === null || isEntry(entry, true));
+      Array.isArray(links) && links.every(isLink) && (entry === null || isEntry(entry, true));
     const reply = (await this.#connection.ask('read/links', isAnswer, body, signal)) as LinksReply;
-    const links = reply.links.map(({ entry, target, confirmed }) => ({
+    const links = reply.links.map(({ entry, target }) => ({
       key: fromBase64(entry.key),
       entry: entryOf(entry),
       target: target === null ? undefined : entryOf(target),
-      isConfirmed: confirmed,
     }));
     return [links, reply.entry ? fromBase64(reply.entry.value) : undefined];
   }
@@ -104,6 +89,6 @@ function isRefusal(error: unknown): error is CodedError {
 }
 
 function isLink(json: unknown): json is JsonLink {
-  const { entry, target, confirmed } = membersOf(json);
-  return isEntry(entry, true) && (target === null || isEntry(target, true)) && typeof confirmed === 'boolean';
+  const { entry, target } = membersOf(json);
+  return isEntry(entry, true) && (target === null || isEntry(target, true));
 }

@@ -5,7 +5,7 @@
 import type { KvStore } from '@htkv/engine';
 import { checkKnownOptions } from '@htkv/store';
 import { errorCode } from '@htkv/state';
-import { nextAttempt, WriteLog, type EngineOwner } from '@htkv/store/internal';
+import { nextAttempt, type EngineOwner } from '@htkv/store/internal';
 
 import type { AutosaveState } from '../autosave/autosave-tasks.ts';
 import { Autosaves } from '../autosave/autosaves.ts';
@@ -551,7 +551,6 @@ export class StorageManager {
 
   /** Deletes the keys of an id that has no name. */
   async #discard(id: string, open?: OpenNamespace): Promise<void> {
-    if (open !== undefined) WriteLog.addUnknown();
     // Closing reads records of the shards, which are deleted next.
     await orDamage(() => open?.ledger.close());
     await this.#backing.clear(id);

@@ -8,7 +8,6 @@ import {
   clearAtOnce,
   clearInBatches,
   clearStore,
-  commitTo,
   durabilityOf,
   run,
   runAtOnce,
@@ -32,7 +31,7 @@ export async function clearShards(
   checkSubmitOptions(options);
   const range = withOwnBytes(lent);
   const perItem = { ...durabilityOf(options), atomic: 'perItem' } as const;
-  const submit: SubmitDeletes = async (deletes) => (await commitTo(store, deletes, perItem)).outcomes;
+  const submit: SubmitDeletes = async (deletes) => (await store.commit(deletes, perItem)).outcomes;
   function* keys(): Generator<Uint8Array> {
     const snapshot = store.snapshot();
     try {

@@ -1,5 +1,4 @@
 /** Proves that a store can change its number of shards while it is read and written, and that only the keys that must move do. */
-import type { SingleNodeEngine } from '@htkv/engine';
 import { DistantStore } from '@htkv/engine/testing';
 import { ShardedStore } from '@htkv/sharding';
 import { holdState } from '@htkv/store/internal';
@@ -86,7 +85,7 @@ test('system keys move with the user keys of the same name, and stay in their sh
 test('asynchronous stores grow as well', async () => {
   const directory = freshDirectory();
   const open = async (index: number): Promise<DistantStore> =>
-    new DistantStore((await opener(directory)(index)) as SingleNodeEngine);
+    new DistantStore(await opener(directory)(index));
   const store = await ShardedStore.open([await open(0)], { open });
   const keys = KEYS.slice(0, 300);
   await store.putMany(keys.map((key) => [key, 'first']));

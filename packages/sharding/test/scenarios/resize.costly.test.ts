@@ -1,7 +1,7 @@
 /** Proves that a store can change its number of shards while it is read and written, and that only the keys that must move do. */
-import type { SingleNodeEngine } from '@htkv/engine';
 import { DistantStore } from '@htkv/engine/testing';
 import { ShardedStore } from '@htkv/sharding';
+import { holdState } from '@htkv/store/internal';
 import { expect, test } from 'vitest';
 
 import { enginesOf, opener } from '../engines-of.ts';
@@ -45,6 +45,9 @@ test('no key is missed while the store grows and shrinks, and no write is lost',
         expect((await store.keys().toArray()).length).toBe(model.size);
         using view = store.snapshot();
         expect(view.size).toBe(model.size);
+        await using state = holdState(store)!;
+        expect(await state.hasMany(KEYS)).toEqual(KEYS.map((each) => model.has(each)));
+        expect(await state.count()).toBe(model.size);
       }
     }
     await resizing;
@@ -82,7 +85,7 @@ test('system keys move with the user keys of the same name, and stay in their sh
 test('asynchronous stores grow as well', async () => {
   const directory = freshDirectory();
   const open = async (index: number): Promise<DistantStore> =>
-    new DistantStore((await opener(directory)(index)) as SingleNodeEngine);
+    new DistantStore(await opener(directory)(index));
   const store = await ShardedStore.open([await open(0)], { open });
   const keys = KEYS.slice(0, 300);
   await store.putMany(keys.map((key) => [key, 'first']));

@@ -192,7 +192,7 @@ async function printChanges(
   if (since > last)
     throw usage(`--since must be at most ${last}, the latest sequence number, received ${since}`);
   const changes = engine.commitLog.read({ ...filter, from: since + 1, limit: left });
-  const print = async (items: readonly (Change<Position> | ExpireChange)[]): Promise<void> => {
+  const print = async (items: readonly (Change<Position> | ExpireChange<Position>)[]): Promise<void> => {
     for (const item of items.slice(0, progress.left)) {
       await printChange(context, item, encoding, isJson);
       progress.position = item.sequence;

@@ -9,7 +9,7 @@ import type {
   CommittedChange,
   ExpiryWatch,
   ExpiryWatchOptions,
-  RangeOptions,
+  Position,
   SourceOptions,
 } from '@htkv/store';
 import {
@@ -17,7 +17,10 @@ import {
   ExpiringSource,
   expiryStartOf,
   foreignPosition,
+  snapshotHeads,
   type ExpiringStore,
+  type ExpirySnapshot,
+  type ExpiryStart,
 } from '@htkv/store/internal';
 
 import type { Environment } from '../base/environment.ts';
@@ -33,7 +36,20 @@ interface Lifetime {
   isOpen(): boolean;
 }
 
+/** What a watch needs of its key space to report expiry. */
+export interface ExpiryReads extends Omit<ExpiringStore, 'existing'> {
+  snapshot(start: ExpiryStart, sequence: number): ExpirySnapshot;
+}
+
+interface FeedParts {
+  readonly store: { readonly feed: LogFeed };
+  readonly sources: OpenSources;
+  readonly environment: Environment;
+  readonly lifetime: Lifetime;
+}
+
 export class ChangeFeeds implements CommitLog {
+  readonly expiry: ExpiryReads;
   readonly #feed: LogFeed;
   readonly #lifetime: Lifetime;
   readonly #environment: Environment;
@@ -41,13 +57,10 @@ export class ChangeFeeds implements CommitLog {
   readonly #space: 'system' | undefined;
 
   /** The feeds of the system keys if `space` is given, else of the user keys. */
-  constructor(
-    feed: LogFeed,
-    open: OpenSources,
-    environment: Environment,
-    lifetime: Lifetime,
-    space?: 'system',
-  ) {
+  constructor(engine: FeedParts, expiry: ExpiryReads, space?: 'system') {
+    const { store, sources: open, environment, lifetime } = engine;
+    const { feed } = store;
+    this.expiry = expiry;
     this.#space = space;
     this.#feed = feed;
     this.#lifetime = lifetime;
@@ -57,11 +70,7 @@ export class ChangeFeeds implements CommitLog {
     this.#sources = { feed, open, waiting, isOpen };
   }
 
-  /** `expiring` is only called with the option `expiry`. */
-  watch(
-    options: Partial<ExpiryWatchOptions>,
-    expiring: (range: RangeOptions, sequence: number) => ExpiringStore,
-  ): ExpiryWatch {
+  watch(options: Partial<ExpiryWatchOptions<Position>>): ExpiryWatch<Position> {
     this.#lifetime.requireOpen();
     const checked = { ...checkWatch(options), space: this.#space };
     const { since } = checked;
@@ -70,8 +79,13 @@ export class ChangeFeeds implements CommitLog {
     if (options.expiry !== true) return this.#stream<Change>(checked);
     const { keys } = checked;
     const changes = new LogSource<Change>(this.#sources, this.#feed.open(checked), keys);
-    const store = expiring(keys === undefined ? {} : boundsOf(keys), changes.position);
-    const source = new ExpiringSource(changes, store, expiryStartOf(options.since));
+    const { expiry } = this;
+    const existing: ExpiringStore['existing'] = (start) =>
+      snapshotHeads(
+        [{ snapshot: expiry.snapshot(start, changes.position) }],
+        keys === undefined ? {} : boundsOf(keys),
+      );
+    const source = new ExpiringSource(changes, { ...expiry, existing }, expiryStartOf(options.since));
     changes.holdIfCurrent();
     return new SourceStream(source, checked, this.#environment);
   }

@@ -103,7 +103,7 @@ describe.for([...LOCATIONS, 'a cluster'] as const)('in %s', (location) => {
   test("from a commit's position, it reports the expired entries that the store still keeps", async () => {
     const db = await handleAt(location);
     await db.put('a', 1, { expiresAt: systemTime() - MINUTE });
-    expect(await resumed(db, (await db.store.commit([])).sequence!)).toEqual(['expire a']);
+    expect(await resumed(db, (await db.store.commit([])).sequence)).toEqual(['expire a']);
   });
 
   test('a new watch reports no entry that had expired before', async () => {

@@ -10,6 +10,7 @@
  * instead. Reads of ranges throw `STORAGE_NOT_ORDERED` if the store was opened with `ordered: false`, and
  * `STORAGE_ORDER_FULL`.
  */
+import type { Position } from '../base/commit.ts';
 import type { ApplyOutcome, Entry, StateView } from '@htkv/state';
 
 import type { BatchInput, CommandInput, SingleInput } from '../input/command-input.ts';
@@ -67,7 +68,7 @@ export interface KvEngine extends KvReader, KvWriter {
   consumeSync(key: BytesLike, options?: DurabilityOption): Entry | undefined;
   clearSync(range?: RangeOptions, options?: DurabilityOption): number;
   /** A watch that also reports entries that expire. It ends with `STORAGE_NOT_ORDERED` if ranges cannot be read. */
-  watch(options: ExpiryWatchOptions): ExpiryWatch;
+  watch(options: ExpiryWatchOptions<Position>): ExpiryWatch<Position>;
   /**
    * Watches a key, a range or the whole store, starting now or after `since`; see {@link ChangeStream}.
    */

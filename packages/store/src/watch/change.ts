@@ -2,7 +2,6 @@
  * The changes of an engine as watches and the commit log return them. `At` is the type of positions in the commit order:
  * numbers for an engine, except in a watch with `expiry`.
  */
-import type { Position } from '../base/commit.ts';
 import type { BytesLike } from '../input/key-bytes.ts';
 
 interface ChangeOfKey {
@@ -29,7 +28,7 @@ export interface DeleteChange extends ChangeOfKey {
 }
 
 /** Reports that an entry has expired. Expiry writes nothing, so only a watch with `expiry` reports it. */
-export interface ExpireChange<At = Position> {
+export interface ExpireChange<At> {
   readonly type: 'expire';
   /** The position of the watch at that point; pass it as `since` to continue after this change. */
   readonly sequence: At;
@@ -78,7 +77,7 @@ export interface WatchOptions<At = number> extends ChangeFilter {
   readonly persistent?: boolean | undefined;
 }
 
-export interface ExpiryWatchOptions<At = Position> extends WatchOptions<At> {
+export interface ExpiryWatchOptions<At = number> extends WatchOptions<At> {
   /**
    * Also report entries that expire. The watch first scans its range, and keeps keys that have an expiry time
    * in memory. Its positions are strings, which also tell which expirations it has reported.
@@ -126,7 +125,7 @@ export interface ChangeStream<Item, At = number> extends AsyncDisposable {
 export type Watch = ChangeStream<Change>;
 
 /** A watch that also reports entries that expire. */
-export type ExpiryWatch<At = Position> = ChangeStream<Change<At> | ExpireChange<At>, At>;
+export type ExpiryWatch<At> = ChangeStream<Change<At> | ExpireChange<At>, At>;
 
 /** An engine's change history, starting at the oldest change that compaction has not removed. */
 export interface CommitLog {

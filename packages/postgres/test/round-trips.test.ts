@@ -64,7 +64,7 @@ describe.runIf(HAS_POSTGRES)('in PostgreSQL', () => {
       '200 puts': ['commit'],
       '200 gets': ['get'],
     });
-    expect(sent['offset']).not.toContain('page');
+    expect(sent['offset']).toEqual(['state', 'past_keys', 'past_keys']);
   });
 
   test('many handles, watches and workers share five connections and one feed query', async () => {

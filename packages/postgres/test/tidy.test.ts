@@ -27,18 +27,20 @@ describe.runIf(HAS_POSTGRES)('in PostgreSQL', () => {
         type: 'set',
         key: `old ${index}`,
         value: '',
-        expiresAt: old,
+        expiresAt: systemTime() - 61 * MINUTE,
       })),
     );
     const last = await store.commit([
       { type: 'set', key: 'recent', value: '', expiresAt: recent, version: 10 },
+      // A state may still show it.
+      { type: 'set', key: 'within the history', value: '', expiresAt: old },
       { type: 'delete', key: 'deleted long ago', version: 10, timestamp: old },
       { type: 'delete', key: 'deleted', version: 10, timestamp: recent },
     ]);
     await age(place, 61);
     await until(async () => {
       await store.put('new', '');
-      return (await rowsOf(place, 'entries')) === 3 && (await rowsOf(place, 'tombstones')) === 1;
+      return (await rowsOf(place, 'entries')) === 4 && (await rowsOf(place, 'tombstones')) === 1;
     });
     const oldest = async (): Promise<unknown> =>
       Number((await place.sql('select min(sequence) from htkv_groups'))[0]!['min']);

@@ -6,9 +6,9 @@ import {
   clearAtOnce,
   clearInBatches,
   finishBeforeClose,
-  inPages,
   isPrefixedView,
   run,
+  unheld,
   type Steps,
   type SubmitDeletes,
 } from '@htkv/store/internal';
@@ -32,14 +32,7 @@ export async function clearOwnKeys(
   const whole = isPrefixedView(store) ? store.whole.store : store;
   const steps = store.supports.synchronous
     ? clearSynchronous(() => selectNow(keys as unknown as Iterable<Uint8Array>, own, limit), submit, whole)
-    : clearInBatches(
-        select(
-          inPages(range, (page) => listing.keys(page)),
-          own,
-          limit,
-        ),
-        submit,
-      );
+    : clearInBatches(select(unheld(listing.keys(range)), own, limit), submit);
   await finishBeforeClose(whole, run(steps));
 }
 

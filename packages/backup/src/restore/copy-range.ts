@@ -2,7 +2,7 @@
 import { Buffer } from 'node:buffer';
 import type { KvStore, SingleInput } from '@htkv/engine';
 import { firstForm, joinBytes } from '@htkv/state/internal';
-import { AUTH_KEY_RANGES, clockOf, inPages, MEDIA_TYPE_KEYS } from '@htkv/store/internal';
+import { AUTH_KEY_RANGES, clockOf, MEDIA_TYPE_KEYS, unheld } from '@htkv/store/internal';
 
 import { scopeOf } from './scope.ts';
 import { replacedFolders } from './whole-folders.ts';
@@ -60,7 +60,7 @@ export async function copyRange(
   }
   async function* others(): AsyncGenerator<{ readonly type: 'delete'; readonly key: Uint8Array }> {
     if (!deleteOthers && isReplaced === undefined) return;
-    for await (const key of inPages({ prefix }, (page) => target.keys(page))) {
+    for await (const key of unheld(target.keys({ prefix }))) {
       if (isReplaced?.(key) === false || isOfAuth(key)) continue;
       if (!(await isRestored(key))) yield { type: 'delete', key };
     }

@@ -1,7 +1,7 @@
 /** Keeps a prefix restore from changing a part of a collection or queue, whose indexes and counts must match its entries. */
 import { Buffer } from 'node:buffer';
 import type { KvStore } from '@htkv/engine';
-import { inPages, managedFolderOf, PLAIN_VALUES_FOLDER } from '@htkv/store/internal';
+import { managedFolderOf, PLAIN_VALUES_FOLDER, unheld } from '@htkv/store/internal';
 
 import { backupFailure } from '../base/failure.ts';
 
@@ -40,7 +40,7 @@ export async function replacedFolders(
     if (folder?.isManaged === true) managed.add(folder.name);
   }
   // An empty collection or queue may have no key at all, so one that only the target has is replaced too.
-  for await (const key of inPages({ prefix }, (page) => target.keys(page))) {
+  for await (const key of unheld(target.keys({ prefix }))) {
     const folder = folderOf(key);
     if (folder === undefined) continue;
     if (folder.isManaged) managed.add(folder.name);
@@ -57,7 +57,7 @@ async function requireOutsideFolders(stores: readonly KvStore[], prefix: Uint8Ar
   const name = folderOf(prefix)?.name;
   if (name === undefined || name.length === prefix.length) return;
   for (const store of stores)
-    for await (const key of inPages({ prefix: prefix.subarray(0, name.length) }, (page) => store.keys(page)))
+    for await (const key of unheld(store.keys({ prefix: prefix.subarray(0, name.length) })))
       if (folderOf(key)?.isManaged === true)
         throw partial(name, 'restore that whole prefix, or restore into a new directory and copy from there');
 }

@@ -2,7 +2,7 @@
 import { Buffer } from 'node:buffer';
 
 import type { Entry, KvStore } from '@htkv/engine';
-import { clockOf, inPages } from '@htkv/store/internal';
+import { clockOf, unheld } from '@htkv/store/internal';
 
 import { spaceOf, travels, type StoredKey } from './key-spaces.ts';
 
@@ -58,7 +58,7 @@ export async function* pagesOf(
 ): AsyncGenerator<Page, void, undefined> {
   let [page, bytes]: [Page[number][], number] = [[], 0];
   const space = spaceOf(store, isSystem);
-  for await (const item of inPages({ gt: after }, (part) => space.fullEntries(part))) {
+  for await (const item of unheld(space.fullEntries({ gt: after }))) {
     if (!travels({ isSystem, key: item[0] })) continue;
     bytes += item[0].length + item[1].value.length;
     if (page.push(item) < PAGE_ENTRIES && bytes < PAGE_BYTES) continue;

@@ -1,6 +1,6 @@
 /** Finds the lost values that an earlier run of an export has skipped, since its file has no trace of them. */
 import type { RangeOptions } from '@htkv/engine';
-import { inPages } from '@htkv/store/internal';
+import { unheld } from '@htkv/store/internal';
 import type { EntrySource, LostValues } from '@htkv/transfer/internal';
 
 import type { WrittenEntry } from './begun-file.ts';
@@ -14,7 +14,7 @@ export async function findSkippedKeys(
 ): Promise<void> {
   try {
     let next = await written.next();
-    for await (const key of inPages(range, (page) => source.keys(page))) {
+    for await (const key of unheld(source.keys(range))) {
       while (next.done !== true && Buffer.compare(next.value.entry.key, key) < 0) next = await written.next();
       if (next.done !== true && Buffer.compare(next.value.entry.key, key) === 0) continue;
       try {

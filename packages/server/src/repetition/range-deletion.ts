@@ -1,6 +1,6 @@
 /** Deletes a range in several commits, and leaves the last to the caller, who adds the record of the request to it. */
 import type { Commit, KvStore, SingleInput } from '@htkv/engine';
-import { BYTES_PER_BATCH, inPages, KEYS_PER_BATCH } from '@htkv/store/internal';
+import { BYTES_PER_BATCH, KEYS_PER_BATCH, unheld } from '@htkv/store/internal';
 
 import type { RangeDeletion, RequestWriter } from '../data/writer.ts';
 
@@ -14,7 +14,7 @@ export async function deleteAllButLast(
   let deletes: SingleInput[] = [];
   let [removed, bytes] = [0, 0];
   for (const part of parts) {
-    for await (const key of inPages(part, (page) => store.keys(page))) {
+    for await (const key of unheld(store.keys(part))) {
       if (deletes.length === KEYS_PER_BATCH || bytes >= BYTES_PER_BATCH) {
         removed += removedBy(await writer.commit(deletes, { durability }));
         [deletes, bytes] = [[], 0];

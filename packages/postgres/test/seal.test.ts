@@ -32,17 +32,15 @@ async function urlOfNewRole({ server, schema, url }: Awaited<ReturnType<typeof n
 }
 
 describe.runIf(HAS_POSTGRES)('in PostgreSQL', () => {
-  test('a store of format 1 works without an upgrade, and is upgraded whole by its owner', async () => {
+  test('a store of format 1 is upgraded whole by its owner, and until then refused to others', async () => {
     const place = await releasedPlace();
     const { openStore, sql } = place;
-    const reader = await openStore({ readOnly: true });
-    await using limited = await openPostgres(await urlOfNewRole(place));
-    await limited.put('before', '');
-    expect([await sealOf(reader), await sql('select format from htkv_store')]).toEqual([
-      undefined,
-      [{ format: 1 }],
-    ]);
-    const entries = await reader.fullEntries().toArray();
+    const limitedUrl = await urlOfNewRole(place);
+    await expect(openStore({ readOnly: true })).rejects.toMatchObject({ code: 'POSTGRES_FORMAT' });
+    await expect(openPostgres(limitedUrl)).rejects.toMatchObject({ code: 'POSTGRES_FORMAT' });
+    await using old = await openInFormat(FORMAT_STEPS.slice(0, 1), limitedUrl, {});
+    await old.put('before', '');
+    const entries = await old.fullEntries().toArray();
     const owner = await openStore();
     expect(await sql('select format, oldest_format from htkv_store')).toEqual([
       { format: 2, oldest_format: 1 },
@@ -50,6 +48,7 @@ describe.runIf(HAS_POSTGRES)('in PostgreSQL', () => {
     expect(await owner.fullEntries().toArray()).toEqual(entries);
     expect(text(await owner.get('raw/bytes'))).toBe('not a plain value');
     // The grants from before the upgrade suffice, also to seal.
+    await using limited = await openPostgres(limitedUrl);
     await limited.put('after', '');
     await setSeal(limited, 'elsewhere');
     await expect(limited.put('sealed', '')).rejects.toMatchObject(SEALED);

@@ -20,12 +20,11 @@ export async function requireFinished(store: PostgresStore): Promise<void> {
 /** Where the store has moved. */
 export async function sealOf(store: PostgresStore): Promise<string | undefined> {
   const { database, schema } = routinesOf(store);
-  // Format 1 lacks the columns.
-  const text = `select to_jsonb(s) ->> 'sealed_for' from "${schema}".htkv_store s where to_jsonb(s) ->> 'sealed_in' = ${placeSql('s.tableoid')}`;
+  const text = `select sealed_for from "${schema}".htkv_store s where sealed_in = ${placeSql('s.tableoid')}`;
   return (await database.call(text, []))[0]?.[0] ?? undefined;
 }
 
-/** Seals the store for `target`, or unseals it. When this resolves, every earlier commit is durable and visible. Needs format 2. */
+/** Seals the store for `target`, or unseals it. When this resolves, every earlier commit is durable and visible. */
 export async function setSeal(store: PostgresStore, target: string | undefined): Promise<void> {
   const { database, schema } = routinesOf(store);
   const lock = COMMIT_LOCK.replace('htkv_store', `"${schema}".htkv_store`);

@@ -6,7 +6,7 @@ import { until } from '@htkv/development/real-time';
 import { SingleNodeEngine, type KvStore } from '@htkv/engine';
 import { serveStore } from '@htkv/server';
 import { BaseStore } from '@htkv/store';
-import { backendOf, holdState, inPages, realTime, type HeldState } from '@htkv/store/internal';
+import { backendOf, holdState, realTime, unheld, type HeldState } from '@htkv/store/internal';
 import { expect, test, vi } from 'vitest';
 
 import { HeldSnapshots } from '../../src/data/held-snapshots.ts';
@@ -140,8 +140,7 @@ test('a long clear holds no snapshot, and work in pages continues after it has l
     });
   });
   const keys: string[] = [];
-  for await (const [key] of inPages({}, (page) => client.entries(page)))
-    keys.push(Buffer.from(key).toString());
+  for await (const [key] of unheld(client.entries())) keys.push(Buffer.from(key).toString());
   expect([keys, untilLoss < 0]).toEqual([MANY, true]);
   client.lines.length = 0;
   expect(await client.clear()).toBe(MANY.length);

@@ -50,8 +50,8 @@ export interface HoldingRange<Item> extends StoreRange<Item> {
 }
 
 /** The same range for long work, which reads each part from the state of its time. So it keeps no space, and outlasts a restart. */
-export function unheld<Item>(range: StoreRange<Item>): StoreRange<Item> {
-  return (range as Partial<HoldingRange<Item>>).unheld?.() ?? range;
+export function unheld<Range extends AsyncIterable<unknown>>(range: Range): Range {
+  return ((range as Partial<HoldingRange<unknown>>).unheld?.() ?? range) as Range;
 }
 
 /** A range with each item converted as it is read. */

@@ -55,6 +55,26 @@ for item in ${unmarkedTables('store')} and pg_has_role(c.relowner, 'usage') loop
   execute format('comment on table %s is %L', item.oid::regclass, item.mark);
 end loop;`;
 
+/**
+ * Statements for the same block, after an upgrade and {@link PROTECT_TABLES}. Running processes use what it has added at once, so
+ * each role gets the rights that it has on the entries and the routines.
+ */
+export const EXTEND_GRANTS: string = `for item in select privilege_type, ${roleOf('held.grantee')} as grantee, added.oid::regclass as added
+  from pg_catalog.pg_class entries, aclexplode(entries.relacl) held, pg_catalog.pg_class added
+  where entries.oid = 'htkv_entries'::regclass and held.grantee <> entries.relowner
+    and added.relnamespace = entries.relnamespace and added.relname in (${TABLE_NAMES}) and added.oid <> all(old_tables) loop
+  execute format('grant %s on %s to %s', item.privilege_type, item.added, item.grantee);
+end loop;
+for item in select ${roleOf('held.grantee')} as grantee, p.oid::regprocedure as added
+  from pg_catalog.pg_proc old, aclexplode(old.proacl) held, pg_catalog.pg_proc p
+  where old.oid = 'htkv_may_write'::regproc and p.pronamespace = old.pronamespace and starts_with(p.proname, 'htkv_') loop
+  execute format('grant execute on routine %s to %s', item.added, item.grantee);
+end loop;`;
+
+/** The tables of the schema `store`, for `old_tables`. */
+export const TABLES_OF_STORE: string = `array(select oid from pg_catalog.pg_class
+  where relname in (${TABLE_NAMES}) and relnamespace = quote_ident(store)::regnamespace)`;
+
 function unmarkedTables(schema: string): string {
   return `select c.oid, c.relacl, c.relowner, c.relnamespace, ${MARK} as mark
     from pg_catalog.pg_class c

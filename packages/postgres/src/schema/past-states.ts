@@ -19,7 +19,6 @@ const REPLACE = 'create or replace';
 const IN_STATE = 'sequence <= state and htkv_is_live(expires_at, moment)';
 const COLUMNS = 'version, written_at, expires_at, key, value, sequence';
 
-/** Processes of format 1 write the new table at once, so it gets the owner and the grants of the entries. */
 const TABLE = `
 alter table htkv_entries add column sequence bigint not null default 0;
 create table htkv_replaced (
@@ -29,10 +28,6 @@ create table htkv_replaced (
 ) with (autovacuum_vacuum_scale_factor = 0.1, toast.autovacuum_vacuum_scale_factor = 0.1);
 for item in select relowner::regrole as owner from pg_catalog.pg_class where oid = 'htkv_entries'::regclass loop
   execute format('alter table htkv_replaced owner to %s', item.owner);
-end loop;
-for item in select privilege_type, case grantee when 0 then 'public' else grantee::regrole::text end as grantee
-  from pg_catalog.pg_class, aclexplode(relacl) where oid = 'htkv_entries'::regclass and grantee <> relowner loop
-  execute format('grant %s on htkv_replaced to %s', item.privilege_type, item.grantee);
 end loop;
 `;
 

@@ -4,7 +4,7 @@ import { ArgumentRangeError } from '@htkv/state/internal';
 import { CHANGES } from './changes.ts';
 import { COMMIT_RULES } from './commit-rules.ts';
 import { COMMIT_STEPS } from './commit-steps.ts';
-import { PROTECT_SCHEMA, PROTECT_TABLES } from './default-privileges.ts';
+import { EXTEND_GRANTS, PROTECT_SCHEMA, PROTECT_TABLES, TABLES_OF_STORE } from './default-privileges.ts';
 import { PAST_STATES } from './past-states.ts';
 import { READS } from './reads.ts';
 import { SEAL } from './seal.ts';
@@ -50,6 +50,7 @@ declare
   store constant text := '${checkedSchema(schema)}';
   old_path constant text := current_setting('search_path');
   found_format int := 0;
+  old_tables oid[];
   item record;
 begin
 perform pg_advisory_xact_lock(hashtext('htkv'), hashtext(store));
@@ -60,12 +61,19 @@ end if;
 perform set_config('search_path', quote_ident(store) || ', pg_temp', true);
 if exists (select from pg_catalog.pg_tables where schemaname = store and tablename = 'htkv_store') then
   select format into strict found_format from htkv_store;
-  if found_format < ${steps.length} then perform pg_advisory_xact_lock(${COMMIT_LOCK}); end if;
+  if found_format < ${steps.length} then
+    perform pg_advisory_xact_lock(${COMMIT_LOCK});
+    old_tables := ${TABLES_OF_STORE};
+  end if;
 end if;
 
 ${upgrades.join('\n\n')}
 
 ${PROTECT_TABLES}
+
+if old_tables is not null then
+${EXTEND_GRANTS}
+end if;
 
 perform set_config('search_path', old_path, true);
 end $htkv$;

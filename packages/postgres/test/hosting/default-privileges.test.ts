@@ -5,7 +5,7 @@ import { HAS_POSTGRES, sharedPostgres } from '@htkv/development/postgres-server'
 import { rejectionOf } from '@htkv/development/results';
 import { open } from '@htkv/open';
 import { schemaSql } from '@htkv/postgres';
-import { FORMAT_STEPS } from '@htkv/postgres/internal';
+import { FORMAT_STEPS, openInFormat } from '@htkv/postgres/internal';
 import pg from 'pg';
 import { describe, expect, onTestFinished, test } from 'vitest';
 
@@ -150,7 +150,8 @@ describe.runIf(HAS_POSTGRES)('default privileges', () => {
     );
     await createEarlierStore(host);
     await sql(grantsSql(role, 'select, insert, update, delete') + grantsSql(reader, 'select'));
-    await (await open(urlOf('public', role))).close();
+    await (await openInFormat(FORMAT_STEPS.slice(0, 1), urlOf('public', role), {})).close();
+    expect(await rejectionOf(open(urlOf('public', role)))).toBe('POSTGRES_FORMAT');
 
     if (upgrader === 'open') await (await open(urlOf('public'))).close();
     else await sql(schemaSql('public'));
@@ -159,5 +160,7 @@ describe.runIf(HAS_POSTGRES)('default privileges', () => {
     await using reading = await open(urlOf('public', reader));
     await writing.put('key', 1);
     expect(await reading.get('key')).toBe(1);
+    // An offset takes several reads, and so the routines of the new format.
+    expect(await reading.keys({ offset: 1 }).toArray()).toEqual([]);
   });
 });

@@ -84,6 +84,14 @@ describe.for([...LOCATIONS, 'a cluster'] as const)('in %s', (location) => {
     }
   });
 
+  test('entries that expire together are reported in the order of their writes', async () => {
+    const db = await handleAt(location);
+    const since = await positionAfter(db, 'first', () => db.put('first', 1));
+    const [keys, expiresAt] = [['d', 'a', 'c', 'e', 'b'], systemTime() - MINUTE];
+    for (const key of keys) await db.put(key, 1, { expiresAt });
+    expect((await resumed(db, since)).slice(keys.length)).toEqual(keys.map((key) => `expire ${key}`));
+  });
+
   test('it throws if an unreported entry expired too long ago, unless that is outside its range', async () => {
     const db = await handleAt(location);
     await using other = db.watch({ startsWith: 'other', expiry: true });

@@ -108,10 +108,11 @@ export class CallOrder {
     return false;
   }
 
-  /** Whether a write of the key has not ended; if `isQueued`, also whether the last call on the key has gone to its queue. */
+  /** Whether a call would wait for a write of the key; if `isQueued`, also whether the last call on the key has gone to its queue. */
   hasWrite(key: Uint8Array, isQueued = false): boolean {
     const line = this.#lines.size === 0 ? undefined : this.#lines.get(keyText(key));
-    return line !== undefined && line.writes > 0 && (!isQueued || line.last!.kind === 'queued');
+    if (line === undefined || line.writes === 0) return false;
+    return (!isQueued || line.last!.kind === 'queued') && this.#isOrdered;
   }
 
   /** Says that the call which is starting has taken effect. Only its result is pending, so later calls need not wait for it. */
@@ -130,7 +131,9 @@ export class CallOrder {
       return this.#wait(this.#join(kind, this.#isOrdered ? keys : []), start, gate);
     this.#isApplied = false;
     const started = start();
-    return this.#takeApplied() || !this.#isOrdered ? started : this.#untilEnd(this.#join(kind, keys), started);
+    return this.#takeApplied() || !this.#isOrdered
+      ? started
+      : this.#untilEnd(this.#join(kind, keys), started);
   }
 
   /** {@link run} for a call that may delete any key of a range. */

@@ -4,7 +4,11 @@ import type { TransactionScope } from '../write/transaction-scope.ts';
 
 type Index = PagedIndex<unknown, unknown, unknown, object> & { terms?: Index['keys'] };
 
-export function trackedRead<Result>(scope: TransactionScope, read: () => Promise<Result>, followsWrites = true): Promise<Result> {
+export function trackedRead<Result>(
+  scope: TransactionScope,
+  read: () => Promise<Result>,
+  followsWrites = true,
+): Promise<Result> {
   const { callback } = scope.whole;
   callback?.beginCall();
   const reading = followsWrites ? Promise.resolve(scope.afterWrites(read)) : read();

@@ -6,7 +6,7 @@ import type { Awaitable } from '@htkv/store';
 import { isPromise, whenReady } from '@htkv/store/internal';
 
 import { rejectedWith } from '../base/rejected-with.ts';
-import { inSchemaScope } from '../base/schema-scope.ts';
+import { inSchemaScope, withoutSchemaScope } from '../base/schema-scope.ts';
 import { copyOf } from '../encodings/structured.ts';
 import { runOfZod3 } from './zod3-schema.ts';
 import { runOfZod } from './zod4-schema.ts';
@@ -77,7 +77,10 @@ function scoped(run: Run): Run {
   let isAsynchronous: boolean | undefined;
   return (value, canWait) => {
     if (canWait === false) return run(value, canWait);
-    const result = isAsynchronous === false ? run(value, canWait) : inSchemaScope(() => run(value, canWait));
+    const result =
+      isAsynchronous === false
+        ? withoutSchemaScope(run, value, canWait)
+        : inSchemaScope(() => run(value, canWait));
     isAsynchronous ||= isPromise(result);
     return result;
   };

@@ -247,7 +247,8 @@ export class DocumentWrites {
     const layout = this.#layout;
     const command = setCommand(this, layout.documentKey(key), value, options);
     const done = commitLocally(layout.root, [command], options.durability);
-    if (done === undefined) return this.#send(() => layout.root.put(command.key, value, options)).then(() => undefined);
+    if (done === undefined)
+      return this.#send(() => layout.root.put(command.key, value, options)).then(() => undefined);
     layout.order.noteApplied();
     recycle(value);
     return done;

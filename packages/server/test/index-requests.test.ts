@@ -58,7 +58,8 @@ test('a server that does not announce the feature is not asked', async () => {
     const headers = [...response.headers].filter(([name]) => name !== 'htkv-features');
     return new Response(response.body, { status: response.status, headers });
   });
-  expect([await page(), await lookups(1)]).toEqual([2, 2]);
+  // Two reads, and the requests that take and release their snapshot.
+  expect([await page(), await lookups(1)]).toEqual([4, 2]);
 });
 
 test('a refusal costs one request, and is remembered', async () => {
@@ -67,7 +68,7 @@ test('a refusal costs one request, and is remembered', async () => {
     refused.has(route) ? new Response('', { status: 403 }) : forward(),
   );
   refused.add('/read/links');
-  expect([await page(), await page(), await lookups(1)]).toEqual([3, 2, 2]);
+  expect([await page(), await page(), await lookups(1)]).toEqual([5, 4, 2]);
 });
 
 test('the additional key needs the permission to read it', async () => {

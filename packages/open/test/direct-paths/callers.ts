@@ -147,7 +147,10 @@ export class Callers implements Disposable {
 
   /** The same for a call that has waited for earlier ones of its key. Its argument `at` starts it. */
   #pauseBeforeStart(name: 'run' | 'clear', at: number): void {
-    const methods = CallOrder.prototype as unknown as Record<string, (...given: unknown[]) => Promise<unknown>>;
+    const methods = CallOrder.prototype as unknown as Record<
+      string,
+      (...given: unknown[]) => Promise<unknown>
+    >;
     const original = methods[name]!;
     const pausing = (start: () => Promise<unknown>): (() => Promise<unknown>) => {
       const [ticket, step] = [(this.#tickets += 1), this.#step];

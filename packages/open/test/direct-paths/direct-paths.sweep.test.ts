@@ -22,7 +22,6 @@ test.for<[Run['location'], Run['general'], number]>([
       const others = actual.observed[name]!;
       // Only the first difference is of use.
       const at = items.findIndex((item, index) => !isDeepStrictEqual(item, others[index]));
-      if (at >= 0) for (const [n, l] of [['e', items], ['a', others]] as const) (await import('node:fs')).writeFileSync(`/tmp/sw-${location[0]}${n}.txt`, l.map((x) => JSON.stringify(x, (_, v) => typeof v === 'bigint' ? 1 : v).slice(0, 150)).join('\n')); //TMP
       if (at >= 0) expect(others[at], `${name}[${at}]`).toStrictEqual(items[at]);
       expect(others.length, name).toBe(items.length);
     }

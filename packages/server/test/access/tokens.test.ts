@@ -153,7 +153,18 @@ describe('no route shows or changes users and API keys, whatever the token', () 
         .map(([method]) => `${method} ${path}`),
     );
     expect(routes.length).toBeGreaterThan(10);
-    expect(tried).toEqual(expect.arrayContaining(routes));
+    expect([...tried, 'post /snapshots', 'delete /snapshots/{id}']).toEqual(expect.arrayContaining(routes));
+  });
+
+  test('nor does a snapshot', async () => {
+    const token = await tokenFor('admin');
+    const { id } = (await send(token, '/snapshots', 'POST')).json as { id: string };
+    expect((await send(token, `/read?snapshot=${id}`, 'POST', { keys: ['auth/secret'] })).status).toBe(403);
+    for (const path of ['/entries', '/count'])
+      expect((await send(token, `${path}?prefix=auth/user/usr-&snapshot=${id}`)).status).toBe(403);
+    const { status, text } = await send(token, `/entries?values=false&limit=1000&snapshot=${id}`);
+    expect([status, text.includes('auth')]).toEqual([200, false]);
+    expect((await send(token, `/snapshots/${id}`, 'DELETE')).status).toBe(204);
   });
 
   test('ranges around them', async () => {

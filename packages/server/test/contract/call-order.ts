@@ -8,7 +8,10 @@ import { expect } from 'vitest';
 import { accept, itemsIn, type Item, type Round, type Scene } from './scene.ts';
 
 type Items = Awaited<ReturnType<typeof itemsIn>>;
-type Target = { readonly values: Database | DatabaseTransaction; readonly items: Items | ReturnType<Items['in']> };
+type Target = {
+  readonly values: Database | DatabaseTransaction;
+  readonly items: Items | ReturnType<Items['in']>;
+};
 /** It changes the model, and has the result that the call must give. */
 type Call = (scene: Scene, id: number) => [expected: unknown, make: (target: Target) => Promise<unknown>];
 
@@ -16,13 +19,21 @@ const KEYS = 3;
 /** It takes a server longer to receive. */
 const LONG = 'x'.repeat(200_000);
 
-const removed = (map: Map<unknown, unknown>, keys: readonly unknown[]): number => keys.filter((key) => map.delete(key)).length;
+const removed = (map: Map<unknown, unknown>, keys: readonly unknown[]): number =>
+  keys.filter((key) => map.delete(key)).length;
 const next = (old: unknown): number => (typeof old === 'number' ? 3 * old + 1 : 0) % 1009;
-const itemOf = ({ random, fresh }: Scene, id: number): Item => ({ id, rank: random.below(2), text: String(fresh()) });
+const itemOf = ({ random, fresh }: Scene, id: number): Item => ({
+  id,
+  rank: random.below(2),
+  text: String(fresh()),
+});
 
 const CALLS: Readonly<Record<string, Call>> = {
   get: ({ values }, id) => [values.get(`k${id}`), (to) => to.values.get(`k${id}`)],
-  getEntry: ({ values }, id) => [values.get(`k${id}`), async (to) => (await to.values.getEntry(`k${id}`))?.value],
+  getEntry: ({ values }, id) => [
+    values.get(`k${id}`),
+    async (to) => (await to.values.getEntry(`k${id}`))?.value,
+  ],
   has: ({ values }, id) => [values.has(`k${id}`), (to) => to.values.has(`k${id}`)],
   getMany: ({ values }) => [[values.get('k0'), values.get('k1')], (to) => to.values.getMany(['k0', 'k1'])],
   put({ values, random, fresh }, id) {
@@ -35,9 +46,15 @@ const CALLS: Readonly<Record<string, Call>> = {
     for (const [key, value] of entries) values.set(key, value);
     return [undefined, (to) => to.values.putMany(entries)];
   },
-  update: ({ values }, id) => [values.set(`k${id}`, next(values.get(`k${id}`))).get(`k${id}`), (to) => to.values.update(`k${id}`, next)],
+  update: ({ values }, id) => [
+    values.set(`k${id}`, next(values.get(`k${id}`))).get(`k${id}`),
+    (to) => to.values.update(`k${id}`, next),
+  ],
   delete: ({ values }, id) => [values.delete(`k${id}`), (to) => to.values.delete(`k${id}`)],
-  clear: ({ values }, id) => [removed(values, [`k${id}`, `k${id + 1}`]), (to) => to.values.clear({ gte: `k${id}`, lte: `k${id + 1}` })],
+  clear: ({ values }, id) => [
+    removed(values, [`k${id}`, `k${id + 1}`]),
+    (to) => to.values.clear({ gte: `k${id}`, lte: `k${id + 1}` }),
+  ],
   'get an item': ({ items }, id) => [items.get(id), (to) => to.items.get(id)],
   'has an item': ({ items }, id) => [items.has(id), (to) => to.items.has(id)],
   'put an item'(scene, id) {
@@ -80,9 +97,12 @@ export const callsTogether: Round = async (scene) => {
   const items = await itemsIn(db, random.below(3) === 0 ? later : accept);
   const names = Array.from({ length: 24 }, () => random.pick(Object.keys(CALLS)));
   const calls = names.map((name) => CALLS[name]!(scene, random.below(KEYS)));
-  const makeAll = (target: Target): Promise<unknown[]> => Promise.all(calls.map(([, make]) => make(target).catch(errorCode)));
+  const makeAll = (target: Target): Promise<unknown[]> =>
+    Promise.all(calls.map(([, make]) => make(target).catch(errorCode)));
   const isJoined = random.below(4) === 0;
-  const results = await (isJoined ? db.transaction((tx) => makeAll({ values: tx, items: items.in(tx) })) : makeAll({ values: db, items }));
+  const results = await (isJoined
+    ? db.transaction((tx) => makeAll({ values: tx, items: items.in(tx) }))
+    : makeAll({ values: db, items }));
   const shown = (result: unknown, at: number): string =>
     `${isJoined ? 'tx ' : ''}${names[at]}: ${String(JSON.stringify(result)).replaceAll(LONG, 'long')}`;
   expect(results.map(shown)).toEqual(calls.map(([expected], at) => shown(expected, at)));

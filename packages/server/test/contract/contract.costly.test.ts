@@ -7,7 +7,14 @@ import { LOCATIONS } from '../locations.ts';
 import { settableClock } from '../settable-clock.ts';
 import { callsTogether } from './call-order.ts';
 import { callBesideTransfers, loopThatTransfers } from './one-state.ts';
-import { changedIndex, clockIsCorrected, killAfterRead, timePasses, transactionWithMistake, withResumedWatch } from './other-rules.ts';
+import {
+  changedIndex,
+  clockIsCorrected,
+  killAfterRead,
+  timePasses,
+  transactionWithMistake,
+  withResumedWatch,
+} from './other-rules.ts';
 import { placeAt } from './place.ts';
 import { ACCOUNTS, accountsIn, itemsIn, type Round, type Scene } from './scene.ts';
 
@@ -49,7 +56,9 @@ test.for(LOCATIONS)('in %s, programs observe what a sequential store would show'
       moveClock: (ms) => setClock((aheadMs += ms)),
       fresh: () => (count += 1),
     };
-    await (await accountsIn(place.handles.db)).putMany(scene.balances.map((balance, id) => ({ id, balance })));
+    await (
+      await accountsIn(place.handles.db)
+    ).putMany(scene.balances.map((balance, id) => ({ id, balance })));
     const left = ROUNDS.flatMap((round) => Array.from({ length: round[2] }, () => round));
     while (left.length > 0) {
       const [name, round] = left.splice(random.below(left.length), 1)[0]!;

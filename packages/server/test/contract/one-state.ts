@@ -12,14 +12,18 @@ type Accounts = Awaited<ReturnType<typeof accountsIn>>;
 const IDS = Array.from({ length: ACCOUNTS }, (_, id) => id);
 const any = (): boolean => true;
 
-const CALLS: Readonly<Record<string, (accounts: Accounts, db: Database) => Promise<(Account | undefined)[]>>> = {
+const CALLS: Readonly<
+  Record<string, (accounts: Accounts, db: Database) => Promise<(Account | undefined)[]>>
+> = {
   keys: (accounts) => accounts.values().toArray(),
   'filtered keys': (accounts) => accounts.values({ filter: any, reverse: true }).toArray(),
   'a page': async (accounts) => (await accounts.page({ limit: ACCOUNTS })).items,
   getMany: (accounts) => accounts.getMany(IDS),
   'an index': ({ by }) => by.balance.values().toArray(),
-  'a filtered page of an index': async ({ by }) => (await by.balance.page({ filter: any, limit: ACCOUNTS })).items,
-  'a transaction': (accounts, db) => db.transaction((tx) => accounts.in(tx).by.balance.values().toArray(), { attempts: 2 }),
+  'a filtered page of an index': async ({ by }) =>
+    (await by.balance.page({ filter: any, limit: ACCOUNTS })).items,
+  'a transaction': (accounts, db) =>
+    db.transaction((tx) => accounts.in(tx).by.balance.values().toArray(), { attempts: 2 }),
 };
 
 const LOOPS: Readonly<Record<string, (accounts: Accounts) => AsyncIterable<Account>>> = {
@@ -32,15 +36,22 @@ const LOOPS: Readonly<Record<string, (accounts: Accounts) => AsyncIterable<Accou
 /** Moves money between two distant accounts, and changes the model when it begins. */
 async function transfer({ balances }: Scene, db: Database, accounts: Accounts, turn: number): Promise<void> {
   const from = turn % 50;
-  const changes = [[from, -700], [ACCOUNTS - 1 - from, 700]].map(([id, by]) => [id!, turn % 3 === 0 ? -by! : by!] as const);
+  const changes = [
+    [from, -700],
+    [ACCOUNTS - 1 - from, 700],
+  ].map(([id, by]) => [id!, turn % 3 === 0 ? -by! : by!] as const);
   for (const [id, by] of changes) balances[id]! += by;
   await db.transaction(async (tx) => {
-    for (const [id, by] of changes) await accounts.in(tx).update(id, ({ balance }) => ({ id, balance: balance + by }));
+    for (const [id, by] of changes)
+      await accounts.in(tx).update(id, ({ balance }) => ({ id, balance: balance + by }));
   });
 }
 
 function balancesOf(found: readonly (Account | undefined)[]): string {
-  return found.toSorted((one, other) => one!.id - other!.id).map((account) => account!.balance).join();
+  return found
+    .toSorted((one, other) => one!.id - other!.id)
+    .map((account) => account!.balance)
+    .join();
 }
 
 export const callBesideTransfers: Round = async (scene) => {
@@ -57,9 +68,17 @@ export const callBesideTransfers: Round = async (scene) => {
       states.push(scene.balances.join());
       await setImmediate();
     }
-    await written.putMany(IDS.filter((id) => before[id] !== scene.balances[id]).map((id) => ({ id, balance: (scene.balances[id] = before[id]!) })));
+    await written.putMany(
+      IDS.filter((id) => before[id] !== scene.balances[id]).map((id) => ({
+        id,
+        balance: (scene.balances[id] = before[id]!),
+      })),
+    );
   };
-  const [found] = await Promise.all([CALLS[name]!(accounts, db).finally(() => (reading.hasEnded = true)), write()]);
+  const [found] = await Promise.all([
+    CALLS[name]!(accounts, db).finally(() => (reading.hasEnded = true)),
+    write(),
+  ]);
   expect(states.includes(balancesOf(found)), name).toBe(true);
 };
 
@@ -76,7 +95,8 @@ export const loopThatTransfers: Round = async (scene) => {
       if (found.length === 4 && isKilled) await place.kill();
     }
   } catch (error) {
-    if (isKilled && /^(?:ENGINE_SNAPSHOT_LOST|CLIENT_CLOSED|ENGINE_CLOSED)$/.test(errorCode(error) ?? '')) return;
+    if (isKilled && /^(?:ENGINE_SNAPSHOT_LOST|CLIENT_CLOSED|ENGINE_CLOSED)$/.test(errorCode(error) ?? ''))
+      return;
     throw error;
   }
   expect(balancesOf(found) === before, name).toBe(true);

@@ -20,10 +20,15 @@ export const transactionWithMistake: Round = async ({ place, random, values, fre
     if (kind === 0) await db.put('k1', value).catch(() => undefined);
     if (kind === 1) await items.put({ id: 0, rank: 0 }).catch(() => undefined);
     if (kind === 2) await db.get('k1').catch(() => undefined);
-    if (kind === 3) void tx.get('k2').then(() => tx.put('k2', value)).catch(() => undefined);
+    if (kind === 3)
+      void tx
+        .get('k2')
+        .then(() => tx.put('k2', value))
+        .catch(() => undefined);
     if (kind === 4) await tx.outside(() => db.put('k1', value));
   });
-  const expected = kind < 3 ? 'ENGINE_TRANSACTION_BYPASSED' : kind === 3 ? 'ENGINE_TRANSACTION_ENDED' : undefined;
+  const expected =
+    kind < 3 ? 'ENGINE_TRANSACTION_BYPASSED' : kind === 3 ? 'ENGINE_TRANSACTION_ENDED' : undefined;
   expect(await ending.catch(errorCode)).toBe(expected);
   if (kind === 4) values.set('k0', value).set('k1', value);
 };
@@ -32,7 +37,8 @@ export const transactionWithMistake: Round = async ({ place, random, values, fre
 export const killAfterRead: Round = async ({ place, random, values, fresh }) => {
   const { db, other } = place.handles;
   const [value, writer, isQuery] = [fresh(), random.pick([db, other]), random.below(2) === 0];
-  const read = async (): Promise<unknown> => (isQuery ? (await db.page({ gte: 'k0', lte: 'k0' })).items[0] : db.get('k0'));
+  const read = async (): Promise<unknown> =>
+    isQuery ? (await db.page({ gte: 'k0', lte: 'k0' })).items[0] : db.get('k0');
   const writing = writer.put('k0', value);
   for (let seen = await read(); seen !== value; seen = await read()) {
     expect(seen).toEqual(values.get('k0'));
@@ -48,7 +54,10 @@ export const changedIndex: Round = async ({ place, random }) => {
   const { db } = place.handles;
   const key = ({ id }: Account): number => id;
   if (random.below(2) === 0) {
-    const opening = db.collection('accounts', { key, indexes: { balance: ({ balance }: Account) => -balance - 1 } });
+    const opening = db.collection('accounts', {
+      key,
+      indexes: { balance: ({ balance }: Account) => -balance - 1 },
+    });
     await expect(opening).rejects.toMatchObject({ code: 'DOCUMENTS_INDEX_CHANGED' });
     return void (await accountsIn(db));
   }
@@ -58,7 +67,12 @@ export const changedIndex: Round = async ({ place, random }) => {
     if (old.id === 1) throw new RangeError('cannot be migrated');
     return old;
   };
-  const notes = await db.collection(name, { key, version: 1, migrate, indexes: { balance: ({ balance }: Account) => balance } });
+  const notes = await db.collection(name, {
+    key,
+    version: 1,
+    migrate,
+    indexes: { balance: ({ balance }: Account) => balance },
+  });
   await notes.ready();
   await expect(notes.by.balance.values().toArray()).rejects.toMatchObject({ code: 'DOCUMENTS_BUILD_FAILED' });
   await expect(notes.values().toArray()).rejects.toThrow('cannot be migrated');
@@ -93,7 +107,10 @@ export const clockIsCorrected: Round = async (scene) => {
 export function withResumedWatch(round: Round): Round {
   return async (scene) => {
     const { place, values, fresh } = scene;
-    const mark = async (changes: AsyncIterable<{ key: unknown; value?: unknown; type: string }>, copy: Map<unknown, unknown>): Promise<void> => {
+    const mark = async (
+      changes: AsyncIterable<{ key: unknown; value?: unknown; type: string }>,
+      copy: Map<unknown, unknown>,
+    ): Promise<void> => {
       const last = fresh();
       values.set('mark', last);
       // Its expiry follows those of all entries that have expired.

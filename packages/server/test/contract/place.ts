@@ -34,7 +34,11 @@ export function placeAt(location: Location): Promise<Place> {
 
 async function inMemory(): Promise<Place> {
   const db = await open(':memory:');
-  return { handles: { db, other: db, reader: db }, kill: async () => undefined, [Symbol.asyncDispose]: () => db.close() };
+  return {
+    handles: { db, other: db, reader: db },
+    kill: async () => undefined,
+    [Symbol.asyncDispose]: () => db.close(),
+  };
 }
 
 async function inDirectory(isOwner: boolean): Promise<Place> {
@@ -102,7 +106,8 @@ async function closeAll({ db, other, reader }: Handles): Promise<void> {
 function filesLeftIn(directory: string): string {
   const copy = freshDirectory();
   const filter = (path: string): boolean =>
-    !/LOCK|\.htkv-|\.tmp$/.test(path.slice(directory.length)) && lstatSync(path, { throwIfNoEntry: false }) !== undefined;
+    !/LOCK|\.htkv-|\.tmp$/.test(path.slice(directory.length)) &&
+    lstatSync(path, { throwIfNoEntry: false }) !== undefined;
   cpSync(directory, copy, { recursive: true, filter });
   return copy;
 }

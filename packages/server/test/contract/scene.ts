@@ -34,8 +34,13 @@ export type Round = (scene: Scene) => Promise<void>;
 /** More than one reply of any store has. */
 export const ACCOUNTS = 1_100;
 
-export function itemsIn(db: Database, validate: (item: unknown) => { value: Item } | Promise<{ value: Item }> = accept) {
-  const schema = { '~standard': { version: 1, validate, types: undefined as { input: Item; output: Item } | undefined } } as const;
+export function itemsIn(
+  db: Database,
+  validate: (item: unknown) => { value: Item } | Promise<{ value: Item }> = accept,
+) {
+  const schema = {
+    '~standard': { version: 1, validate, types: undefined as { input: Item; output: Item } | undefined },
+  } as const;
   return db.collection('items', { schema, key: ({ id }) => id, indexes: { rank: ({ rank }) => rank } });
 }
 

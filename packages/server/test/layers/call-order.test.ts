@@ -20,7 +20,10 @@ function usersOf(db: Database, check: (user: User) => Promise<unknown>) {
     return { value: { ...(given as User), id: (given as User).id.toLowerCase() } };
   };
   const types = undefined as { input: User; output: User } | undefined;
-  return db.collection('users', { schema: { '~standard': { version: 1, validate, types } }, key: ({ id }) => id });
+  return db.collection('users', {
+    schema: { '~standard': { version: 1, validate, types } },
+    key: ({ id }) => id,
+  });
 }
 
 describe.for(LOCATIONS)('in %s', (location) => {
@@ -31,7 +34,11 @@ describe.for(LOCATIONS)('in %s', (location) => {
       await setImmediate();
       seen.push(await users.has(id));
     });
-    const calls = [users.put({ id: 'ada' }), users.update('ada', (user) => ({ ...user, visits: 1 })), users.get('ada')];
+    const calls = [
+      users.put({ id: 'ada' }),
+      users.update('ada', (user) => ({ ...user, visits: 1 })),
+      users.get('ada'),
+    ];
     expect((await Promise.all(calls)).at(-1)).toEqual({ id: 'ada', visits: 1 });
     expect(seen.slice(0, 2)).toEqual([false, true]);
   });
@@ -39,17 +46,28 @@ describe.for(LOCATIONS)('in %s', (location) => {
   test('a schema that changes the key delays no call for good', async () => {
     const [db] = await handlesAt(location);
     const users = await usersOf(db, () => setImmediate());
-    await Promise.all([users.put({ id: 'Ada' }), users.putMany([{ id: 'ada' }, { id: 'Bob' }]), users.get('Ada')]);
+    await Promise.all([
+      users.put({ id: 'Ada' }),
+      users.putMany([{ id: 'ada' }, { id: 'Bob' }]),
+      users.get('Ada'),
+    ]);
     expect(await users.keys().toArray()).toEqual(['ada', 'bob']);
   });
 
   test('a schema that never ends fails its call once it has kept another waiting for long', async () => {
     const [db] = await handlesAt(location);
-    const users = await usersOf(db, ({ visits }) => (visits === 1 ? new Promise(() => undefined) : Promise.resolve()));
+    const users = await usersOf(db, ({ visits }) =>
+      visits === 1 ? new Promise(() => undefined) : Promise.resolve(),
+    );
     await users.put({ id: 'ada' });
-    for (const write of [() => users.put({ id: 'ada', visits: 1 }), () => users.update('ada', (user) => ({ ...user, visits: 1 }))]) {
+    for (const write of [
+      () => users.put({ id: 'ada', visits: 1 }),
+      () => users.update('ada', (user) => ({ ...user, visits: 1 })),
+    ]) {
       const timer = Promise.withResolvers<() => void>();
-      using _ = vi.spyOn(realTime, 'every').mockImplementationOnce((_ms, task) => (timer.resolve(task), () => undefined));
+      using _ = vi
+        .spyOn(realTime, 'every')
+        .mockImplementationOnce((_ms, task) => (timer.resolve(task), () => undefined));
       const stuck = write().catch(errorCode);
       const onTimer = await timer.promise;
       onTimer();
@@ -75,12 +93,19 @@ describe.for(LOCATIONS)('in %s', (location) => {
     const { timestamp } = (await changes.next()).value!;
     // A client estimates the clock of its store.
     const toleranceMs = location === 'a server' || location === 'PostgreSQL' ? 10_000 : 0;
-    expect((await db.getEntry(['old', 1]))!.expiresAt).toBeGreaterThanOrEqual(timestamp + 1_000_000 - toleranceMs);
+    expect((await db.getEntry(['old', 1]))!.expiresAt).toBeGreaterThanOrEqual(
+      timestamp + 1_000_000 - toleranceMs,
+    );
   });
 
   test('close() waits for the writes that are waiting for earlier calls', async () => {
     const [db] = await handlesAt(location);
-    const calls = [db.clear(), db.put('key', 1), db.update('key', (old) => Number(old) + 1), db.delete('key')];
+    const calls = [
+      db.clear(),
+      db.put('key', 1),
+      db.update('key', (old) => Number(old) + 1),
+      db.delete('key'),
+    ];
     await db.close();
     expect(await Promise.all(calls)).toEqual([0, undefined, 2, true]);
   });
@@ -91,8 +116,14 @@ test('the calls that wait for one key of a server share their requests', async (
   const send = vi.fn(fetch);
   await using db = await open(server.url, { fetch: send });
   send.mockClear();
-  const calls = Array.from({ length: 100 }, (_, at) => [db.put('key', at), db.update('key', (old) => Number(old) + 0.5), db.get('key')]);
-  expect((await Promise.all(calls.flat())).filter((_, at) => at % 3 === 2)).toEqual(calls.map((_, at) => at + 0.5));
+  const calls = Array.from({ length: 100 }, (_, at) => [
+    db.put('key', at),
+    db.update('key', (old) => Number(old) + 0.5),
+    db.get('key'),
+  ]);
+  expect((await Promise.all(calls.flat())).filter((_, at) => at % 3 === 2)).toEqual(
+    calls.map((_, at) => at + 0.5),
+  );
   expect(send.mock.calls.length).toBeLessThanOrEqual(3);
 });
 
@@ -101,7 +132,15 @@ test('the timeouts of the calls on one key do not add up', async () => {
   const send = vi.fn(fetch);
   const db = await open(server.url, { fetch: send, timeoutMs: 1_000 });
   onTestFinished(() => db.close());
-  send.mockImplementation((_, init) => new Promise((__, reject) => init!.signal!.addEventListener('abort', () => reject(init!.signal!.reason as Error))));
+  send.mockImplementation(
+    (_, init) =>
+      new Promise((__, reject) =>
+        init!.signal!.addEventListener('abort', () => reject(init!.signal!.reason as Error)),
+      ),
+  );
   const calls = Array.from({ length: 100 }, () => db.putMany([['key', 1]]).catch(errorCode));
-  expect(await Promise.all(calls)).toEqual(['CLIENT_COMMIT_UNKNOWN', ...calls.slice(1).map(() => 'CLIENT_UNREACHABLE')]);
+  expect(await Promise.all(calls)).toEqual([
+    'CLIENT_COMMIT_UNKNOWN',
+    ...calls.slice(1).map(() => 'CLIENT_UNREACHABLE'),
+  ]);
 });

@@ -91,13 +91,15 @@ async function runModel(place: Place, seed: string): Promise<void> {
     };
     const rivals: Record<string, () => Promise<unknown>> = {
       'a put': () => db.put('price', clock.now),
+      'a read that follows writes of its handle': () => db.getMany(['price', 'count']),
       'a put of the first entry': () => db.put(['queue', 0], clock.now),
       'an update': () => db.update<number>('count', (count = 0) => count + 1).then(() => (added.plain += 1)),
       'an update of a document': () => items.update('hot', increased).then(() => (added.document += 1)),
       'a put of a document': () => items.put({ id: 'replaced', count: clock.now }),
     };
     const unrelated: Record<string, () => Promise<unknown>> = {
-      'a read': () => db.getMany(['price', 'count']),
+      'a read': () => db.get('settings'),
+      'a query of contended values': () => db.entries({ gte: 'count', lte: 'price' }).toArray(),
       'a query': () => items.by.count.values().toArray(),
       'an update of another document': () => items.update(name, increased),
       'a put beyond the limit': () => db.put(['queue', 1], 0),

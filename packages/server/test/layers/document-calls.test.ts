@@ -75,10 +75,13 @@ describe.each(LOCATIONS)('in %s', (location) => {
   test('an update that another write overtakes runs again, and keeps the expiry time', async () => {
     const [db] = await handlesAt(location);
     const expiresAt = Date.UTC(2200, 0);
+    await db.put('count', 10);
+    const [key, ten] = (await db.store.entries({ prefix: 'collections/htkv.values/' }).toArray())[0]!;
     await db.put('count', 1);
-    let overtaking: Promise<void> | undefined;
+    let overtaking: unknown;
     const result = await db.update<number>('count', (count) => {
-      overtaking ??= db.put('count', 10, { expiresAt });
+      // A call of the handle would wait for the update.
+      overtaking ??= db.store.put(key, ten, { expiresAt });
       return count! + 1;
     });
     expect([result, await db.update<number>('count', (count) => count! + 1)]).toEqual([11, 12]);

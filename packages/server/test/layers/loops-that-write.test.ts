@@ -90,14 +90,26 @@ function resultsOf(name: string, all: readonly Item[], { reverse, limit }: Range
     .toSorted((one, other) => (one.at - other.at) * (reverse ? -1 : 1));
   const nameOf = ({ item, term }: (typeof places)[number]): string =>
     name === 'terms' ? `${term}` : repeats ? `${item.id} ${term}` : `${item.id}`;
-  return [...Map.groupBy(places, nameOf).values()].slice(0, limit).map(([first]) => shown(first!.item, first!.term));
+  return [...Map.groupBy(places, nameOf).values()]
+    .slice(0, limit)
+    .map(([first]) => shown(first!.item, first!.term));
 }
 
 /** Runs one loop with random writes. In a transaction, some of its documents are that transaction's own. */
-async function compare(handles: readonly Database[], name: string, isJoined: boolean, seed: string): Promise<void> {
+async function compare(
+  handles: readonly Database[],
+  name: string,
+  isJoined: boolean,
+  seed: string,
+): Promise<void> {
   let draws = 0;
   const below = (count: number): number => numberOf(`${seed} ${name} ${isJoined} ${(draws += 1)}`) % count;
-  const draw = (id: number): Item => ({ id, rank: below(IDS), tags: [below(8), 8 + below(8)], revision: draws });
+  const draw = (id: number): Item => ({
+    id,
+    rank: below(IDS),
+    tags: [below(8), 8 + below(8)],
+    revision: draws,
+  });
   const [db, isPlain] = [handles[0]!, name === 'plain'];
   const collections = await Promise.all(handles.map((handle) => itemsOf(handle, 'items')));
   await (isPlain ? db : collections[0]!).clear();
@@ -150,7 +162,9 @@ describe.for(LOCATIONS)('in %s', (location) => {
     const [db] = await handlesAt(location);
     const items = await itemsOf(db, 'items');
     await items.putMany(MANY);
-    const loops = [items.keys(), items.by.rank.values(), items.by.tag.terms()].map((query) => query[Symbol.asyncIterator]());
+    const loops = [items.keys(), items.by.rank.values(), items.by.tag.terms()].map((query) =>
+      query[Symbol.asyncIterator](),
+    );
     // The clock of PostgreSQL cannot be set.
     if (pass !== undefined) await items.put(MANY.at(-1)!, { expiresAt: pass(0) + MINUTE });
     for (const loop of loops) await loop.next();
@@ -219,26 +233,38 @@ describe.for(['a guest', 'a server'] as const)('in %s', (location) => {
     const items = await itemsOf(db, 'items');
     await items.putMany(MANY.slice(0, 40));
     const backend = backendOf(db.store);
-    const reads = [vi.spyOn(db.store, 'fullEntries'), vi.spyOn(db.store, 'keys'), vi.spyOn(backend, 'linksAnd'), vi.spyOn(backend, 'holdState')];
+    const reads = [
+      vi.spyOn(db.store, 'fullEntries'),
+      vi.spyOn(db.store, 'keys'),
+      vi.spyOn(backend, 'linksAnd'),
+      vi.spyOn(backend, 'holdState'),
+    ];
     const counts: number[] = [];
     for (const query of [items.keys(), items.values(), items.by.rank.values()]) {
-      for await (const result of query) await items.put({ ...itemAt(typeof result === 'number' ? result : result.id), revision: 1 });
+      for await (const result of query)
+        await items.put({ ...itemAt(typeof result === 'number' ? result : result.id), revision: 1 });
       counts.push(reads.flatMap(({ mock }): unknown[] => mock.calls.splice(0)).length);
     }
     expect(counts).toEqual([1, 1, 1]);
   });
 });
 
-test.for(['memory', 'a guest'] as const)('over a namespace in %s, a loop yields the state of its start', async (location) => {
-  const [db] = await handlesAt(location);
-  const storage = await StorageManager.open({ store: db.store });
-  onTestFinished(() => storage.close());
-  const items = await collection((await storage.createNamespace('one')).store, 'items', { key: idOf, indexes: { rank: idOf } });
-  for (const query of [items.values(), items.by.rank.values()]) {
-    await items.putMany(MANY);
-    const loop = query[Symbol.asyncIterator]();
-    await loop.next();
-    await items.clear();
-    expect(await restOf(loop)).toBe(MANY.length - 1);
-  }
-});
+test.for(['memory', 'a guest'] as const)(
+  'over a namespace in %s, a loop yields the state of its start',
+  async (location) => {
+    const [db] = await handlesAt(location);
+    const storage = await StorageManager.open({ store: db.store });
+    onTestFinished(() => storage.close());
+    const items = await collection((await storage.createNamespace('one')).store, 'items', {
+      key: idOf,
+      indexes: { rank: idOf },
+    });
+    for (const query of [items.values(), items.by.rank.values()]) {
+      await items.putMany(MANY);
+      const loop = query[Symbol.asyncIterator]();
+      await loop.next();
+      await items.clear();
+      expect(await restOf(loop)).toBe(MANY.length - 1);
+    }
+  },
+);

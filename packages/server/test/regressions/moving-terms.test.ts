@@ -83,11 +83,7 @@ function keepMoving(move: () => Promise<void>): () => Promise<void> {
   };
 }
 
-async function expectAllFound(
-  { by }: Awaited<ReturnType<typeof plansOf>>,
-  next = (): void => {},
-  hasLoops = true,
-): Promise<void> {
+async function expectAllFound({ by }: Awaited<ReturnType<typeof plansOf>>): Promise<void> {
   const looped = async (plans: AsyncIterable<Plan>, count: number): Promise<Plan[]> => {
     const found: Plan[] = [];
     for await (const plan of plans) if (found.push(plan) === count) break;
@@ -100,14 +96,11 @@ async function expectAllFound(
     [USERS, async () => (await by.unique.page()).items],
     [['eve', 'bob'], () => by.unique.values({ reverse: true, limit: 2 }).toArray()],
     [['bob', 'eve'], () => by.unique.values({ offset: 1 }).toArray()],
+
+    [['bob'], () => looped(by.plain.values({ eq: 'bob', reverse: true }), 1)],
+    [USERS, () => looped(by.unique.values(), 3)],
   ];
-  if (hasLoops)
-    reads.push(
-      [['bob'], () => looped(by.plain.values({ eq: 'bob', reverse: true }), 1)],
-      [USERS, () => looped(by.unique.values(), 3)],
-    );
   for (const [users, read] of reads) {
-    next();
     expect((await read()).map((plan) => plan && termOf(plan))).toEqual(users);
   }
 }
@@ -119,15 +112,11 @@ describe.for(Object.keys(MOVES) as (keyof typeof MOVES)[])('a term that moves %s
     await expectAllFound(await plansOf(clientOf(url, move)));
   });
 
-  test('is found on an older server, once it rests', async () => {
+  test('is found behind a proxy that does not know the route for links', async () => {
     const { url, engine } = await server();
     const move = await moverOf(engine, how);
-    let movesLeft = 0;
-    const client = clientOf(url, async (to) => {
-      if (to.endsWith('/read/links')) return fetch(`${url}/unknown`);
-      return (movesLeft -= 1) < 0 ? undefined : move();
-    });
-    await expectAllFound(await plansOf(client), () => (movesLeft = 9));
+    const client = clientOf(url, (to) => (to.endsWith('/read/links') ? fetch(`${url}/unknown`) : move()));
+    await expectAllFound(await plansOf(client));
   });
 
   test('is found by a guest', async () => {
@@ -138,8 +127,7 @@ describe.for(Object.keys(MOVES) as (keyof typeof MOVES)[])('a term that moves %s
     const plans = await plansOf(guest.store);
     const stop = keepMoving(move);
     try {
-      // A loop skips the documents that its own thread adds.
-      await expectAllFound(plans, undefined, false);
+      await expectAllFound(plans);
     } finally {
       await stop();
     }
@@ -156,21 +144,12 @@ test('a node of a cluster finds a term that moves at each barrier', async () => 
   await expectAllFound(await plansOf(clientOf(b.url, move)));
 });
 
-test('a lookup that can never read one state rejects, and a stale entry is absent', async () => {
+test('a stale entry is absent', async () => {
   const { engine } = await server();
   await moverOf(engine, 'to a later key');
-  const distant = new DistantStore(engine);
-  const plans = await plansOf(distant);
+  const plans = await plansOf(new DistantStore(engine));
   await plans.by.unique.get('ada');
-  // Every entry seems to have been written again, and every document to be gone.
-  const changing = vi.spyOn(distant, 'versions').mockImplementation(() => engine.versions({ limit: 0 }));
-  vi.spyOn(distant, 'getEntry').mockImplementation(async (key) => engine.getEntry(key));
-  vi.spyOn(distant, 'fullEntries').mockImplementation((range) => engine.fullEntries(range));
   await engine.clear({ prefix: 'collections/plans/d/' });
-  await expect(plans.by.unique.get('ada')).rejects.toMatchObject({ code: 'ENGINE_CONFLICT' });
-  await expect(plans.by.unique.page()).rejects.toMatchObject({ code: 'ENGINE_CONFLICT' });
-  await expect(plans.by.plain.page({ eq: 'ada' })).rejects.toMatchObject({ code: 'ENGINE_CONFLICT' });
-  changing.mockRestore();
   expect([await plans.by.unique.get('ada'), await plans.by.plain.get('ada')]).toEqual([undefined, undefined]);
   expect((await plans.by.unique.page()).items).toEqual([]);
 });

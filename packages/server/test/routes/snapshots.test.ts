@@ -129,20 +129,14 @@ test('an export has the media types of its state, and is aborted if that is lost
   await until(() => engine.stats().openSnapshots === 0);
 });
 
-test('a long clear holds no snapshot, and work in pages continues after it has lost one', async () => {
+test('a long clear and work in pages hold no snapshot', async () => {
   await using server = await served();
   await fill(server.engine, 'v'.repeat(5000));
-  let untilLoss = 2;
-  await using client = clientOf(server.url, async (line, url) => {
-    if (!line.endsWith('held') || (untilLoss -= 1) !== 0) return;
-    await request(`${server.url}/snapshots/${new URL(url).searchParams.get('snapshot')}`, {
-      method: 'DELETE',
-    });
-  });
+  await using client = clientOf(server.url);
   const keys: string[] = [];
   for await (const [key] of unheld(client.entries())) keys.push(Buffer.from(key).toString());
-  expect([keys, untilLoss < 0]).toEqual([MANY, true]);
-  client.lines.length = 0;
+  expect(keys).toEqual(MANY);
+  expect(client.lines.length).toBeGreaterThan(1);
   expect(await client.clear()).toBe(MANY.length);
   expect(client.lines).not.toContain('POST /snapshots');
 });

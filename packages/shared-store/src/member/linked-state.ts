@@ -100,13 +100,11 @@ export class LinkedState extends HeldState {
     if (this.#isReleased) throw stateLost();
     if (this.#link !== undefined)
       return this.#membership.call({ ...request, opens: false }, signal, this.#link) as Promise<Result>;
-    this.#opening = this.#membership
-      .call({ ...request, opens: true }, signal)
-      .then((result) => {
-        this.#link = this.#membership.lastLink;
-        this.#endKeeping = this.#link?.keep?.();
-        return result;
-});
+    this.#opening = this.#membership.call({ ...request, opens: true }, signal).then((result) => {
+      this.#link = this.#membership.lastLink;
+      this.#endKeeping = this.#link?.keep?.();
+      return result;
+    });
     return this.#opening as Promise<Result>;
   }
 }

@@ -1,6 +1,6 @@
 /**
  * One state of a store, which later writes do not change. A read of several steps takes place in one; see
- * `docs/internals/held-states.md`.
+ * `docs/internals/contract.md`.
  */
 
 import { unsupported } from '../base/failure.ts';
@@ -57,4 +57,3 @@ export abstract class HeldState extends BaseStore {
     this.release();
   }
 }
-

@@ -4,8 +4,8 @@ import { compareBytes, type Entry } from '@htkv/state';
 import { equalBytes } from '@htkv/state/internal';
 import { wait, whenReady, type RangePage, type Steps } from '@htkv/store/internal';
 
-import type { Patch } from '../commit/missing-writes.ts';
 import type { Shard } from '../shard/shard.ts';
+import type { Patch } from './patch.ts';
 
 /** What is read of each key of a store. */
 export type ReadPairs<Content> = (store: KvStore, range: RangeOptions) => Awaitable<Pairs<Content>>;

@@ -3,7 +3,7 @@ import type { BytesLike, Entry, KvSnapshot, RangeOptions, RangeReader } from '@h
 import { keyBytes } from '@htkv/store';
 import { allKeyBytes, decodeText, mappedReader } from '@htkv/store/internal';
 
-import type { Patch } from '../commit/missing-writes.ts';
+import type { Patch } from '../range/patch.ts';
 import { MergedReader } from './merged-reader.ts';
 
 export class PatchedSnapshot implements KvSnapshot {

@@ -16,11 +16,11 @@ import {
   type SkippedRange,
 } from '@htkv/store/internal';
 
-import type { Patch } from '../commit/missing-writes.ts';
 import { keyHash } from '../placement/key-hash.ts';
 import type { Layout } from '../placement/layout.ts';
 import { FULL_ENTRIES, KEYS, readListed, VERSIONS, type Listing } from '../range/merged-range.ts';
 import { skipMerged } from '../range/merged-skip.ts';
+import type { Patch } from '../range/patch.ts';
 
 /** The keys of one shard, and the writes that it lacks. */
 export class HeldShard {

@@ -1,5 +1,9 @@
 /** No call of a handle tells of a durable write before that is on disk, and no other call waits for it. */
+import { isDeepStrictEqual } from 'node:util';
+
+import { randomOf } from '@htkv/development/damage';
 import { freshDirectory } from '@htkv/development/fresh-directory';
+import { forSeeds } from '@htkv/development/trials';
 import { SingleNodeEngine } from '@htkv/engine';
 import { open, type Database, type OpenOptions } from '@htkv/open';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -147,6 +151,40 @@ test.for(['the owner', 'an owner without direct paths'] as const)(
     expect(seen).toEqual([false, false]);
   },
 );
+
+test('a short query waits if a pending write changes its result, and not for one of another collection', async () => {
+  const { db, users, engine } = await sceneOf('the owner');
+  await forSeeds('pending ranges', 40, async (seed) => {
+    const random = randomOf(seed);
+    const anyId = (): string => String(random.below(10));
+    for (let round = 0; round < 10; round += 1) {
+      const range = {
+        gte: anyId(),
+        lte: anyId(),
+        reverse: random.below(2) === 0,
+        limit: 1 + random.below(5),
+      };
+      const query = random.pick<() => Promise<unknown>>([
+        () => users.page(range),
+        () => users.count({ gte: range.gte }),
+        () => users.keys(range).toArray(),
+        () => users.by.name.page(range),
+        () => users.by.email.values(range).toArray(),
+      ]);
+      const [before, id, kind] = [await query(), anyId(), random.below(3)];
+      const fillerBytes = random.pick([0, 20_000, 100_000]);
+      const writes: Promise<unknown>[] = [db.put('filler', 'x'.repeat(fillerBytes))];
+      if (kind === 1) writes.push(users.delete(id));
+      if (kind === 2) writes.push(users.put({ ...userOf(id), tags: [String(random.below(100))] }));
+      const sequence = engine.latestSequence();
+      const result = await query();
+      const isDurable = engine.commitLog.durableSequence >= sequence;
+      if (!isDeepStrictEqual(result, before)) expect(isDurable, String(query)).toBe(true);
+      if (kind === 0 && fillerBytes === 0) expect(isDurable, String(query)).toBe(false);
+      await Promise.all(writes);
+    }
+  });
+});
 
 test('a write that no caller wants on disk delays no read', async () => {
   const { db, engine } = await sceneOf('the owner');

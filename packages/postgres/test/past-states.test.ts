@@ -29,7 +29,8 @@ async function stateOf(store: KvStore): Promise<KvStore> {
 describe.runIf(HAS_POSTGRES)('in PostgreSQL', () => {
   test('each state keeps its entries through later writes, in every kind of read', async () => {
     await forSeeds('past states', 3, async (seed) => {
-      const [{ below }, store] = [randomOf(seed), await (await newPlace()).openStore()];
+      const [random, store] = [randomOf(seed), await (await newPlace()).openStore()];
+      const below = (count: number): number => random.below(count);
       const model = new Map<string, string>();
       const states: [KvStore, [string, string][]][] = [];
       for (let round = 0; round < 6; round += 1) {

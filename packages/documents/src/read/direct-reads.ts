@@ -35,8 +35,7 @@ import { SeenKeys } from '../base/seen-keys.ts';
 import type { Terms } from '../catalog/definitions.ts';
 import type { Index, IndexLayout, InPlaceCodec } from '../catalog/layout.ts';
 import { UNUSUAL, UsualReader } from '../encodings/usual-cbor-reader.ts';
-import { Decoded, type Fetched, type IndexBatch, type UniqueEntry } from './fetched.ts';
-import type { Reader } from './query-source.ts';
+import { Decoded, type Fetched, type IndexBatch, type Reader, type UniqueEntry } from './fetched.ts';
 
 /** Longer keys are left to the checks of the store. */
 const LENT_KEY_BYTES_MAX = 4_096;
@@ -155,6 +154,7 @@ export class DirectReads {
     return this.readInSlices(reader, withPrefix(prefix, range, most), begin);
   }
 
+  /** Of the present state, it returns nothing that a pending write concerns. */
   indexRange(
     reader: Reader,
     index: Index,
@@ -163,7 +163,14 @@ export class DirectReads {
   ): IndexBatch | undefined {
     const { unique } = index;
     const local = this.lenderOf(reader, range);
+    const unsynced = reader === this.#layout.root ? this.#layout.backend.unsynced() : undefined;
+    const pending = unsynced?.isPending === true ? unsynced : undefined;
     if (local === undefined) return undefined;
+    if (
+      pending !== undefined &&
+      (pending.concernsRange(range.keys) || pending.concerns(this.#layout.catalogKey))
+    )
+      return undefined;
     // An entry ends with the key of its document unless the index is unique, so its own record need not be read.
     const { keys: entries, values: owners } = local.takeRange(range, addCopy, unique ? addCopy : undefined);
     const keys = unique ? owners : entries;
@@ -176,6 +183,7 @@ export class DirectReads {
     }
     const keyAt = (at: number): Uint8Array =>
       lendJoined(this.#prefix, sourceOf(keys[at]!), keyStarts[at]!, endOf(keys[at]!));
+    if (pending !== undefined && keys.some((_, at) => pending.concerns(keyAt(at)))) return undefined;
     const catalog = needsCatalog ? this.#catalogOf(reader, local) : undefined;
     const values = local.takeValues(keys.length, keyAt, this.#decode);
     return { catalog, entries, keys, keyStarts, values };

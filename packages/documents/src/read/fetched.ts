@@ -2,6 +2,8 @@
 import { endOf, keptFrom, keyFrom, sourceOf, startOf, viewOf, type Copied } from '../base/copies.ts';
 import { cursorOf, type DocumentPage } from '../base/cursor.ts';
 import type { IndexLayout } from '../catalog/layout.ts';
+import type { KvStore, StoreTransaction } from '@htkv/store';
+import type { TransactionHooks } from '@htkv/store/internal';
 
 /** A document that was read in place. Any other is copied, since `migrate` must not run inside the engine. */
 export class Decoded {
@@ -99,3 +101,6 @@ export class Results {
     return codec.decodeKey(keptFrom(key, start));
   }
 }
+
+/** What a scan reads: the store below the view, a held state of it, or a transaction. Keys include the prefix of the view. */
+export type Reader = KvStore | (StoreTransaction & TransactionHooks);

@@ -5,14 +5,8 @@ import { limitWith, withPrefix } from '../base/cursor.ts';
 import { readBeforeClose } from '../base/reads.ts';
 import { SeenKeys } from '../base/seen-keys.ts';
 import type { Index } from '../catalog/layout.ts';
-import {
-  isSame,
-  scanOneState,
-  usableIndex,
-  type Query,
-  type QuerySource,
-  type Reader,
-} from './query-source.ts';
+import type { Reader } from './fetched.ts';
+import { isSame, scanOneState, usableIndex, type Query, type QuerySource } from './query-source.ts';
 
 /** The number of entries, or with `distinct` of their documents. Reads no document. */
 export async function countEntries(source: QuerySource, name: string, query: Query): Promise<number> {

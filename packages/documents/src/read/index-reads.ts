@@ -1,6 +1,6 @@
 /** Runs the scans of a query of an index. One read of the present state is tried first, since it needs no held one. */
 import type { Awaitable } from '@htkv/store';
-import { readDurably, whenReady } from '@htkv/store/internal';
+import { whenReady } from '@htkv/store/internal';
 
 import type { Results } from './fetched.ts';
 import { IndexScan, type IndexQuery } from './index-scan.ts';
@@ -34,5 +34,5 @@ function ifOneRead(query: IndexQuery): Awaitable<Results | undefined> {
     const scan = new IndexScan(query, root);
     return scan.takeOneReply(FIRST_OF_CALL).then((isDone) => (isDone ? scan.all() : undefined));
   }
-  return backend.local() && readDurably(backend, () => new IndexScan(query, root).ifOneBatch());
+  return backend.local() && new IndexScan(query, root).ifOneBatch();
 }

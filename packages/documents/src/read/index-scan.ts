@@ -29,7 +29,7 @@ import { readAll } from '../base/reads.ts';
 import { SeenKeys } from '../base/seen-keys.ts';
 import type { Terms } from '../catalog/definitions.ts';
 import { entryKeysOf, termBytesOf, type Index } from '../catalog/layout.ts';
-import { Decoded, type IndexBatch, type Results } from './fetched.ts';
+import { Decoded, type IndexBatch, type Reader, type Results } from './fetched.ts';
 import { FILTERED_FIRST, FILTERED_MAX, Sieve } from './filter.ts';
 import { AFTER_TERMS, fetchLinks, hasTermsAt } from './index-entries.ts';
 import {
@@ -39,7 +39,6 @@ import {
   usableIndex,
   type Query,
   type QuerySource,
-  type Reader,
 } from './query-source.ts';
 
 /** Entries that are read at a time: fewer at first in a loop, since many are left early, unless a limit says how many are wanted. */

@@ -18,9 +18,9 @@ import {
 import { keptFrom, markCopies, releaseCopies, startOf, type Copied } from '../base/copies.ts';
 import { limitWith, restAfterOffset, restOf, withPrefix } from '../base/cursor.ts';
 import { readBeforeClose } from '../base/reads.ts';
-import { Decoded, type Fetched, type Results } from './fetched.ts';
+import { Decoded, type Fetched, type Reader, type Results } from './fetched.ts';
 import { FILTERED_FIRST, FILTERED_MAX, Sieve, type Filter } from './filter.ts';
-import { isTransaction, loopOneState, scanOneState, type KeySource, type Reader } from './query-source.ts';
+import { isTransaction, loopOneState, scanOneState, type KeySource } from './query-source.ts';
 
 export interface Selection {
   readonly range: CheckedRange;
@@ -41,7 +41,8 @@ export function collectKeys(source: KeySource, selection: Selection, form: Resul
   const inOneState = (): Awaitable<Results> => scanOneState(source, (reader) => scanOf(reader).all());
   let found: Awaitable<Results>;
   if (!mayReadPresent(source, selection)) found = inOneState();
-  else if (selection.filter === undefined) found = readDurably(backend, () => scanOf(root).all());
+  else if (selection.filter === undefined)
+    found = readDurably(backend, () => scanOf(root).all(), pendingKeys(source, selection));
   else if (backend.local() !== undefined) found = inOneState();
   else found = whenReady(scanOf(root).ifOneRead(), (results) => results ?? inOneState());
   return readBeforeClose(root, found);
@@ -76,6 +77,13 @@ export function loopOverKeysSync<Item>(
 export function keysIn(reader: Reader, range: RangeOptions): StoreRange<Uint8Array> {
   if ('keys' in reader) return reader.keys(range);
   return reader.readKeys?.(range) ?? new MappedRange(reader.entries(range), ([key]) => key);
+}
+
+/** The keys of a selection in the store, if {@link readDurably} is likely to ask for them. */
+function pendingKeys({ layout }: KeySource, { range }: Selection): CheckedRange['keys'] | undefined {
+  return layout.backend.unsynced()?.isPending === true
+    ? withPrefix(layout.keys.bytes, range, range.limit).keys
+    : undefined;
 }
 
 /** Whether one range of the store can have all results, and shows one state by itself. */

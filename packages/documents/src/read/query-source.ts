@@ -1,5 +1,5 @@
 /** What a query of an index reads from, and which index may answer it. */
-import type { Awaitable, KvStore, StoreTransaction } from '@htkv/store';
+import type { Awaitable } from '@htkv/store';
 import {
   loopInOneState,
   nextAttempt,
@@ -12,10 +12,8 @@ import {
 import type { Index, IndexLayout, KnownCatalog } from '../catalog/layout.ts';
 import { omissionIn } from '../maintenance/omissions.ts';
 import type { DirectReads } from './direct-reads.ts';
+import type { Reader } from './fetched.ts';
 import type { Filter } from './filter.ts';
-
-/** What a scan reads: the store below the view, a held state of it, or a transaction. Keys include the prefix of the view. */
-export type Reader = KvStore | (StoreTransaction & TransactionHooks);
 
 export interface KeySource {
   readonly layout: IndexLayout;

@@ -4,7 +4,7 @@
  */
 import type { Entry } from '@htkv/state';
 import type { LogStore } from '@htkv/storage/internal';
-import type { LocalReader, LocalStore, Take, UnsyncedWrites } from '@htkv/store/internal';
+import type { CheckedRange, LocalReader, LocalStore, Take, UnsyncedWrites } from '@htkv/store/internal';
 
 import type { Committer } from './committer.ts';
 
@@ -32,9 +32,12 @@ export class DurableReads implements UnsyncedWrites, LocalReader {
     return this.#committer.diskWaiters?.outcome;
   }
 
-  /** Whether the newest record of a user's key, which may be a tombstone, is not on disk. Ask only while {@link isPending}. */
   concerns(key: Uint8Array): boolean {
     return this.#store.view.sequenceOf(key) > this.#store.progress.durableSequence;
+  }
+
+  concernsRange(keys: CheckedRange['keys']): boolean {
+    return this.#store.feed.hasUndurable(keys);
   }
 
   has(key: Uint8Array): boolean | 'unknown' {

@@ -28,7 +28,6 @@ import {
   commitCommand,
   commitWithoutStale,
   durabilityOf,
-  GatheredReads,
   inMilliseconds,
   optionsOf,
   PLAIN_BACKEND,
@@ -39,6 +38,7 @@ import {
   setCommand,
   withOwnBytes,
   type Backend,
+  type GatheredReads,
   type KeyHead,
 } from '@htkv/store/internal';
 

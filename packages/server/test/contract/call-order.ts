@@ -104,6 +104,6 @@ export const callsTogether: Round = async (scene) => {
     ? db.transaction((tx) => makeAll({ values: tx, items: items.in(tx) }))
     : makeAll({ values: db, items }));
   const shown = (result: unknown, at: number): string =>
-    `${isJoined ? 'tx ' : ''}${names[at]}: ${String(JSON.stringify(result)).replaceAll(LONG, 'long')}`;
+    `${isJoined ? 'tx ' : ''}${names[at]}: ${JSON.stringify([result]).replaceAll(LONG, 'long')}`;
   expect(results.map(shown)).toEqual(calls.map(([expected], at) => shown(expected, at)));
 };

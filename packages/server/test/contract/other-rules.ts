@@ -1,7 +1,7 @@
 /** Rules 3 to 6. */
 import { setImmediate } from 'node:timers/promises';
 
-import { until } from '@htkv/development/real-time';
+import { systemTime, until } from '@htkv/development/real-time';
 import { errorCode } from '@htkv/store';
 import { clockOf } from '@htkv/store/internal';
 import { expect } from 'vitest';
@@ -59,7 +59,8 @@ export const changedIndex: Round = async ({ place, random }) => {
       indexes: { balance: ({ balance }: Account) => -balance - 1 },
     });
     await expect(opening).rejects.toMatchObject({ code: 'DOCUMENTS_INDEX_CHANGED' });
-    return void (await accountsIn(db));
+    await accountsIn(db);
+    return;
   }
   const name = `notes-${random.below(2 ** 30)}`;
   await (await db.collection(name, { key })).putMany([0, 1, 2].map((id) => ({ id, balance: id })));
@@ -99,7 +100,7 @@ export const clockIsCorrected: Round = async (scene) => {
   await db.put('k0', values.set('k0', fresh()).get('k0'));
   moveClock(-DAY);
   // A guest or client learns the time from a reply.
-  await until(async () => (await db.store.commit([]), clockOf(db.store)() < Date.now() + DAY / 2));
+  await until(async () => (await db.store.commit([]), clockOf(db.store)() < systemTime() + DAY / 2));
   await timePasses(scene);
 };
 

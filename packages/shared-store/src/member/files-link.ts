@@ -62,7 +62,7 @@ export class FilesLink implements Link {
 
   /** While it closes, it still answers the reads that it was opened for, so that no writer can keep them from finishing. */
   call(request: Request): Promise<unknown> {
-    const isKept = 'opens' in request && request.opens === false && !this.#kept.isEmpty;
+    const isKept = 'opens' in request && !request.opens && !this.#kept.isEmpty;
     const isGone = request.type === 'watch' ? this.#closing !== undefined : this.#isClosed && !isKept;
     return isGone ? Promise.reject(new OwnerGone()) : this.#running.add(this.#answer(request));
   }

@@ -76,7 +76,7 @@ export async function* loopInOneState<Item>(
         yield item;
         loop.noteUse();
       }
-      return;
+      return undefined;
     } catch (error) {
       if (!isStateLost(error)) throw error;
       if (hasYielded || attempt === ATTEMPTS_MAX) throw stateLost(error);

@@ -107,7 +107,7 @@ export const clockIsCorrected: Round = async (scene) => {
 /** Rule 6: a watch that is resumed after `round` brings a copy of the values up to date. */
 export function withResumedWatch(round: Round): Round {
   return async (scene) => {
-    const { place, values, fresh } = scene;
+    const { location, place, values, moveClock, fresh } = scene;
     const mark = async (
       changes: AsyncIterable<{ key: unknown; value?: unknown; type: string }>,
       copy: Map<unknown, unknown>,
@@ -128,9 +128,12 @@ export function withResumedWatch(round: Round): Round {
     };
     const copy = new Map<unknown, unknown>(values);
     const first = place.handles.db.watch({ expiry: true });
+    // It is written before the position, and expires after it. The test cannot move the clock of PostgreSQL.
+    if (location !== 'PostgreSQL') await place.handles.db.put('session', fresh(), { ttl: MINUTE });
     await mark(first, copy);
     const since = String(first.position);
     await round(scene);
+    moveClock(MINUTE);
     await mark(place.handles.db.watch({ since, expiry: true }), copy);
     expect(copy).toEqual(values);
   };

@@ -270,3 +270,13 @@ test.for(LOCAL_PLACES)(
     await forSeeds('direct', 1, (seed) => play(place, seed, act));
   },
 );
+
+test.for(LOCAL_PLACES)('in %s, an update of a reserved key reads it only in its turn', async (place) => {
+  await play(place, 'turn', async (scene) => {
+    const db = scene.processes[0]!;
+    const { ended } = await reserve(scene, db, 'report', 3 * TICK_MS);
+    const seen: unknown[] = [];
+    await Promise.all([ended, db.update('report', (value) => seen.push(value))]);
+    expect(seen).toEqual([3]);
+  });
+});

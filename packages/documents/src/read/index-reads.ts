@@ -21,8 +21,8 @@ export function collectByIndex(query: IndexQuery): Awaitable<Results> {
 export async function loopByIndex<Item>(query: IndexQuery): Promise<AsyncIterable<Item>> {
   const { source } = query;
   if (!isTransaction(source) && source.layout.backend.joinsLinks) {
-    const scan = new IndexScan(query, source.layout.root, true);
-    if (await scan.takeOneReply(FIRST_OF_LOOP)) return scan.iterate();
+    const scan = await ifOneReply(query, FIRST_OF_LOOP);
+    if (scan !== undefined) return scan.iterate();
   }
   return loopOneState(source, (reader) => new IndexScan(query, reader, true).iterate<Item>());
 }
@@ -30,9 +30,14 @@ export async function loopByIndex<Item>(query: IndexQuery): Promise<AsyncIterabl
 function ifOneRead(query: IndexQuery): Awaitable<Results | undefined> {
   const { root, backend } = query.source.layout;
   if (isTransaction(query.source)) return undefined;
-  if (backend.joinsLinks) {
-    const scan = new IndexScan(query, root);
-    return scan.takeOneReply(FIRST_OF_CALL).then((isDone) => (isDone ? scan.all() : undefined));
-  }
+  if (backend.joinsLinks) return ifOneReply(query, FIRST_OF_CALL).then((scan) => scan?.all());
   return backend.local() && new IndexScan(query, root).ifOneBatch();
+}
+
+/** A scan that has all results. A filter gets a second, larger request, since a held state takes several. */
+async function ifOneReply(query: IndexQuery, most: number): Promise<IndexScan | undefined> {
+  const isSecond = query.needed !== undefined;
+  const scan = new IndexScan(query, query.source.layout.root);
+  if (await scan.takeOneReply(most)) return scan;
+  return isSecond || query.needed === undefined ? undefined : ifOneReply(query, most);
 }

@@ -66,8 +66,8 @@ export interface IndexQuery {
   readonly position: Uint8Array | undefined;
   /** It may be outdated. A scan that finds that out replaces it. */
   index: Index;
-  /** The entries of a first request that has not had all results. */
-  tried?: number;
+  /** The entries that a filter is likely to need, once a request has had too few. */
+  needed?: number;
 }
 
 /** A batch has only arrays for an offset, terms, or documents that have to be told apart. */
@@ -116,7 +116,7 @@ export class IndexScan {
     if (query.filter !== undefined) {
       this.#sieve = new Sieve(query.filter, this.#toSkip, query.signal);
       this.#toSkip = 0;
-      this.#limit = Math.max(this.#limit + FILTERED_FIRST, Math.min(4 * (shared.tried ?? 0), FILTERED_MAX));
+      this.#limit = Math.max(this.#limit + FILTERED_FIRST, shared.needed ?? 0);
     }
     this.#mayJump = this.#toSkip > COLLECTED_FIRST && form !== 'terms' && !isTransaction(source);
     if (!index.hasSeveral || form === 'terms') return;
@@ -169,9 +169,11 @@ export class IndexScan {
     const mayRepeat = this.#index.hasSeveral && this.#query.term === undefined;
     if (mayRepeat || this.#toSkip > 0 || !this.#readsDocuments) return false;
     this.#limit = this.#left > LIMIT_AT_ONCE ? most : Math.min(this.#limit, LIMIT_AT_ONCE);
-    this.#shared.tried = this.#limit;
+    const [asked, wanted] = [this.#limit, this.#left];
     const batch = await fetchLinks(this.#source.layout, optionsOf(this.#nextRange()));
     await this.#keepFailure(() => this.#ifComplete(batch));
+    if (this.#sieve !== undefined && batch !== undefined && Math.max(asked, wanted) < FILTERED_MAX)
+      this.#shared.needed = Math.min(Math.ceil((2 * asked * wanted) / (wanted - this.#left)), FILTERED_MAX);
     return this.#left === 0;
   }
 

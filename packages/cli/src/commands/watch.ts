@@ -216,7 +216,7 @@ async function expiriesOf(
   sequence: number,
 ): Promise<Expiries> {
   const start = expiryStartOf(since);
-  const expiries = new Expiries(start, clockOf(engine)());
+  const expiries = new Expiries(since, clockOf(engine)());
   const parts = [{ snapshot: expirySnapshotOf(engine, start, sequence) }];
   for await (const head of snapshotHeads(parts, key === undefined ? range : { gte: key, lte: key }))
     expiries.add(head);

@@ -3,7 +3,7 @@
  * writes. A replica's writes are already committed in the log, so the position at which its watch starts holds on every node.
  */
 import type { Change, ExpireChange, ExpiryWatch, Position } from '@htkv/engine';
-import { expiryStartOf, MappedWatch, sequenceOf, withExpiry } from '@htkv/store/internal';
+import { MappedWatch, sequenceOf, withExpiryOf } from '@htkv/store/internal';
 
 type Item = Change<Position> | ExpireChange<Position>;
 
@@ -25,5 +25,5 @@ export class ClusterWatch extends MappedWatch<Item, Item, Position> {
 }
 
 function atLeast(start: number, position: Position): Position {
-  return Number(sequenceOf(position)) < start ? withExpiry(start, expiryStartOf(position)) : position;
+  return Number(sequenceOf(position)) < start ? withExpiryOf(start, position) : position;
 }

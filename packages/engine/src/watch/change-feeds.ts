@@ -15,7 +15,6 @@ import type {
 import {
   boundsOf,
   ExpiringSource,
-  expiryStartOf,
   foreignPosition,
   snapshotHeads,
   type ExpiringStore,
@@ -85,7 +84,7 @@ export class ChangeFeeds implements CommitLog {
         [{ snapshot: expiry.snapshot(start, changes.position) }],
         keys === undefined ? {} : boundsOf(keys),
       );
-    const source = new ExpiringSource(changes, { ...expiry, existing }, expiryStartOf(options.since));
+    const source = new ExpiringSource(changes, { ...expiry, existing }, options.since);
     changes.holdIfCurrent();
     return new SourceStream(source, checked, this.#environment);
   }

@@ -4,14 +4,15 @@ import type { Change, ExpireChange, ExpiryWatchOptions, Position } from '@htkv/s
 import {
   BufferedStream,
   Expiries,
+  expiryStartOf,
   foreignPosition,
   isShardPosition,
-  expiryStartOf,
   realTime,
   sequenceOf,
   shown,
   TIMER_MS_MAX,
   withExpiry,
+  withExpiryOf,
   type EmptyPosition,
   type KeyHead,
   type RemoteClock,
@@ -74,7 +75,7 @@ export class PostgresWatch extends BufferedStream<AnyChange, Position> {
     const isSequence = Number.isSafeInteger(since) && (since as number) >= 0;
     if (since !== undefined && since !== '' && !isSequence && !isShardPosition(since))
       throw new ArgumentTypeError(`since must be a non-negative integer, received ${shown(since)}`);
-    const given = withExpiry(since ?? '', options.expiry === true ? expiryStartOf(options.since) : 'none');
+    const given = withExpiryOf(since ?? '', options.expiry === true ? options.since : undefined);
     super(given);
     this.#source = source;
     this.#options = options;
@@ -161,14 +162,14 @@ export class PostgresWatch extends BufferedStream<AnyChange, Position> {
 
   async #begin(): Promise<void> {
     const position = await this.#start;
-    if (this.#options.expiry === true && this.isLive)
-      await this.#scan(expiryStartOf(position) as number | 'kept');
+    if (this.#options.expiry === true && this.isLive) await this.#scan(position);
     this.#hasStarted = true;
   }
 
-  async #scan(start: number | 'kept'): Promise<void> {
+  async #scan(position: Position): Promise<void> {
+    const start = expiryStartOf(position) as number | 'kept';
     const { store, span, existing } = this.#source;
-    const expiries = (this.#expiries = new Expiries(start, store.now()));
+    const expiries = (this.#expiries = new Expiries(position, store.now()));
     // An entry that expires during the first scan is in the second.
     for (const scan of [existing(), expiredEntries(store.routines, span, start, this.#reader.since)]) {
       for await (const entry of scan) {

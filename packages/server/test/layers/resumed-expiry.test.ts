@@ -84,12 +84,19 @@ describe.for([...LOCATIONS, 'a cluster'] as const)('in %s', (location) => {
     }
   });
 
-  test('entries that expire together are reported in the order of their writes', async () => {
+  test('entries that expire together are reported in the order of their writes, and can be resumed one by one', async () => {
     const db = await handleAt(location);
     const since = await positionAfter(db, 'first', () => db.put('first', 1));
     const [keys, expiresAt] = [['d', 'a', 'c', 'e', 'b'], systemTime() - MINUTE];
     for (const key of keys) await db.put(key, 1, { expiresAt });
     expect((await resumed(db, since)).slice(keys.length)).toEqual(keys.map((key) => `expire ${key}`));
+    let position = since;
+    for (const line of ['set', 'expire'].flatMap((type) => keys.map((key) => `${type} ${key}`))) {
+      await using changes = db.watch({ since: position, expiry: true, lt: 'end' });
+      const { type, key } = (await changes.next()).value!;
+      expect(`${type} ${String(key)}`).toBe(line);
+      position = String(changes.position);
+    }
   });
 
   test('it throws if an unreported entry expired too long ago, unless that is outside its range', async () => {

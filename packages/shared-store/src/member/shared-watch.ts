@@ -31,7 +31,7 @@ export class SharedWatch extends BufferedStream<Change<Position> | ExpireChange<
     const engine = membership.lastLink?.engine;
     // A guest has no position before the first reply, and so does not use the time.
     const expiries = expiry
-      ? new Expiries(expiryStartOf(options.since), engine === undefined ? 0 : clockOf(engine)())
+      ? new Expiries(options.since, engine === undefined ? 0 : clockOf(engine)())
       : undefined;
     // An engine's own watch also reports the durable sequence at first.
     const sequence = since ?? engine?.commitLog.durableSequence ?? '';

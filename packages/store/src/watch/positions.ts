@@ -2,7 +2,8 @@
  * The positions that callers pass as `since`. They may have been text, as in a URL or the header `Last-Event-ID`.
  *
  * Expiry writes nothing, so a sequence does not say which expirations were reported. The position of a watch with `expiry` is
- * therefore `sequence@time`, with the earliest expiry time that it has yet to report, or `sequence@never`.
+ * therefore `sequence@time`, with the earliest expiry time that it has yet to report, or `sequence@never`. If it has reported some entries
+ * of that time, it is `sequence@time.version`, with the version of the next.
  */
 import { CodedError } from '@htkv/state';
 
@@ -14,7 +15,7 @@ import type { Position } from '../base/commit.ts';
  */
 export type ExpiryStart = number | 'kept' | 'none';
 
-const WITH_EXPIRY = /^([\d:.]+)@(\d{1,16}|never)$/;
+const WITH_EXPIRY = /^([\d:.]+)@(\d{1,16}|never)(?:\.(\d{1,16}))?$/;
 
 /** The inverse of `String(position)`. Returns anything else as it is, for the store to check. */
 export function positionOf<Given>(given: Given): Given | number {
@@ -34,10 +35,22 @@ export function expiryStartOf(since: unknown): ExpiryStart {
   return time === 'never' ? Number.POSITIVE_INFINITY : Number(time);
 }
 
+/** The entries of the position's time that have a lower version were reported. Undefined if none was. */
+export function nextVersionOf(since: unknown): number | undefined {
+  const version = typeof since === 'string' ? WITH_EXPIRY.exec(since)?.[3] : undefined;
+  return version === undefined ? undefined : Number(version);
+}
+
 /** The position at `sequence` of a watch whose unreported entries do not expire before `start`. */
-export function withExpiry(sequence: Position, start: ExpiryStart): Position {
+export function withExpiry(sequence: Position, start: ExpiryStart, nextVersion?: number): Position {
   if (typeof start !== 'number') return sequence;
-  return `${sequence}@${start === Number.POSITIVE_INFINITY ? 'never' : start}`;
+  if (start === Number.POSITIVE_INFINITY) return `${sequence}@never`;
+  return nextVersion === undefined ? `${sequence}@${start}` : `${sequence}@${start}.${nextVersion}`;
+}
+
+/** The position at `sequence` that has reported the same expirations as `since`. */
+export function withExpiryOf(sequence: Position, since: unknown): Position {
+  return withExpiry(sequence, expiryStartOf(since), nextVersionOf(since));
 }
 
 /** Whether it has the form of a sharded store's positions: `serial:sequence.sequence...` */

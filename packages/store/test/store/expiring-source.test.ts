@@ -22,7 +22,7 @@ test.for([0, 1, 2])('expiry is reported within a second, after %d failed syncs',
         return now;
       },
     },
-    'none',
+    undefined,
   );
 
   const delays: number[] = [];

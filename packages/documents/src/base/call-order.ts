@@ -4,67 +4,15 @@
  */
 import { AsyncResource } from 'node:async_hooks';
 import { CodedError, errorCode } from '@htkv/state';
-import { keyText } from '@htkv/state/internal';
+import { equalBytes, keyText } from '@htkv/state/internal';
 import type { KvStore } from '@htkv/store';
 import { backendOf, finishBeforeClose, realTime, spanOfKeys, type CheckedRange } from '@htkv/store/internal';
 
+import { Call, Line, unblock, whenEnded, type CallKind } from './call-lines.ts';
 import { rejectedWith } from './rejected-with.ts';
-import { awaitedCallers } from './schema-scope.ts';
+import { awaitedCallers, nextRank } from './schema-scope.ts';
 
-/** Consecutive reads run together. So do the calls that go to the queue of their key, which keeps their order. */
-export type CallKind = 'read' | 'queued read' | 'queued write' | 'write';
 export type Keyed = readonly { readonly key: Uint8Array }[];
-
-type PhaseKind = 'reads' | 'queued' | 'alone';
-
-const PHASES: Record<CallKind, PhaseKind> = {
-  read: 'reads',
-  'queued read': 'queued',
-  'queued write': 'queued',
-  write: 'alone',
-};
-/** For so long, a schema may keep later calls waiting. */
-const SCHEMA_MS_MAX = 10_000;
-
-/** Consecutive calls on one key that may run together. */
-interface Phase {
-  readonly kind: PhaseKind;
-  readonly line: Line;
-  /** Its calls that have not ended. */
-  count: number;
-  /** Those that wait for it to become the first. */
-  readonly waiting: Call[];
-  next: Phase | undefined;
-}
-
-/** The unfinished calls on one key. */
-class Line {
-  readonly name: string;
-  first: Phase | undefined;
-  last: Phase | undefined;
-  writes = 0;
-
-  constructor(name: string) {
-    this.name = name;
-  }
-}
-
-class Call {
-  readonly kind: CallKind;
-  readonly phases: Phase[] = [];
-  /** How many things it is waiting for. */
-  blockers = 0;
-  /** Set while it waits. It gets the error of the last call before it. */
-  begin: ((failure: unknown) => void) | undefined;
-
-  constructor(kind: CallKind) {
-    this.kind = kind;
-  }
-
-  get isWrite(): boolean {
-    return this.kind === 'write' || this.kind === 'queued write';
-  }
-}
 
 /** The texts of the keys from `from` until before `to`. */
 interface Span {
@@ -72,8 +20,19 @@ interface Span {
   readonly to: string;
 }
 
+/** A write whose keys a schema has yet to return. */
+interface Unplaced {
+  readonly end: PromiseWithResolvers<void>;
+  /** Whether a later `clear` waits for it. */
+  isAwaited: boolean;
+}
+
+/** For so long, a schema may keep later calls waiting. */
+const SCHEMA_MS_MAX = 10_000;
+
 /** By store and prefix, so that all objects of a collection share one. */
 const orders = new WeakMap<KvStore, Map<string, CallOrder>>();
+let isApplied = false;
 
 export class CallOrder {
   readonly #root: KvStore;
@@ -82,7 +41,10 @@ export class CallOrder {
   readonly #lines = new Map<string, Line>();
   /** In the order of their calls. Each has a line of its own, which the later ones that overlap it join. */
   readonly #clears = new Map<Call, Span & { readonly line: Line }>();
-  #isApplied = false;
+  readonly #unplaced = new Set<Unplaced>();
+  /** The calls of each schema or holder of a reservation have their own order, because those here may be waiting for them. */
+  readonly #nested = new Map<string, CallOrder>();
+  readonly #onIdle: (() => void) | undefined;
 
   static of(root: KvStore, prefix: Uint8Array): CallOrder {
     const known = orders.get(root) ?? new Map<string, CallOrder>();
@@ -91,20 +53,21 @@ export class CallOrder {
     return order;
   }
 
-  constructor(root: KvStore) {
+  constructor(root: KvStore, onIdle?: () => void) {
     this.#root = root;
     this.#isNeeded = !root.supports.synchronous && !backendOf(root).readsKeysAtOnce();
+    this.#onIdle = onIdle;
   }
 
   get isIdle(): boolean {
-    return this.#lines.size === 0 && this.#clears.size === 0;
+    return this.#lines.size === 0 && this.#clears.size === 0 && this.#nested.size === 0;
   }
 
-  /** Whether an earlier call concerns the key. */
+  /** Whether an earlier call may concern the key. */
   has(key: Uint8Array): boolean {
     const name = keyText(key);
-    if (this.#lines.has(name)) return true;
-    for (const span of this.#clears.values()) if (name >= span.from && name < span.to) return true;
+    if (this.#lines.has(name) || (this.#nested.size > 0 && awaitedCallers() !== undefined)) return true;
+    for (const span of this.#clears.values()) if (covers(span, name)) return true;
     return false;
   }
 
@@ -112,12 +75,18 @@ export class CallOrder {
   hasWrite(key: Uint8Array, isQueued = false): boolean {
     const line = this.#lines.size === 0 ? undefined : this.#lines.get(keyText(key));
     if (line === undefined || line.writes === 0) return false;
-    return (!isQueued || line.last!.kind === 'queued') && this.#isOrdered;
+    return (!isQueued || line.last!.kind === 'queued') && awaitedCallers() === undefined;
+  }
+
+  /** The rank of the oldest call on the key. Its commit may wait for the schema of any update that is running. */
+  firstRank(key: Uint8Array): number | undefined {
+    if (this.#lines.size === 0) return undefined;
+    return this.#lines.get(keyText(key))?.first?.calls.values().next().value?.rank;
   }
 
   /** Says that the call which is starting has taken effect. Only its result is pending, so later calls need not wait for it. */
   noteApplied(): void {
-    this.#isApplied = true;
+    isApplied = true;
   }
 
   /** Calls `start` once the earlier calls on `keys` have ended, and `gate` has settled. It throws if `start` does so at once. */
@@ -127,37 +96,77 @@ export class CallOrder {
     start: () => Promise<Result>,
     gate?: PromiseLike<unknown>,
   ): Promise<Result> {
-    if (gate !== undefined || (!this.isIdle && this.#hasAny(keys)))
-      return this.#wait(this.#join(kind, this.#isOrdered ? keys : []), start, gate);
-    this.#isApplied = false;
+    if (gate !== undefined || (!this.isIdle && keys.some(({ key }) => this.has(key)))) {
+      const [order, rank] = this.#ofCaller();
+      const older = rank === 0 ? undefined : this.#whenOlderEnd(rank, kind, keys);
+      return order.#wait(order.#join(kind, this.#isNeeded ? keys : []), start, [gate, older]);
+    }
+    isApplied = false;
     const started = start();
-    return this.#takeApplied() || !this.#isOrdered
-      ? started
-      : this.#untilEnd(this.#join(kind, keys), started);
+    if (takeApplied() || !this.#isNeeded) return started;
+    const [order] = this.#ofCaller();
+    return order.#untilEnd(order.#join(kind, keys), started);
+  }
+
+  /** {@link run} for a write of documents that a schema has yet to return. Meanwhile the call has its place at the `likely` keys. */
+  writeLater<Documents extends Keyed, Result>(
+    likely: Keyed,
+    validating: Promise<Documents>,
+    write: (documents: Documents) => Promise<Result>,
+  ): Promise<Result> {
+    const [rank, unplaced] = [nextRank(), { end: Promise.withResolvers<void>(), isAwaited: false }];
+    const limited = this.limit(likely, validating, unplaced);
+    let documents: Documents | undefined;
+    const start = (): Promise<Result> => {
+      const found = documents;
+      if (found === undefined) return limited as Promise<never>;
+      if (found.length === likely.length && found.every(({ key }, at) => equalBytes(key, likely[at]!.key)))
+        return write(found);
+      // In the lines of its keys, it would follow the `clear` that waits for it.
+      const moved = unplaced.isAwaited
+        ? Promise.resolve(this.#whenOlderEnd(rank, 'write', found)).then(() => write(found))
+        : this.run('write', found, () => write(found));
+      isApplied = true;
+      return moved;
+    };
+    const gate = limited.then((valid) => (documents = valid));
+    if (awaitedCallers() === undefined) this.#unplaced.add(unplaced);
+    return this.run('write', likely, start, gate).finally(() => {
+      this.#unplaced.delete(unplaced);
+      unplaced.end.resolve();
+    });
   }
 
   /** {@link run} for a call that may delete any key of a range. */
   clear<Result>(keys: CheckedRange['keys'], start: () => Promise<Result>): Promise<Result> {
-    if (!this.#isOrdered) return start();
-    const [call, line] = [new Call('write'), new Line('')];
-    const { from, to } = spanOfKeys(keys);
-    for (const other of this.#clears.values())
-      if (other.from < to && from < other.to) enter(call, other.line);
-    for (const [name, each] of this.#lines) if (name >= from && name < to) enter(call, each);
-    enter(call, line);
-    this.#clears.set(call, { from, to, line });
-    return this.#wait(call, start, undefined);
+    if (!this.#isNeeded) return start();
+    const [[order, rank], call, line, span] = [
+      this.#ofCaller(),
+      new Call('write'),
+      new Line(''),
+      spanOfKeys(keys),
+    ];
+    const older = rank === 0 ? [] : this.#linesIn(span).flatMap((each) => each.olderThan(rank, 'write'));
+    for (const each of [...order.#linesIn(span), line]) each.enter(call);
+    order.#clears.set(call, { from: span.from, to: span.to, line });
+    const unplaced = Array.from(order.#unplaced, (each) => ((each.isAwaited = true), each.end.promise));
+    return order.#wait(call, start, [whenEnded(older), ...unplaced]);
   }
 
   /** The result of a schema for the documents with these keys. Rejects if it keeps other calls waiting for long: it may depend on them. */
-  limit<Result>(keys: Keyed, validating: PromiseLike<Result>): Promise<Result> {
+  limit<Result>(keys: Keyed, validating: PromiseLike<Result>, unplaced?: Unplaced): Promise<Result> {
     const isAwaited = ({ key }: Keyed[number]): boolean => {
       const first = this.#lines.get(keyText(key))?.first;
-      return first !== undefined && (first.count > 1 || first.next !== undefined);
+      if (first === undefined) return false;
+      return (
+        first.calls.size > 1 ||
+        first.next !== undefined ||
+        first.calls.values().next().value!.end !== undefined
+      );
     };
     return new Promise((resolve, reject) => {
       const stopTimer = realTime.every(SCHEMA_MS_MAX, () => {
-        if (!keys.some(isAwaited)) return;
+        if (unplaced?.isAwaited !== true && !keys.some(isAwaited)) return;
         stopTimer();
         reject(schemaTooSlow());
       });
@@ -165,19 +174,31 @@ export class CallOrder {
     });
   }
 
-  get #isOrdered(): boolean {
-    return this.#isNeeded && awaitedCallers() === '';
+  /** The order that the current call joins, and the rank below which it also waits for the calls of this one. */
+  #ofCaller(): [order: CallOrder, rank: number] {
+    const callers = this.#isNeeded ? awaitedCallers() : undefined;
+    if (callers === undefined) return [this, 0];
+    const { name, rank } = callers;
+    const order: CallOrder =
+      this.#nested.get(name) ??
+      new CallOrder(this.#root, () => this.#nested.get(name) === order && this.#nested.delete(name));
+    this.#nested.set(name, order);
+    return [order, rank];
   }
 
-  #hasAny(keys: Keyed): boolean {
-    return keys.some(({ key }) => this.has(key));
+  #whenOlderEnd(rank: number, kind: CallKind, keys: Keyed): Promise<unknown> | undefined {
+    const names = keys.map(({ key }) => keyText(key));
+    const older = names.flatMap((name) => this.#lines.get(name)?.olderThan(rank, kind) ?? []);
+    for (const [clear, span] of this.#clears)
+      if (clear.rank < rank && names.some((name) => covers(span, name))) older.push(clear);
+    return whenEnded(older);
   }
 
-  /** A call that a callback makes must not speak for the one that runs the callback. */
-  #takeApplied(): boolean {
-    const isApplied = this.#isApplied;
-    this.#isApplied = false;
-    return isApplied;
+  /** Those of the keys in a span, and of the clears that overlap it. */
+  #linesIn(span: Span): Line[] {
+    const clears = [...this.#clears.values()].filter(({ from, to }) => from < span.to && span.from < to);
+    const lines = [...this.#lines.values()].filter(({ name }) => covers(span, name));
+    return [...clears.map(({ line }) => line), ...lines];
   }
 
   #join(kind: CallKind, keys: Keyed): Call {
@@ -188,9 +209,9 @@ export class CallOrder {
       let line = this.#lines.get(name);
       if (line === undefined) {
         this.#lines.set(name, (line = new Line(name)));
-        for (const [clear, { from, to }] of this.#clears) if (name >= from && name < to) enter(clear, line);
+        for (const [clear, span] of this.#clears) if (covers(span, name)) line.enter(clear);
       }
-      enter(call, line);
+      line.enter(call);
     }
     return call;
   }
@@ -211,9 +232,15 @@ export class CallOrder {
   #wait<Result>(
     call: Call,
     start: () => Promise<Result>,
-    gate: PromiseLike<unknown> | undefined,
+    gates: readonly (PromiseLike<unknown> | undefined)[],
   ): Promise<Result> {
-    if (call.blockers === 0 && gate === undefined) return this.#start(call, start);
+    for (const gate of gates) {
+      if (gate === undefined) continue;
+      const open = (): void => unblock([call], undefined);
+      call.blockers += 1;
+      gate.then(open, open);
+    }
+    if (call.blockers === 0) return this.#start(call, start);
     const { promise, resolve } = Promise.withResolvers<Result>();
     const [context, since] = [new AsyncResource('htkv.call'), realTime.now()];
     call.begin = (failure) => {
@@ -222,11 +249,6 @@ export class CallOrder {
         context.runInAsyncScope(() => this.#start(call, isGivenUp ? () => Promise.reject(notSent()) : start)),
       );
     };
-    if (gate !== undefined) {
-      const open = (): void => unblock([call], undefined);
-      call.blockers += 1;
-      gate.then(open, open);
-    }
     return finishBeforeClose(this.#root, promise);
   }
 
@@ -238,13 +260,13 @@ export class CallOrder {
   #start<Result>(call: Call, start: () => Promise<Result>): Promise<Result> {
     let started: Promise<Result>;
     try {
-      this.#isApplied = false;
+      isApplied = false;
       started = start();
     } catch (error) {
       started = rejectedWith(error);
-      this.noteApplied();
+      isApplied = true;
     }
-    if (!this.#takeApplied()) return this.#untilEnd(call, started);
+    if (!takeApplied()) return this.#untilEnd(call, started);
     this.#end(call, undefined);
     return started;
   }
@@ -254,42 +276,24 @@ export class CallOrder {
     const next: Call[] = [];
     for (const phase of call.phases) {
       const { line } = phase;
-      phase.count -= 1;
-      if (call.isWrite) line.writes -= 1;
-      while (line.first?.count === 0) line.first = line.first.next;
+      line.leave(call, phase, next);
       if (line.first === undefined && this.#lines.get(line.name) === line) this.#lines.delete(line.name);
-      for (const waiting of line.first?.waiting.splice(0) ?? []) next.push(waiting);
     }
+    call.end?.resolve();
+    if (this.#onIdle !== undefined && this.isIdle) this.#onIdle();
     if (next.length > 0) unblock(next, failure);
   }
 }
 
-function enter(call: Call, line: Line): void {
-  const kind = PHASES[call.kind];
-  let phase = line.first && line.last;
-  if (phase?.kind !== kind || kind === 'alone') {
-    const added: Phase = { kind, line, count: 0, waiting: [], next: undefined };
-    if (phase === undefined) line.first = added;
-    else phase.next = added;
-    line.last = phase = added;
-  }
-  phase.count += 1;
-  if (call.isWrite) line.writes += 1;
-  call.phases.push(phase);
-  if (phase === line.first) return;
-  call.blockers += 1;
-  phase.waiting.push(call);
+/** A call that a callback makes must not speak for the one that runs the callback. */
+function takeApplied(): boolean {
+  const wasApplied = isApplied;
+  isApplied = false;
+  return wasApplied;
 }
 
-/** The calls that may begin. One that ends at once adds to them, so that a long line needs no deep stack. */
-const ready: [call: Call, failure: unknown][] = [];
-
-function unblock(calls: readonly Call[], failure: unknown): void {
-  const isNested = ready.length > 0;
-  for (const call of calls) if ((call.blockers -= 1) === 0) ready.push([call, failure]);
-  if (isNested) return;
-  for (const [call, before] of ready) call.begin?.(before);
-  ready.length = 0;
+function covers({ from, to }: Span, name: string): boolean {
+  return name >= from && name < to;
 }
 
 export function isOutage(error: unknown): boolean {

@@ -2,29 +2,50 @@
  * The calls of plain values and collections outside a transaction, in the order of their keys. Where each takes a request, those that
  * wait for one key share a commit, so that a busy key is not limited to one call for each round trip.
  */
-import { equalBytes } from '@htkv/state/internal';
 import type { Awaitable, DurabilityOption, ExpiryOptions } from '@htkv/store';
 import { checkRange, expiryOf, isPromise, type CheckedRange } from '@htkv/store/internal';
 
 import type { CallOrder, Keyed } from '../base/call-order.ts';
+import { atRank } from '../base/schema-scope.ts';
 import type { IndexLayout } from '../catalog/layout.ts';
+import type { DocumentWrites } from '../write/document-writes.ts';
 import { expiryIn, NO_EXPIRY, type Change, type Expiry, type Revise } from '../write/transaction-scope.ts';
-import type { DocumentCore } from './document-core.ts';
+import type { Update } from '../write/update-group.ts';
 
 type Durability = DurabilityOption['durability'];
+
+/** What `DocumentCore` does at once. */
+interface UnorderedCalls {
+  readonly layout: IndexLayout;
+  readonly writes: DocumentWrites;
+  delete(
+    key: Uint8Array,
+    options: DurabilityOption,
+    onAbsent: (key: Uint8Array) => unknown,
+  ): Promise<boolean>;
+  update(
+    key: Uint8Array,
+    revise: Revise,
+    expiry: Expiry | undefined,
+    durability: Durability,
+    hasWaited: boolean,
+  ): Promise<unknown>;
+  queued(update: Omit<Update, 'registry'>): Promise<unknown>;
+  beforeClose<Result>(write: Promise<Result>): Promise<Result>;
+}
 
 const READ: Change = (value) => ({ value, result: value });
 const DELETE: Change = (value) => ({ value: undefined, result: value !== undefined });
 
 /** Its writes may throw, and `close()` waits for them. */
 export class OrderedCalls {
-  readonly #core: DocumentCore;
+  readonly #core: UnorderedCalls;
   readonly #layout: IndexLayout;
   readonly #order: CallOrder;
   /** Whether an update has had to wait for its schema. Each would then have a commit of its own, also in a local store. */
   #revisesLater = false;
 
-  constructor(core: DocumentCore) {
+  constructor(core: UnorderedCalls) {
     this.#core = core;
     this.#layout = core.layout;
     this.#order = core.layout.order;
@@ -86,7 +107,7 @@ export class OrderedCalls {
   ): Promise<unknown> {
     const [order, keys] = [this.#order, [{ key }]];
     const revise: Revise = (value) => {
-      const revised = given(value);
+      const revised = order.isIdle ? given(value) : atRank(order.firstRank(key), () => given(value));
       if (!isPromise(revised)) return revised;
       this.#revisesLater = true;
       return order.limit(keys, revised);
@@ -108,32 +129,6 @@ export class OrderedCalls {
 
   write<Result>(documents: Keyed, write: () => Promise<Result>): Promise<Result> {
     return this.#order.run('write', documents, write);
-  }
-
-  /** {@link write} of documents that a schema has yet to return. Meanwhile the call has its place at the `likely` keys. */
-  writeLater<Documents extends Keyed, Result>(
-    likely: Keyed,
-    validating: Promise<Documents>,
-    write: (documents: Documents) => Promise<Result>,
-  ): Promise<Result> {
-    const order = this.#order;
-    const limited = order.limit(likely, validating);
-    let documents: Documents | undefined;
-    const start = (): Promise<Result> => {
-      const found = documents;
-      if (found === undefined) return limited as Promise<never>;
-      if (found.length === likely.length && found.every(({ key }, at) => equalBytes(key, likely[at]!.key)))
-        return write(found);
-      const moved = this.write(found, () => write(found));
-      order.noteApplied();
-      return moved;
-    };
-    return order.run(
-      'write',
-      likely,
-      start,
-      limited.then((valid) => (documents = valid)),
-    );
   }
 
   /** By default, it may delete any key. */

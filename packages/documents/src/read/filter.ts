@@ -18,6 +18,12 @@ export const FILTERED_FIRST = 16;
 /** The greatest size of a filtered read that may be a request. */
 export const FILTERED_MAX = 1_000;
 
+/** The size of a read that is likely to have `wanted` results, if one of `asked` entries has lacked `left`. Undefined if none is. */
+export function sizeAfter(asked: number, wanted: number, left: number): number | undefined {
+  if (Math.max(asked, wanted) >= FILTERED_MAX) return undefined;
+  return Math.min(Math.ceil((2 * asked * wanted) / (wanted - left)), FILTERED_MAX);
+}
+
 /** The filter and the offset of one scan. */
 export class Sieve {
   readonly #filter: Filter;

@@ -30,7 +30,7 @@ import { SeenKeys } from '../base/seen-keys.ts';
 import type { Terms } from '../catalog/definitions.ts';
 import { entryKeysOf, termBytesOf, type Index } from '../catalog/layout.ts';
 import { Decoded, type IndexBatch, type Reader, type Results } from './fetched.ts';
-import { FILTERED_FIRST, FILTERED_MAX, Sieve } from './filter.ts';
+import { FILTERED_FIRST, FILTERED_MAX, Sieve, sizeAfter } from './filter.ts';
 import { AFTER_TERMS, fetchLinks, hasTermsAt } from './index-entries.ts';
 import {
   isCurrent,
@@ -67,7 +67,7 @@ export interface IndexQuery {
   /** It may be outdated. A scan that finds that out replaces it. */
   index: Index;
   /** The entries that a filter is likely to need, once a request has had too few. */
-  needed?: number;
+  needed?: number | undefined;
 }
 
 /** A batch has only arrays for an offset, terms, or documents that have to be told apart. */
@@ -172,8 +172,8 @@ export class IndexScan {
     const [asked, wanted] = [this.#limit, this.#left];
     const batch = await fetchLinks(this.#source.layout, optionsOf(this.#nextRange()));
     await this.#keepFailure(() => this.#ifComplete(batch));
-    if (this.#sieve !== undefined && batch !== undefined && Math.max(asked, wanted) < FILTERED_MAX)
-      this.#shared.needed = Math.min(Math.ceil((2 * asked * wanted) / (wanted - this.#left)), FILTERED_MAX);
+    if (this.#sieve !== undefined && batch !== undefined)
+      this.#shared.needed = sizeAfter(asked, wanted, this.#left) ?? this.#shared.needed;
     return this.#left === 0;
   }
 

@@ -19,7 +19,7 @@ import { keptFrom, markCopies, releaseCopies, startOf, type Copied } from '../ba
 import { limitWith, restAfterOffset, restOf, withPrefix } from '../base/cursor.ts';
 import { readBeforeClose } from '../base/reads.ts';
 import { Decoded, type Fetched, type Reader, type Results } from './fetched.ts';
-import { FILTERED_FIRST, FILTERED_MAX, Sieve, type Filter } from './filter.ts';
+import { FILTERED_FIRST, FILTERED_MAX, Sieve, sizeAfter, type Filter } from './filter.ts';
 import { isTransaction, loopOneState, scanOneState, type KeySource } from './query-source.ts';
 
 export interface Selection {
@@ -44,7 +44,11 @@ export function collectKeys(source: KeySource, selection: Selection, form: Resul
   else if (selection.filter === undefined)
     found = readDurably(backend, () => scanOf(root).all(), pendingKeys(source, selection));
   else if (backend.local() !== undefined) found = inOneState();
-  else found = whenReady(scanOf(root).ifOneRead(), (results) => results ?? inOneState());
+  else
+    found = whenReady(
+      scanOf(root).ifOneRead(() => scanOf(root)),
+      (results) => results ?? inOneState(),
+    );
   return readBeforeClose(root, found);
 }
 
@@ -124,10 +128,16 @@ class KeyScan {
     return this.#mayJump ? this.#jump().then(() => this.#collect()) : this.#collect();
   }
 
-  /** The results of a filter, unless they take a second read. */
-  async ifOneRead(): Promise<Results | undefined> {
-    if (this.#hasMore) await this.#takeAll(await this.#list(FILTERED_MAX).toArray());
-    return this.#hasMore ? undefined : this.#results;
+  /** The results of a filter, if one read has them. A second scan asks for more, since a held state takes several requests. */
+  async ifOneRead(
+    second: (() => KeyScan) | undefined,
+    size = this.#nextSize(FILTERED_MAX),
+  ): Promise<Results | undefined> {
+    const wanted = this.#left;
+    if (this.#hasMore) await this.#takeAll(await this.#list(FILTERED_MAX, size).toArray());
+    if (!this.#hasMore) return this.#results;
+    const larger = sizeAfter(size, wanted, this.#left);
+    return larger === undefined ? undefined : second?.().ifOneRead(undefined, larger);
   }
 
   async *iterate<Item>(checked: Promise<void> | undefined): AsyncGenerator<Item, void, undefined> {

@@ -6,7 +6,7 @@ import type { Awaitable } from '@htkv/store';
 import { isPromise, whenReady } from '@htkv/store/internal';
 
 import { rejectedWith } from '../base/rejected-with.ts';
-import { inSchemaScope, withoutSchemaScope } from '../base/schema-scope.ts';
+import { atRank, inSchemaScope, presentRank, withoutSchemaScope } from '../base/schema-scope.ts';
 import { copyOf } from '../encodings/structured.ts';
 import { runOfZod3 } from './zod3-schema.ts';
 import { runOfZod } from './zod4-schema.ts';
@@ -62,8 +62,9 @@ export function validatorOf(schema: Schema<unknown, unknown> | undefined): Valid
     if (!isPromise(first)) return outputOf(first);
     isAsynchronous = true;
     const copy = copyOf(document);
+    const rank = presentRank();
     const unlessChanged = (output: () => unknown): unknown =>
-      isDeepStrictEqual(copyOf(document), copy) ? copyOf(output()) : outputFor(copy);
+      isDeepStrictEqual(copyOf(document), copy) ? copyOf(output()) : atRank(rank, () => outputFor(copy));
     const ended = Promise.resolve(first);
     return ended.then(
       (result) => unlessChanged(() => outputOf(result)),

@@ -38,7 +38,7 @@ function enqueue({ registry, key, revise, expiry, durability, isRead }: Update):
   let queues = queuesOfStores.get(layout.root);
   if (queues === undefined) queuesOfStores.set(layout.root, (queues = new Map()));
   // A schema or the holder of a reservation has its own queue, because the updates in any other may be waiting for it.
-  const name = `${awaitedCallers()}/${keyText(layout.documentKey(key))}`;
+  const name = `${awaitedCallers()?.name ?? ''}/${keyText(layout.documentKey(key))}`;
   const known = queues.get(name);
   const queue = known ?? newQueue(layout.backend.timeoutMs());
   const waiting: WaitingUpdate = {

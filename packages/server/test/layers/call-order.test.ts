@@ -5,6 +5,8 @@ import { open, type Database } from '@htkv/open';
 import { errorCode } from '@htkv/store';
 import { realTime } from '@htkv/store/internal';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { randomOf } from '@htkv/development/damage';
+import { forSeeds } from '@htkv/development/trials';
 
 import { handlesAt, LOCATIONS } from '../locations.ts';
 import { served } from '../served.ts';
@@ -41,6 +43,55 @@ describe.for(LOCATIONS)('in %s', (location) => {
     ];
     expect((await Promise.all(calls)).at(-1)).toEqual({ id: 'ada', visits: 1 });
     expect(seen.slice(0, 2)).toEqual([false, true]);
+  });
+
+  test('the calls of a schema follow the earlier calls of the program, and each other', async () => {
+    const [db] = await handlesAt(location);
+    const seen: Record<string, unknown> = {};
+    const users = await usersOf(db, async ({ id, visits }) => {
+      for (let turn = 0; turn < (visits ?? 0); turn += 1) await setImmediate();
+      if (id === 'bob') seen[id] = await Promise.all([users.has('ada'), db.has('gone')]);
+      if (id !== 'eve') return;
+      const calls = [db.update('x', () => 1), db.get('x'), db.clear(), db.put('x', 2), db.get('x')];
+      seen[id] = await Promise.all(calls);
+    });
+    await db.put('gone', 1);
+    await Promise.all([users.put({ id: 'ada', visits: 5 }), db.delete('gone'), users.put({ id: 'bob' })]);
+    await users.put({ id: 'eve' });
+    expect(seen).toEqual({ bob: [true, false], eve: [1, 1, 1, undefined, 2] });
+  });
+
+  test('schemas that read the documents of each other wait for no later call', async () => {
+    const [db] = await handlesAt(location);
+    await forSeeds('schemas that read', 3, async (seed) => {
+      const random = randomOf(seed);
+      const anyId = (): string => random.pick(['a', 'b', 'c']);
+      const users = await usersOf(db, async () => {
+        if (random.below(2) === 0) await setImmediate();
+        await users.getMany([anyId(), anyId()]);
+      });
+      await users.putMany(['a', 'b', 'c'].map((id) => ({ id, visits: 0 })));
+      const expected: Record<string, number> = { a: 0, b: 0, c: 0 };
+      const calls = Array.from({ length: 40 }, async () => {
+        const [id, kind] = [anyId(), random.below(5)];
+        if (kind === 0) return users.clear({ filter: () => false });
+        const user = { id, visits: (expected[id]! += 1) };
+        if (kind > 2) return users.update(id, ({ visits }) => ({ id, visits: visits! + 1 }));
+        const written = kind === 1 ? users.put(user) : users.putMany([user]);
+        // The schema then runs again, later than the call.
+        user.visits = -1;
+        return written;
+      });
+      await Promise.all(calls);
+      expect((await users.values().toArray()).map(({ visits }) => visits)).toEqual(Object.values(expected));
+    });
+  });
+
+  test('a clear follows a write whose key the schema has yet to return', async () => {
+    const [db] = await handlesAt(location);
+    const users = await usersOf(db, () => setImmediate());
+    const calls = [users.put({ id: 'Ada' }), users.clear({ gte: 'a' }), users.put({ id: 'Bob' })];
+    expect([await Promise.all(calls), await users.keys().toArray()]).toEqual([['ada', 1, 'bob'], ['bob']]);
   });
 
   test('a schema that changes the key delays no call for good', async () => {

@@ -103,9 +103,15 @@ describe.each(LOCATIONS)('in %s', (location) => {
     const [db] = await handlesAt(location);
     const [words, long] = [await db.collection('words'), 'x'.repeat(70_000)];
     const results = await db.transaction((tx) =>
-      Promise.allSettled([tx.delete('\ud800'), tx.update(long, () => 1), words.in(tx).delete(long)]),
+      Promise.allSettled([
+        tx.delete('\ud800'),
+        tx.update(long, () => 1),
+        words.in(tx).delete(long),
+        tx.put(long, 1),
+        tx.put('key', () => 1),
+      ]),
     );
-    expect(results.map(({ status }) => status)).toEqual(['rejected', 'rejected', 'rejected']);
+    expect(results.map(({ status }) => status)).toEqual(Array(5).fill('rejected'));
   });
 
   test('a callback that fails for want of its own outside write runs again', async () => {

@@ -173,3 +173,38 @@ test.each<[prefix: string, deleteOthers: boolean, deleted: number[] | 'refused']
     expect(outcome).toEqual(deleted === 'refused' ? ['BACKUP_PARTIAL_RANGE', sequence] : deleted);
   },
 );
+
+test.each<[string, string, string]>([
+  ['the store', '', 'shop/'],
+  ['the store, for a part of them', '', 'shop/auth/user/'],
+  ['a view above them', 'sh', ''],
+  ['their view', 'shop/', ''],
+  ['a view among them', 'shop/auth/', ''],
+])('the users of a view stay as they are in a restore into %s', async (_, scope, prefix) => {
+  for (const [before, after] of [
+    [
+      ['secret', 'user/usr-old', 'apikey/key-old'],
+      ['secret', 'user/usr-new'],
+    ],
+    [['secret', 'user/usr-old'], []],
+    [[], ['secret', 'user/usr-new']],
+  ] as const) {
+    await using shop = new Shop();
+    const records = prefixed(shop.engine, 'shop/auth/');
+    await records.putMany(before.map((key) => [key, 'before']));
+    await shop.backUp();
+    await records.clear();
+    await records.putMany(after.map((key) => [key, 'after']));
+    const options = { from: shop.objects, prefix, deleteOthers: true };
+    const target = scope === '' ? shop.engine : prefixed(shop.engine, Buffer.from(scope));
+    expect(await restorePrefix(target, options)).toMatchObject({ written: 0, deleted: 0 });
+  }
+});
+
+test.each(['', 'oauth/'])('keys that only look like records are restored into the view %j', async (scope) => {
+  await using shop = new Shop();
+  await shop.engine.putMany(['oauth/secret', 'oauth/attempts/1'].map((key) => [key, '']));
+  await shop.backUp();
+  const report = await restorePrefix(prefixed(shop.engine, scope), { from: shop.objects, prefix: '' });
+  expect(report.written).toBe(2);
+});

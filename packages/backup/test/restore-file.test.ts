@@ -30,3 +30,13 @@ test('a file is restored completely or not at all', async () => {
   await expect(restoreFile(options)).rejects.toMatchObject({ code: 'BACKUP_DAMAGED' });
   expect(existsSync(options.dataDir)).toBe(false);
 });
+
+test('the users and API keys of views are counted', async () => {
+  await using trial = new Trial();
+  const engine = trial.open();
+  const records = ['secret', 'user/usr-1', 'user/usr-2', 'apikey/key-1'].map((name) => `shop/auth/${name}`);
+  await engine.putMany([...records, 'own/auth/user/usr-1'].map((key) => [key, '']));
+  const file = join(freshDirectory(), 'kv.backup');
+  await engine.backup(file);
+  expect(await restoreFile({ file, dataDir: freshDirectory() })).toMatchObject({ users: 2, apiKeys: 1 });
+});

@@ -10,6 +10,7 @@ import { AUTH_KEYS } from '@htkv/store/internal';
 
 import { checkSignal } from '../base/check-options.ts';
 import { fillTarget } from '../base/restore-target.ts';
+import { AccessRecords } from '../restore/access-records.ts';
 import { beginHistoryOfFile } from '../restore/own-history.ts';
 import {
   beginsSnapshot,
@@ -121,7 +122,7 @@ async function restoreStore(
       await beginHistoryOfFile(engine, position?.takenAt ?? 0, contents.skipped === undefined);
       if (contents.skipped !== undefined) notes.push(...(await repairAfterLoss(engine, contents.skipped)));
       if (holdsSavedNamespaces(engine)) notes.push(SAVED_NAMESPACES);
-      countAccess(engine, access);
+      await countAccess(engine, access);
       return contents;
     });
   } catch (cause) {
@@ -156,7 +157,7 @@ async function restoreEntries(
       await onBytes(done, backup.entries);
     }
     await beginHistoryOfFile(engine, 0, false);
-    countAccess(engine, access);
+    await countAccess(engine, access);
     await engine.flush();
     // The digest is valid, so the file was written with a wrong number of entries.
     if (done !== backup.entries) throw storeDamaged(1);
@@ -164,11 +165,10 @@ async function restoreEntries(
   });
 }
 
-function countAccess(engine: SingleNodeEngine, access: Run['access']): void {
-  // Counting builds the ordered index, which a store without users is spared.
-  if (!engine.has(AUTH_KEYS.secret)) return;
-  access.users += engine.count({ prefix: AUTH_KEYS.users });
-  access.apiKeys += engine.count({ prefix: AUTH_KEYS.apiKeys });
+async function countAccess(engine: SingleNodeEngine, access: Run['access']): Promise<void> {
+  const records = await AccessRecords.of(engine);
+  access.users += records.count(AUTH_KEYS.users);
+  access.apiKeys += records.count(AUTH_KEYS.apiKeys);
 }
 
 function logSizeFor(bytes: number): number | undefined {

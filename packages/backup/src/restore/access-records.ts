@@ -3,9 +3,10 @@ import { Buffer } from 'node:buffer';
 import type { SingleNodeEngine } from '@htkv/engine';
 import { applyShipped, systemKeysOf, type KeySpace } from '@htkv/engine/internal';
 import { CodedError, type Entry, type Mutation, type Tombstone } from '@htkv/state';
-import { AUTH_FOLDERS, AUTH_KEY_RANGES, AUTH_KEYS, NAMESPACE_KEYS, Slices } from '@htkv/store/internal';
+import { AUTH_FOLDERS, AUTH_KEYS, NAMESPACE_KEYS, Slices } from '@htkv/store/internal';
 
 import { backupFailure } from '../base/failure.ts';
+import { latin1Of, prefixesOf } from './user-views.ts';
 
 const WRITES_PER_STEP = 500;
 /** The record whose change revokes all API keys of a user. */
@@ -13,8 +14,7 @@ const EPOCH = new RegExp(`^${AUTH_FOLDERS.apiKeyByUser}[^/]+$`);
 
 /** Keys are held as Latin-1 text, which keeps their bytes and their order, after a letter for their key space. */
 const [OWN, SYSTEM] = ['o', 's'];
-const textOf = (key: Uint8Array, isSystem: boolean): string =>
-  (isSystem ? SYSTEM : OWN) + Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1');
+const textOf = (key: Uint8Array, isSystem: boolean): string => (isSystem ? SYSTEM : OWN) + latin1Of(key);
 const bytesOf = (key: string): Uint8Array => Buffer.from(key.slice(1), 'latin1');
 
 export class AccessRecords {
@@ -41,6 +41,13 @@ export class AccessRecords {
   /** Whether the restored or the later state has had users. Otherwise their keys belong to the application. */
   get hasUsers(): boolean {
     return this.#views().size > 0;
+  }
+
+  /** The number of restored records whose names begin with `start`, in all views. */
+  count(start: string): number {
+    const views = this.#views();
+    return [...this.#restored.keys()].filter((key) => isIn(views, key, (name) => name.startsWith(start)))
+      .length;
   }
 
   /** For the records of another later state. */
@@ -152,14 +159,6 @@ function targetOf(key: string): Pick<Change, 'key' | 'system'> {
   return { key: bytesOf(key), ...(key[0] === SYSTEM && { system: true }) };
 }
 
-/** The prefixes under which `key` would be a record. */
-function prefixesOf(key: string): string[] {
-  const prefixes: string[] = [];
-  for (let at = key.indexOf(AUTH_KEYS.prefix); at !== -1; at = key.indexOf(AUTH_KEYS.prefix, at + 1))
-    if (isRecord(key.slice(at))) prefixes.push(key.slice(0, at));
-  return prefixes;
-}
-
 /** Whether `key` is a record of one of `views`, and its name there passes `test`. */
 function isIn(views: ReadonlySet<string>, key: string, test?: (name: string) => boolean): boolean {
   return prefixesOf(key).some((prefix) => views.has(prefix) && (test?.(key.slice(prefix.length)) ?? true));
@@ -168,10 +167,6 @@ function isIn(views: ReadonlySet<string>, key: string, test?: (name: string) => 
 /** A system key begins with the length of its name. */
 function isInNamespace(key: string): boolean {
   return key[0] === SYSTEM && key.startsWith(NAMESPACE_KEYS.system, 2);
-}
-
-function isRecord(key: string): boolean {
-  return AUTH_KEY_RANGES.some(({ gte, lt }) => key >= gte && key < lt);
 }
 
 function isCredential(key: string): boolean {

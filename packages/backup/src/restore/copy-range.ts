@@ -1,10 +1,10 @@
 /** Copies one range of a restored state into a store that is in use. */
-import { Buffer } from 'node:buffer';
 import type { KvStore, SingleInput } from '@htkv/engine';
-import { firstForm, joinBytes } from '@htkv/state/internal';
-import { AUTH_KEY_RANGES, clockOf, MEDIA_TYPE_KEYS, unheld } from '@htkv/store/internal';
+import { firstForm } from '@htkv/state/internal';
+import { clockOf, MEDIA_TYPE_KEYS, unheld } from '@htkv/store/internal';
 
 import { scopeOf } from './scope.ts';
+import { isRecord, latin1Of, recordsOfViews } from './user-views.ts';
 import { replacedFolders } from './whole-folders.ts';
 
 export interface CopiedEntry {
@@ -25,7 +25,6 @@ export interface CopyOptions {
 
 const ENTRIES_PER_COMMIT = 500;
 const BYTES_PER_COMMIT = 1024 * 1024;
-const AUTH_RANGES = AUTH_KEY_RANGES.map(({ gte, lt }) => [Buffer.from(gte), Buffer.from(lt)] as const);
 
 /**
  * Writes the entries of a range of `source` that have not expired by the time of `target`. Records of users and API keys are
@@ -38,7 +37,7 @@ export async function copyRange(
 ): Promise<{ readonly written: number; readonly deleted: number }> {
   const { prefix, deleteOthers = false, signal, put = (group) => putEntries(target, group) } = options;
   const now = clockOf(target);
-  const isOfAuth = authKeysOf(target);
+  const isOfAuth = authKeysOf(source, target);
   const types = source.system(MEDIA_TYPE_KEYS.system);
   const isLive = (entry: { readonly expiresAt?: number | undefined } | undefined): boolean =>
     entry !== undefined && (entry.expiresAt ?? Infinity) > now();
@@ -46,7 +45,7 @@ export async function copyRange(
   const isReplaced = await replacedFolders(source, target, { prefix, deleteOthers, isRestored });
   async function* entries(): AsyncGenerator<CopiedEntry> {
     for await (const [key, entry] of source.fullEntries({ prefix })) {
-      if (!isLive(entry) || isOfAuth(key)) continue;
+      if (!isLive(entry) || (await isOfAuth(key))) continue;
       const type = key.length > MEDIA_TYPE_KEYS.keyBytesMax ? undefined : await types.getEntry(key);
       const bytes =
         type?.version === entry.version + 1 ? firstForm(type.value, 'the media type of a value') : undefined;
@@ -61,7 +60,7 @@ export async function copyRange(
   async function* others(): AsyncGenerator<{ readonly type: 'delete'; readonly key: Uint8Array }> {
     if (!deleteOthers && isReplaced === undefined) return;
     for await (const key of unheld(target.keys({ prefix }))) {
-      if (isReplaced?.(key) === false || isOfAuth(key)) continue;
+      if (isReplaced?.(key) === false || (await isOfAuth(key))) continue;
       if (!(await isRestored(key))) yield { type: 'delete', key };
     }
   }
@@ -72,18 +71,18 @@ export async function copyRange(
   return { written, deleted };
 }
 
-/** Recognises the records of users and API keys of `target`, and of each store of which it is a view. */
-function authKeysOf(target: KvStore): (key: Uint8Array) => boolean {
-  const prefixes: Uint8Array[] = [new Uint8Array()];
+/** Recognises the records of `target` and of each store of which it is a view, and those of views with users in either state. */
+function authKeysOf(source: KvStore, target: KvStore): (key: Uint8Array) => Promise<boolean> {
+  const prefixes = [''];
   for (const step of scopeOf(target).toReversed()) {
-    if (step.kind === 'prefix') prefixes.push(joinBytes(step.bytes, prefixes.at(-1)!));
+    if (step.kind === 'prefix') prefixes.push(latin1Of(step.bytes) + prefixes.at(-1)!);
     else if (step.kind !== 'tier') break;
   }
-  return (key) => prefixes.some((prefix) => isAuthKey(joinBytes(prefix, key)));
-}
-
-function isAuthKey(key: Uint8Array): boolean {
-  return AUTH_RANGES.some(([gte, lt]) => gte.compare(key) <= 0 && lt.compare(key) > 0);
+  const [wasRecord, isRecordNow] = [recordsOfViews(source), recordsOfViews(target)];
+  return async (bytes) => {
+    const key = latin1Of(bytes);
+    return prefixes.some((prefix) => isRecord(prefix + key)) || (await wasRecord(key)) || isRecordNow(key);
+  };
 }
 
 /** The record of a media type counts if it has the version after that of its value, so it follows that directly. */

@@ -4,6 +4,7 @@ import type { KvStore } from '@htkv/engine';
 import { managedFolderOf, PLAIN_VALUES_FOLDER, unheld } from '@htkv/store/internal';
 
 import { backupFailure } from '../base/failure.ts';
+import { latin1Of } from './user-views.ts';
 
 /** What may be the folder of a collection or queue: at the top level, or in a prefixed view. */
 const FOLDER = /(?<![A-Za-z\d])(?:collections|queues)\/[^/]*\//;
@@ -64,7 +65,7 @@ async function requireOutsideFolders(stores: readonly KvStore[], prefix: Uint8Ar
 
 /** Plain values have no indexes, so they can be restored one by one. */
 function folderOf(key: Uint8Array): Folder | undefined {
-  const text = Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1');
+  const text = latin1Of(key);
   const match = FOLDER.exec(text);
   if (match === null || match[0] === PLAIN_VALUES_FOLDER) return undefined;
   return {

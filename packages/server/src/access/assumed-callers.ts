@@ -71,6 +71,17 @@ export class AssumedCallers {
     return true;
   }
 
+  /** Whether the conditions of an assumed caller hold after a barrier. Rejects with `CLUSTER_UNAVAILABLE`. */
+  async isStillValid(exchange: Exchange): Promise<boolean> {
+    const assumed = exchange.assumed!;
+    if (assumed.length === 0) return true;
+    // If the barrier fails, the request does not wait for a second one.
+    exchange.assumed = undefined;
+    await this.#cluster.reach();
+    exchange.assumed = assumed;
+    return this.#holds(assumed);
+  }
+
   /** Identifies an assumed caller again, after a barrier. */
   confirm(request: GuardedRequest): Promise<void> | undefined {
     return request.exchange.assumed && this.#identifyAfterBarrier(request);

@@ -47,13 +47,17 @@ export class AsyncWrites {
     if (exchange.assumed === undefined || !RESPOND_ASYNC.test(String(headers['prefer'] ?? '')))
       return write();
     const bytes = declaredBytes(request) ?? Infinity;
-    const hasCapacity = this.#writes < WRITES_MAX && this.#bytes + bytes <= BYTES_MAX;
     // A second try would overtake later writes, so only a change of the API key may fail the commit.
-    return hasCapacity &&
-      !NEED_RESULT.some((name) => name in headers) &&
-      this.#callers!.assumeForGood(exchange)
-      ? this.#enqueue(request, reply, write, bytes)
-      : write();
+    if (
+      !this.#fits(bytes) ||
+      NEED_RESULT.some((name) => name in headers) ||
+      !this.#callers!.assumeForGood(exchange)
+    )
+      return write();
+    // 202 precedes the commit that checks the caller. The commit of a caller that has changed fails, and gets its refusal.
+    return this.#callers!.isStillValid(exchange).then((isValid) =>
+      isValid && this.#fits(bytes) ? this.#enqueue(request, reply, write, bytes) : write(),
+    );
   }
 
   /** Resolves when the replica has every write that was acknowledged before the call, or was queued here. */
@@ -64,6 +68,10 @@ export class AsyncWrites {
 
   async flush(): Promise<void> {
     await this.#settled;
+  }
+
+  #fits(bytes: number): boolean {
+    return this.#writes < WRITES_MAX && this.#bytes + bytes <= BYTES_MAX;
   }
 
   async #enqueue(

@@ -1,6 +1,7 @@
 /** Proves, at a node whose commits are held up, which writes get 202, that they keep their order, and that none is dropped. */
 import type { AuthService } from '@htkv/auth';
 import { until } from '@htkv/development/real-time';
+import { CodedError } from '@htkv/engine';
 import { expect, test, vi } from 'vitest';
 
 import { keyAt, servedPair } from './served-cluster.ts';
@@ -106,4 +107,22 @@ test('a node that stops first writes what it has accepted', async () => {
   release();
   await stopped;
   expect(await b.cluster.has('k')).toBe(true);
+});
+
+test('a node that lags does not accept a write with a revoked token', async () => {
+  const { a, b } = await servedPair();
+  vi.spyOn(a.cluster, 'silenceMs', 'get').mockReturnValue(0);
+  const { keyId, headers } = await keyAt(b, 'write');
+  await a.send('GET /values/k', undefined, headers);
+  await a.auth.settled();
+  const put = async (): Promise<number> =>
+    (await a.send('PUT /values/k', 'v', { ...headers, ...ASYNC })).status;
+  const reach = a.cluster.reach.bind(a.cluster);
+  const barrier = vi.spyOn(a.cluster, 'reach');
+  barrier.mockRejectedValueOnce(new CodedError('CLUSTER_UNAVAILABLE', 'cut off'));
+  expect(await put()).toBe(503);
+  // The revocation reaches the replica only with the barrier.
+  barrier.mockImplementationOnce(() => b.auth.revokeApiKey(keyId).then(() => reach()));
+  expect(await put()).toBe(401);
+  expect(await b.cluster.has('k')).toBe(false);
 });

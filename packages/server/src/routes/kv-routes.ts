@@ -49,6 +49,12 @@ const DeletedResponse = Type.Object(
 const tags = ['TieredKV'];
 const conditionalRead = { tags, heeds: ['If-Match', 'If-None-Match'], sends: ['ETag'] } as const;
 
+/** TieredKV ignores parameters, but ignoring this one would give the value of another time. */
+async function refuseSnapshot({ query }: { readonly query: unknown }): Promise<void> {
+  if ('snapshot' in (query as object))
+    throw invalidRequest('this route does not support the parameter snapshot; use /read or /entries');
+}
+
 export function addKvRoutes(server: HttpServer, { dataFor, tiers, clock, asyncWrites }: ServerContext): void {
   server.route({
     method: 'GET',
@@ -60,6 +66,7 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers, clock, asyncWr
       response: { 200: ValueResponse, 304: NoBody, '4xx': FailureSchema },
     },
     exposeHeadRoute: false,
+    preHandler: refuseSnapshot,
     handler: async (request, reply) => {
       const bytes = keyOf(request);
       const key = textOfBytes(bytes, 'utf8');
@@ -89,6 +96,7 @@ export function addKvRoutes(server: HttpServer, { dataFor, tiers, clock, asyncWr
       ...conditionalRead,
       response: { 200: NoBody, 304: NoBody, '4xx': NoBody },
     },
+    preHandler: refuseSnapshot,
     handler: async (request, reply) => {
       const version = await dataFor(request).version(keyOf(request));
       const verdict = evaluateRead(request.headers, version);

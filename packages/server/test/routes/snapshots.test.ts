@@ -294,3 +294,13 @@ test("a program's own store is read as it is, and refuses links", async () => {
   expect(links).toMatchObject({ status: 400, json: { code: 'SERVER_NOT_SUPPORTED' } });
   expect(links.headers.get('htkv-features')).not.toContain('link-key');
 });
+
+test('/kv refuses a snapshot instead of returning the present value', async () => {
+  await using server = await servedWithKeys();
+  await server.engine.put('a', '1');
+  const id = await take(server.admin);
+  for (const method of ['GET', 'HEAD']) {
+    expect((await server.admin.send(`${method} /kv/a?snapshot=${id}`)).status).toBe(400);
+    expect((await server.admin.send(`${method} /kv/a?other=1`)).status).toBe(200);
+  }
+});

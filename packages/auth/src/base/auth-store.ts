@@ -67,7 +67,9 @@ export function authStoreOf(store: AuthStore | ReplicatedAuthStore): AuthStore {
   }
   const { supports } = store as { readonly supports?: { readonly synchronous?: boolean } };
   if (supports?.synchronous !== false) return store;
-  throw wrongType('the store must support synchronous reads; pass an engine or a ClusterStore');
+  throw wrongType(
+    'the store must support synchronous reads; pass an engine, a view of an engine, or a whole ClusterStore',
+  );
 }
 
 function isReplicated(store: AuthStore | ReplicatedAuthStore): store is ReplicatedAuthStore {

@@ -332,8 +332,8 @@ async function writeAll(
       const target = openTarget();
       const mayAdd = isWithin(range, COUNTER_KEY) || options.begun?.lastKey !== undefined;
       const entries = cut === undefined ? found : withOrdinals(found, cut, options.begun?.lastMember);
-      const isBegun = options.begun?.lacksEnd;
-      for await (const entry of withEnd(withCounter(entries, counter, mayAdd), { isBegun })) {
+      const unended = options.begun?.unended;
+      for await (const entry of withEnd(withCounter(entries, counter, mayAdd), { unended })) {
         if (signal.aborted) break;
         if (written > 0 && encoder.between !== undefined) await target.write(encoder.between);
         await target.write(encoder.encode(entry));
@@ -350,7 +350,9 @@ async function writeAll(
       const total = range.prefix === undefined ? knownSize(store) : undefined;
       const counter = encoder.lacksVersions === true || places ? 0 : await counterAt(location, store, range);
       isCounterUnknown = counter === undefined;
-      const missing = counter !== undefined && counter > (begun?.counter ?? 0) ? counter : 0;
+      // An import refuses an empty file, so a format without an end of its own always has the counter.
+      const carried = Math.max(counter ?? 0, encoder.end === undefined && !places ? 1 : 0);
+      const missing = carried > (begun?.counter ?? 0) ? carried : 0;
       // Without ordinals, an import rebuilds the indexes, which may have lost entries.
       const cut = skipDamaged
         ? undefined

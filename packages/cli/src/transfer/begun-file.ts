@@ -20,8 +20,8 @@ export interface BegunFile {
   readonly lastMember?: TransferEntry | undefined;
   /** The highest version that the file knows of. */
   readonly counter: number;
-  /** Whether it has the first entry of an export, but not the last. */
-  readonly lacksEnd?: boolean;
+  /** How many entries it has of an export whose last entry it lacks. */
+  readonly unended?: number;
   /** The last entries. */
   readonly last: readonly TransferEntry[];
 }
@@ -50,10 +50,11 @@ export async function readBegunFile(
 ): Promise<BegunFile> {
   let begun: BegunFile = { entries: 0, bytes: 0, lastKey: undefined, counter: 0, last: [] };
   const last: TransferEntry[] = [];
-  let lacksEnd = false;
+  let unended = 0;
   try {
     for await (const { entry, end } of read(createReadStream(path))) {
-      if (entry.endOfExport !== undefined) lacksEnd = !entry.endOfExport;
+      if (entry.endOfExport !== undefined) unended = entry.endOfExport === false ? 1 : 0;
+      else if (unended > 0) unended += 1;
       const { lastKey, entries } = begun;
       const counter = Math.max(begun.counter, counterIn(entry));
       if (entry.isLeftOut === true) {
@@ -85,5 +86,5 @@ export async function readBegunFile(
     if (error instanceof CodedError) throw error;
     if (errorCode(error) !== 'ENOENT') throw inputFailure(`cannot read ${path}`, error);
   }
-  return { ...begun, lacksEnd };
+  return { ...begun, unended };
 }

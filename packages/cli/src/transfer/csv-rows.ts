@@ -24,9 +24,9 @@ export class CsvEncoder {
   encode(entry: TransferEntry): string {
     const header = this.#hasRows ? '' : `${HEADER},endOfExport\r\n`;
     // An only entry has no mark.
-    const isLast = entry.endOfExport ?? !this.#hasRows;
+    const total = entry.endOfExport ?? (!this.#hasRows && 1);
     this.#hasRows = true;
-    return `${header}${cellsOf(entry)},${isLast ? 'true' : ''}\r\n`;
+    return `${header}${cellsOf(entry)},${total === false ? '' : total}\r\n`;
   }
 }
 

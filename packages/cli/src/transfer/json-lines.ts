@@ -25,7 +25,7 @@ const TEXT_STARTS = ['{"key":"', ',"value":"', ',"encoding":"'];
 const ENDS = ['', ',"expiresAt":0'].flatMap((expiry) =>
   ['', ',"versionCounter":0'].flatMap((counter) =>
     ['', ',"ordinal":0', ',"ordinal":0,"total":0'].flatMap((position) =>
-      ['', ',"endOfExport":false', ',"endOfExport":true'].map(
+      ['', ',"endOfExport":false', ',"endOfExport":0'].map(
         (end) => `,"version":0,"timestamp":0${expiry}${counter}${position}${end}}`,
       ),
     ),

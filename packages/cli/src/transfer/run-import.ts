@@ -63,7 +63,7 @@ export const runImport: Run = async (context, request, notes, signal) => {
   const { location, path, resume, existing, keepsVersions } = request;
   const state: ImportState = resume === undefined ? { entries: request.skip } : readResumeFile(resume);
   const source = await openImportSource(path, context.io.stdin, { ...request, notes, signal });
-  const entries = await begun(noted(source.entries, request, notes));
+  const entries = await begun(noted(source.entries, request, notes), signal);
   const progress = progressOf(context);
   const digest = resume === undefined ? undefined : new EntryDigest();
   const skip = state.entries;
@@ -91,6 +91,7 @@ export const runImport: Run = async (context, request, notes, signal) => {
             throw usage(
               `${resume} belongs to an import of a different file; pass a new file name to --resume`,
             );
+          requireSkipped(skip, skipped);
         },
         onDurable: async (durable) => {
           done = durable;
@@ -119,7 +120,7 @@ export const runImport: Run = async (context, request, notes, signal) => {
     };
   } finally {
     await progress.end();
-    if (!isDone && done > 0) {
+    if (!isDone && done > request.skip) {
       if (folders.begun.length > 0)
         await say(context, `until the import is complete, do not use ${folders.begun.join(', ')}`);
       await say(
@@ -129,6 +130,13 @@ export const runImport: Run = async (context, request, notes, signal) => {
     }
   }
 };
+
+function requireSkipped(skip: number, read: number): void {
+  if (read < skip)
+    throw usage(
+      `--skip is ${skip}, but the input has only ${counted(read, 'entries')}; check the file and the number`,
+    );
+}
 
 /** Reads everything, and creates and changes nothing. */
 export const dryRun: Run = async (context, request, notes, signal) => {
@@ -183,7 +191,10 @@ async function countEntries(
       for (const isThere of (await store?.hasMany(keys)) ?? []) if (isThere) existing += 1;
       await progress.at(source.doneBytes(), source.totalBytes, counted(read, 'entries read'));
     }
-    if (!signal.aborted) folders.requireAllOrdinals();
+    if (!signal.aborted) {
+      requireSkipped(request.skip, read);
+      folders.requireAllOrdinals();
+    }
     const skipped = Math.min(request.skip, read);
     return { entries, expired, skipped, stale: 0, existing, needsNote: folders.needsNote };
   } finally {
@@ -215,9 +226,10 @@ async function* noted(
 /** Reads the first entries, so that a file that has none to give creates no store. */
 async function begun(
   source: AsyncGenerator<readonly TransferEntry[], void, undefined>,
+  signal: AbortSignal,
 ): Promise<AsyncIterable<readonly TransferEntry[]>> {
   let first = await source.next();
-  while (first.done !== true && first.value.length === 0) first = await source.next();
+  while (first.done !== true && first.value.length === 0 && !signal.aborted) first = await source.next();
   return (async function* all() {
     if (first.done !== true) yield first.value;
     yield* source;

@@ -29,11 +29,11 @@ async function newSource(): Promise<string> {
   return dataDir;
 }
 
-/** Without the marks that would refuse a missing last line first. */
+/** Without the marks that would refuse a missing line first. */
 async function exported(dataDir: string, ...words: string[]): Promise<string[]> {
   const { stdout } = await run(dataDir, ['export', ...words]);
   return stdout
-    .replaceAll(/,"endOfExport":\w+/g, '')
+    .replaceAll(/,"endOfExport":\w+|,(?:endOfExport|\d*)(?=\r)/g, '')
     .trimEnd()
     .split('\n');
 }

@@ -1,4 +1,4 @@
-/** Proves that an import refuses an export that is cut anywhere after its first line, in every format. */
+/** Proves that an import refuses an export that is cut anywhere, in every format. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -42,10 +42,9 @@ test.for(['jsonl', 'json', 'csv', 'cbor'])('%s is refused wherever it is cut', a
     expect([whole.code, JSON.parse(whole.stdout)]).toMatchObject([0, { entries: keys.length }]);
     if (keys.length === 0) continue;
     expect(whole.stderr).toBe('');
-    // A part of a header is no export yet, and the end of the last line has no data.
-    const first = format === 'csv' ? file.indexOf('\r') : 1;
-    const last = format === 'csv' ? file.lastIndexOf('true') : file.length - (format === 'cbor' ? 1 : 2);
-    for (let bytes = first; bytes <= last; bytes += 1)
+    // The end of the last line has no data.
+    const last = format === 'csv' ? file.lastIndexOf(',') + 1 : file.length - (format === 'cbor' ? 1 : 2);
+    for (let bytes = 0; bytes <= last; bytes += 1)
       expect((await dryRun(file.subarray(0, bytes))).code, `${bytes} bytes`).toBe(1);
   }
 });
@@ -110,3 +109,65 @@ test.for([
     expect(engine.size).toBe(2);
   },
 );
+
+test.for(['jsonl', 'csv'])('%s is refused without its beginning or its middle', async (format) => {
+  const lines = linesOf(await exportOf(await storeWith(['a', 'b', 'c', 'd']), format));
+  for (const lost of [-4, -3, -2]) {
+    const input = lines.toSpliced(lost, 1).join('');
+    expect(await dryRun(input)).toMatchObject(TRUNCATED);
+    expect(await dryRun(input, '--allow-loss')).toMatchObject({ code: 0 });
+  }
+});
+
+test('a resumed export counts the entries of all its runs', async () => {
+  const [dataDir, file] = [await storeWith(['a', 'b', 'c', 'd']), join(freshDirectory(), 'export')];
+  const whole = await exportOf(dataDir, 'jsonl');
+  writeFileSync(file, linesOf(whole).slice(0, 2).join(''));
+  await runCommand(['export', '-d', dataDir, '-o', file, '--resume']);
+  expect(readFileSync(file, 'utf8')).toBe(whole.toString());
+});
+
+test('an input without entries is refused unless it shows that it is whole', async () => {
+  for (const input of ['', '\n', '\u001F', 'key,value']) {
+    expect(await dryRun(input)).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/no entries.*--allow-loss/) as string,
+    });
+    expect(await dryRun(input, '--allow-loss')).toMatchObject({ code: 0 });
+  }
+  for (const input of ['[]', '{}', 'key,value\n']) expect(await dryRun(input)).toMatchObject({ code: 0 });
+});
+
+test('POST /import refuses an empty body, but not the export of an empty store', async () => {
+  await using engine = await SingleNodeEngine.open({ dataDir: freshDirectory(), ...SMALL });
+  await using server = await serveStore({ store: engine, port: 0, logLevel: 'silent' });
+  const post = async (body: string): Promise<number> =>
+    (await fetch(`${server.url}/import`, { method: 'POST', body })).status;
+  expect([await post(''), await post(await (await fetch(`${server.url}/export`)).text())]).toEqual([
+    400, 200,
+  ]);
+});
+
+test('rows of data above a CSV header are a loss, and titles are not', async () => {
+  const table = 'key,value\nc,3\n';
+  expect(await dryRun(`a,1\nb,2\n${table}`)).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/row 1.*above the header.*--allow-loss/) as string,
+  });
+  expect(await dryRun(`a,1\n${table}`, '--allow-loss')).toMatchObject({ code: 0 });
+  for (const title of ['Prices', 'Prices,', 'Prices, March 2027', 'Exported:,2027-03-01', '# a,1', 'sep=,'])
+    expect(await dryRun(`${title}\n${table}`), title).toMatchObject({ code: 0 });
+});
+
+test('--skip beyond the file is refused, and skipped entries are not said to be on disk', async () => {
+  const lines = linesOf(await exportOf(await storeWith(['a', 'b', 'c']), 'jsonl'));
+  const run = (stdin: string[], skip: string): Promise<Completed> =>
+    runCommand(['import', '-d', freshDirectory(), '--skip', skip], { stdin });
+  const refused = { code: 2, stderr: expect.stringContaining('only 3 entries') as string };
+  expect([await run(lines, '4'), await dryRun(lines.join(''), '--skip', '4')]).toMatchObject([
+    refused,
+    refused,
+  ]);
+  expect(await run(lines, '3')).toMatchObject({ code: 0 });
+  expect((await run(lines.slice(0, 2), '1')).stderr).not.toContain('on disk');
+});

@@ -140,7 +140,12 @@ export function addTransferRoutes(
       if (request.method === 'HEAD') return reply.send(Readable.from([]));
       const lost = new LostValues(isLostValue);
       const stored = data.entries(range, () => access.recheck(request, check), lost);
-      const entries = withCounter(stored, counter, isInside(COUNTER_KEY, checkRange(range).keys));
+      // An import refuses an empty body, so a store that was never written has a counter too.
+      const entries = withCounter(
+        stored,
+        Math.max(counter, 1),
+        isInside(COUNTER_KEY, checkRange(range).keys),
+      );
       const isUncertain = uncertainUpToVersion !== undefined;
       const body = Readable.from(writtenEntries(entries, format, lost, isUncertain), { objectMode: false });
       body.once('end', () => {

@@ -78,7 +78,8 @@ test('an import explains lost line breaks and a multipart upload', async () => {
   const post = (body: string | FormData): Promise<unknown> =>
     request(`${server.url}/import`, { method: 'POST', body });
   expect(await post('key,valuea,1b,2')).toMatchObject({
-    json: { imported: 0, notes: [expect.stringMatching(/a header but no rows.*--data-binary/)] },
+    status: 400,
+    text: expect.stringMatching(/no entries.*--data-binary/) as string,
   });
   const form = new FormData();
   form.set('file', new Blob(['key,value\na,1\n']));

@@ -83,7 +83,9 @@ test('an error is reported with its position, and what came before is kept', asy
     status: 403,
     text: expect.stringContaining('reserved for users and API keys'),
   });
-  expect((await send('jsonl', '')).json).toEqual({ imported: 0 });
+  expect((await send('jsonl', '')).json).toMatchObject({
+    error: expect.stringMatching(/no entries.*allowLoss/) as string,
+  });
 });
 
 test('a backup is the store of one moment, with its users', async () => {

@@ -55,6 +55,7 @@ export class ImportNotes {
   #reading: string | undefined;
   /** A count, because exports may have been concatenated or sorted. */
   #unendedExports = 0;
+  #exportedEntries = 0;
   readonly #counts = new Map<string, number>();
 
   /** With `lossOption`, a loss is refused, and the error names that option as the way to accept it. */
@@ -82,18 +83,29 @@ export class ImportNotes {
     throw new MalformedFile(`${problem}; to accept this loss, pass ${this.#lossOption}`);
   }
 
-  /** Records that the input has the start or the end of an export. */
-  countExport(part: 'start' | 'end'): void {
-    this.#unendedExports += part === 'start' ? 1 : -1;
+  /** Records that the input has the start of an export, or with the number of its entries the end. */
+  countExport(mark: false | number): void {
+    this.#unendedExports += mark === false ? 1 : -1;
+    this.#exportedEntries += Number(mark);
   }
 
-  /** At the end of the input: an export without its end is a loss. */
-  requireExportEnd(): void {
-    if (this.#unendedExports <= 0) return;
-    this.#unendedExports = 0;
+  /** At the end of the input, which had `entries`: an export that lacks a part is a loss. */
+  requireWholeExports(entries: number = Infinity): void {
+    const [unended, missing] = [this.#unendedExports, this.#exportedEntries - entries];
+    if (unended === 0 && missing <= 0) return;
+    [this.#unendedExports, this.#exportedEntries] = [0, 0];
+    const part = unended === 0 ? `${missing} of its entries` : `its ${unended > 0 ? 'last' : 'first'} entry`;
     this.addLoss(
-      'inputs that lack the end of an export',
-      'the export lacks its last entry, so it may be truncated; import the complete file, or if you removed entries on purpose, remove endOfExport too',
+      'inputs that lack a part of an export',
+      `the export lacks ${part}, so it may be truncated; import the complete file, or if you removed entries on purpose, remove endOfExport too`,
+    );
+  }
+
+  /** For an input without entries that does not show that it is complete. */
+  addEmpty(advice = 'check the program that wrote it'): void {
+    this.addLoss(
+      'inputs without entries',
+      `the input has no entries, so it may be truncated, unless it is the export of an empty store or range; ${advice}`,
     );
   }
 

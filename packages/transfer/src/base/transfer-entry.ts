@@ -24,8 +24,8 @@ export interface TransferEntry {
   readonly ordinal?: number | undefined;
   /** The number of those entries. Only the last has it, and only if the export has all of them. */
   readonly total?: number | undefined;
-  /** False in the first of several entries of an export, and true in the last. */
-  readonly endOfExport?: boolean | undefined;
+  /** False in the first of several entries of an export, and their number in the last. */
+  readonly endOfExport?: false | number | undefined;
   /** The media type of the value, which a server keeps. */
   readonly contentType?: string | undefined;
   /** The value is offloaded to object storage, and `value` is its tier pointer. */
@@ -105,7 +105,8 @@ export function ordinalMembersOf({
 
 /** The member `endOfExport`, if it is that of an export. */
 export function endMemberOf({ endOfExport }: Members): Pick<TransferEntry, 'endOfExport'> | undefined {
-  return typeof endOfExport === 'boolean' ? { endOfExport } : undefined;
+  const mark = typeof endOfExport === 'bigint' ? Number(endOfExport) : endOfExport;
+  return mark === false || typeof mark === 'number' ? { endOfExport: mark } : undefined;
 }
 
 /** Throws {@link EntryFault} for a key or a value that no store takes. */

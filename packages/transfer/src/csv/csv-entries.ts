@@ -1,6 +1,6 @@
 /**
  * Entries in rows of CSV, with any separator. The first row that names the columns of key and value is the header; what is
- * above it, such as a title, is left out and counted.
+ * above it, such as a title, is left out and counted. A row there that looks like an entry is a loss.
  */
 import { VALUE_BYTES_MAX } from '@htkv/store';
 
@@ -109,12 +109,14 @@ export class CsvEntries implements EntryParser {
     this.#text += this.#decoded();
     // The last row may be cut anywhere and still be valid, so it is held back from a truncated export.
     this.#parse(entries, true);
+    const hasLineEnd = /^$|\r$/.test(this.#text);
     const last: TransferEntry[] = [];
     this.#parse(last, false);
-    this.#notes.requireExportEnd();
+    this.#notes.requireWholeExports();
     entries.push(...last);
     if (this.#row !== this.#header?.rows) return;
     const advice = this.#notes.optionNames.lineBreakAdvice;
+    if (!hasLineEnd) this.#notes.addEmpty(advice);
     this.#notes.readAs(`CSV with a header but no rows${advice === undefined ? '' : `; ${advice}`}`);
   }
 
@@ -141,9 +143,9 @@ export class CsvEntries implements EntryParser {
     const location = (): string => `row ${this.#row}`;
     for (const cells of rows) {
       this.#row += 1;
-      if (this.#row === header.rows && header.names.includes('endOfExport')) this.#notes.countExport('start');
+      if (this.#row === header.rows && header.names.includes('endOfExport')) this.#notes.countExport(false);
       if (this.#row === header.rows || (cells.length === 1 && cells[0]!.trim() === '')) continue;
-      if (this.#row < header.rows) this.#notes.add('rows above the header skipped');
+      if (this.#row < header.rows) this.#skipAbove(cells, header);
       else if (cells.every((cell) => NOTHING.test(cell))) this.#notes.add('rows without content skipped');
       else entries.push(located(location, () => this.#entryOf(cells, header)));
     }
@@ -157,6 +159,15 @@ export class CsvEntries implements EntryParser {
     this.#text = this.#text.slice(end);
     this.#weight = new TextWeight();
     this.#weight.add(this.#text);
+  }
+
+  #skipAbove(cells: readonly string[], header: Header): void {
+    const what = 'rows above the header skipped';
+    if (isTitle(cells, header, this.#options)) return this.#notes.add(what);
+    this.#notes.addLoss(
+      what,
+      `row ${this.#row} looks like an entry, but is above the header in row ${header.rows}; put the header first`,
+    );
   }
 
   #entryOf(cells: readonly string[], { titles, names }: Header): TransferEntry {
@@ -199,6 +210,18 @@ class TextWeight {
   fits(limits: HeapLimits): boolean {
     return limits.fits((this.#characters + ESCAPE_CHARACTERS * this.#escapes) * (this.#isWide ? 2 : 1));
   }
+}
+
+/** Whether a row above the header lacks a key or anything beside it, or reads as a comment, a label or a sentence. */
+function isTitle(
+  cells: readonly string[],
+  { names, separator }: Header,
+  { key = 'key' }: RecordOptions,
+): boolean {
+  const filled = cells.filter((cell) => cell.trim() !== '');
+  if (filled.length < 2 || (cells[names.indexOf(key)] ?? '').trim() === '') return true;
+  const isSentence = separator === ',' && cells.slice(1).every((cell) => /^(?: |$)/.test(cell));
+  return isSentence || /^#|:$/.test(filled[0]!.trim());
 }
 
 function headerWith(text: string, wanted: readonly string[], columnsMin = 2): Header | undefined {
@@ -248,8 +271,9 @@ function typed(cells: Readonly<Record<string, string>>, isOwn: boolean, options:
     if (text === undefined || name === options.key || name === options.value) continue;
     members[name] = text === '' ? undefined : DIGITS.test(text) ? Number(text) : text;
   }
-  // Spreadsheets translate the word.
-  if ('endOfExport' in cells) members['endOfExport'] = cells['endOfExport'].trim() === '' ? undefined : true;
+  // A spreadsheet may have formatted the number, which then only marks the end.
+  const end = cells['endOfExport']?.trim();
+  if (end !== undefined) members['endOfExport'] = end === '' ? undefined : DIGITS.test(end) ? Number(end) : 0;
   if (!isOwn) return 'encoding' in cells ? { ...members, encoding: undefined } : members;
   for (const name of ['key', 'value']) if (name in cells) members[name] = textOfCell(cells[name]!);
   return members;

@@ -50,7 +50,9 @@ export async function* readEntryFile(
   }
   const keys = new RecentKeys();
   const now = Date.now();
+  let count = 0;
   for await (const entries of entriesOf(chunks, parser, options.onBytes)) {
+    count += entries.length;
     for (const entry of entries) {
       const { key, expiresAt, isLeftOut, isDeletion } = entry;
       if (isLeftOut === true || isDeletion === true) continue;
@@ -60,7 +62,10 @@ export async function* readEntryFile(
     }
     yield entries;
   }
-  notes.requireExportEnd();
+  notes.requireWholeExports(count);
+  // The JSON reader skips what is between values, and has checked that each bracket is closed.
+  const content = parser instanceof JsonEntries ? /[[{]/ : /\S/;
+  if (count === 0 && !content.test(new TextDecoder().decode(sample))) notes.addEmpty();
 }
 
 /** The decoder of an encoding such as `windows-1252`; `undefined` if there is none of that name. */

@@ -6,26 +6,25 @@ import { counterEntry } from '../counter/version-counter.ts';
 import type { TransferEntry } from '../base/transfer-entry.ts';
 
 export interface EndOptions {
-  /** Whether an earlier run has written the first entry, but not the last. */
-  readonly isBegun?: boolean | undefined;
+  /** How many entries an earlier run has written, if it has not written the last. */
+  readonly unended?: number | undefined;
   /** A longer value is not kept in memory while the next one is read. Default: no limit. */
   readonly heldBytesMax?: number;
 }
 
 /**
- * Gives the first entry `endOfExport: false` and the last `true`; an only entry needs neither. If the last is already
+ * Gives the first entry `endOfExport: false` and the last the number of entries; an only entry needs neither. If the last is already
  * written, an entry that an import leaves out follows it.
  */
 export async function* withEnd(
   entries: AsyncIterable<TransferEntry>,
-  { isBegun: wasBegun = false, heldBytesMax = Infinity }: EndOptions,
+  { unended = 0, heldBytesMax = Infinity }: EndOptions,
 ): AsyncGenerator<TransferEntry, void, undefined> {
-  let isBegun = wasBegun;
+  let count = unended;
   let held: TransferEntry | undefined;
   const beforeOthers = (entry: TransferEntry): TransferEntry => {
-    if (isBegun) return entry;
-    isBegun = true;
-    return { ...entry, endOfExport: false };
+    count += 1;
+    return count > 1 ? entry : { ...entry, endOfExport: false };
   };
   try {
     for await (const entry of entries) {
@@ -37,6 +36,6 @@ export async function* withEnd(
     if (held !== undefined) yield beforeOthers(held);
     throw error;
   }
-  if (isBegun) yield { ...(held ?? counterEntry(1)), endOfExport: true };
+  if (count > 0) yield { ...(held ?? counterEntry(1)), endOfExport: count + 1 };
   else if (held !== undefined) yield held;
 }

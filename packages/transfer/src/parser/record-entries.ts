@@ -88,7 +88,7 @@ export class RecordEntries {
   entryOf(record: FileRecord): TransferEntry {
     const { members } = record;
     const end = endMemberOf(members);
-    if (end !== undefined) this.#notes.countExport(end.endOfExport === true ? 'end' : 'start');
+    if (end?.endOfExport !== undefined) this.#notes.countExport(end.endOfExport);
     const keyName = nameIn(members, this.#options.key ?? 'key');
     if (
       keyName === undefined &&

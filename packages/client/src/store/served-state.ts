@@ -9,9 +9,9 @@ import {
 } from '@htkv/store';
 import {
   allKeyBytes,
+  BaseState,
   checkRange,
   GatheredReads,
-  HeldState,
   MappedRange,
   realTime,
   stateLost,
@@ -66,7 +66,7 @@ export class ServedStates {
   }
 }
 
-export class ServedState extends HeldState implements Requests {
+export class ServedState extends BaseState implements Requests {
   readonly #states: ServedStates;
   readonly #connection: Connection;
   readonly #reads = new GatheredReads({

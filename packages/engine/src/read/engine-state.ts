@@ -2,14 +2,14 @@
 import type { Entry } from '@htkv/state';
 import type { StoreSnapshot } from '@htkv/storage/internal';
 import type { BytesLike, RangeOptions, RangeReader } from '@htkv/store';
-import { HeldState, skipInSlices, type SkippedRange } from '@htkv/store/internal';
+import { BaseState, skipInSlices, type SkippedRange } from '@htkv/store/internal';
 
 import type { ReadMarks } from '../base/read-marks.ts';
 import { EntrySource, type ReadContext } from './entry-source.ts';
 import { LentSource } from './lent-source.ts';
 import { Reader } from './reader.ts';
 
-export class EngineState extends HeldState {
+export class EngineState extends BaseState {
   /** Also has the entries as they are stored, for a layer that keeps values elsewhere. */
   readonly reader: Reader;
   readonly #snapshot: StoreSnapshot;

@@ -4,9 +4,9 @@ import { copyBytes } from '@htkv/state/internal';
 import { keyBytes, type BytesLike, type RangeOptions, type StoreRange } from '@htkv/store';
 import {
   allKeyBytes,
+  BaseState,
   checkRange,
   GatheredReads,
-  HeldState,
   whenGathered,
   type SkippedRange,
 } from '@htkv/store/internal';
@@ -15,7 +15,7 @@ import type { Row, Space } from '../base/wire.ts';
 import type { StateRoutine } from '../connection/routines.ts';
 import { StoredEntries, type Read } from './stored-entries.ts';
 
-export class PastState extends HeldState {
+export class PastState extends BaseState {
   readonly #entries: StoredEntries;
   readonly #reads: GatheredReads;
 

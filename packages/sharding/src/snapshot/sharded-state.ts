@@ -3,9 +3,9 @@ import type { BytesLike, Entry, KvStore, RangeOptions, StoreRange } from '@htkv/
 import type { EngineState } from '@htkv/engine/internal';
 import { keyBytes } from '@htkv/store';
 import {
+  BaseState,
   checkRange,
   countInSlices,
-  HeldState,
   holdState,
   isPrefixedView,
   PagedRange,
@@ -43,7 +43,7 @@ export class HeldShard {
   }
 }
 
-export class ShardedState extends HeldState {
+export class ShardedState extends BaseState {
   readonly #shards: readonly HeldShard[];
   readonly #layout: Layout;
   /** The time by which the entries of patches expire. */

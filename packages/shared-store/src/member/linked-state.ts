@@ -2,8 +2,8 @@
 import type { BytesLike, Entry, RangeOptions, StoreRange } from '@htkv/store';
 import {
   allKeyBytes,
+  BaseState,
   checkRange,
-  HeldState,
   optionsOf,
   PagedRange,
   stateLost,
@@ -21,7 +21,7 @@ export type Listed = Uint8Array | [Uint8Array, unknown];
 
 const PAGE_ENTRIES = 1000;
 
-export class LinkedState extends HeldState {
+export class LinkedState extends BaseState {
   readonly #id = nextSnapshotId();
   readonly #membership: Membership;
   readonly #isSystem: boolean;

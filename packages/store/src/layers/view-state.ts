@@ -6,11 +6,12 @@ import type { BytesLike } from '../input/key-bytes.ts';
 import type { RangeOptions } from '../input/range.ts';
 import { countInSlices, type SkippedRange } from '../read/long-reads.ts';
 import type { StoreRange } from '../read/ranges.ts';
-import { HeldState } from '../store/held-state.ts';
+import { BaseState } from '../store/base-state.ts';
+import { type HeldState } from '../store/held-state.ts';
 import type { KvStore } from '../store/kv-store.ts';
 import { skipKeys } from './skip-keys.ts';
 
-export class ViewState extends HeldState {
+export class ViewState extends BaseState {
   readonly #view: KvStore;
   readonly #below: Pick<HeldState, 'release'>;
 

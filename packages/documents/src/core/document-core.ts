@@ -4,7 +4,14 @@
  */
 import { CodedError, errorCode } from '@htkv/state';
 import { ArgumentTypeError, withOwnBytes } from '@htkv/state/internal';
-import type { Awaitable, Commit, DurabilityOption, StoreTransaction, TransactionOptions } from '@htkv/store';
+import {
+  keyBytes,
+  type Awaitable,
+  type Commit,
+  type DurabilityOption,
+  type StoreTransaction,
+  type TransactionOptions,
+} from '@htkv/store';
 import {
   catchDamage,
   checkFunction,
@@ -205,7 +212,8 @@ export class DocumentCore implements QuerySource, IndexCare<unknown> {
     onAbsent?: (key: Uint8Array) => unknown,
   ): Promise<boolean> {
     const { layout } = this;
-    const documentKey = layout.documentKey(key);
+    // The error of a commit would name its command.
+    const documentKey = keyBytes(layout.documentKey(key));
     const writes = [new DocumentWrite(key, { type: 'delete', key: documentKey })];
     try {
       // The plan of a collection finds out by itself whether there is a document.

@@ -13,7 +13,7 @@ import { storageOf, text } from './storage-of.ts';
 /** A store whose system keys are asynchronous too; namespaces are system keys. */
 class DistantRecords extends DistantStore {
   override system(name: string): KvStore {
-    return new DistantStore(super.system(name) as SingleNodeEngine);
+    return new DistantStore(super.system(name));
   }
 }
 

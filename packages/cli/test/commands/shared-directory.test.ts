@@ -112,8 +112,8 @@ test('watch --expiry prints an entry that has expired, before its next write, an
   const { stdout } = await runCommand(['watch', '-d', dataDir, '--since', '0', '--once', '--expiry']);
   expect(stdout.split('\n').slice(3)).toEqual([
     '4@1010\tset\ta\t2',
-    '4@1010\texpire\tb',
-    '5@1010\tset\tb\t2',
+    '4@1010.3\texpire\tb',
+    '5@1010.3\tset\tb\t2',
     '5@never\texpire\tc',
     '',
   ]);

@@ -42,6 +42,7 @@ const RANGE_READS: Record<string, Read> = {
   fullEntries: (reader, prefix) => [...reader.fullEntries({ prefix })],
   heldEntries: (reader, prefix) => [...reader.heldEntries({ prefix })],
   count: (reader, prefix) => reader.count({ prefix }),
+  readWhenOrdered: (reader, prefix) => reader.readWhenOrdered((ordered) => [...ordered.entries({ prefix })]),
 };
 
 /** The four ways to look up a key, which meet every state. The other calls differ only in what they do with the record. */

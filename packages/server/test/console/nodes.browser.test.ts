@@ -23,7 +23,7 @@ async function nodesTab(node: ServedNode, scope: string): Promise<Page> {
 test('a node that stops is shown as absent, and is removed after a question', async () => {
   const { a, b } = await servedPair();
   const page = await nodesTab(a, 'admin');
-  await page.getByRole('row', { name: /^b running \d+ 0/ }).waitFor();
+  await page.getByRole('row', { name: /^b running [\d,]+ 0/ }).waitFor();
   await b.stop();
   const absent = page.getByRole('row', { name: /^b absent/ });
   await absent.waitFor();
